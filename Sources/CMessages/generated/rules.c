@@ -2305,6 +2305,16 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 0, 0, 0},
+  {10, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {10, 0, 2, 0, 0},
+  {10, 0, 2, 0, 0},
+  {10, 0, 0, 0, 0},
+  {10, 0, 0, 8, 0},
+  {10, 0, 2, 8, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 8, 0},
@@ -2318,14 +2328,15 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {9, 6, 3, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
+  {10, 0, 0, 17, 0},
+  {10, 0, 0, 17, 0},
+  {10, 0, 2, 0, 0},
   {9, 0, 0, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 0, 13, 0},
+  {10, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 6, 3, 0, 0},
@@ -2354,6 +2365,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 354, 4, 0, 0},
   {9, 0, 0, 0, 0},
@@ -2390,6 +2402,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
+  {10, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -4836,6 +4849,16 @@ const char *const carillon_field_names[] = {
   "trusted_certificates",
   "proxy",
   "timeout",
+  "mail_domain",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "heartbeat_url",
+  "heartbeat_url_secret",
+  "heartbeat_interval",
+  "heartbeat_success_time",
+  "heartbeat_error",
   NULL,
   "name",
   "id",
@@ -4849,14 +4872,15 @@ const char *const carillon_field_names[] = {
   "all_jobs",
   "modules",
   "on",
-  NULL,
-  NULL,
-  NULL,
+  "headers",
+  "header_secrets",
+  "body_template",
   "create_time",
   "update_time",
   NULL,
   "creator",
   "warnings",
+  "separate",
   NULL,
   "id",
   "kind",
@@ -4885,6 +4909,7 @@ const char *const carillon_field_names[] = {
   "next_try_time",
   "end_time",
   "job_id",
+  "shortened",
   NULL,
   "settings",
   "update_mask",
@@ -4921,6 +4946,7 @@ const char *const carillon_field_names[] = {
   "next_page_token",
   NULL,
   "recipient",
+  "rejected_only",
   NULL,
   "discarded",
   NULL,
@@ -5418,45 +5444,45 @@ const carillon_message_rule carillon_message_rules[] = {
   {2272, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
   {2275, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
   {2282, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2288, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2303, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2324, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2352, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2352, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2357, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2360, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2362, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2365, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2368, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2373, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2377, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2383, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2386, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2388, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2390, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2392, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2394, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2415, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2418, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2420, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2425, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2428, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2433, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2437, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2439, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2441, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2445, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2449, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2454, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2457, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2461, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2466, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2468, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2472, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2517, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2517, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2522, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2525, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2288, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2313, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2335, 29, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2364, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2364, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2369, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2372, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2374, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2377, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2380, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2385, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2389, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2395, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2398, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2401, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2403, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2405, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2407, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2428, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2431, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2433, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2438, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2441, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2446, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2450, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2452, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2454, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2458, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2462, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2467, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2470, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2474, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2479, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2481, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2485, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2530, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2530, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2535, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2538, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -5721,6 +5747,8 @@ const uint16_t carillon_value_rules[] = {
   9,
   9,
   0,
+  65535,
+  65535,
   65535,
   65535,
   65535,
@@ -5993,6 +6021,8 @@ const char *const carillon_value_names[] = {
   "SENDING",
   "DELIVERED",
   "DISCARDED",
+  "REJECTED",
+  "SUPERSEDED",
 };
 
 const carillon_enum_rule carillon_enum_rules[] = {
@@ -6040,7 +6070,7 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {250, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
   {254, 3}, /* carillon.v1.Module.State */
   {257, 3}, /* carillon.v1.NoticeChannel.Format */
-  {260, 5}, /* carillon.v1.JobNotice.State */
+  {260, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -6097,21 +6127,21 @@ const char *const carillon_field_deprecations[] = {
   [2175] = "Use `Job.isolation`.",
   [2180] = "Use `Job.labels`.",
   [2188] = "Use `Job.description`.",
-  [2479] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2480] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2481] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2482] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2496] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
-  [2501] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2502] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2503] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
-  [2505] = "Use `queue_depth`, or `depth_limit` of a queue.",
-  [2506] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
-  [2507] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
-  [2508] = "Use `retention`.",
-  [2509] = "Use `retention`.",
-  [2513] = "Due times would depend on which node leads. Call UpdateZones.",
-  [2528] = NULL,
+  [2492] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2493] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2494] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2495] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2509] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
+  [2514] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2515] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2516] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
+  [2518] = "Use `queue_depth`, or `depth_limit` of a queue.",
+  [2519] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
+  [2520] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
+  [2521] = "Use `retention`.",
+  [2522] = "Use `retention`.",
+  [2526] = "Due times would depend on which node leads. Call UpdateZones.",
+  [2541] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
@@ -6123,5 +6153,5 @@ const char *const carillon_value_deprecations[] = {
   [187] = "The cluster does not judge workers: use DrainWorker.",
   [188] = "A lost session is deleted, with an event.",
   [199] = "A node outside the configuration is not listed.",
-  [265] = NULL,
+  [267] = NULL,
 };

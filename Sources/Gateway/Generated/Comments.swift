@@ -719,10 +719,10 @@ enum Comments {
     carillon.v1.ValidateManifestResponse.module What it would be.
     carillon.v1.ValidateManifestResponse.Problem.path JSON pointer.
     carillon.v1.CallHookRequest.key The event's key, instead of the one that the route takes from the payload.
-    carillon.v1.NoticeService.UpdateNoticeSettings Messages that wait for their next try are tried at once.
-    carillon.v1.NoticeService.DeleteNoticeChannel Its undelivered notices wait for a new channel of that name, or for DiscardNotices.
-    carillon.v1.NoticeService.ListNotices The undelivered notices and the last 2,000 others, newest first.
-    carillon.v1.NoticeService.DiscardNotices Gives up the undelivered notices of a recipient, such as a mistyped address.
+    carillon.v1.NoticeService.UpdateNoticeSettings Undelivered notifications, including rejected ones, are tried again at once, even if nothing changes.
+    carillon.v1.NoticeService.DeleteNoticeChannel Its undelivered notifications wait for a new channel of that name, or for DiscardNotices. If `NoticeSettings.mail_domain` is set, they are mailed to that name instead.
+    carillon.v1.NoticeService.ListNotices The undelivered notifications and the last 2,000 others, newest first.
+    carillon.v1.NoticeService.DiscardNotices Discards the undelivered notifications of a recipient, such as a mistyped address.
     carillon.v1.NoticeService.TestNotice The leader sends a sample, once, and answers when the receiver has taken it. If it has not, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored.
     carillon.v1.NoticeSettings.smtp_url `smtp://host:port` or `smtps://host:port`. Without it, mail waits.
     carillon.v1.NoticeSettings.sender The address that mail comes from. Required with `smtp_url`.
@@ -734,29 +734,41 @@ enum Comments {
     carillon.v1.NoticeSettings.trusted_certificates PEM. They are trusted beside the system's.
     carillon.v1.NoticeSettings.proxy The URL of a proxy for webhooks.
     carillon.v1.NoticeSettings.timeout For one try. 1 s to 5 minutes; absent is 30 s.
+    carillon.v1.NoticeSettings.mail_domain A recipient that has no `@` and is not a channel, such as `root`, is mailed at this domain. Without it, notifications to such a recipient wait.
+    carillon.v1.NoticeSettings.heartbeat_url The leader sends a GET request to this URL at every interval in which it can commit, so that an outside monitor notices when the cluster stops. The host needs no entry in `allowed_hosts`.
+    carillon.v1.NoticeSettings.heartbeat_url_secret The name of a secret that holds the heartbeat URL, instead of `heartbeat_url`.
+    carillon.v1.NoticeSettings.heartbeat_interval From 1 second to 1 day. The default is 1 minute.
+    carillon.v1.NoticeSettings.heartbeat_success_time When the heartbeat URL last accepted a request.
+    carillon.v1.NoticeSettings.heartbeat_error Why the last heartbeat failed. It is empty if the last heartbeat succeeded.
     carillon.v1.NoticeChannel Recipients under a name. It has one of `addresses`, `url` and `url_secret`.
     carillon.v1.NoticeChannel.addresses At most 16. Each is a recipient of its own, so that one that is refused delays no other.
     carillon.v1.NoticeChannel.url Of a webhook. Only admins see what follows its host.
     carillon.v1.NoticeChannel.url_secret The name of a secret that has the URL.
     carillon.v1.NoticeChannel.signing_secret The name of the secret with which a webhook is signed.
     carillon.v1.NoticeChannel.all_jobs Beside the jobs that name it, it hears of all jobs, or of those of these modules.
-    carillon.v1.NoticeChannel.on What it hears of through `all_jobs` and `modules`. Empty is all.
+    carillon.v1.NoticeChannel.on The kinds that it gets through `all_jobs` and `modules`. If it is empty, it gets all except OUTPUT.
+    carillon.v1.NoticeChannel.headers HTTP headers for the webhook. With `header_secrets`, there are at most 16. Only admins see the values.
+    carillon.v1.NoticeChannel.header_secrets HTTP headers whose values are secrets: the name of each header, and the name of its secret.
+    carillon.v1.NoticeChannel.body_template The body of the webhook, instead of a `format`: JSON of at most 16 KiB, whose strings may contain placeholders such as `{{summary}}`, `{{log:900}}` and `{{secret:NAME}}`. Only admins see it.
+    carillon.v1.NoticeChannel.separate The webhook gets one request for each notification, and no digests. A `body_template` that contains `{{action}}` implies this.
     carillon.v1.NoticeChannel.warnings About the request that this answers.
     carillon.v1.JobNotice A change in how a job fares, for one recipient.
     carillon.v1.JobNotice.job Empty if the backlog was full: it then stands for `count` notices of various jobs.
     carillon.v1.JobNotice.count How many changes it stands for. A waiting notice is folded into the next of its job and kind.
     carillon.v1.JobNotice.first_time Of the first of them.
-    carillon.v1.JobNotice.reason For FAILED: FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For DID_NOT_START: WAITING, EXPIRED, MISSED or QUEUE_FULL.
+    carillon.v1.JobNotice.reason For FAILED: FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For DID_NOT_START: WAITING, EXPIRED, MISSED, QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT: as for FAILED if the run failed, and otherwise empty.
     carillon.v1.JobNotice.error What the attempt reported, or why the execution waits.
     carillon.v1.JobNotice.limit The `longer_than`, `start_within` or `success_within` that has passed.
     carillon.v1.JobNotice.health The problem that the notification is about. Absent for RECOVERED, APPROVAL_WANTED and OUTPUT.
     carillon.v1.JobNotice.reminder Whether the recipient has been notified of this problem before: see `NotifyPolicy.remind_every`.
     carillon.v1.JobNotice.recipient A mail address, or the name of a channel.
     carillon.v1.JobNotice.last_error Why its recipient's last message was not delivered, or what is missing to send one.
-    carillon.v1.JobNotice.end_time When it was delivered or discarded.
+    carillon.v1.JobNotice.end_time When it was delivered, discarded or superseded.
+    carillon.v1.JobNotice.shortened The receiver rejected the full message, so the log, the error and the command were left out.
     carillon.v1.UpdateNoticeSettingsRequest.update_mask Without it, all settings are replaced.
     carillon.v1.ListNoticesRequest.job The name of a job.
-    carillon.v1.ListNoticesRequest.undelivered Only WAITING and SENDING.
+    carillon.v1.ListNoticesRequest.undelivered Only WAITING, SENDING and REJECTED.
+    carillon.v1.DiscardNoticesRequest.rejected_only Discards only the REJECTED notifications, and keeps those that are still being tried.
     carillon.v1.TestNoticeRequest.recipient A mail address, or the name of a channel.
     carillon.v1.SecretService.GetSecretKeys Which keys the secrets need, and which each node finds in its key file.
     carillon.v1.SecretService.RotateSecretKey Seals all values with another key of the key file. After an interruption, call it again.

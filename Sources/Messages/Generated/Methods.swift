@@ -962,7 +962,7 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.get, "/api/v1/noticeSettings", body: "")],
       since: nil, requestRules: MessageRules(357), responseRules: MessageRules(354))
-    /// Messages that wait for their next try are tried at once.
+    /// Undelivered notifications, including rejected ones, are tried again at once, even if nothing changes.
     public static let updateNoticeSettings = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
@@ -988,19 +988,20 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.put, "/api/v1/noticeChannels/{channel.name}", body: "channel")],
       since: 9, requestRules: MessageRules(363), responseRules: MessageRules(355))
-    /// Its undelivered notices wait for a new channel of that name, or for DiscardNotices.
+    /// Its undelivered notifications wait for a new channel of that name, or for DiscardNotices. If
+    /// `NoticeSettings.mail_domain` is set, they are mailed to that name instead.
     public static let deleteNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/DeleteNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteNoticeChannelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/noticeChannels/{channel}", body: "")],
       since: 9, requestRules: MessageRules(364), responseRules: MessageRules(0))
-    /// The undelivered notices and the last 2,000 others, newest first.
+    /// The undelivered notifications and the last 2,000 others, newest first.
     public static let listNotices = Method(
       path: "/carillon.v1.NoticeService/ListNotices", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticesRequest", response: "carillon.v1.ListNoticesResponse", routes: [HTTPRoute(.get, "/api/v1/notices", body: "")],
       since: nil, requestRules: MessageRules(365), responseRules: MessageRules(366))
-    /// Gives up the undelivered notices of a recipient, such as a mistyped address.
+    /// Discards the undelivered notifications of a recipient, such as a mistyped address.
     public static let discardNotices = Method(
       path: "/carillon.v1.NoticeService/DiscardNotices", role: .admin,
       isClientStreaming: false, isServerStreaming: false,

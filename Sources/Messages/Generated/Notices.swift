@@ -29,8 +29,22 @@ public struct NoticeSettings: WireMessage {
   public var proxy: String = ""
   /// For one try. 1 s to 5 minutes; absent is 30 s.
   public var timeout: Timeout?
+  /// A recipient that has no `@` and is not a channel, such as `root`, is mailed at this domain. Without it,
+  /// notifications to such a recipient wait.
+  public var mailDomain: String = ""
+  /// The leader sends a GET request to this URL at every interval in which it can commit, so that an outside
+  /// monitor notices when the cluster stops. The host needs no entry in `allowed_hosts`.
+  public var heartbeatUrl: String = ""
+  /// The name of a secret that holds the heartbeat URL, instead of `heartbeat_url`.
+  public var heartbeatUrlSecret: String = ""
+  /// From 1 second to 1 day. The default is 1 minute.
+  public var heartbeatInterval: Timeout?
+  /// When the heartbeat URL last accepted a request.
+  public var heartbeatSuccessTime: Instant?
+  /// Why the last heartbeat failed. It is empty if the last heartbeat succeeded.
+  public var heartbeatError: String = ""
 
-  public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: Timeout? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: Timeout? = nil) {
+  public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: Timeout? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: Timeout? = nil, mailDomain: String = "", heartbeatUrl: String = "", heartbeatUrlSecret: String = "", heartbeatInterval: Timeout? = nil, heartbeatSuccessTime: Instant? = nil, heartbeatError: String = "") {
     self.version = version
     self.smtpUrl = smtpUrl
     self.sender = sender
@@ -43,6 +57,12 @@ public struct NoticeSettings: WireMessage {
     self.trustedCertificates = trustedCertificates
     self.proxy = proxy
     self.timeout = timeout
+    self.mailDomain = mailDomain
+    self.heartbeatUrl = heartbeatUrl
+    self.heartbeatUrlSecret = heartbeatUrlSecret
+    self.heartbeatInterval = heartbeatInterval
+    self.heartbeatSuccessTime = heartbeatSuccessTime
+    self.heartbeatError = heartbeatError
   }
 
   public init() {}
@@ -104,15 +124,25 @@ public struct NoticeChannel: WireMessage {
   /// Beside the jobs that name it, it hears of all jobs, or of those of these modules.
   public var allJobs: Bool = false
   public var modules: [String] = []
-  /// What it hears of through `all_jobs` and `modules`. Empty is all.
+  /// The kinds that it gets through `all_jobs` and `modules`. If it is empty, it gets all except OUTPUT.
   public var on: [NotifyPolicy.Kind] = []
+  /// HTTP headers for the webhook. With `header_secrets`, there are at most 16. Only admins see the values.
+  public var headers: [Label] = []
+  /// HTTP headers whose values are secrets: the name of each header, and the name of its secret.
+  public var headerSecrets: [Label] = []
+  /// The body of the webhook, instead of a `format`: JSON of at most 16 KiB, whose strings may contain
+  /// placeholders such as `{{summary}}`, `{{log:900}}` and `{{secret:NAME}}`. Only admins see it.
+  public var bodyTemplate: String = ""
+  /// The webhook gets one request for each notification, and no digests. A `body_template` that contains
+  /// `{{action}}` implies this.
+  public var separate: Bool = false
   public var createTime: Instant?
   public var updateTime: Instant?
   public var creator: String = ""
   /// About the request that this answers.
   public var warnings: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", addresses: [String] = [], url: String = "", urlSecret: String = "", format: NoticeChannel.Format = .unspecified, signingSecret: String = "", allJobs: Bool = false, modules: [String] = [], on: [NotifyPolicy.Kind] = [], createTime: Instant? = nil, updateTime: Instant? = nil, creator: String = "", warnings: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", addresses: [String] = [], url: String = "", urlSecret: String = "", format: NoticeChannel.Format = .unspecified, signingSecret: String = "", allJobs: Bool = false, modules: [String] = [], on: [NotifyPolicy.Kind] = [], headers: [Label] = [], headerSecrets: [Label] = [], bodyTemplate: String = "", separate: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, creator: String = "", warnings: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -125,6 +155,10 @@ public struct NoticeChannel: WireMessage {
     self.allJobs = allJobs
     self.modules = modules
     self.on = on
+    self.headers = headers
+    self.headerSecrets = headerSecrets
+    self.bodyTemplate = bodyTemplate
+    self.separate = separate
     self.createTime = createTime
     self.updateTime = updateTime
     self.creator = creator
@@ -144,6 +178,11 @@ public struct JobNotice: WireMessage {
     case sending
     case delivered
     case discarded
+    /// The receiver rejected its message, even in short form. It counts as undelivered, but does not delay later
+    /// messages. It is tried again when the settings or its channel are updated.
+    case rejected
+    /// It was rejected, and the recipient has since received a newer notification about the job's health.
+    case superseded
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
 
@@ -154,6 +193,8 @@ public struct JobNotice: WireMessage {
       case 2: self = .sending
       case 3: self = .delivered
       case 4: self = .discarded
+      case 5: self = .rejected
+      case 6: self = .superseded
       default: self = .unrecognized(rawValue)
       }
     }
@@ -165,6 +206,8 @@ public struct JobNotice: WireMessage {
       case .sending: 2
       case .delivered: 3
       case .discarded: 4
+      case .rejected: 5
+      case .superseded: 6
       case .unrecognized(let value): value
       }
     }
@@ -176,11 +219,13 @@ public struct JobNotice: WireMessage {
       case .sending: "SENDING"
       case .delivered: "DELIVERED"
       case .discarded: "DISCARDED"
+      case .rejected: "REJECTED"
+      case .superseded: "SUPERSEDED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .waiting, .sending, .delivered, .discarded]
+    public static let allCases: [Self] = [.unspecified, .waiting, .sending, .delivered, .discarded, .rejected, .superseded]
   }
 
   public var id: String = ""
@@ -196,8 +241,8 @@ public struct JobNotice: WireMessage {
   public var execution: String = ""
   public var attempt: UInt32 = 0
   public var host: String = ""
-  /// For FAILED: FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For DID_NOT_START: WAITING, EXPIRED, MISSED or
-  /// QUEUE_FULL.
+  /// For FAILED: FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For DID_NOT_START: WAITING, EXPIRED, MISSED,
+  /// QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT: as for FAILED if the run failed, and otherwise empty.
   public var reason: String = ""
   /// What the attempt reported, or why the execution waits.
   public var error: String = ""
@@ -221,11 +266,13 @@ public struct JobNotice: WireMessage {
   /// Why its recipient's last message was not delivered, or what is missing to send one.
   public var lastError: String = ""
   public var nextTryTime: Instant?
-  /// When it was delivered or discarded.
+  /// When it was delivered, discarded or superseded.
   public var endTime: Instant?
   public var jobId: String = ""
+  /// The receiver rejected the full message, so the log, the error and the command were left out.
+  public var shortened: Bool = false
 
-  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: Timeout? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "") {
+  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: Timeout? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "", shortened: Bool = false) {
     self.id = id
     self.kind = kind
     self.job = job
@@ -250,6 +297,7 @@ public struct JobNotice: WireMessage {
     self.nextTryTime = nextTryTime
     self.endTime = endTime
     self.jobId = jobId
+    self.shortened = shortened
     self.healthBox = health.map { Box($0) }
   }
 
@@ -360,7 +408,7 @@ public struct ListNoticesRequest: WireMessage {
   /// The name of a job.
   public var job: String = ""
   public var recipient: String = ""
-  /// Only WAITING and SENDING.
+  /// Only WAITING, SENDING and REJECTED.
   public var undelivered: Bool = false
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", job: String = "", recipient: String = "", undelivered: Bool = false) {
@@ -388,9 +436,12 @@ public struct ListNoticesResponse: WireMessage {
 
 public struct DiscardNoticesRequest: WireMessage {
   public var recipient: String = ""
+  /// Discards only the REJECTED notifications, and keeps those that are still being tried.
+  public var rejectedOnly: Bool = false
 
-  public init(recipient: String = "") {
+  public init(recipient: String = "", rejectedOnly: Bool = false) {
     self.recipient = recipient
+    self.rejectedOnly = rejectedOnly
   }
 
   public init() {}
@@ -463,6 +514,12 @@ extension NoticeSettings: @unsafe Carried {
     if unsafe c.pointee.trusted_certificates.len > 0 { self.trustedCertificates = try unsafe Reading.text(c.pointee.trusted_certificates, "trusted_certificates") }
     if unsafe c.pointee.proxy.len > 0 { self.proxy = try unsafe Reading.text(c.pointee.proxy, "proxy") }
     if unsafe c.pointee.timeout != nil { self.timeout = try unsafe Reading.timeout(c.pointee.timeout, "timeout") }
+    if unsafe c.pointee.mail_domain.len > 0 { self.mailDomain = try unsafe Reading.text(c.pointee.mail_domain, "mail_domain") }
+    if unsafe c.pointee.heartbeat_url.len > 0 { self.heartbeatUrl = try unsafe Reading.text(c.pointee.heartbeat_url, "heartbeat_url") }
+    if unsafe c.pointee.heartbeat_url_secret.len > 0 { self.heartbeatUrlSecret = try unsafe Reading.text(c.pointee.heartbeat_url_secret, "heartbeat_url_secret") }
+    if unsafe c.pointee.heartbeat_interval != nil { self.heartbeatInterval = try unsafe Reading.timeout(c.pointee.heartbeat_interval, "heartbeat_interval") }
+    if unsafe c.pointee.heartbeat_success_time != nil { self.heartbeatSuccessTime = try unsafe Reading.instant(c.pointee.heartbeat_success_time, "heartbeat_success_time") }
+    if unsafe c.pointee.heartbeat_error.len > 0 { self.heartbeatError = try unsafe Reading.text(c.pointee.heartbeat_error, "heartbeat_error") }
   }
 
   @inline(never)
@@ -501,6 +558,24 @@ extension NoticeSettings: @unsafe Carried {
     if let timeout {
       unsafe c.pointee.timeout = Writing.timeout(timeout)
     }
+    if !mailDomain.isEmpty {
+      unsafe c.pointee.mail_domain = Writing.bytes(mailDomain)
+    }
+    if !heartbeatUrl.isEmpty {
+      unsafe c.pointee.heartbeat_url = Writing.bytes(heartbeatUrl)
+    }
+    if !heartbeatUrlSecret.isEmpty {
+      unsafe c.pointee.heartbeat_url_secret = Writing.bytes(heartbeatUrlSecret)
+    }
+    if let heartbeatInterval {
+      unsafe c.pointee.heartbeat_interval = Writing.timeout(heartbeatInterval)
+    }
+    if let heartbeatSuccessTime {
+      unsafe c.pointee.heartbeat_success_time = Writing.instant(heartbeatSuccessTime)
+    }
+    if !heartbeatError.isEmpty {
+      unsafe c.pointee.heartbeat_error = Writing.bytes(heartbeatError)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -517,6 +592,12 @@ extension NoticeSettings: @unsafe Carried {
     writer.field("trustedCertificates", trustedCertificates)
     writer.field("proxy", proxy)
     writer.field("timeout", timeout)
+    writer.field("mailDomain", mailDomain)
+    writer.field("heartbeatUrl", heartbeatUrl)
+    writer.field("heartbeatUrlSecret", heartbeatUrlSecret)
+    writer.field("heartbeatInterval", heartbeatInterval)
+    writer.field("heartbeatSuccessTime", heartbeatSuccessTime)
+    writer.field("heartbeatError", heartbeatError)
     writer.endObject()
   }
 }
@@ -560,6 +641,14 @@ extension NoticeChannel: @unsafe Carried {
     if unsafe c.pointee.n_on > 0 {
       self.on = unsafe Reading.enums(c.pointee.n_on) { place in unsafe Int32(truncatingIfNeeded: c.pointee.on[place].rawValue) }
     }
+    if unsafe c.pointee.n_headers > 0 {
+      self.headers = try unsafe Reading.labels(c.pointee.n_headers, "headers") { place in unsafe (c.pointee.headers[place]?.pointee.key, c.pointee.headers[place]?.pointee.value) }
+    }
+    if unsafe c.pointee.n_header_secrets > 0 {
+      self.headerSecrets = try unsafe Reading.labels(c.pointee.n_header_secrets, "header_secrets") { place in unsafe (c.pointee.header_secrets[place]?.pointee.key, c.pointee.header_secrets[place]?.pointee.value) }
+    }
+    if unsafe c.pointee.body_template.len > 0 { self.bodyTemplate = try unsafe Reading.text(c.pointee.body_template, "body_template") }
+    self.separate = unsafe c.pointee.separate != 0
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
@@ -604,6 +693,26 @@ extension NoticeChannel: @unsafe Carried {
       unsafe c.pointee.n_on = on.count
       unsafe c.pointee.on = Writing.enums(on) { .init(rawValue: .init(truncatingIfNeeded: $0)) }
     }
+    if !headers.isEmpty {
+      unsafe c.pointee.n_headers = headers.count
+      unsafe c.pointee.headers = Writing.labels(headers, Carillon__V1__NoticeChannel__HeadersEntry.self) { entry, key, value in
+        unsafe carillon__v1__notice_channel__headers_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    if !headerSecrets.isEmpty {
+      unsafe c.pointee.n_header_secrets = headerSecrets.count
+      unsafe c.pointee.header_secrets = Writing.labels(headerSecrets, Carillon__V1__NoticeChannel__HeaderSecretsEntry.self) { entry, key, value in
+        unsafe carillon__v1__notice_channel__header_secrets_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    if !bodyTemplate.isEmpty {
+      unsafe c.pointee.body_template = Writing.bytes(bodyTemplate)
+    }
+    unsafe c.pointee.separate = separate ? 1 : 0
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -633,6 +742,10 @@ extension NoticeChannel: @unsafe Carried {
     writer.field("allJobs", allJobs)
     writer.field("modules", modules)
     writer.field("on", on)
+    writer.field("headers", labels: headers)
+    writer.field("headerSecrets", labels: headerSecrets)
+    writer.field("bodyTemplate", bodyTemplate)
+    writer.field("separate", separate)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("creator", creator)
@@ -689,6 +802,7 @@ extension JobNotice: @unsafe Carried {
     if unsafe c.pointee.next_try_time != nil { self.nextTryTime = try unsafe Reading.instant(c.pointee.next_try_time, "next_try_time") }
     if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
     if unsafe c.pointee.job_id.len > 0 { self.jobId = try unsafe Reading.text(c.pointee.job_id, "job_id") }
+    self.shortened = unsafe c.pointee.shortened != 0
   }
 
   @inline(never)
@@ -755,6 +869,7 @@ extension JobNotice: @unsafe Carried {
     if !jobId.isEmpty {
       unsafe c.pointee.job_id = Writing.bytes(jobId)
     }
+    unsafe c.pointee.shortened = shortened ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -784,6 +899,7 @@ extension JobNotice: @unsafe Carried {
     writer.field("nextTryTime", nextTryTime)
     writer.field("endTime", endTime)
     writer.field("jobId", jobId)
+    writer.field("shortened", shortened)
     writer.endObject()
   }
 }
@@ -1267,6 +1383,7 @@ extension DiscardNoticesRequest: @unsafe Carried {
   @inline(never)
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.recipient.len > 0 { self.recipient = try unsafe Reading.text(c.pointee.recipient, "recipient") }
+    self.rejectedOnly = unsafe c.pointee.rejected_only != 0
   }
 
   @inline(never)
@@ -1275,11 +1392,13 @@ extension DiscardNoticesRequest: @unsafe Carried {
     if !recipient.isEmpty {
       unsafe c.pointee.recipient = Writing.bytes(recipient)
     }
+    unsafe c.pointee.rejected_only = rejectedOnly ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("recipient", recipient)
+    writer.field("rejectedOnly", rejectedOnly)
     writer.endObject()
   }
 }

@@ -4955,6 +4955,12 @@ class NoticeSettings(_Message):
     trusted_certificates: _b.str
     proxy: _b.str
     timeout: _duration.Duration
+    mail_domain: _b.str
+    heartbeat_url: _b.str
+    heartbeat_url_secret: _b.str
+    heartbeat_interval: _duration.Duration
+    heartbeat_success_time: _timestamp.Timestamp
+    heartbeat_error: _b.str
     def __init__(_self, *,
         version: _b.int | None = ...,
         smtp_url: _b.str | None = ...,
@@ -4968,6 +4974,12 @@ class NoticeSettings(_Message):
         trusted_certificates: _b.str | None = ...,
         proxy: _b.str | None = ...,
         timeout: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        mail_domain: _b.str | None = ...,
+        heartbeat_url: _b.str | None = ...,
+        heartbeat_url_secret: _b.str | None = ...,
+        heartbeat_interval: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        heartbeat_success_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        heartbeat_error: _b.str | None = ...,
     ) -> None: ...
 class NoticeChannel(_Message):
     Format: _Enum
@@ -4986,6 +4998,10 @@ class NoticeChannel(_Message):
     all_jobs: _b.bool
     modules: _containers.RepeatedScalarFieldContainer[_b.str]
     on: _containers.RepeatedScalarFieldContainer[_b.int]
+    headers: _t.MutableMapping[_b.str, _b.str]
+    header_secrets: _t.MutableMapping[_b.str, _b.str]
+    body_template: _b.str
+    separate: _b.bool
     create_time: _timestamp.Timestamp
     update_time: _timestamp.Timestamp
     creator: _b.str
@@ -5003,6 +5019,10 @@ class NoticeChannel(_Message):
         all_jobs: _b.bool | None = ...,
         modules: _t.Iterable[_b.str] | None = ...,
         on: _t.Iterable[_b.int | _b.str] | None = ...,
+        headers: _t.Mapping[_b.str, _b.str] | None = ...,
+        header_secrets: _t.Mapping[_b.str, _b.str] | None = ...,
+        body_template: _b.str | None = ...,
+        separate: _b.bool | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         creator: _b.str | None = ...,
@@ -5015,6 +5035,8 @@ class JobNotice(_Message):
     SENDING: _b.int
     DELIVERED: _b.int
     DISCARDED: _b.int
+    REJECTED: _b.int
+    SUPERSEDED: _b.int
     id: _b.str
     kind: _b.int
     job: _b.str
@@ -5040,6 +5062,7 @@ class JobNotice(_Message):
     next_try_time: _timestamp.Timestamp
     end_time: _timestamp.Timestamp
     job_id: _b.str
+    shortened: _b.bool
     def __init__(_self, *,
         id: _b.str | None = ...,
         kind: _b.int | _b.str | None = ...,
@@ -5066,6 +5089,7 @@ class JobNotice(_Message):
         next_try_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         end_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         job_id: _b.str | None = ...,
+        shortened: _b.bool | None = ...,
     ) -> None: ...
 class GetNoticeSettingsRequest(_Message):
     def __init__(_self
@@ -5149,8 +5173,10 @@ class ListNoticesResponse(_Message):
     ) -> None: ...
 class DiscardNoticesRequest(_Message):
     recipient: _b.str
+    rejected_only: _b.bool
     def __init__(_self, *,
         recipient: _b.str | None = ...,
+        rejected_only: _b.bool | None = ...,
     ) -> None: ...
 class DiscardNoticesResponse(_Message):
     discarded: _b.int

@@ -13,6 +13,18 @@ void   carillon__v1__notice_settings__init
   static const Carillon__V1__NoticeSettings init_value = CARILLON__V1__NOTICE_SETTINGS__INIT;
   *message = init_value;
 }
+void   carillon__v1__notice_channel__headers_entry__init
+                     (Carillon__V1__NoticeChannel__HeadersEntry         *message)
+{
+  static const Carillon__V1__NoticeChannel__HeadersEntry init_value = CARILLON__V1__NOTICE_CHANNEL__HEADERS_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__notice_channel__header_secrets_entry__init
+                     (Carillon__V1__NoticeChannel__HeaderSecretsEntry         *message)
+{
+  static const Carillon__V1__NoticeChannel__HeaderSecretsEntry init_value = CARILLON__V1__NOTICE_CHANNEL__HEADER_SECRETS_ENTRY__INIT;
+  *message = init_value;
+}
 void   carillon__v1__notice_channel__init
                      (Carillon__V1__NoticeChannel         *message)
 {
@@ -109,7 +121,7 @@ void   carillon__v1__test_notice_response__init
   static const Carillon__V1__TestNoticeResponse init_value = CARILLON__V1__TEST_NOTICE_RESPONSE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descriptors[12] =
+static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descriptors[18] =
 {
   {
     "version",
@@ -255,12 +267,90 @@ static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "mail_domain",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeSettings, mail_domain),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "heartbeat_url",
+    20,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeSettings, heartbeat_url),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "heartbeat_url_secret",
+    21,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeSettings, heartbeat_url_secret),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "heartbeat_interval",
+    22,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeSettings, heartbeat_interval),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "heartbeat_success_time",
+    23,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeSettings, heartbeat_success_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "heartbeat_error",
+    24,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeSettings, heartbeat_error),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__notice_settings__field_indices_by_name[] = {
   8,   /* field[8] = allow_plaintext */
   5,   /* field[5] = allowed_hosts */
   6,   /* field[6] = console_url */
   7,   /* field[7] = digest_window */
+  17,   /* field[17] = heartbeat_error */
+  15,   /* field[15] = heartbeat_interval */
+  16,   /* field[16] = heartbeat_success_time */
+  13,   /* field[13] = heartbeat_url */
+  14,   /* field[14] = heartbeat_url_secret */
+  12,   /* field[12] = mail_domain */
   10,   /* field[10] = proxy */
   2,   /* field[2] = sender */
   4,   /* field[4] = smtp_password_secret */
@@ -270,10 +360,11 @@ static const unsigned carillon__v1__notice_settings__field_indices_by_name[] = {
   9,   /* field[9] = trusted_certificates */
   0,   /* field[0] = version */
 };
-static const ProtobufCIntRange carillon__v1__notice_settings__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__notice_settings__number_ranges[2 + 1] =
 {
   { 3, 0 },
-  { 0, 12 }
+  { 20, 13 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor carillon__v1__notice_settings__descriptor =
 {
@@ -283,11 +374,113 @@ const ProtobufCMessageDescriptor carillon__v1__notice_settings__descriptor =
   "Carillon__V1__NoticeSettings",
   "carillon.v1",
   sizeof(Carillon__V1__NoticeSettings),
-  12,
+  18,
   carillon__v1__notice_settings__field_descriptors,
   carillon__v1__notice_settings__field_indices_by_name,
-  1,  carillon__v1__notice_settings__number_ranges,
+  2,  carillon__v1__notice_settings__number_ranges,
   (ProtobufCMessageInit) carillon__v1__notice_settings__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__notice_channel__headers_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeChannel__HeadersEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeChannel__HeadersEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__notice_channel__headers_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__notice_channel__headers_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__notice_channel__headers_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.NoticeChannel.HeadersEntry",
+  "HeadersEntry",
+  "Carillon__V1__NoticeChannel__HeadersEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__NoticeChannel__HeadersEntry),
+  2,
+  carillon__v1__notice_channel__headers_entry__field_descriptors,
+  carillon__v1__notice_channel__headers_entry__field_indices_by_name,
+  1,  carillon__v1__notice_channel__headers_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__notice_channel__headers_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__notice_channel__header_secrets_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeChannel__HeaderSecretsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeChannel__HeaderSecretsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__notice_channel__header_secrets_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__notice_channel__header_secrets_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__notice_channel__header_secrets_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.NoticeChannel.HeaderSecretsEntry",
+  "HeaderSecretsEntry",
+  "Carillon__V1__NoticeChannel__HeaderSecretsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__NoticeChannel__HeaderSecretsEntry),
+  2,
+  carillon__v1__notice_channel__header_secrets_entry__field_descriptors,
+  carillon__v1__notice_channel__header_secrets_entry__field_indices_by_name,
+  1,  carillon__v1__notice_channel__header_secrets_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__notice_channel__header_secrets_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue carillon__v1__notice_channel__format__enum_values_by_number[3] =
@@ -320,7 +513,7 @@ const ProtobufCEnumDescriptor carillon__v1__notice_channel__format__descriptor =
   carillon__v1__notice_channel__format__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__notice_channel__field_descriptors[16] =
+static const ProtobufCFieldDescriptor carillon__v1__notice_channel__field_descriptors[20] =
 {
   {
     "name",
@@ -467,6 +660,42 @@ static const ProtobufCFieldDescriptor carillon__v1__notice_channel__field_descri
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "headers",
+    13,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__NoticeChannel, n_headers),
+    offsetof(Carillon__V1__NoticeChannel, headers),
+    &carillon__v1__notice_channel__headers_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "header_secrets",
+    14,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__NoticeChannel, n_header_secrets),
+    offsetof(Carillon__V1__NoticeChannel, header_secrets),
+    &carillon__v1__notice_channel__header_secrets_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "body_template",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeChannel, body_template),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -514,31 +743,46 @@ static const ProtobufCFieldDescriptor carillon__v1__notice_channel__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "separate",
+    21,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeChannel, separate),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__notice_channel__field_indices_by_name[] = {
   4,   /* field[4] = addresses */
   9,   /* field[9] = all_jobs */
-  12,   /* field[12] = create_time */
-  14,   /* field[14] = creator */
+  14,   /* field[14] = body_template */
+  15,   /* field[15] = create_time */
+  17,   /* field[17] = creator */
   3,   /* field[3] = description */
   7,   /* field[7] = format */
+  13,   /* field[13] = header_secrets */
+  12,   /* field[12] = headers */
   1,   /* field[1] = id */
   10,   /* field[10] = modules */
   0,   /* field[0] = name */
   11,   /* field[11] = on */
+  19,   /* field[19] = separate */
   8,   /* field[8] = signing_secret */
-  13,   /* field[13] = update_time */
+  16,   /* field[16] = update_time */
   5,   /* field[5] = url */
   6,   /* field[6] = url_secret */
   2,   /* field[2] = version */
-  15,   /* field[15] = warnings */
+  18,   /* field[18] = warnings */
 };
-static const ProtobufCIntRange carillon__v1__notice_channel__number_ranges[3 + 1] =
+static const ProtobufCIntRange carillon__v1__notice_channel__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 16, 12 },
-  { 19, 14 },
-  { 0, 16 }
+  { 19, 17 },
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor carillon__v1__notice_channel__descriptor =
 {
@@ -548,30 +792,34 @@ const ProtobufCMessageDescriptor carillon__v1__notice_channel__descriptor =
   "Carillon__V1__NoticeChannel",
   "carillon.v1",
   sizeof(Carillon__V1__NoticeChannel),
-  16,
+  20,
   carillon__v1__notice_channel__field_descriptors,
   carillon__v1__notice_channel__field_indices_by_name,
-  3,  carillon__v1__notice_channel__number_ranges,
+  2,  carillon__v1__notice_channel__number_ranges,
   (ProtobufCMessageInit) carillon__v1__notice_channel__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__job_notice__state__enum_values_by_number[5] =
+static const ProtobufCEnumValue carillon__v1__job_notice__state__enum_values_by_number[7] =
 {
   { "STATE_UNSPECIFIED", "CARILLON__V1__JOB_NOTICE__STATE__STATE_UNSPECIFIED", 0 },
   { "WAITING", "CARILLON__V1__JOB_NOTICE__STATE__WAITING", 1 },
   { "SENDING", "CARILLON__V1__JOB_NOTICE__STATE__SENDING", 2 },
   { "DELIVERED", "CARILLON__V1__JOB_NOTICE__STATE__DELIVERED", 3 },
   { "DISCARDED", "CARILLON__V1__JOB_NOTICE__STATE__DISCARDED", 4 },
+  { "REJECTED", "CARILLON__V1__JOB_NOTICE__STATE__REJECTED", 5 },
+  { "SUPERSEDED", "CARILLON__V1__JOB_NOTICE__STATE__SUPERSEDED", 6 },
 };
 static const ProtobufCIntRange carillon__v1__job_notice__state__value_ranges[] = {
-{0, 0},{0, 5}
+{0, 0},{0, 7}
 };
-static const ProtobufCEnumValueIndex carillon__v1__job_notice__state__enum_values_by_name[5] =
+static const ProtobufCEnumValueIndex carillon__v1__job_notice__state__enum_values_by_name[7] =
 {
   { "DELIVERED", 3 },
   { "DISCARDED", 4 },
+  { "REJECTED", 5 },
   { "SENDING", 2 },
   { "STATE_UNSPECIFIED", 0 },
+  { "SUPERSEDED", 6 },
   { "WAITING", 1 },
 };
 const ProtobufCEnumDescriptor carillon__v1__job_notice__state__descriptor =
@@ -581,15 +829,15 @@ const ProtobufCEnumDescriptor carillon__v1__job_notice__state__descriptor =
   "State",
   "Carillon__V1__JobNotice__State",
   "carillon.v1",
-  5,
+  7,
   carillon__v1__job_notice__state__enum_values_by_number,
-  5,
+  7,
   carillon__v1__job_notice__state__enum_values_by_name,
   1,
   carillon__v1__job_notice__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptors[25] =
+static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptors[26] =
 {
   {
     "id",
@@ -891,6 +1139,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "shortened",
+    28,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobNotice, shortened),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_notice__field_indices_by_name[] = {
   8,   /* field[8] = attempt */
@@ -915,6 +1175,7 @@ static const unsigned carillon__v1__job_notice__field_indices_by_name[] = {
   10,   /* field[10] = reason */
   17,   /* field[17] = recipient */
   16,   /* field[16] = reminder */
+  25,   /* field[25] = shortened */
   18,   /* field[18] = state */
   4,   /* field[4] = time */
   20,   /* field[20] = tries */
@@ -923,7 +1184,7 @@ static const ProtobufCIntRange carillon__v1__job_notice__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 20, 17 },
-  { 0, 25 }
+  { 0, 26 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor =
 {
@@ -933,7 +1194,7 @@ const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor =
   "Carillon__V1__JobNotice",
   "carillon.v1",
   sizeof(Carillon__V1__JobNotice),
-  25,
+  26,
   carillon__v1__job_notice__field_descriptors,
   carillon__v1__job_notice__field_indices_by_name,
   2,  carillon__v1__job_notice__number_ranges,
@@ -1508,7 +1769,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_notices_response__descriptor
   (ProtobufCMessageInit) carillon__v1__list_notices_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__discard_notices_request__field_descriptors[1] =
+static const ProtobufCFieldDescriptor carillon__v1__discard_notices_request__field_descriptors[2] =
 {
   {
     "recipient",
@@ -1522,14 +1783,27 @@ static const ProtobufCFieldDescriptor carillon__v1__discard_notices_request__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "rejected_only",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DiscardNoticesRequest, rejected_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__discard_notices_request__field_indices_by_name[] = {
   0,   /* field[0] = recipient */
+  1,   /* field[1] = rejected_only */
 };
 static const ProtobufCIntRange carillon__v1__discard_notices_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor carillon__v1__discard_notices_request__descriptor =
 {
@@ -1539,7 +1813,7 @@ const ProtobufCMessageDescriptor carillon__v1__discard_notices_request__descript
   "Carillon__V1__DiscardNoticesRequest",
   "carillon.v1",
   sizeof(Carillon__V1__DiscardNoticesRequest),
-  1,
+  2,
   carillon__v1__discard_notices_request__field_descriptors,
   carillon__v1__discard_notices_request__field_indices_by_name,
   1,  carillon__v1__discard_notices_request__number_ranges,

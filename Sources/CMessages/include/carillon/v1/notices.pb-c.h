@@ -23,6 +23,8 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Carillon__V1__NoticeSettings Carillon__V1__NoticeSettings;
 typedef struct Carillon__V1__NoticeChannel Carillon__V1__NoticeChannel;
+typedef struct Carillon__V1__NoticeChannel__HeadersEntry Carillon__V1__NoticeChannel__HeadersEntry;
+typedef struct Carillon__V1__NoticeChannel__HeaderSecretsEntry Carillon__V1__NoticeChannel__HeaderSecretsEntry;
 typedef struct Carillon__V1__JobNotice Carillon__V1__JobNotice;
 typedef struct Carillon__V1__GetNoticeSettingsRequest Carillon__V1__GetNoticeSettingsRequest;
 typedef struct Carillon__V1__UpdateNoticeSettingsRequest Carillon__V1__UpdateNoticeSettingsRequest;
@@ -53,7 +55,9 @@ typedef enum _Carillon__V1__JobNotice__State {
   CARILLON__V1__JOB_NOTICE__STATE__WAITING = 1,
   CARILLON__V1__JOB_NOTICE__STATE__SENDING = 2,
   CARILLON__V1__JOB_NOTICE__STATE__DELIVERED = 3,
-  CARILLON__V1__JOB_NOTICE__STATE__DISCARDED = 4
+  CARILLON__V1__JOB_NOTICE__STATE__DISCARDED = 4,
+  CARILLON__V1__JOB_NOTICE__STATE__REJECTED = 5,
+  CARILLON__V1__JOB_NOTICE__STATE__SUPERSEDED = 6
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB_NOTICE__STATE)
 } Carillon__V1__JobNotice__State;
 
@@ -75,10 +79,38 @@ struct  Carillon__V1__NoticeSettings
   ProtobufCBinaryData trusted_certificates;
   ProtobufCBinaryData proxy;
   Google__Protobuf__Duration *timeout;
+  ProtobufCBinaryData mail_domain;
+  ProtobufCBinaryData heartbeat_url;
+  ProtobufCBinaryData heartbeat_url_secret;
+  Google__Protobuf__Duration *heartbeat_interval;
+  Google__Protobuf__Timestamp *heartbeat_success_time;
+  ProtobufCBinaryData heartbeat_error;
 };
 #define CARILLON__V1__NOTICE_SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notice_settings__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, NULL }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, {0,NULL} }
+
+
+struct  Carillon__V1__NoticeChannel__HeadersEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__NOTICE_CHANNEL__HEADERS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notice_channel__headers_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__NoticeChannel__HeaderSecretsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__NOTICE_CHANNEL__HEADER_SECRETS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notice_channel__header_secrets_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__NoticeChannel
@@ -99,6 +131,12 @@ struct  Carillon__V1__NoticeChannel
   ProtobufCBinaryData *modules;
   size_t n_on;
   Carillon__V1__NotifyPolicy__Kind *on;
+  size_t n_headers;
+  Carillon__V1__NoticeChannel__HeadersEntry **headers;
+  size_t n_header_secrets;
+  Carillon__V1__NoticeChannel__HeaderSecretsEntry **header_secrets;
+  ProtobufCBinaryData body_template;
+  protobuf_c_boolean separate;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   ProtobufCBinaryData creator;
@@ -107,7 +145,7 @@ struct  Carillon__V1__NoticeChannel
 };
 #define CARILLON__V1__NOTICE_CHANNEL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notice_channel__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__NOTICE_CHANNEL__FORMAT__FORMAT_UNSPECIFIED, {0,NULL}, 0, 0,NULL, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__NOTICE_CHANNEL__FORMAT__FORMAT_UNSPECIFIED, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__JobNotice
@@ -138,10 +176,11 @@ struct  Carillon__V1__JobNotice
   Google__Protobuf__Timestamp *next_try_time;
   Google__Protobuf__Timestamp *end_time;
   ProtobufCBinaryData job_id;
+  protobuf_c_boolean shortened;
 };
 #define CARILLON__V1__JOB_NOTICE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_notice__descriptor) \
-    , {0,NULL}, CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, 0, {0,NULL}, CARILLON__V1__JOB_NOTICE__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, NULL, NULL, {0,NULL} }
+    , {0,NULL}, CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, 0, {0,NULL}, CARILLON__V1__JOB_NOTICE__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, NULL, NULL, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__GetNoticeSettingsRequest
@@ -265,10 +304,11 @@ struct  Carillon__V1__DiscardNoticesRequest
 {
   ProtobufCMessage base;
   ProtobufCBinaryData recipient;
+  protobuf_c_boolean rejected_only;
 };
 #define CARILLON__V1__DISCARD_NOTICES_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__discard_notices_request__descriptor) \
-    , {0,NULL} }
+    , {0,NULL}, 0 }
 
 
 struct  Carillon__V1__DiscardNoticesResponse
@@ -304,6 +344,12 @@ struct  Carillon__V1__TestNoticeResponse
 /* Carillon__V1__NoticeSettings methods */
 void   carillon__v1__notice_settings__init
                      (Carillon__V1__NoticeSettings         *message);
+/* Carillon__V1__NoticeChannel__HeadersEntry methods */
+void   carillon__v1__notice_channel__headers_entry__init
+                     (Carillon__V1__NoticeChannel__HeadersEntry         *message);
+/* Carillon__V1__NoticeChannel__HeaderSecretsEntry methods */
+void   carillon__v1__notice_channel__header_secrets_entry__init
+                     (Carillon__V1__NoticeChannel__HeaderSecretsEntry         *message);
 /* Carillon__V1__NoticeChannel methods */
 void   carillon__v1__notice_channel__init
                      (Carillon__V1__NoticeChannel         *message);
@@ -356,6 +402,12 @@ void   carillon__v1__test_notice_response__init
 
 typedef void (*Carillon__V1__NoticeSettings_Closure)
                  (const Carillon__V1__NoticeSettings *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__NoticeChannel__HeadersEntry_Closure)
+                 (const Carillon__V1__NoticeChannel__HeadersEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__NoticeChannel__HeaderSecretsEntry_Closure)
+                 (const Carillon__V1__NoticeChannel__HeaderSecretsEntry *message,
                   void *closure_data);
 typedef void (*Carillon__V1__NoticeChannel_Closure)
                  (const Carillon__V1__NoticeChannel *message,
@@ -413,6 +465,8 @@ typedef void (*Carillon__V1__TestNoticeResponse_Closure)
 
 extern const ProtobufCMessageDescriptor carillon__v1__notice_settings__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__notice_channel__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__notice_channel__headers_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__notice_channel__header_secrets_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__notice_channel__format__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__job_notice__state__descriptor;
