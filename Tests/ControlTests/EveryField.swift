@@ -11,6 +11,7 @@ enum EveryField {
     "target.count": "one flag sets it with the mode",
     "rate.permits": "one flag sets it with the period; see LimitFlagTests",
     "rate.period": "one flag sets it with the permits",
+    "import_record": "only 'clusterctl import' writes it",
     "force": "an enqueue lacks it; see RequestFlagTests",
     "approval.by": "its flag also removes the whole rule",
     "deduplication.conflict": "its flag also removes the whole rule",

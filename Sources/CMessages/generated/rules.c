@@ -1966,6 +1966,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
   {65535, 22, 4, 8, 0},
+  {10, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -4510,6 +4511,7 @@ const char *const carillon_field_names[] = {
   "keep_background",
   "success_exit_codes",
   "health",
+  "import_record",
   NULL,
   "name",
   "job",
@@ -5384,105 +5386,105 @@ const carillon_message_rule carillon_message_rules[] = {
   {1893, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
   {1895, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
   {1897, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {1899, 65, 65535, 0, 0}, /* carillon.v1.Job */
-  {1964, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
-  {1969, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1972, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1975, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1978, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1980, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1986, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1991, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {1999, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2004, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2028, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2033, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2036, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2039, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2047, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2052, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2057, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2060, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2064, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2076, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2081, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2083, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2089, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2094, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2097, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2101, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2115, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2120, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2122, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2129, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2133, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2135, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2138, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2144, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2150, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2152, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2154, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2157, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2162, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2185, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2193, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2200, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2204, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2214, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2219, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2227, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2229, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2233, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2242, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2244, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2249, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2253, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2256, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2260, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2265, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2269, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2272, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2275, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2282, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2288, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2313, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2335, 29, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2364, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2364, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2369, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2372, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2374, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2377, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2380, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2385, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2389, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2395, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2398, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2401, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2403, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2405, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2407, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2428, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2431, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2433, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2438, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2441, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2446, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2450, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2452, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2454, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2458, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2462, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2467, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2470, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2474, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2479, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2481, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2485, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2530, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2530, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2535, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2538, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1899, 66, 65535, 0, 0}, /* carillon.v1.Job */
+  {1965, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
+  {1970, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1973, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1976, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1979, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1981, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1987, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1992, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2000, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2005, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2029, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2034, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2037, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2040, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2048, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2053, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2058, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2061, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2065, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2077, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2082, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2084, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2090, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2095, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2098, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2102, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2116, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2121, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2123, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2130, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2134, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2136, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2139, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2145, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2151, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2153, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2155, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2158, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2163, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2186, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2194, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2201, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2205, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2215, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2220, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2228, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2230, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2234, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2243, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2245, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2250, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2254, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2257, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2261, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2266, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2270, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2273, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2276, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2283, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2289, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2314, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2336, 29, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2365, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2365, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2370, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2373, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2375, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2378, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2381, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2386, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2390, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2396, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2399, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2402, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2404, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2406, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2408, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2429, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2432, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2434, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2439, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2442, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2447, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2451, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2453, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2455, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2459, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2463, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2468, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2471, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2475, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2480, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2482, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2486, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2531, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2531, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2536, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2539, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6124,24 +6126,24 @@ const char *const carillon_field_deprecations[] = {
   [1428] = "A cluster is known by its id in `cluster`.",
   [1534] = "The event `zones.updated` has the time.",
   [1555] = "Each stop is an event `listener.stopped`.",
-  [2175] = "Use `Job.isolation`.",
-  [2180] = "Use `Job.labels`.",
-  [2188] = "Use `Job.description`.",
-  [2492] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2176] = "Use `Job.isolation`.",
+  [2181] = "Use `Job.labels`.",
+  [2189] = "Use `Job.description`.",
   [2493] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2494] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2494] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
   [2495] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2509] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
-  [2514] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2496] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2510] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
   [2515] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2516] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
-  [2518] = "Use `queue_depth`, or `depth_limit` of a queue.",
-  [2519] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
-  [2520] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
-  [2521] = "Use `retention`.",
+  [2516] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2517] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
+  [2519] = "Use `queue_depth`, or `depth_limit` of a queue.",
+  [2520] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
+  [2521] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
   [2522] = "Use `retention`.",
-  [2526] = "Due times would depend on which node leads. Call UpdateZones.",
-  [2541] = NULL,
+  [2523] = "Use `retention`.",
+  [2527] = "Due times would depend on which node leads. Call UpdateZones.",
+  [2542] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

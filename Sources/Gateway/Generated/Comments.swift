@@ -618,6 +618,7 @@ enum Comments {
     carillon.v1.Job.steps Instead of `handler`: other jobs, each of which runs after those that it needs. At most 100.
     carillon.v1.Job.keep_background The attempt ends when its command exits, and the processes that it started in the background keep running, as they do under cron. It cannot be combined with `wait_for_background` or a sandbox.
     carillon.v1.Job.success_exit_codes Exit codes from 1 to 255 that count as success, in addition to 0.
+    carillon.v1.Job.import_record Written by `clusterctl import`: hashes of what it last imported, by which the next import tells a change in the file from an operator's edit. Other clients pass it on unchanged. A job that has it and was created disabled can be tried: its schedules are skipped, but a run that somebody requests starts.
     carillon.v1.Job.next_run_time Output only.
     carillon.v1.Job.bundle Of the bundle that the newest executions use.
     carillon.v1.Job.usual_duration The median of the last five attempts that completed.

@@ -46,7 +46,12 @@ enum Admission {
   ) -> WaitReason? {
     let current = table.jobs[Int(job)].current
     guard current >= 0 else { return .jobOutOfService }
-    guard table.versions[Int(current)].definition.isEnabled else { return .jobDisabled }
+    if !table.versions[Int(current)].definition.isEnabled {
+      // An imported job that was created disabled can be tried by hand, unless somebody has disabled it too.
+      guard table.versions[Int(current)].definition.policy.isImported,
+        table.jobs[Int(job)].disableRecord == nil
+      else { return .jobDisabled }
+    }
     guard table.jobs[Int(job)].deletion.allowsStarts else { return .jobOutOfService }
     if table.jobs[Int(job)].isFrozen { return .frozen }
     let limit = Int(table.versions[Int(current)].definition.concurrency)

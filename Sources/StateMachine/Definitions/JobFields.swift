@@ -114,6 +114,9 @@ extension FieldTable<Job> {
     JobField(
       "labels", \.labels,
       manifest: .init("labels", .labels, "none", "by which lists find it", since: .functions)),
+    JobField(
+      "import_record", \.importRecord, since: .health,
+      check: { record, field throws(Refusal) in try Bounds.check(text: record, field, 16 << 10) }),
   ]
 
   private static let resources: [JobField] = [

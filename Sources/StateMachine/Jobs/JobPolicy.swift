@@ -12,6 +12,8 @@ public struct JobPolicy: Hashable, Sendable {
   public var secrets: [SecretReference] = []
   public var notify: NotifyPolicy?
   public var masking: MaskingPolicy?
+  /// Whether `clusterctl import` manages the job. False before machine version 10, which added the record.
+  var isImported = false
   var flow: Boxed<FlowDefinition>?
   var attempts: Boxed<AttemptPolicy>?
   var requests: Boxed<RequestRules>?
@@ -25,6 +27,7 @@ public struct JobPolicy: Hashable, Sendable {
     secrets = job.secrets
     notify = job.notify
     masking = job.masking
+    isImported = !job.importRecord.isEmpty
     flow = FlowDefinition(job).map(Boxed.init)
     attempts = AttemptPolicy.of(job)
     requests = RequestRules(job).map(Boxed.init)

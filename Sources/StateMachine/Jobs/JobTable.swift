@@ -144,6 +144,7 @@ struct JobTable: Sendable {
     var deletion: JobState.Deletion
     var isFrozen: Bool
     var isGated: Bool
+    var hasDisableRecord: Bool
     var running: Int
     var started: ReadyIndex.LastStart
 
@@ -153,6 +154,7 @@ struct JobTable: Sendable {
       deletion = job.deletion
       isFrozen = job.isFrozen
       isGated = job.isGated
+      hasDisableRecord = job.disableRecord != nil
       running = job.running
       started = job.turn
     }

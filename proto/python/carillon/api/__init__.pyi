@@ -4142,6 +4142,7 @@ class Job(_Message):
     steps: _containers.RepeatedCompositeFieldContainer[_api.FlowStep]
     keep_background: _b.bool
     success_exit_codes: _containers.RepeatedScalarFieldContainer[_b.int]
+    import_record: _b.str
     next_run_time: _timestamp.Timestamp
     last_run_time: _timestamp.Timestamp
     last_state: _b.int
@@ -4207,6 +4208,7 @@ class Job(_Message):
         steps: _t.Iterable[_api.FlowStep | _b.dict[_b.str, _t.Any]] | None = ...,
         keep_background: _b.bool | None = ...,
         success_exit_codes: _t.Iterable[_b.int] | None = ...,
+        import_record: _b.str | None = ...,
         next_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_state: _b.int | _b.str | None = ...,

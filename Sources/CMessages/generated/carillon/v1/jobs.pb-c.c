@@ -265,7 +265,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descripto
   (ProtobufCMessageInit) carillon__v1__job__environment_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[64] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[65] =
 {
   {
     "name",
@@ -1035,6 +1035,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[64] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "import_record",
+    65,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, import_record),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1058,6 +1070,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   4,   /* field[4] = handler */
   63,   /* field[63] = health */
   1,   /* field[1] = id */
+  64,   /* field[64] = import_record */
   33,   /* field[33] = indexed_labels */
   36,   /* field[36] = input */
   56,   /* field[56] = isolation */
@@ -1105,7 +1118,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__job__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 64 }
+  { 0, 65 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1115,7 +1128,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  64,
+  65,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   1,  carillon__v1__job__number_ranges,
