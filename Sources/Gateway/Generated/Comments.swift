@@ -185,7 +185,7 @@ enum Comments {
     carillon.v1.Execution.step The step of its parent that it is, or the host of its parent's target that it is for.
     carillon.v1.Execution.disposition Only in the answer of ExecuteJob, if the deduplication of the job has acted.
     carillon.v1.Execution.worker_host The host of `worker`, if the attempt records one: see `Attempt.host`.
-    carillon.v1.Execution.worker_lost_time Set while the execution is RUNNING on a worker that has stopped answering: when it last did.
+    carillon.v1.Execution.worker_lost_time Set while the execution is RUNNING on a worker that has stopped answering: when the cluster noticed that.
     carillon.v1.Waiting Why it waits: computed on read, one reason from a closed list.
     carillon.v1.Waiting.detail One sentence for people.
     carillon.v1.Waiting.on What it waits for: executions, a pool, a queue, a freeze.
