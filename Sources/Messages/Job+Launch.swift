@@ -9,7 +9,8 @@ extension Job {
     let launch = Launch(
       command: command, shell: isCommand ? shell : "", input: isCommand ? input : "",
       environment: environment, directory: directory, user: user,
-      waitForBackground: waitForBackground, isolation: isolation, writablePaths: writablePaths)
+      waitForBackground: waitForBackground, isolation: isolation, writablePaths: writablePaths,
+      keepBackground: keepBackground, successExitCodes: successExitCodes)
     return launch == Launch() ? nil : launch
   }
 }

@@ -7,6 +7,9 @@ public enum WorkerFeature: String, Hashable, Sendable, CaseIterable {
   case secrets
   case masking
   case sandbox
+  /// It can leave a job's background processes running after the attempt.
+  case keepBackground = "keep-background"
+  case successExitCodes = "success-exit-codes"
 
   // Limits that its host enforces.
   case memory

@@ -981,6 +981,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 26, 4, 1, 0},
   {1, 69, 4, 1, 0},
   {1, 142, 4, 0, 0},
+  {10, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -3526,6 +3527,7 @@ const char *const carillon_field_names[] = {
   "events",
   "enqueues",
   "report",
+  "exit_code",
   NULL,
   "execution",
   "token",
@@ -5231,260 +5233,260 @@ const carillon_message_rule carillon_message_rules[] = {
   {953, 10, 9, 0, 0}, /* carillon.v1.ChildResult */
   {963, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
   {968, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {971, 8, 9, 0, 0}, /* carillon.v1.Complete */
-  {979, 16, 9, 0, 0}, /* carillon.v1.Fail */
-  {995, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {999, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {1006, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {1016, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1018, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1022, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {1027, 13, 9, 0, 0}, /* carillon.v1.WorkRequest */
-  {1040, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1042, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1044, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1047, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1055, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1061, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1066, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1068, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1071, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1074, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1078, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1080, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1082, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1086, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1090, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1096, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1100, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1104, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1106, 4, 9, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1110, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1113, 4, 9, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1117, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1120, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1124, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1127, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1131, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1133, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1139, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1144, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1169, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1174, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1179, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1181, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1186, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1224, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1227, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1231, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1233, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1238, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1243, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1248, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1252, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1254, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1258, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1263, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1297, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1300, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1302, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1307, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1310, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1315, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1319, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1328, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1332, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1335, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1337, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1343, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1353, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1356, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1360, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1363, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1410, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1415, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1419, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1426, 31, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1457, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1457, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1461, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1470, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1474, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1479, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1487, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1491, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1493, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1497, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1499, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1503, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1509, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1513, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1519, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1523, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1526, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1530, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1530, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1536, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1558, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1561, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1563, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1568, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1570, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1572, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1578, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1587, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1595, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1601, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1605, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1610, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1613, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1617, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1620, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1627, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1632, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1640, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1649, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1687, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1690, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1692, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1697, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1700, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1705, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1709, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1754, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1757, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1759, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1764, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1767, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1772, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1776, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1780, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1782, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1787, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1792, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1796, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1799, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1802, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1808, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1810, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1812, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1814, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1819, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1824, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1828, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1832, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1835, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1841, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1843, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1848, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1854, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1857, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1861, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1865, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {1884, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {1888, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {1893, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {1895, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {1897, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {1899, 66, 65535, 0, 0}, /* carillon.v1.Job */
-  {1965, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
-  {1970, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1973, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1976, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1979, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1981, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1987, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1992, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2000, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2005, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2029, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2034, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2037, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2040, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2048, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2053, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2058, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2061, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2065, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2077, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2082, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2084, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2090, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2095, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2098, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2102, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2116, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2121, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2123, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2130, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2134, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2136, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2139, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2145, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2151, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2153, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2155, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2158, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2163, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2186, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2194, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2201, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2205, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2215, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2220, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2228, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2230, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2234, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2243, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2245, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2250, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2254, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2257, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2261, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2266, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2270, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2273, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2276, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2283, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2289, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2314, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2336, 29, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2365, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2365, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2370, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2373, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2375, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2378, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2381, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2386, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2390, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2396, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2399, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2402, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2404, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2406, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2408, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2429, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2432, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2434, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2439, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2442, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2447, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2451, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2453, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2455, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2459, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2463, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2468, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2471, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2475, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2480, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2482, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2486, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2531, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2531, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2536, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2539, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {971, 9, 10, 0, 0}, /* carillon.v1.Complete */
+  {980, 16, 9, 0, 0}, /* carillon.v1.Fail */
+  {996, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1000, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {1007, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {1017, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1019, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1023, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {1028, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
+  {1041, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1043, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1045, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1048, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1056, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1062, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1067, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1069, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1072, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1075, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1079, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1081, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1083, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1087, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1091, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1097, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1101, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1105, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1107, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1111, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1114, 4, 9, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1118, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1121, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1125, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1128, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1132, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1134, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1140, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1145, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1170, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1175, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1180, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1182, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1187, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1225, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1228, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1232, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1234, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1239, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1244, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1249, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1253, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1255, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1259, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1264, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1298, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1301, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1303, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1308, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1311, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1316, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1320, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1329, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1333, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1336, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1338, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1344, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1354, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1357, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1361, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1364, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1411, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1416, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1420, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1427, 31, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1458, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1458, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1462, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1471, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1475, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1480, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1488, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1492, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1494, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1498, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1500, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1504, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1510, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1514, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1520, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1524, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1527, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1531, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1531, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1537, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1559, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1562, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1564, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1569, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1571, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1573, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1579, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1588, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1596, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1602, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1606, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1611, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1614, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1618, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1621, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1628, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1633, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1641, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1650, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1688, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1691, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1693, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1698, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1701, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1706, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1710, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1755, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1758, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1760, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1765, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1768, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1773, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1777, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1781, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1783, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1788, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1793, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1797, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1800, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1803, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1809, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1811, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1813, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1815, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1820, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1825, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1829, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1833, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1836, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1842, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1844, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1849, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1855, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1858, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1862, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1866, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {1885, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {1889, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {1894, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {1896, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {1898, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {1900, 66, 65535, 0, 0}, /* carillon.v1.Job */
+  {1966, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
+  {1971, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1974, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1977, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1980, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1982, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1988, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1993, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2001, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2006, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2030, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2035, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2038, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2041, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2049, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2054, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2059, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2062, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2066, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2078, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2083, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2085, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2091, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2096, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2099, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2103, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2117, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2122, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2124, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2131, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2135, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2137, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2140, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2146, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2152, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2154, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2156, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2159, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2164, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2187, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2195, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2202, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2206, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2216, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2221, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2229, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2231, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2235, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2244, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2246, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2251, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2255, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2258, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2262, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2267, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2271, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2274, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2277, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2284, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2290, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2315, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2337, 29, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2366, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2366, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2371, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2374, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2376, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2379, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2382, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2387, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2391, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2397, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2400, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2403, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2405, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2407, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2409, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2430, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2433, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2435, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2440, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2443, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2448, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2452, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2454, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2456, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2460, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2464, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2469, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2472, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2476, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2481, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2483, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2487, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2532, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2532, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2537, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2540, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6108,42 +6110,42 @@ const char *const carillon_field_deprecations[] = {
   [900] = "Send unanswered changes again: none is applied twice.",
   [903] = "Pace logs by the results of their chunks.",
   [936] = "Use the member `event` of a listener's payload.",
-  [1054] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
-  [1155] = "A session belongs to no node.",
-  [1159] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1161] = "Use `create_time` and the events `worker.*`.",
-  [1164] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1188] = "A queue is known by its `name`.",
-  [1198] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
-  [1205] = "A queue begins with its first use. ListAudit says who changed it.",
-  [1369] = "Clients use `address` too.",
-  [1386] = "Use `log_bytes` for the length of the log.",
-  [1387] = "Diagnose compares the clocks.",
-  [1389] = "Use the node's metrics.",
+  [1055] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
+  [1156] = "A session belongs to no node.",
+  [1160] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1162] = "Use `create_time` and the events `worker.*`.",
+  [1165] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1189] = "A queue is known by its `name`.",
+  [1199] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
+  [1206] = "A queue begins with its first use. ListAudit says who changed it.",
+  [1370] = "Clients use `address` too.",
+  [1387] = "Use `log_bytes` for the length of the log.",
+  [1388] = "Diagnose compares the clocks.",
   [1390] = "Use the node's metrics.",
   [1391] = "Use the node's metrics.",
-  [1392] = "Use `log_bytes` for the length of the log.",
-  [1428] = "A cluster is known by its id in `cluster`.",
-  [1534] = "The event `zones.updated` has the time.",
-  [1555] = "Each stop is an event `listener.stopped`.",
-  [2176] = "Use `Job.isolation`.",
-  [2181] = "Use `Job.labels`.",
-  [2189] = "Use `Job.description`.",
-  [2493] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [1392] = "Use the node's metrics.",
+  [1393] = "Use `log_bytes` for the length of the log.",
+  [1429] = "A cluster is known by its id in `cluster`.",
+  [1535] = "The event `zones.updated` has the time.",
+  [1556] = "Each stop is an event `listener.stopped`.",
+  [2177] = "Use `Job.isolation`.",
+  [2182] = "Use `Job.labels`.",
+  [2190] = "Use `Job.description`.",
   [2494] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2495] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2495] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
   [2496] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2510] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
-  [2515] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2497] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2511] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
   [2516] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2517] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
-  [2519] = "Use `queue_depth`, or `depth_limit` of a queue.",
-  [2520] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
-  [2521] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
-  [2522] = "Use `retention`.",
+  [2517] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2518] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
+  [2520] = "Use `queue_depth`, or `depth_limit` of a queue.",
+  [2521] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
+  [2522] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
   [2523] = "Use `retention`.",
-  [2527] = "Due times would depend on which node leads. Call UpdateZones.",
-  [2542] = NULL,
+  [2524] = "Use `retention`.",
+  [2528] = "Due times would depend on which node leads. Call UpdateZones.",
+  [2543] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

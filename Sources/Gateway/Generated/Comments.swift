@@ -333,7 +333,7 @@ enum Comments {
     carillon.v1.Hello.any_handler Any handler of the modules that it can fetch, not only those named.
     carillon.v1.Capabilities What a worker's host can run. It may change during a session.
     carillon.v1.Capabilities.runtimes As in `Job.runtime`. A job with another runtime goes only to a worker that names its handler.
-    carillon.v1.Capabilities.features What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`, and the limits that it enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
+    carillon.v1.Capabilities.features What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`, `keep-background` and `success-exit-codes` (it follows those fields of `Launch`), and the limits that it enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
     carillon.v1.Capabilities.users As whom it can run a handler, its default first; `*` is anybody.
     carillon.v1.Capabilities.boot_id Differs after each boot of its host.
     carillon.v1.Capabilities.boot_time When that was. Of a host that the cluster has not seen, it tells whether a job is older than the boot.
@@ -356,6 +356,7 @@ enum Comments {
     carillon.v1.ChildResult How a child or a needed step ended. One with a target or steps is followed by its hosts or steps.
     carillon.v1.ChildResult.step Empty for a child; `outer/inner` for a step of a step.
     carillon.v1.Complete An attempt that ended well. Events and follow-ups are one entry with it.
+    carillon.v1.Complete.exit_code The exit code of the process, if it is one of `Launch.success_exit_codes`.
     carillon.v1.Fail An attempt that did not.
     carillon.v1.Fail.retry_after Instead of the backoff.
     carillon.v1.Fail.final Do not retry.

@@ -93,7 +93,8 @@ public struct Capabilities: WireMessage {
   /// As in `Job.runtime`. A job with another runtime goes only to a worker that names its handler.
   public var runtimes: [String] = []
   /// What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`,
-  /// and the limits that it enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
+  /// `keep-background` and `success-exit-codes` (it follows those fields of `Launch`), and the limits that it
+  /// enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
   public var features: [String] = []
   /// As whom it can run a handler, its default first; `*` is anybody.
   public var users: [String] = []
@@ -353,8 +354,10 @@ public struct Complete: WireMessage {
   public var events: [EventDraft] = []
   public var enqueues: [EnqueueRequest] = []
   public var report: AttemptReport?
+  /// The exit code of the process, if it is one of `Launch.success_exit_codes`.
+  public var exitCode: Int32 = 0
 
-  public init(execution: String = "", token: UInt64 = 0, result: Bytes = [], contentType: String = "", events: [EventDraft] = [], enqueues: [EnqueueRequest] = [], report: AttemptReport? = nil) {
+  public init(execution: String = "", token: UInt64 = 0, result: Bytes = [], contentType: String = "", events: [EventDraft] = [], enqueues: [EnqueueRequest] = [], report: AttemptReport? = nil, exitCode: Int32 = 0) {
     self.execution = execution
     self.token = token
     self.result = result
@@ -362,6 +365,7 @@ public struct Complete: WireMessage {
     self.events = events
     self.enqueues = enqueues
     self.report = report
+    self.exitCode = exitCode
   }
 
   public init() {}
@@ -2186,6 +2190,7 @@ extension Complete: @unsafe Carried {
     if unsafe c.pointee.report != nil {
       self.report = try unsafe Reading.message(c.pointee.report, "report")
     }
+    self.exitCode = unsafe c.pointee.exit_code
   }
 
   @inline(never)
@@ -2212,6 +2217,7 @@ extension Complete: @unsafe Carried {
     if let report {
       unsafe c.pointee.report = Writing.message(report)
     }
+    unsafe c.pointee.exit_code = exitCode
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2223,6 +2229,7 @@ extension Complete: @unsafe Carried {
     writer.field("events", events)
     writer.field("enqueues", enqueues)
     writer.field("report", report)
+    writer.field("exitCode", exitCode)
     writer.endObject()
   }
 }

@@ -295,7 +295,7 @@ extension Refusal {
           + "schedule, zone, labels, resources, payload_schema, indexed_labels, retention, command, "
           + "shell, input, environment, directory, user, wait_for_background, at_boot, placement, "
           + "rate, pools, fairness_pointer, fairness_weight, "
-          + "isolation, writable_paths, secrets, masking, notify"
+          + "isolation, writable_paths, secrets, masking, notify, keep_background, success_exit_codes"
       case .consumer:
         "mode, filter, max_in_flight, max_deliveries, acknowledge_timeout, backoff, description, job, "
           + "coalesce, reenter, labels; a seek moves it"

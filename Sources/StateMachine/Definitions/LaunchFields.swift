@@ -27,15 +27,27 @@ extension FieldTable<Job> {
     row(
       "wait_for_background", \.waitForBackground, "waitForBackground", .flag, "false",
       "whether an attempt waits for its background processes instead of killing them"),
-    row(
+    keepBackground, successExitCodes,
+  ]
+
+  private static var keepBackground: JobField {
+    var field = row(
       "keep_background", \.keepBackground, "keepBackground", .flag, "false",
       "whether background processes keep running after the command has exited, as under cron",
-      since: .health),
-    row(
+      since: .health)
+    field.check = LaunchCheck.keepBackground(of:_:)
+    return field
+  }
+
+  private static var successExitCodes: JobField {
+    var field = row(
       "success_exit_codes", \.successExitCodes, "successExitCodes",
-      .numbers(AttemptCheck.exitCodes), "none", "exit codes that count as success, in addition to 0",
-      since: .health, check: AttemptCheck.check(exitCodes:_:)),
-  ]
+      .numbers(AttemptCheck.exitCodes), "none",
+      "exit codes that count as success, in addition to 0",
+      since: .health)
+    field.check = LaunchCheck.successExitCodes(of:_:)
+    return field
+  }
 
   private static let placement: [JobField] = [
     row(
@@ -90,7 +102,9 @@ extension FieldTable<Job> {
     row(
       "notify.to", \.notify.orEmpty.to, "notify/to", .texts, "nobody",
       "mail addresses, and names of channels"),
-    row("notify.on", \.notify.orEmpty.on, "notify/on", .choices(), "all", "which notices"),
+    row(
+      "notify.on", \.notify.orEmpty.on, "notify/on", .choices(), "all but `output`",
+      "which notifications are sent"),
     row(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify/longerThan",
       .span(max: NotifyCheck.maxLimit),

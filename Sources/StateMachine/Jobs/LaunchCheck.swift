@@ -65,6 +65,29 @@ enum LaunchCheck {
     try refuseRepeats(in: paths, field)
   }
 
+  /// A handler's directory and bundle are deleted, so its processes could not go on for long.
+  static func keepBackground(of job: Job, _ field: String) throws(Refusal) {
+    guard job.keepBackground else { return }
+    guard job.isCommand else {
+      throw .badLaunch(field, rule: .keepsBackgroundWithoutCommand, text: "")
+    }
+    if job.waitForBackground {
+      throw .badLaunch(field, rule: .keepsAndWaitsForBackground, text: "")
+    }
+    if job.isolation == .sandbox {
+      throw .badLaunch(field, rule: .keepsBackgroundInSandbox, text: "")
+    }
+  }
+
+  static func successExitCodes(of job: Job, _ field: String) throws(Refusal) {
+    guard !job.successExitCodes.isEmpty else { return }
+    try AttemptCheck.check(exitCodes: job.successExitCodes, field)
+    guard job.steps.isEmpty else { throw .exclusive(field, other: "steps") }
+    if let code = job.successExitCodes.first(where: job.retry.orEmpty.finalExitCodes.contains) {
+      throw .badLaunch(field, rule: .successCodeIsFinal, text: String(code))
+    }
+  }
+
   /// Each secret needs a place of its own, which no variable of the job has either.
   static func secrets(of job: Job, _ field: String) throws(Refusal) {
     guard !job.secrets.isEmpty else { return }

@@ -48,6 +48,11 @@ extension Rendering {
     case .user(let user):
       let users = session.capabilities.users.prefix(5).joined(separator: ", ")
       return "may not become the user '\(user)'" + (users.isEmpty ? "" : ", only \(users)")
+    case .feature(.keepBackground):
+      return "cannot keep background processes, which needs a clusterd of release 0.4.0 or later "
+        + "that does not have --worker-isolation sandbox"
+    case .feature(.successExitCodes):
+      return "does not support success exit codes, which need a clusterd of release 0.4.0 or later"
     case .feature(let feature) where session.capabilities.features.isEmpty:
       return
         "does not declare the feature '\(feature.rawValue)', as a clusterd of release 0.3.0 does"

@@ -38,6 +38,8 @@ final class Requirements: Sendable, Hashable {
     {
       parts.features.append(.launch)
     }
+    if job.keepBackground { parts.features.append(.keepBackground) }
+    if !job.successExitCodes.isEmpty { parts.features.append(.successExitCodes) }
     if job.isolation == .sandbox { parts.features.append(.sandbox) }
     if !job.secrets.isEmpty { parts.features.append(.secrets) }
     if job.masking?.rules.isEmpty == false { parts.features.append(.masking) }

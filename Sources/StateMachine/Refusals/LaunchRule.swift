@@ -1,4 +1,4 @@
-/// What is wrong with a text that says how a job's process starts.
+/// What is wrong with a field that says how a job's process starts.
 public enum LaunchRule: UInt8, Hashable, Sendable, CaseIterable {
   case nul = 1
   case blank = 2
@@ -10,4 +10,9 @@ public enum LaunchRule: UInt8, Hashable, Sendable, CaseIterable {
   case userName = 7
   /// The file of one secret would be the folder of another.
   case nestedSecret = 8
+  case keepsAndWaitsForBackground = 9
+  case keepsBackgroundInSandbox = 10
+  case keepsBackgroundWithoutCommand = 11
+  /// An exit code counts both as a success and as a final failure.
+  case successCodeIsFinal = 12
 }

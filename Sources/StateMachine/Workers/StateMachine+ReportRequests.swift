@@ -26,6 +26,7 @@ extension StateMachine {
     report.execution = lease.execution
     report.token = lease.token
     report.result = message.result
+    if version >= .health { report.exitCode = message.exitCode }
     if let details = message.report { report.details = AttemptDetails(details) }
     if !message.contentType.isEmpty {
       try Bounds.check(text: message.contentType, "complete.content_type", 255)

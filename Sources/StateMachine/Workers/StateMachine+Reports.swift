@@ -33,9 +33,11 @@ extension StateMachine {
     guard report.events.isEmpty, report.followUps.isEmpty, flows.isEmpty else {
       return try completeWithSuccessors(report, at: slot, session: session, &output)
     }
+    let attempt = record(
+      of: slot, .completed, by: .complete, exitCode: report.exitCode, details: report.details)
     finish(
-      slot, .completed, last: record(of: slot, .completed, by: .complete, details: report.details),
-      result: report.result, contentType: report.contentType, &output)
+      slot, .completed, last: attempt, result: report.result, contentType: report.contentType,
+      &output)
     return ReportResult(state: .completed)
   }
 
@@ -57,7 +59,8 @@ extension StateMachine {
     }
     // Found before `finish`, which deletes a deleted job together with its last live execution.
     let followUps = report.followUps.isEmpty ? [] : try plan(report.followUps, after: execution)
-    let attempt = record(of: slot, .completed, by: .complete, details: report.details)
+    let attempt = record(
+      of: slot, .completed, by: .complete, exitCode: report.exitCode, details: report.details)
     let waits = waitForChildren(slot, attempt, adding: followUps, &output)
     if !waits {
       finish(

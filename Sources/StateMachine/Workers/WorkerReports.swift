@@ -22,6 +22,7 @@ struct CompletionReport: Sendable {
   var contentType = ""
   var events: [NewEvent] = []
   var followUps: [FollowUp] = []
+  var exitCode: Int32 = 0
   var details = AttemptDetails()
 }
 

@@ -2171,6 +2171,7 @@ class Complete(_Message):
     events: _containers.RepeatedCompositeFieldContainer[_api.EventDraft]
     enqueues: _containers.RepeatedCompositeFieldContainer[_api.EnqueueRequest]
     report: _api.AttemptReport
+    exit_code: _b.int
     def __init__(_self, *,
         execution: _b.str | None = ...,
         token: _b.int | None = ...,
@@ -2179,6 +2180,7 @@ class Complete(_Message):
         events: _t.Iterable[_api.EventDraft | _b.dict[_b.str, _t.Any]] | None = ...,
         enqueues: _t.Iterable[_api.EnqueueRequest | _b.dict[_b.str, _t.Any]] | None = ...,
         report: _api.AttemptReport | _b.dict[_b.str, _t.Any] | None = ...,
+        exit_code: _b.int | None = ...,
     ) -> None: ...
 class Fail(_Message):
     execution: _b.str

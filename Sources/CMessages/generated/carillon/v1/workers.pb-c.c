@@ -2125,7 +2125,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_child_results_response__desc
   (ProtobufCMessageInit) carillon__v1__list_child_results_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__complete__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__complete__field_descriptors[8] =
 {
   {
     "execution",
@@ -2211,12 +2211,25 @@ static const ProtobufCFieldDescriptor carillon__v1__complete__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "exit_code",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Complete, exit_code),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__complete__field_indices_by_name[] = {
   3,   /* field[3] = content_type */
   5,   /* field[5] = enqueues */
   4,   /* field[4] = events */
   0,   /* field[0] = execution */
+  7,   /* field[7] = exit_code */
   6,   /* field[6] = report */
   2,   /* field[2] = result */
   1,   /* field[1] = token */
@@ -2224,7 +2237,7 @@ static const unsigned carillon__v1__complete__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__complete__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__complete__descriptor =
 {
@@ -2234,7 +2247,7 @@ const ProtobufCMessageDescriptor carillon__v1__complete__descriptor =
   "Carillon__V1__Complete",
   "carillon.v1",
   sizeof(Carillon__V1__Complete),
-  7,
+  8,
   carillon__v1__complete__field_descriptors,
   carillon__v1__complete__field_indices_by_name,
   1,  carillon__v1__complete__number_ranges,

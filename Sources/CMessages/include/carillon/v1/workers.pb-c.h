@@ -372,10 +372,11 @@ struct  Carillon__V1__Complete
   size_t n_enqueues;
   Carillon__V1__EnqueueRequest **enqueues;
   Carillon__V1__AttemptReport *report;
+  int32_t exit_code;
 };
 #define CARILLON__V1__COMPLETE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__complete__descriptor) \
-    , {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL }
+    , {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0 }
 
 
 typedef enum {
