@@ -1009,6 +1009,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
+  {10, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -3555,6 +3556,7 @@ const char *const carillon_field_names[] = {
   "unenforced",
   "log_bytes",
   "log_dropped_bytes",
+  "no_output",
   NULL,
   "execution",
   "attempt",
@@ -5234,259 +5236,259 @@ const carillon_message_rule carillon_message_rules[] = {
   {963, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
   {968, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
   {971, 9, 10, 0, 0}, /* carillon.v1.Complete */
-  {980, 16, 9, 0, 0}, /* carillon.v1.Fail */
+  {980, 16, 10, 0, 0}, /* carillon.v1.Fail */
   {996, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1000, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {1007, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {1017, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1019, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1023, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {1028, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
-  {1041, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1043, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1045, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1048, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1056, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1062, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1067, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1069, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1072, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1075, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1079, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1081, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1083, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1087, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1091, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1097, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1101, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1105, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1107, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1111, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1114, 4, 9, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1118, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1121, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1125, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1128, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1132, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1134, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1140, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1145, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1170, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1175, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1180, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1182, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1187, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1225, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1228, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1232, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1234, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1239, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1244, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1249, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1253, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1255, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1259, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1264, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1298, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1301, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1303, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1308, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1311, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1316, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1320, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1329, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1333, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1336, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1338, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1344, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1354, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1357, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1361, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1364, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1411, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1416, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1420, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1427, 31, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1458, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1458, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1462, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1471, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1475, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1480, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1488, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1492, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1494, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1498, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1500, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1504, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1510, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1514, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1520, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1524, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1527, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1531, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1531, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1537, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1559, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1562, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1564, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1569, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1571, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1573, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1579, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1588, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1596, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1602, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1606, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1611, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1614, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1618, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1621, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1628, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1633, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1641, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1650, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1688, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1691, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1693, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1698, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1701, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1706, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1710, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1755, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1758, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1760, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1765, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1768, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1773, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1777, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1781, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1783, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1788, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1793, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1797, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1800, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1803, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1809, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1811, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1813, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1815, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1820, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1825, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1829, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1833, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1836, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1842, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1844, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1849, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1855, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1858, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1862, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1866, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {1885, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {1889, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {1894, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {1896, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {1898, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {1900, 66, 65535, 0, 0}, /* carillon.v1.Job */
-  {1966, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
-  {1971, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1974, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1977, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1980, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1982, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1988, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1993, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2001, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2006, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2030, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2035, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2038, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2041, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2049, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2054, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2059, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2062, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2066, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2078, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2083, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2085, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2091, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2096, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2099, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2103, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2117, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2122, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2124, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2131, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2135, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2137, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2140, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2146, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2152, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2154, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2156, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2159, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2164, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2187, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2195, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2202, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2206, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2216, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2221, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2229, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2231, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2235, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2244, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2246, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2251, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2255, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2258, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2262, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2267, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2271, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2274, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2277, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2284, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2290, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2315, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2337, 29, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2366, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2366, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2371, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2374, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2376, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2379, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2382, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2387, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2391, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2397, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2400, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2403, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2405, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2407, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2409, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2430, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2433, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2435, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2440, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2443, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2448, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2452, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2454, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2456, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2460, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2464, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2469, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2472, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2476, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2481, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2483, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2487, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2532, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2532, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2537, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2540, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1000, 8, 10, 0, 0}, /* carillon.v1.AttemptReport */
+  {1008, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {1018, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1020, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1024, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {1029, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
+  {1042, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1044, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1046, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1049, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1057, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1063, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1068, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1070, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1073, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1076, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1080, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1082, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1084, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1088, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1092, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1098, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1102, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1106, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1108, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1112, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1115, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1119, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1122, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1126, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1129, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1133, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1135, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1141, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1146, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1171, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1176, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1181, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1183, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1188, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1226, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1229, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1233, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1235, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1240, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1245, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1250, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1254, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1256, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1260, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1265, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1299, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1302, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1304, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1309, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1312, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1317, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1321, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1330, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1334, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1337, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1339, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1345, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1355, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1358, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1362, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1365, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1412, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1417, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1421, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1428, 31, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1459, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1459, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1463, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1472, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1476, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1481, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1489, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1493, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1495, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1499, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1501, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1505, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1511, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1515, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1521, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1525, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1528, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1532, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1532, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1538, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1560, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1563, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1565, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1570, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1572, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1574, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1580, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1589, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1597, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1603, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1607, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1612, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1615, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1619, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1622, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1629, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1634, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1642, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1651, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1689, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1692, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1694, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1699, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1702, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1707, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1711, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1756, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1759, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1761, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1766, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1769, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1774, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1778, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1782, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1784, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1789, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1794, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1798, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1801, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1804, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1810, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1812, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1814, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1816, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1821, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1826, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1830, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1834, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1837, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1843, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1845, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1850, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1856, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1859, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1863, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1867, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {1886, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {1890, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {1895, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {1897, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {1899, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {1901, 66, 65535, 0, 0}, /* carillon.v1.Job */
+  {1967, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
+  {1972, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1975, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1978, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1981, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1983, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1989, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1994, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2002, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2007, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2031, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2036, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2039, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2042, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2050, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2055, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2060, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2063, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2067, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2079, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2084, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2086, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2092, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2097, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2100, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2104, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2118, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2123, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2125, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2132, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2136, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2138, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2141, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2147, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2153, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2155, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2157, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2160, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2165, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2188, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2196, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2203, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2207, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2217, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2222, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2230, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2232, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2236, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2245, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2247, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2252, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2256, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2259, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2263, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2268, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2272, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2275, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2278, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2285, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2291, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2316, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2338, 29, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2367, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2367, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2372, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2375, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2377, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2380, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2383, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2388, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2392, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2398, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2401, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2404, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2406, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2408, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2410, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2431, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2434, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2436, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2441, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2444, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2449, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2453, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2455, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2457, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2461, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2465, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2470, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2473, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2477, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2482, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2484, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2488, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2533, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2533, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2538, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2541, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6110,42 +6112,42 @@ const char *const carillon_field_deprecations[] = {
   [900] = "Send unanswered changes again: none is applied twice.",
   [903] = "Pace logs by the results of their chunks.",
   [936] = "Use the member `event` of a listener's payload.",
-  [1055] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
-  [1156] = "A session belongs to no node.",
-  [1160] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1162] = "Use `create_time` and the events `worker.*`.",
-  [1165] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1189] = "A queue is known by its `name`.",
-  [1199] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
-  [1206] = "A queue begins with its first use. ListAudit says who changed it.",
-  [1370] = "Clients use `address` too.",
-  [1387] = "Use `log_bytes` for the length of the log.",
-  [1388] = "Diagnose compares the clocks.",
-  [1390] = "Use the node's metrics.",
+  [1056] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
+  [1157] = "A session belongs to no node.",
+  [1161] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1163] = "Use `create_time` and the events `worker.*`.",
+  [1166] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1190] = "A queue is known by its `name`.",
+  [1200] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
+  [1207] = "A queue begins with its first use. ListAudit says who changed it.",
+  [1371] = "Clients use `address` too.",
+  [1388] = "Use `log_bytes` for the length of the log.",
+  [1389] = "Diagnose compares the clocks.",
   [1391] = "Use the node's metrics.",
   [1392] = "Use the node's metrics.",
-  [1393] = "Use `log_bytes` for the length of the log.",
-  [1429] = "A cluster is known by its id in `cluster`.",
-  [1535] = "The event `zones.updated` has the time.",
-  [1556] = "Each stop is an event `listener.stopped`.",
-  [2177] = "Use `Job.isolation`.",
-  [2182] = "Use `Job.labels`.",
-  [2190] = "Use `Job.description`.",
-  [2494] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [1393] = "Use the node's metrics.",
+  [1394] = "Use `log_bytes` for the length of the log.",
+  [1430] = "A cluster is known by its id in `cluster`.",
+  [1536] = "The event `zones.updated` has the time.",
+  [1557] = "Each stop is an event `listener.stopped`.",
+  [2178] = "Use `Job.isolation`.",
+  [2183] = "Use `Job.labels`.",
+  [2191] = "Use `Job.description`.",
   [2495] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2496] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2496] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
   [2497] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2511] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
-  [2516] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2498] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2512] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
   [2517] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2518] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
-  [2520] = "Use `queue_depth`, or `depth_limit` of a queue.",
-  [2521] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
-  [2522] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
-  [2523] = "Use `retention`.",
+  [2518] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2519] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
+  [2521] = "Use `queue_depth`, or `depth_limit` of a queue.",
+  [2522] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
+  [2523] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
   [2524] = "Use `retention`.",
-  [2528] = "Due times would depend on which node leads. Call UpdateZones.",
-  [2543] = NULL,
+  [2525] = "Use `retention`.",
+  [2529] = "Due times would depend on which node leads. Call UpdateZones.",
+  [2544] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

@@ -367,6 +367,7 @@ enum Comments {
     carillon.v1.Hold.name Empty is the execution's own; another's is refused.
     carillon.v1.Hold.span At most 24 hours.
     carillon.v1.AttemptReport What the supervisor saw.
+    carillon.v1.AttemptReport.no_output The log has only the worker's own messages, which cause no OUTPUT notification.
     carillon.v1.LogChunk.offset Of the first byte, in uncompressed bytes of the attempt.
     carillon.v1.LogChunk.data Encoded `LogLines`.
     carillon.v1.LogLines What a chunk holds.

@@ -486,14 +486,17 @@ public struct AttemptReport: WireMessage {
   public var unenforced: [String] = []
   public var logBytes: UInt64 = 0
   public var logDroppedBytes: UInt64 = 0
+  /// The log has only the worker's own messages, which cause no OUTPUT notification.
+  public var noOutput: Bool = false
 
-  public init(duration: Timeout? = nil, cpuTime: Timeout? = nil, peakMemoryBytes: UInt64 = 0, unenforced: [String] = [], logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0) {
+  public init(duration: Timeout? = nil, cpuTime: Timeout? = nil, peakMemoryBytes: UInt64 = 0, unenforced: [String] = [], logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, noOutput: Bool = false) {
     self.duration = duration
     self.cpuTime = cpuTime
     self.peakMemoryBytes = peakMemoryBytes
     self.unenforced = unenforced
     self.logBytes = logBytes
     self.logDroppedBytes = logDroppedBytes
+    self.noOutput = noOutput
   }
 
   public init() {}
@@ -609,7 +612,7 @@ public struct ProgressReport: WireMessage {
 public struct WorkRequest: WireMessage {
   public enum Message: Hashable, Sendable {
     case complete(Complete)
-    case fail(Fail)
+    indirect case fail(Fail)
     case credit(WorkRequest.Credit)
     case beat(WorkRequest.Beat)
     case log(LogChunk)
@@ -2438,6 +2441,7 @@ extension AttemptReport: @unsafe Carried {
     }
     self.logBytes = unsafe c.pointee.log_bytes
     self.logDroppedBytes = unsafe c.pointee.log_dropped_bytes
+    self.noOutput = unsafe c.pointee.no_output != 0
   }
 
   @inline(never)
@@ -2456,6 +2460,7 @@ extension AttemptReport: @unsafe Carried {
     }
     unsafe c.pointee.log_bytes = logBytes
     unsafe c.pointee.log_dropped_bytes = logDroppedBytes
+    unsafe c.pointee.no_output = noOutput ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2466,6 +2471,7 @@ extension AttemptReport: @unsafe Carried {
     writer.field("unenforced", unenforced)
     writer.field("logBytes", logBytes)
     writer.field("logDroppedBytes", logDroppedBytes)
+    writer.field("noOutput", noOutput)
     writer.endObject()
   }
 }

@@ -12,6 +12,8 @@ struct AttemptDetails: Hashable, Sendable {
   var unenforced: [String] = []
   var logBytes: UInt64 = 0
   var logDroppedBytes: UInt64 = 0
+  /// Whether the log has only messages of the worker; from machine version 10 on.
+  var hasNoOutput = false
   var host = ""
   var retryDelay = Timeout.zero
 
@@ -23,6 +25,7 @@ struct AttemptDetails: Hashable, Sendable {
   /// A bit above the signal: the host follows the other fields.
   private static let hostMark: UInt64 = 1 << 32
   private static let delayMark: UInt64 = 1 << 33
+  private static let noOutputMark: UInt64 = 1 << 40
 
   init() {}
 
@@ -38,13 +41,15 @@ struct AttemptDetails: Hashable, Sendable {
     }
     logBytes = report.logBytes
     logDroppedBytes = report.logDroppedBytes
+    hasNoOutput = report.noOutput
   }
 
   var isEmpty: Bool { self == AttemptDetails() }
 
   func write(to record: inout RecordWriter) {
     let delayMark = retryDelay == .zero ? 0 : AttemptDetails.delayMark
-    record.number(UInt64(signal) | delayMark | (host.isEmpty ? 0 : AttemptDetails.hostMark))
+    let marks = delayMark | (hasNoOutput ? AttemptDetails.noOutputMark : 0)
+    record.number(UInt64(signal) | marks | (host.isEmpty ? 0 : AttemptDetails.hostMark))
     record.text(reason)
     record.text(handlerVersion)
     record.span(duration)
@@ -60,6 +65,7 @@ struct AttemptDetails: Hashable, Sendable {
   init(from record: inout RecordReader) {
     let first = record.number()
     signal = UInt32(truncatingIfNeeded: first)
+    hasNoOutput = first & AttemptDetails.noOutputMark != 0
     reason = record.text()
     handlerVersion = record.text()
     duration = record.span()

@@ -2237,6 +2237,7 @@ class AttemptReport(_Message):
     unenforced: _containers.RepeatedScalarFieldContainer[_b.str]
     log_bytes: _b.int
     log_dropped_bytes: _b.int
+    no_output: _b.bool
     def __init__(_self, *,
         duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         cpu_time: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
@@ -2244,6 +2245,7 @@ class AttemptReport(_Message):
         unenforced: _t.Iterable[_b.str] | None = ...,
         log_bytes: _b.int | None = ...,
         log_dropped_bytes: _b.int | None = ...,
+        no_output: _b.bool | None = ...,
     ) -> None: ...
 class LogChunk(_Message):
     Compression: _Enum

@@ -2572,7 +2572,7 @@ const ProtobufCMessageDescriptor carillon__v1__hold__descriptor =
   (ProtobufCMessageInit) carillon__v1__hold__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__attempt_report__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__attempt_report__field_descriptors[7] =
 {
   {
     "duration",
@@ -2646,19 +2646,32 @@ static const ProtobufCFieldDescriptor carillon__v1__attempt_report__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "no_output",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AttemptReport, no_output),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__attempt_report__field_indices_by_name[] = {
   1,   /* field[1] = cpu_time */
   0,   /* field[0] = duration */
   4,   /* field[4] = log_bytes */
   5,   /* field[5] = log_dropped_bytes */
+  6,   /* field[6] = no_output */
   2,   /* field[2] = peak_memory_bytes */
   3,   /* field[3] = unenforced */
 };
 static const ProtobufCIntRange carillon__v1__attempt_report__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__attempt_report__descriptor =
 {
@@ -2668,7 +2681,7 @@ const ProtobufCMessageDescriptor carillon__v1__attempt_report__descriptor =
   "Carillon__V1__AttemptReport",
   "carillon.v1",
   sizeof(Carillon__V1__AttemptReport),
-  6,
+  7,
   carillon__v1__attempt_report__field_descriptors,
   carillon__v1__attempt_report__field_indices_by_name,
   1,  carillon__v1__attempt_report__number_ranges,

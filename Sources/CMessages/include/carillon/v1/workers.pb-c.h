@@ -447,10 +447,11 @@ struct  Carillon__V1__AttemptReport
   ProtobufCBinaryData *unenforced;
   uint64_t log_bytes;
   uint64_t log_dropped_bytes;
+  protobuf_c_boolean no_output;
 };
 #define CARILLON__V1__ATTEMPT_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__attempt_report__descriptor) \
-    , NULL, NULL, 0, 0,NULL, 0, 0 }
+    , NULL, NULL, 0, 0,NULL, 0, 0, 0 }
 
 
 struct  Carillon__V1__LogChunk
