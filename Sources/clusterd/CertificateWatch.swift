@@ -3,8 +3,10 @@ import GRPC
 import Logging
 import NIOPosix
 import Sandbox
+import Units
 
-/// Takes the changed certificate files of a worker into use, without a restart.
+/// Takes the changed certificate files of a worker into use, without a restart, and warns before a
+/// certificate expires.
 struct CertificateWatch: Sendable {
   let files: CertificateFiles
   let credentials: TLSCredentials
@@ -15,7 +17,12 @@ struct CertificateWatch: Sendable {
   /// Looks at the files until the task is cancelled.
   func run() async {
     var reloader = CertificateReloader(files, node: nil)
+    var nextWarning = Monotonic.zero
     while (try? await Task.sleep(for: CertificateWatch.interval)) != nil {
+      if BootClock.now >= nextWarning, let warning = expiryWarning(at: HostFiles.wallClock()) {
+        nextWarning = BootClock.now + .hours(24)
+        logger.warning("\(warning)")
+      }
       let last = reloader
       // On a thread that may wait for the disk.
       let polled = try? await NIOThreadPool.singleton.runIfActive {
@@ -31,6 +38,17 @@ struct CertificateWatch: Sendable {
       case .replaced(let set): if set != credentials.current { use(set) }
       }
     }
+  }
+
+  /// The nodes cannot warn about this, because they may have a renewed authority that this host lacks.
+  private func expiryWarning(at now: Instant) -> String? {
+    guard let newest = credentials.current.authorities.max(by: { $0.end < $1.end }) else {
+      return nil
+    }
+    let authority = CertificateInUse(.authority, subject: "", start: newest.start, end: newest.end)
+    guard authority.urgency(at: now) != .fine else { return nil }
+    return "the authority's certificate in \(files.authority) is valid until "
+      + "\(newest.end.description.prefix(10)): replace the file, or join this host again"
   }
 
   private func use(_ set: CertificateSet) {

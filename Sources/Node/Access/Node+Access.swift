@@ -14,6 +14,8 @@ struct AccessWork {
   var ticks: UInt64 = 0
   var adminsEnd = Instant.epoch
   var nextWarning = Monotonic.zero
+  /// The tokens whose renewal is proposed and not answered yet.
+  var renewingTokens: Set<ContentHash> = []
 }
 
 /// Keeps this node's view of access control current, and answers the services' questions about it.

@@ -42,6 +42,7 @@ final class LeasePoll {
         }
         guard node.hasSession(session) else { throw WorkerService.unknownSession }
         try context.checkOwner(of: session, call)
+        node.renewToken(of: call)
         LeasePoll(call, node, session, max(1, Int(request.count))).start(request)
       } catch {
         call.fail(error, at: node.appliedPosition)

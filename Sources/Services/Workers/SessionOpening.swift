@@ -15,6 +15,7 @@ struct SessionOpening {
       do throws(Failure) {
         let hello = try OpenSessionRequest(decoding: call.request).hello ?? Hello()
         let command = Command(try context.header(.openSession, call, method), body: call.request)
+        node.renewToken(of: call)
         guard let id = RecordID(text: hello.session) else { return open(command, hello, call) }
         // A linearizable read, since a new leader may not have applied the session yet.
         node.query(Query(.barrier, []), for: call) { answer in

@@ -102,6 +102,7 @@ final class WorkStream {
         session: session, Int(min(credit.count, WorkStream.creditLimit)),
         lastGrant: request.lastGrant)
     case .beat(let beat):
+      node.renewToken(of: call)
       let sequence = request.sequence
       node.renew(
         session: session, lastGrant: request.lastGrant, held: beat.held.map { RecordID($0.token) }
@@ -201,6 +202,7 @@ final class WorkStream {
         .failedPrecondition, .fieldInvalid, "a stream has one Hello: open another for the next")
     }
     isAnsweringHello = true
+    node.renewToken(of: call)
     guard !hello.session.isEmpty else { return open(hello) }
     let known = try ServiceContext.session(hello.session)
     // A linearizable read, so that a session that was lost a moment ago does not seem to live.

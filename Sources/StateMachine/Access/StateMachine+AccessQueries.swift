@@ -6,9 +6,13 @@ extension StateMachine {
     let page = try Page(
       of: listName("tokens"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["principal"])
+    func message(_ token: TokenRecord) -> Token {
+      var message = token.message
+      message.renewable = version >= .health && access.isRenewable(token, at: time)
+      return message
+    }
     let selected = page.select(
-      access.tokens, key: { $0.id.rawValue }, { $0.message }, { token, _ in .text(token.principal) }
-    )
+      access.tokens, key: { $0.id.rawValue }, message, { token, _ in .text(token.principal) })
     return .answer(
       ListTokensResponse(tokens: selected.messages, nextPageToken: selected.token).encoded())
   }

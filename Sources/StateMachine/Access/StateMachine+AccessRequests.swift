@@ -47,6 +47,9 @@ extension StateMachine {
   ) throws(Refusal) -> CreateTokenResponse {
     var token = try AccessReading.token(request, at: time)
     token.creator = command.principal
+    // A certificate's grant is never renewed.
+    token.hasFixedExpiry =
+      version >= .health && token.secretHash != nil && request.token?.fixedExpiry == true
     var response = CreateTokenResponse()
     if let binding = request.binding {
       response.binding = try add(binding, command, to: &change).message
@@ -88,8 +91,8 @@ extension StateMachine {
       token.previous = token.secretHash
       token.previousEnd = min(token.end, time + overlap)
       token.credential = .token(hash)
-      token.end = time + (lifetime ?? token.end - token.issued)
-      token.issued = time
+      token.end = time + (lifetime ?? token.lifetime)
+      (token.issued, token.renewed) = (time, nil)
       var change = AccessChange(access)
       change.put(token)
       // Whoever has stolen the old secret must not keep a sign-in beyond the overlap.

@@ -180,6 +180,7 @@ extension StateMachine {
     case .revokeToken:
       let request = try read(RevokeTokenRequest.self)
       return .cluster(request.token.isEmpty ? request.principal : subject(token: request.token))
+    case .renewToken: return .cluster()
     case .signIn, .signOut:
       let request = try command.decode(SignInCommand.init)
       let shown = request.credential.flatMap { access.token($0) }.map { " token=\($0.id)" } ?? ""

@@ -31,6 +31,13 @@ struct TokenRecord: Hashable, Sendable {
   var creator = ""
   /// Set if `SignIn` made it.
   var signIn: SignIn?
+  /// Use by a connected worker does not extend `end`.
+  var hasFixedExpiry = false
+  /// When `end` was last extended; nil if that has not happened since `issued`.
+  var renewed: Instant?
+
+  var validSince: Instant { renewed ?? issued }
+  var lifetime: Timeout { end - validSince }
 
   struct SignIn: Hashable, Sendable {
     /// The token or certificate that it ends with; never another sign-in.
@@ -60,6 +67,8 @@ struct TokenRecord: Hashable, Sendable {
     token.expireTime = end == .distantFuture ? nil : end
     token.previousExpireTime = signIn == nil ? Rendering.time(previousEnd) : nil
     token.parent = signIn?.parent.text ?? ""
+    token.fixedExpiry = hasFixedExpiry
+    token.renewTime = renewed
     token.createTime = issued
     token.creator = creator
     return token
@@ -78,8 +87,10 @@ extension TokenRecord {
     }
     record.time(issued)
     record.time(end)
-    record.flag(previous != nil)
+    // Earlier releases wrote only the lowest bit.
+    record.byte((previous == nil ? 0 : 1) | (hasFixedExpiry ? 2 : 0) | (renewed == nil ? 0 : 4))
     if let previous { record.content(previous) }
+    if let renewed { record.time(renewed) }
     record.time(previousEnd)
     record.text(creator)
     if let signIn {
@@ -98,7 +109,10 @@ extension TokenRecord {
     credential = record.flag() ? .token(record.content()) : .certificate(record.text())
     issued = record.time()
     end = record.time()
-    previous = record.flag() ? record.content() : nil
+    let marks = record.byte()
+    previous = marks & 1 != 0 ? record.content() : nil
+    hasFixedExpiry = marks & 2 != 0
+    renewed = marks & 4 != 0 ? record.time() : nil
     previousEnd = record.time()
     creator = record.text()
     if !record.isAtEnd {

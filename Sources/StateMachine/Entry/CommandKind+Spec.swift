@@ -134,6 +134,7 @@ extension CommandKind {
       Spec("DisableAccess", .admin, AccessStatus.rules, [.clusterWide, .changesAccess])
     case .signIn: Spec("SignIn", .anyone, Token.rules, .changesAccess)
     case .signOut: Spec("SignOut", .anyone, nil, .changesAccess)
+    case .renewToken: Spec(proposedByNodes: .changesAccess)
 
     case .startCancel: Spec("CancelExecutions", .operator, Operation.rules, [])
     case .startDiscard: Spec("DiscardExecutions", .operator, Operation.rules, [])

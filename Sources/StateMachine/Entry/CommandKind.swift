@@ -115,6 +115,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   /// Both are a `SignInCommand`, by Services.
   case signIn = 188
   case signOut = 189
+  /// `RenewTokenCommand`, by the leader.
+  case renewToken = 190
 
   // Operations. Each start is a `StartOperationCommand`, by Services.
   case startCancel = 200

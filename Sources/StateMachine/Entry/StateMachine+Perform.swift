@@ -149,6 +149,7 @@ extension StateMachine {
     case .disableAccess: try disableAccess(command.request(), &output)
     case .signIn: try signIn(command.decode(SignInCommand.init), command, &output)
     case .signOut: try signOut(command.decode(SignInCommand.init), &output)
+    case .renewToken: try renewToken(command.decode(RenewTokenCommand.init), command, &output)
     case .recordAudit: try recordAudit(command.decode(AuditCommand.init(decoding:)))
 
     case .startCancel, .startDiscard, .startRequeue, .startPurge, .startReprioritize,

@@ -223,6 +223,9 @@ method(
     under("binding", BINDING)
     | {
         "token.principal": Acts(),
+        "token.fixed_expiry": Tested(
+            "StateMachineTests/TokenRenewalTests.swift:fixedExpirySurvivesARestartAndARotation"
+        ),
         "token.subject": Acts(lambda w: f"CN={w.name}", given={"secret_hash": None}),
         "lifetime": DECADE,
         "secret_hash": Acts(),

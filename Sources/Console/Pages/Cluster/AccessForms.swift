@@ -16,6 +16,9 @@ enum AccessForms {
         Field(
           "lifetime", "A new token, valid for so many days", .number, "90",
           hint: "Empty makes no token."),
+        Field(
+          "fixed_expiry", "Fixed expiry", .checkbox,
+          hint: "Otherwise a worker's token is renewed while the worker is connected."),
       ]
       + narrowings.map { Field($0, $1, hint: "With commas between them.").under("Only over some") }
     var form = Form("Grant a role", fields, visit, back: .access)
@@ -23,6 +26,7 @@ enum AccessForms {
     form.command = Command("access grant", form["principal"], form["role"].lowercased())
       .options("module", form.values.list("modules")).options("queue", form.values.list("queues"))
       .options("name", form.values.list("names")).option("days", form["lifetime"]).flag("new-token")
+      .flag("fixed-expiry", if: form.values.flag("fixed_expiry"))
     // The command gives a principal without a token one in any case.
     if UInt16(form.values.text("lifetime")) ?? 0 == 0 { form.command = nil }
     return form.submits("Grant") { values in
@@ -35,9 +39,10 @@ enum AccessForms {
           Methods.AccessService.createBinding, CreateBindingRequest(binding: binding))
         return .done("Granted.", at: .access)
       }
+      let token = Token(principal: binding.principal, fixedExpiry: values.flag("fixed_expiry"))
       return try await issue(Methods.AccessService.createToken, to: binding.principal, visit) {
         CreateTokenRequest(
-          token: Token(principal: binding.principal), lifetime: .hours(24 * Int64(days)),
+          token: token, lifetime: .hours(24 * Int64(days)),
           secretHash: $0, binding: binding)
       }
     }

@@ -30,9 +30,9 @@ enum AccessPages {
     var proofs = Table(
       "tokens", ["Principal", "Id", .init("Kind", .wide), .init("Ends", .named), .actions])
     for token in tokens.tokens {
+      let word = token.renewable ? "renewable token" : token.parent.isEmpty ? "token" : "sign-in"
       let kind: HTML =
-        !token.subject.isEmpty
-        ? "certificate \(HTML.code(token.subject))" : token.parent.isEmpty ? "token" : "sign-in"
+        token.subject.isEmpty ? .text(word) : "certificate \(HTML.code(token.subject))"
       let revoke = Link.access / "tokens" / token.id / "revoke"
       let rotate = (Link.access / "tokens" / token.id / "rotate").with("of", token.principal)
       let canRotate = token.subject.isEmpty && token.parent.isEmpty

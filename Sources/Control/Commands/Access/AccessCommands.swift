@@ -54,7 +54,8 @@ struct AccessTokens: ClusterCommand {
       tokens, _ in
       var table = Table(["ID", "WHO", "PROOF", "ENDS", "MADE BY"].map { .init($0) })
       for token in tokens {
-        let end = token.expireTime.map { AccessText.date($0) + (token.isValid ? "" : " (ended)") }
+        let remark = !token.isValid ? " (ended)" : token.renewable ? " (renewable)" : ""
+        let end = token.expireTime.map { AccessText.date($0) + remark }
         let kind = token.parent.isEmpty ? "token" : "sign-in of \(token.parent)"
         table.add([
           token.id, token.principal, token.subject.isEmpty ? kind : token.subject, end ?? "–",

@@ -25,6 +25,8 @@ struct AccessGrant: ClusterCommand {
   var name: [String] = []
   @Option(help: "The name of the binding (default: WHO-ROLE).") var binding = ""
   @Option(help: "How long a new token is valid (default: 90).") var days: Int?
+  @Flag(help: "Make a token that expires after --days even while a connected worker uses it.")
+  var fixedExpiry = false
   @Flag(help: "Make a token even if there is a valid one.") var newToken = false
   @Option(help: "Instead of a token: a client's certificate, as a file or by its subject.")
   var certificate: String?
@@ -37,6 +39,7 @@ struct AccessGrant: ClusterCommand {
     var request = CreateTokenRequest(
       token: Token(principal: who, subject: try subject()),
       lifetime: try NewToken.lifetime(days: days), binding: wanted)
+    request.token?.fixedExpiry = fixedExpiry
     let before = try await cluster.bindings(of: who)
     func lines(_ made: Binding?) -> [String] {
       let text = AccessText.role(made ?? wanted)
@@ -52,7 +55,7 @@ struct AccessGrant: ClusterCommand {
       }
     }
     // A script that writes the output to a token's file needs a token each time.
-    if !newToken, cluster.output != .name,
+    if !newToken, !fixedExpiry, cluster.output != .name,
       try await cluster.tokens(of: who).contains(where: \.isLasting)
     {
       let made: Binding = try await cluster.write(
@@ -93,8 +96,9 @@ struct AccessGrant: ClusterCommand {
   /// Empty without `--certificate`.
   private func subject() throws(Problem) -> String {
     guard let certificate else { return "" }
-    guard !newToken else {
-      throw Problem("--certificate makes no token", hint: "leave --new-token out", status: .usage)
+    guard !newToken, !fixedExpiry else {
+      let flag = newToken ? "--new-token" : "--fixed-expiry"
+      throw Problem("--certificate makes no token", hint: "leave \(flag) out", status: .usage)
     }
     if certificate.prefix(while: { $0 != "/" }).contains("=") { return certificate }
     let found = try FoundCertificate.read(certificate).map(\.certificate).filter { !$0.isAuthority }

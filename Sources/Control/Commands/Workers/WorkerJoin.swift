@@ -11,7 +11,7 @@ struct WorkerJoin: ClusterCommand {
     discussion: """
       Paste it into a shell on that host. It has the nodes' addresses and their authority's \
       certificate. Where access control is on, it also has a new token for worker-HOST, which may \
-      only work.
+      only work. The cluster renews the token while the worker is connected.
 
       Examples:
         clusterctl worker join-command db1
@@ -37,7 +37,9 @@ struct WorkerJoin: ClusterCommand {
   @Option(
     help: ArgumentHelp("The directory of a worker in the foreground.", valueName: "directory"))
   var data: String?
-  @Option(help: "How long the token is valid (default: 90).") var days: Int?
+  @Option(help: "How long the token is valid after its last renewal (default: 90).") var days: Int?
+  @Flag(help: "Let the token expire after --days even while the worker is connected.")
+  var fixedExpiry = false
   @Argument(parsing: .postTerminator, help: "After --: further flags of 'clusterd worker'.")
   var flags: [String] = []
 
@@ -88,6 +90,11 @@ struct WorkerJoin: ClusterCommand {
       }
       line.token = try await makeToken(for: lifetime, cluster)
     }
+    if let end = authorities.map(\.end).max() {
+      Terminal.printError(
+        "the authority's certificate expires on \(AccessText.date(end)); join again after you renew it"
+      )
+    }
     if addresses.allSatisfy(\.isLoopback) {
       Terminal.warn(["only the nodes' own machine reaches these addresses; --address names others"])
     }
@@ -120,12 +127,17 @@ struct WorkerJoin: ClusterCommand {
       token: Token(principal: who), lifetime: lifetime,
       binding: Binding(principal: who, role: .worker, queues: queue))
     request.secretHash = new.hash
+    request.token?.fixedExpiry = fixedExpiry
     let made: CreateTokenResponse = try await cluster.write(
       Methods.AccessService.createToken, request)
-    let end = made.token?.expireTime.map {
-      "; join again before \(AccessText.date($0)), when it ends"
+    let isRenewable = try? await cluster.tokens(of: who).first { $0.id == made.token?.id }?
+      .renewable
+    let expiry = made.token?.expireTime.map(AccessText.date).map {
+      isRenewable == true
+        ? "; use it before \($0), and it is renewed while the worker is connected"
+        : "; join again before \($0), when it expires"
     }
-    Terminal.printError("the command has a new token for \(who)\(end ?? "")")
+    Terminal.printError("the command has a new token for \(who)\(expiry ?? "")")
     return new.token
   }
 }
