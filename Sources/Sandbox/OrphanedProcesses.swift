@@ -25,7 +25,7 @@ enum OrphanedProcesses {
     return killed
   }
 
-  private static func found(_ supervisor: SupervisorID) -> [Int32] {
+  static func found(_ supervisor: SupervisorID) -> [Int32] {
     var found: Set<Int32> = []
     for group in groups(supervisor) {
       for attempt in Kernel.names(in: group) where UInt64(attempt) != nil {

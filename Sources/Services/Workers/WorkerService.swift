@@ -16,13 +16,13 @@ struct WorkerService {
       WorkStream(call, context).start()
     }
     SessionOpening(context: context).register(&router, Method.openSession)
+    SessionClosing(context: context).register(&router, Method.closeSession)
     sessionWrites(&router)
     keepAlive(&router, Method.keepAlive)
     LeasePoll.register(context, &router, Method.leaseExecutions)
     WorkerList(context: context).register(&router)
-    context.registerRead(&router, Method.getWorker, .getWorker)
+    WorkerLookup(context: context).register(&router)
     context.registerRead(&router, Method.listChildResults, .listChildResults)
-    context.registerWrite(&router, Method.drainWorker, .drainWorker)
   }
 
   /// Reports of a session, which apply finds in the request.
@@ -49,7 +49,6 @@ struct WorkerService {
     }
     context.registerWrite(&router, Method.reportProgress, .reportProgress)
     context.registerWrite(&router, Method.extendLease, .extendLease)
-    context.registerWrite(&router, Method.closeSession, .closeSession)
   }
 
   private func keepAlive(_ router: inout Router, _ method: Messages.Method) {
@@ -60,6 +59,7 @@ struct WorkerService {
         let session = try ServiceContext.session(request.session)
         guard node.hasSession(session) else { throw WorkerService.unknownSession }
         try context.checkOwner(of: session, call)
+        node.renewToken(of: call)
         node.renew(
           session: session, lastGrant: request.lastGrant,
           held: request.held.map { RecordID($0.token) }

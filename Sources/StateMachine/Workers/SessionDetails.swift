@@ -103,6 +103,11 @@ extension StateMachine {
 }
 
 extension SessionState {
+  /// Whether a crash report is about this session's worker. After a restore, its id may be another worker's.
+  public func matches(_ crash: CrashReport) -> Bool {
+    crash.name == name && crash.host == host && crash.process == process
+  }
+
   /// The fields in which a `Hello` that continues this session names something else than it has.
   public func differences(from hello: Hello) -> [String] {
     let named = hello.handlers.map { $0.module.isEmpty ? $0.name : "\($0.module)/\($0.name)" }

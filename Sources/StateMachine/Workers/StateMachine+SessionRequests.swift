@@ -82,9 +82,17 @@ extension StateMachine {
   mutating func closeSession(
     _ request: CloseSessionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
+    let crash = version >= .health ? request.crash : nil
+    if let evidence = crash?.evidence, evidence != .processesGone, evidence != .rebooted {
+      throw .required("crash.evidence")
+    }
     // A repeated close succeeds, because the first answer may have been lost.
     if let place = sessions.place(of: try sessionID(command, request.session)) {
-      closeSession(at: place, reason: version >= .functions ? request.reason : "", &output)
+      if let crash {
+        closeCrashedSession(at: place, crash, reason: request.reason, &output)
+      } else {
+        closeSession(at: place, reason: version >= .functions ? request.reason : "", &output)
+      }
     }
     return answer(output) { Empty().encoded() }
   }

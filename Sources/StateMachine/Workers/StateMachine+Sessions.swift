@@ -27,6 +27,16 @@ extension StateMachine {
     endSession(at: place, .interrupted, "worker.disconnected", details: details, &output)
   }
 
+  /// Ends the session of a worker whose successor has shown that none of its processes can still run. All its
+  /// attempts are lost, including those with `without_contact`.
+  mutating func closeCrashedSession(
+    at place: Int, _ crash: CrashReport, reason: String, _ output: inout ApplyOutput
+  ) {
+    guard sessions[place].matches(crash) else { return }
+    let details = AttemptDetails(nil, reason: reason)
+    endSession(at: place, .lost, "worker.lost", details: details, &output)
+  }
+
   /// Ends a session that the leader declared lost. The command is void if its entry has another
   /// term than that leader's, because only that leader measured the time.
   mutating func loseSession(

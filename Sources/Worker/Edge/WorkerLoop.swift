@@ -23,6 +23,7 @@ public final class WorkerLoop {
   private let compilations: Compilations
   private let capabilities: CapabilityWatch
   private let requests: AttemptRequests
+  private let recovery: CrashRecovery
   private let handlersDirectory: HandlersDirectoryReader
   private var scratch: ScratchSpace?
   /// The trial attempt while it runs, and the supervisor's report that is held back until it ends.
@@ -71,6 +72,8 @@ public final class WorkerLoop {
       supervisor: supervisor, store: bundles, pool: pool, eventLoop: eventLoop, path: options.path)
     capabilities = CapabilityWatch(options, eventLoop: eventLoop)
     requests = AttemptRequests(channel, eventLoop: eventLoop)
+    recovery = CrashRecovery(
+      options, channel: channel, pool: pool, eventLoop: eventLoop, logger: logger)
     handlersDirectory = HandlersDirectoryReader(eventLoop: eventLoop)
     try options.rules.checkHost(in: options.directory, supervisor: options.supervisor)
     for sentence in bundles.leftBehind { logger.warning("left behind: \(sentence)") }
@@ -115,6 +118,7 @@ public final class WorkerLoop {
     }
     supervisorGeneration += 1
     traces.endAll()
+    recovery.close()
     server.onEnd = nil
     server.close()
     supervisor.close()
@@ -128,6 +132,7 @@ public final class WorkerLoop {
     }
     let input = message.input(now: BootClock.now, wall: HostFiles.wallClock())
     capabilities.received(message)
+    if case .welcome(let welcome) = message.message { recovery.received(welcome) }
     if let input { feed(input) }
     if case .welcome = message.message { cache.sweep() }
   }
@@ -152,6 +157,7 @@ public final class WorkerLoop {
 
   private func reported(_ report: SupervisorReport) {
     if compilations.receive(report) { return }
+    recovery.reported(report, leases: leases)
     if let result = trial?.attempt.receive(report), let ready = trial.take()?.ready {
       clear(TrialAttempt.number)
       return trialEnded(result.mapError { $0 }, ready)

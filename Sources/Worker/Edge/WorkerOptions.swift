@@ -82,7 +82,7 @@ public struct WorkerOptions: Sendable {
   /// - Throws: `Conflict`, if the handlers lie in a directory that is hidden from them, or if what
   ///   the worker writes lies elsewhere, where a handler could replace it.
   func check() throws(Conflict) {
-    for name in ["bundles", "bundles/incoming", "scratch"] where hidesKeys {
+    for name in ["bundles", "bundles/incoming", "scratch", "sessions"] where hidesKeys {
       let path = "\(directory)/\(name)"
       guard HostFiles.isLink(path) else { continue }
       throw Conflict(

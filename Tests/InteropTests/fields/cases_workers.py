@@ -267,8 +267,23 @@ for name, send in (("OpenSession", None), ("Work:hello", greet)):
         then=lambda w, answer: w.api("GetWorker", worker=answer["welcome"]["session"]),
         send=send,
     )
+CRASH_TESTS = "StateMachineTests/CrashReportTests.swift:"
+CRASH = {
+    **values(
+        "crash.evidence",
+        Tested(CRASH_TESTS + "attemptIsLostAtOnceAndItsLeaseIsFenced"),
+        "PROCESSES_GONE REBOOTED",
+    ),
+    **{
+        f"crash.{field}": Tested(CRASH_TESTS + "reportAboutAnotherWorkerChangesNothing")
+        for field in ("name", "host", "process")
+    },
+}
 method(
-    "CloseSession", lambda w: w.lease and {"session": w.session}, CLOSE | OWN_SESSION, then=shown
+    "CloseSession",
+    lambda w: w.lease and {"session": w.session},
+    CLOSE | CRASH | OWN_SESSION,
+    then=shown,
 )
 method(
     "Work:goodbye", lambda w: {"goodbye": {}}, under("goodbye", CLOSE), then=shown, send=over_stream

@@ -1,0 +1,58 @@
+import Glibc
+import Units
+
+/// Identifies a process within one boot and one PID namespace, even if its pid is reused.
+public struct ProcessIdentity: Hashable, Sendable {
+  public var pid: Int32
+  /// Clock ticks after the boot; 0 if the process had already ended.
+  public var start: UInt64
+
+  public init(pid: Int32, start: UInt64) {
+    self.pid = pid
+    self.start = start
+  }
+
+  /// The process that has this pid now.
+  public init(_ pid: Int32) { self.init(pid: pid, start: ProcessTable.entry(pid)?.start ?? 0) }
+}
+
+/// Looks for the processes of a worker that ran earlier on this host. The calls read /proc, and may block.
+public enum HostProcesses {
+  /// Names the PID namespace of this process; empty if /proc does not tell.
+  public static var pidNamespace: String { Kernel.target(ofLink: "/proc/self/ns/pid") ?? "" }
+  /// The kernel gives the host's own PID namespace this fixed number.
+  public static let hostPIDNamespace = "pid:[4026531836]"
+
+  public static var userID: UInt32 { geteuid() }
+
+  /// Returns a process that may still belong to an earlier worker or to one of its attempts, or nil if there
+  /// is none. That worker must have run in this PID namespace since the last boot.
+  ///
+  /// - Parameters:
+  ///   - directory: the worker's directory, exactly as it was given to its supervisor.
+  ///   - handlers: the first processes of attempts that were running. Each leads a session, which finds
+  ///     descendants that have neither a keeper, a control group nor the marker in their environment.
+  public static func survivor(
+    of worker: ProcessIdentity, directory: String, handlers: [ProcessIdentity]
+  ) -> Int32? {
+    let alive = ProcessTable.all().compactMap(ProcessTable.entry).filter(\.isAlive)
+    // A pid that leads a session is not reused, so a session whose pid was reused has ended.
+    let sessions = handlers.filter { handler in
+      !alive.contains { $0.pid == handler.pid && $0.start != handler.start }
+    }.map(\.pid)
+    let found = alive.first {
+      ProcessIdentity(pid: $0.pid, start: $0.start) == worker || sessions.contains($0.session)
+        || isOtherSupervisor($0, of: directory)
+    }
+    // The orphans come last, because a process only counts as one after its supervisor has ended.
+    return found?.pid ?? OrphanedProcesses.found(SupervisorID(directory: directory)).first
+  }
+
+  /// Whether the process is a supervisor of the directory that this process has not started.
+  private static func isOtherSupervisor(_ entry: ProcessTable.Entry, of directory: String) -> Bool {
+    // A supervisor's forks have its arguments too.
+    guard !entry.isFork, entry.parent != Kernel.processID else { return false }
+    let arguments = ProcessTable.arguments(of: entry.pid)
+    return arguments.dropFirst().starts(with: [SupervisorMain.argument, directory])
+  }
+}

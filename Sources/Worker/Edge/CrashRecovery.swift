@@ -1,0 +1,153 @@
+import Client
+import GRPC
+import Logging
+import Messages
+import NIOCore
+import NIOPosix
+import Sandbox
+import Units
+
+/// Reports the sessions that earlier workers of this directory left open, so that their attempts end at once, and
+/// records this worker's session for its successor. Only used on the event loop.
+///
+/// A missing record or a failed report is always safe: the cluster then waits until the attempts' leases expire.
+final class CrashRecovery {
+  private let files: SessionFiles
+  private let workerName: String
+  private let channel: ClusterChannel
+  /// The worker's thread for files. It writes a record before it prepares an attempt of that session.
+  private let pool: NIOThreadPool
+  private let eventLoop: any EventLoop
+  private let logger: Logger
+  /// The records that were in the directory at the start, until the first session is open.
+  private var earlierRecords: [String]
+  private var current: (session: String, record: String)?
+  private var lock: LockedFile?
+  /// The tokens of the attempts whose handlers are recorded.
+  private var handlers: Set<UInt64> = []
+  private var ttl = Timeout.seconds(10)
+  private var isClosed = false
+
+  private static let firstPause = Timeout.milliseconds(100)
+  /// The pause stops growing here, and the reason for the delay is logged.
+  private static let maxPause = Timeout.seconds(5)
+
+  /// Blocks on the disk.
+  init(
+    _ options: WorkerOptions, channel: ClusterChannel, pool: NIOThreadPool,
+    eventLoop: any EventLoop, logger: Logger
+  ) {
+    files = SessionFiles(directory: options.directory, declaredBootID: options.bootID)
+    workerName = options.name
+    self.channel = channel
+    self.pool = pool
+    self.eventLoop = eventLoop
+    self.logger = logger
+    earlierRecords = files.newestRecords()
+  }
+
+  func close() {
+    isClosed = true
+    lock = nil
+  }
+
+  // MARK: This worker's session
+
+  /// By now a supervisor is ready, so it has killed what it could find of earlier attempts.
+  func received(_ welcome: Welcome) {
+    ttl = welcome.ttl ?? ttl
+    guard welcome.session != current?.session else { return }
+    let (files, workerName, session) = (files, workerName, welcome.session)
+    // Session ids can repeat after a restore, so they cannot name the files.
+    let (name, previous) = (String(UInt64.random(in: 0...UInt64.max), radix: 16), current?.record)
+    (current, handlers) = ((session, name), [])
+    pool.runIfActive(eventLoop: eventLoop) {
+      // The cluster opens a new session only if the previous one has ended.
+      if let previous { files.remove(previous) }
+      return try files.create(name, session: session, workerName: workerName)
+    }.assumeIsolated().whenComplete { [weak self] result in
+      guard let self, !isClosed, current?.record == name else { return }
+      switch result {
+      case .success(let file): lock = file
+      case .failure(let error):
+        logger.warning("\(error); after a crash, this worker's attempts will not end at once")
+      }
+    }
+    for name in earlierRecords { examine(name, pause: CrashRecovery.firstPause) }
+    earlierRecords = []
+  }
+
+  /// Records the handlers of attempts that outlast their session. The others are given up within seconds anyway.
+  func reported(_ report: SupervisorReport, leases: [UInt64: Lease]) {
+    guard let name = current?.record else { return }
+    switch report {
+    case .started(let token, let pid) where (leases[token]?.withoutContact ?? .zero) > .zero:
+      handlers.insert(token)
+      pool.submit { [files] _ in
+        // Without the record, the successor does not rely on an incomplete list.
+        do { try files.addHandler(pid, token: token, to: name) } catch { files.remove(name) }
+      }
+    case .ended(let end):
+      guard handlers.remove(end.attempt) != nil else { return }
+      pool.submit { [files] _ in files.removeHandler(token: end.attempt, from: name) }
+    default: break
+    }
+  }
+
+  // MARK: Earlier sessions
+
+  private func examine(_ name: String, pause: Timeout) {
+    guard !isClosed else { return }
+    // Not on the worker's own thread, since reading about a process that is stuck in the kernel can block.
+    NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) { [files] in files.examine(name) }
+      .assumeIsolated().whenSuccess { [weak self] finding in
+        guard let self, !isClosed else { return }
+        switch finding {
+        case .crashed(let request): send(request, name, pause: pause)
+        case .running(let what): retry(name, after: pause, because: what)
+        case .unknown(let session, let reason): giveUp(name, session, because: reason)
+        case .unreadable: remove(name)
+        }
+      }
+  }
+
+  private func send(_ request: CloseSessionRequest, _ name: String, pause: Timeout) {
+    var options = CallOptions()
+    // The leader may wait for one time-to-live before it believes in a reboot.
+    options.timeout = ttl + .seconds(10)
+    channel.unary(Methods.WorkerService.closeSession.path, request.encoded(), options) {
+      [weak self] result in
+      guard let self, !isClosed else { return }
+      switch result {
+      case .success:
+        logger.info("the earlier session \(request.session) is closed: \(request.reason)")
+        remove(name)
+      case .failure(let error):
+        let final: [Status.Code] = [.failedPrecondition, .permissionDenied, .invalidArgument]
+        guard error.isFromServer, final.contains(error.status.code) else {
+          // This includes a cluster that accepts reports only after its upgrade.
+          return retry(name, after: pause, because: error.status.message)
+        }
+        giveUp(name, request.session, because: error.status.message)
+      }
+    }
+  }
+
+  private func retry(_ name: String, after pause: Timeout, because reason: String) {
+    let next = min(pause * 2, CrashRecovery.maxPause)
+    if pause < next, next == CrashRecovery.maxPause {
+      logger.notice("an earlier session cannot be closed yet: \(reason)")
+    }
+    eventLoop.assumeIsolated().scheduleTask(in: .microseconds(pause.microseconds)) { [weak self] in
+      self?.examine(name, pause: next)
+    }
+  }
+
+  private func giveUp(_ name: String, _ session: String, because reason: String) {
+    logger.notice(
+      "the earlier session \(session) is left to expire, if it is still open: \(reason)")
+    remove(name)
+  }
+
+  private func remove(_ name: String) { pool.submit { [files] _ in files.remove(name) } }
+}

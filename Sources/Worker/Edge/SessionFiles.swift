@@ -1,0 +1,126 @@
+import Messages
+import Sandbox
+import Units
+
+/// The `sessions` folder of a worker's directory. The functions block on the disk.
+///
+/// Each session has a `SessionRecord` in a file `NAME`, which its worker keeps locked. An empty file
+/// `NAME.TOKEN.PID.START` stands for the handler of a running attempt that has `without_contact`.
+struct SessionFiles: Sendable {
+  /// What a successor has found out about an earlier session.
+  enum Finding: Sendable {
+    case crashed(CloseSessionRequest)
+    /// Something of the session still runs, which the text names.
+    case running(String)
+    /// Nothing can be shown, for this reason.
+    case unknown(session: String, reason: String)
+    case unreadable
+  }
+
+  /// Records accumulate only while the cluster is too old to accept reports, or while a process survives.
+  private static let maxRecords = 16
+
+  let site: WorkerSite
+  private var folder: String { site.directory + "/sessions" }
+
+  init(directory: String, declaredBootID: String?) {
+    func text(_ path: String) -> String {
+      let bytes = HostFiles.contents(path, limit: 256) ?? []
+      return String(decoding: bytes.filter { $0 > 0x20 }, as: UTF8.self)
+    }
+    let machine = text("/etc/machine-id") + text("/sys/class/dmi/id/product_uuid")
+    site = WorkerSite(
+      hostName: HostFiles.hostName,
+      machine: machine.isEmpty ? "" : Hash128(of: Bytes(machine.utf8)).description,
+      kernelBootID: text("/proc/sys/kernel/random/boot_id"), declaredBootID: declaredBootID ?? "",
+      pidNamespace: HostProcesses.pidNamespace, user: HostProcesses.userID,
+      process: ProcessIdentity(HostFiles.processID), directory: directory)
+  }
+
+  // MARK: The worker's own session
+
+  /// Stores a record durably, because it has to survive a power cut. It is locked while the result exists.
+  func create(_ name: String, session: String, workerName: String) throws -> LockedFile? {
+    try HostFiles.makeDirectories(folder)
+    guard let file = try LockedFile("\(folder)/\(name)", creating: true) else { return nil }
+    let record = SessionRecord(
+      session: session, workerName: workerName, inode: file.inode, site: site)
+    try file.write(record.encoded())
+    try HostFiles.sync(folder)
+    try HostFiles.sync(site.directory)
+    return file
+  }
+
+  /// This file need not be durable, because no process survives a power cut.
+  func addHandler(_ pid: Int32, token: UInt64, to name: String) throws {
+    let path = "\(folder)/\(name).\(token).\(pid).\(ProcessIdentity(pid).start)"
+    try HostFiles.write([], to: path, mode: 0o600)
+  }
+
+  func removeHandler(token: UInt64, from name: String) {
+    removeAll(startingWith: "\(name).\(token).")
+  }
+
+  /// Removes the record first, because a record without its handlers would be weaker evidence.
+  func remove(_ name: String) {
+    try? HostFiles.remove("\(folder)/\(name)")
+    removeAll(startingWith: name + ".")
+  }
+
+  private func removeAll(startingWith prefix: String) {
+    for name in HostFiles.names(in: folder) where name.hasPrefix(prefix) {
+      try? HostFiles.remove("\(folder)/\(name)")
+    }
+  }
+
+  // MARK: Earlier sessions
+
+  /// Returns the names of the newest records, and removes the others.
+  func newestRecords() -> [String] {
+    let names = HostFiles.names(in: folder).filter { !$0.contains(".") }
+      .map { (time: HostFiles.modificationTime("\(folder)/\($0)") ?? .epoch, name: $0) }
+      .sorted { $0 > $1 }.map(\.name)
+    for name in names.dropFirst(SessionFiles.maxRecords) { remove(name) }
+    return Array(names.prefix(SessionFiles.maxRecords))
+  }
+
+  func examine(_ name: String) -> Finding {
+    let opened: LockedFile?
+    do { opened = try LockedFile("\(folder)/\(name)", creating: false) } catch {
+      return .unreadable
+    }
+    guard let file = opened else { return .running("another worker uses \(site.directory)") }
+    guard let record = SessionRecord(file.read()) else { return .unreadable }
+    switch record.conclusion(at: site, inode: file.inode) {
+    case .unknown(let reason): return .unknown(session: record.session, reason: reason)
+    case .rebooted: return .crashed(record.report(.rebooted))
+    case .processesGone: return .crashed(record.report(.processesGone))
+    case .searchProcesses:
+      let survivor = HostProcesses.survivor(
+        of: record.site.process, directory: record.site.directory, handlers: handlers(of: name))
+      guard let survivor else { return .crashed(record.report(.processesGone)) }
+      return .running("process \(survivor) of session \(record.session) still exists")
+    }
+  }
+
+  private func handlers(of name: String) -> [ProcessIdentity] {
+    HostFiles.names(in: folder).compactMap { file in
+      let parts = file.split(separator: ".")
+      guard parts.count == 4, parts[0] == name, let pid = Int32(parts[2]),
+        let start = UInt64(parts[3])
+      else { return nil }
+      return ProcessIdentity(pid: pid, start: start)
+    }
+  }
+}
+
+extension SessionRecord {
+  fileprivate func report(_ evidence: CrashReport.Evidence) -> CloseSessionRequest {
+    var request = CloseSessionRequest(session: session)
+    request.reason = evidence == .rebooted ? "the host rebooted" : "the worker restarted"
+    request.crash = CrashReport(
+      evidence: evidence, name: workerName, host: site.hostName,
+      process: UInt32(clamping: site.process.pid))
+    return request
+  }
+}
