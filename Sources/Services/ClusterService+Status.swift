@@ -159,6 +159,11 @@ extension ClusterService {
     for place in status.members.indices where status.members[place].up {
       status.members[place].lag = newest - min(newest, status.members[place].applied)
     }
+    // A member may have applied its own promotion a little earlier or later than this node.
+    for (place, member) in status.members.enumerated() {
+      if member.voter, member.role == .learner { status.members[place].role = .follower }
+      if !member.voter, member.role == .follower { status.members[place].role = .learner }
+    }
     status.voters = UInt32(status.members.filter(\.voter).count)
     status.votersUp = UInt32(status.members.filter { $0.voter && $0.up }.count)
     let majority = status.voters / 2 + 1

@@ -28,8 +28,13 @@ struct MemberList: ClusterCommand {
   @Option(help: "Wait, for at most --timeout, until this many voters are up and one leads.")
   var waitVoters: UInt32?
 
+  /// The nodes' own workers connect a moment after the election, and a script that has waited for the
+  /// cluster expects them. The wait is short, because a node votes even if its worker cannot start.
+  private static let maxWaitForWorkers = Timeout.seconds(5)
+
   func run(on cluster: Cluster) async throws {
     let end = TimeText.now() + cluster.timeout
+    var votersUpSince: Instant?
     while true {
       var status = ClusterStatus()
       var failure: Problem?
@@ -39,8 +44,15 @@ struct MemberList: ClusterCommand {
         failure = problem
       }
       guard let wanted = waitVoters else { return show(status, cluster.output) }
-      if status.votersUp >= wanted && !status.leader.isEmpty { return show(status, cluster.output) }
-      guard TimeText.now() < end else {
+      let now = TimeText.now()
+      if status.votersUp >= wanted && !status.leader.isEmpty {
+        let since = votersUpSince ?? now
+        votersUpSince = since
+        let hasWorkers = status.workers >= status.members.count { $0.up && $0.workers > 0 }
+        if hasWorkers || now >= min(end, since + Self.maxWaitForWorkers) {
+          return show(status, cluster.output)
+        }
+      } else if now >= end {
         throw failure ?? MissingVoters.problem(status, wanted: wanted, after: global.timeoutText)
       }
       try await Task.sleep(for: .milliseconds(20))
