@@ -55,4 +55,8 @@ package struct StateMutations: OptionSet, Sendable {
   package static let takesNoUnits = StateMutations(rawValue: 1 << 23)
   /// A queue stays open for the first half second of its window.
   package static let closesLate = StateMutations(rawValue: 1 << 24)
+  /// Runs that are skipped for overlap leave a job healthy.
+  package static let ignoresSkips = StateMutations(rawValue: 1 << 30)
+  /// A recipient that is added during a problem is not notified of it.
+  package static let notifiesOnce = StateMutations(rawValue: 1 << 31)
 }

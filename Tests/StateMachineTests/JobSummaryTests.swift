@@ -54,7 +54,7 @@ import Units
     var node = try estate()
     try node.continueReloaded()
     let answer = try #require(summarize(node, .init(only: "FAILING")))
-    #expect(answer.total == 1 && answer.counts.map(\.count) == [5, 1, 1, 3, 1, 0, 1, 15])
+    #expect(answer.total == 1 && answer.counts.map(\.count) == [5, 1, 1, 3, 1, 0, 1, 15, 0, 0, 2])
     let job = try #require(answer.jobs.first)
     #expect(job.runs.count == 12 && job.failuresInARow == 14 && job.deadLetters == 14)
     #expect(job.failingSince ?? .distantFuture < job.runs[0].endTime ?? .epoch)

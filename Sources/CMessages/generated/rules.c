@@ -110,6 +110,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 4, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 32, 0},
   {9, 9, 3, 32, 0},
@@ -2657,6 +2658,7 @@ const char *const carillon_field_names[] = {
   "usual_duration",
   "detail",
   "step",
+  "cause",
   NULL,
   "limit_bytes",
   "overflow",
@@ -5118,377 +5120,377 @@ const carillon_message_rule carillon_message_rules[] = {
   {85, 0, 0, 0, 0}, /* carillon.v1.Isolation */
   {85, 3, 9, 0, 0}, /* carillon.v1.MaskingPolicy */
   {88, 7, 10, 0, 0}, /* carillon.v1.NotifyPolicy */
-  {95, 13, 65535, 0, 0}, /* carillon.v1.JobHealth */
-  {108, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
-  {111, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
-  {116, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
-  {119, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
-  {129, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
-  {135, 20, 65535, 0, 0}, /* carillon.v1.Token */
-  {155, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
-  {161, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
-  {165, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
-  {170, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
-  {173, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
-  {178, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
-  {181, 20, 65535, 0, 0}, /* carillon.v1.Binding */
-  {201, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
-  {205, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
-  {208, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
-  {213, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
-  {216, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
-  {219, 3, 7, 0, 0}, /* carillon.v1.SignInRequest */
-  {222, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
-  {222, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
-  {222, 7, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
-  {229, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
-  {233, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
-  {233, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
-  {236, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
-  {240, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
-  {245, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
-  {245, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
-  {251, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
-  {257, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
-  {261, 11, 65535, 0, 0}, /* carillon.v1.AuditEvent */
-  {272, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
-  {277, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
-  {281, 29, 65535, 0, 0}, /* carillon.v1.Operation */
-  {310, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
-  {312, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
-  {317, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
-  {322, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
-  {324, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {326, 78, 65535, 0, 0}, /* carillon.v1.Execution */
-  {404, 7, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {411, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {435, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {447, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {451, 10, 9, 0, 0}, /* carillon.v1.ApprovalState */
-  {461, 32, 9, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {493, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {499, 2, 9, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {501, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {503, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {507, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {518, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {523, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {525, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {530, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
-  {536, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {539, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {546, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {551, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {558, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {561, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {566, 7, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {573, 7, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {580, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {588, 5, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {593, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {600, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {603, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {605, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {612, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {617, 12, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {629, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {632, 4, 9, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {636, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {639, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {696, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {700, 5, 7, 0, 0}, /* carillon.v1.Pause */
-  {705, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {708, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {710, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {716, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {721, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {726, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {730, 4, 9, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {734, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {736, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {741, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {745, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {750, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {755, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {758, 8, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {766, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {773, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {778, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {783, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {788, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {797, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {803, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {806, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {827, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {830, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {832, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {837, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {840, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {845, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {849, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {853, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {858, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {875, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {881, 12, 10, 0, 0}, /* carillon.v1.Launch */
-  {893, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {906, 47, 65535, 0, 0}, /* carillon.v1.Lease */
-  {953, 10, 9, 0, 0}, /* carillon.v1.ChildResult */
-  {963, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {968, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {971, 9, 10, 0, 0}, /* carillon.v1.Complete */
-  {980, 16, 10, 0, 0}, /* carillon.v1.Fail */
-  {996, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1000, 8, 10, 0, 0}, /* carillon.v1.AttemptReport */
-  {1008, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {1018, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1020, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1024, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {1029, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
-  {1042, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1044, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1046, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1049, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1057, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1063, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1068, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1070, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1073, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1076, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1080, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1082, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1084, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1088, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1092, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1098, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1102, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1106, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1108, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1112, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1115, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1119, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1122, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1126, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1129, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1133, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1135, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1141, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1146, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1171, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1176, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1181, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1183, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1188, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1226, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1229, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1233, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1235, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1240, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1245, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1250, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1254, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1256, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1260, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1265, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1299, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1302, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1304, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1309, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1312, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1317, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1321, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1330, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1334, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1337, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1339, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1345, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1355, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1358, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1362, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1365, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1412, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1417, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1421, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1428, 31, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1459, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1459, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1463, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1472, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1476, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1481, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1489, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1493, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1495, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1499, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1501, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1505, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1511, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1515, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1521, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1525, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1528, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1532, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1532, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1538, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1560, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1563, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1565, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1570, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1572, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1574, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1580, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1589, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1597, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1603, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1607, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1612, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1615, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1619, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1622, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1629, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1634, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1642, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1651, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1689, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1692, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1694, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1699, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1702, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1707, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1711, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1756, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1759, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1761, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1766, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1769, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1774, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1778, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1782, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1784, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1789, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1794, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1798, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1801, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1804, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1810, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1812, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1814, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1816, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1821, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1826, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1830, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1834, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1837, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1843, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1845, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1850, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1856, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1859, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1863, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1867, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {1886, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {1890, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {1895, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {1897, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {1899, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {1901, 66, 65535, 0, 0}, /* carillon.v1.Job */
-  {1967, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
-  {1972, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1975, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1978, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1981, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1983, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1989, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1994, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2002, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2007, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2031, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2036, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2039, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2042, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2050, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2055, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2060, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2063, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2067, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2079, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2084, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2086, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2092, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2097, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2100, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2104, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2118, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2123, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2125, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2132, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2136, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2138, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2141, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2147, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2153, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2155, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2157, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2160, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2165, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2188, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2196, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2203, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2207, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2217, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2222, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2230, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2232, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2236, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2245, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2247, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2252, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2256, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2259, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2263, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2268, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2272, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2275, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2278, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2285, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2291, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2316, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2338, 29, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2367, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2367, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2372, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2375, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2377, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2380, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2383, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2388, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2392, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2398, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2401, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2404, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2406, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2408, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2410, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2431, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2434, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2436, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2441, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2444, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2449, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2453, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2455, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2457, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2461, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2465, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2470, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2473, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2477, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2482, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2484, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2488, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2533, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2533, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2538, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2541, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {95, 14, 65535, 0, 0}, /* carillon.v1.JobHealth */
+  {109, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
+  {112, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
+  {117, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
+  {120, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
+  {130, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
+  {136, 20, 65535, 0, 0}, /* carillon.v1.Token */
+  {156, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
+  {162, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
+  {166, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
+  {171, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
+  {174, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
+  {179, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
+  {182, 20, 65535, 0, 0}, /* carillon.v1.Binding */
+  {202, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
+  {206, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
+  {209, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
+  {214, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
+  {217, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
+  {220, 3, 7, 0, 0}, /* carillon.v1.SignInRequest */
+  {223, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
+  {223, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
+  {223, 7, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
+  {230, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
+  {234, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
+  {234, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
+  {237, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
+  {241, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
+  {246, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
+  {246, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
+  {252, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
+  {258, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
+  {262, 11, 65535, 0, 0}, /* carillon.v1.AuditEvent */
+  {273, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
+  {278, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
+  {282, 29, 65535, 0, 0}, /* carillon.v1.Operation */
+  {311, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
+  {313, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
+  {318, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
+  {323, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
+  {325, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
+  {327, 78, 65535, 0, 0}, /* carillon.v1.Execution */
+  {405, 7, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {412, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {436, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {448, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {452, 10, 9, 0, 0}, /* carillon.v1.ApprovalState */
+  {462, 32, 9, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {494, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {500, 2, 9, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {502, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {504, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {508, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {519, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {524, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {526, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {531, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
+  {537, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {540, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {547, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {552, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {559, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {562, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {567, 7, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {574, 7, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {581, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {589, 5, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {594, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {601, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {604, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {606, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {613, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {618, 12, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {630, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {633, 4, 9, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {637, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {640, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {697, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {701, 5, 7, 0, 0}, /* carillon.v1.Pause */
+  {706, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {709, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {711, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {717, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {722, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {727, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {731, 4, 9, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {735, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {737, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {742, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {746, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {751, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {756, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {759, 8, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {767, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {774, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {779, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {784, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {789, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {798, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {804, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {807, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {828, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {831, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {833, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {838, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {841, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {846, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {850, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {854, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {859, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {876, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {882, 12, 10, 0, 0}, /* carillon.v1.Launch */
+  {894, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {907, 47, 65535, 0, 0}, /* carillon.v1.Lease */
+  {954, 10, 9, 0, 0}, /* carillon.v1.ChildResult */
+  {964, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {969, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {972, 9, 10, 0, 0}, /* carillon.v1.Complete */
+  {981, 16, 10, 0, 0}, /* carillon.v1.Fail */
+  {997, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1001, 8, 10, 0, 0}, /* carillon.v1.AttemptReport */
+  {1009, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {1019, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1021, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1025, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {1030, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
+  {1043, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1045, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1047, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1050, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1058, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1064, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1069, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1071, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1074, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1077, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1081, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1083, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1085, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1089, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1093, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1099, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1103, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1107, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1109, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1113, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1116, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1120, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1123, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1127, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1130, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1134, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1136, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1142, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1147, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1172, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1177, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1182, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1184, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1189, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1227, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1230, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1234, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1236, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1241, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1246, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1251, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1255, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1257, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1261, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1266, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1300, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1303, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1305, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1310, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1313, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1318, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1322, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1331, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1335, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1338, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1340, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1346, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1356, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1359, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1363, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1366, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1413, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1418, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1422, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1429, 31, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1460, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1460, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1464, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1473, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1477, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1482, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1490, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1494, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1496, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1500, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1502, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1506, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1512, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1516, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1522, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1526, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1529, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1533, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1533, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1539, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1561, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1564, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1566, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1571, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1573, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1575, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1581, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1590, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1598, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1604, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1608, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1613, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1616, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1620, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1623, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1630, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1635, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1643, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1652, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1690, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1693, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1695, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1700, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1703, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1708, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1712, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1757, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1760, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1762, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1767, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1770, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1775, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1779, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1783, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1785, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1790, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1795, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1799, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1802, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1805, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1811, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1813, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1815, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1817, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1822, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1827, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1831, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1835, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1838, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1844, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1846, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1851, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1857, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1860, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1864, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1868, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {1887, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {1891, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {1896, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {1898, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {1900, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {1902, 66, 65535, 0, 0}, /* carillon.v1.Job */
+  {1968, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
+  {1973, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1976, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1979, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1982, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1984, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1990, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1995, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2003, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2008, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2032, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2037, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2040, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2043, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2051, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2056, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2061, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2064, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2068, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2080, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2085, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2087, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2093, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2098, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2101, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2105, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2119, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2124, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2126, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2133, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2137, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2139, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2142, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2148, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2154, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2156, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2158, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2161, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2166, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2189, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2197, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2204, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2208, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2218, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2223, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2231, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2233, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2237, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2246, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2248, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2253, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2257, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2260, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2264, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2269, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2273, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2276, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2279, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2286, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2292, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2317, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2339, 29, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2368, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2368, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2373, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2376, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2378, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2381, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2384, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2389, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2393, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2399, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2402, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2405, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2407, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2409, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2411, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2432, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2435, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2437, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2442, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2445, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2450, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2454, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2456, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2458, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2462, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2466, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2471, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2474, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2478, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2483, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2485, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2489, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2534, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2534, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2539, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2542, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6080,74 +6082,74 @@ const carillon_enum_rule carillon_enum_rules[] = {
 };
 
 const char *const carillon_field_deprecations[] = {
-  [118] = "Only `traceparent` is carried.",
-  [136] = "A token is known by its `id` and its `principal`.",
-  [138] = "A token changes only by RotateToken, which sets `expire_time`.",
-  [140] = "Roles belong to principals: use a binding.",
-  [142] = "It would make a write of every read. ListAudit has the changes that a principal made.",
-  [143] = "RevokeToken deletes a token.",
-  [152] = "A token changes only by RotateToken, which sets `expire_time`.",
-  [153] = "Nothing selects it by labels: use the name of its principal.",
-  [158] = "Only the caller knows a new token's secret: create it, and undo that with RevokeToken.",
-  [163] = "Always empty: only the caller knows the secret.",
-  [199] = "Nothing selects it by labels: use the name of its principal.",
-  [207] = "A binding starts no work: create it, test it with CheckAccess, and undo it with DeleteBinding.",
-  [299] = "No request gives an operation labels: use `kind`, `subject` and `creator`.",
-  [343] = "Use `start_time`, `end_time` and the times of `attempts`.",
-  [346] = "Executions have no versions: FollowExecution sends each change.",
-  [383] = "Masking leaves a marker in the text itself.",
-  [410] = "It would be a guess: use `behind` and `until_time`.",
-  [423] = "The log of each attempt begins at 0.",
-  [437] = "Earlier versions of a schedule are not kept. The event `schedule.fired` has the number.",
-  [443] = "ListSkips has the range, with this execution in `made_up_by`.",
-  [444] = "It would cost a write at the end of every run. List the COMPLETED executions of the schedule.",
-  [445] = "Every run is a little late. Compare `fire_time` with `due_time`.",
-  [450] = "Use `Timeouts.progress` to end an attempt that shows none.",
-  [529] = "Executions have no versions, and their ids are never used again: leave it out.",
-  [538] = "Executions have no versions, and their ids are never used again: leave it out.",
-  [583] = "With `tail`, `next_page_token` leads backwards.",
-  [683] = "It would cost a write at the end of every run. Get `last_execution`.",
-  [690] = "PreviewSchedule has the expression in plain words.",
-  [692] = "It would cost a write at the end of every run. List the COMPLETED executions of the schedule.",
-  [900] = "Send unanswered changes again: none is applied twice.",
-  [903] = "Pace logs by the results of their chunks.",
-  [936] = "Use the member `event` of a listener's payload.",
-  [1056] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
-  [1157] = "A session belongs to no node.",
-  [1161] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1163] = "Use `create_time` and the events `worker.*`.",
-  [1166] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1190] = "A queue is known by its `name`.",
-  [1200] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
-  [1207] = "A queue begins with its first use. ListAudit says who changed it.",
-  [1371] = "Clients use `address` too.",
-  [1388] = "Use `log_bytes` for the length of the log.",
-  [1389] = "Diagnose compares the clocks.",
-  [1391] = "Use the node's metrics.",
+  [119] = "Only `traceparent` is carried.",
+  [137] = "A token is known by its `id` and its `principal`.",
+  [139] = "A token changes only by RotateToken, which sets `expire_time`.",
+  [141] = "Roles belong to principals: use a binding.",
+  [143] = "It would make a write of every read. ListAudit has the changes that a principal made.",
+  [144] = "RevokeToken deletes a token.",
+  [153] = "A token changes only by RotateToken, which sets `expire_time`.",
+  [154] = "Nothing selects it by labels: use the name of its principal.",
+  [159] = "Only the caller knows a new token's secret: create it, and undo that with RevokeToken.",
+  [164] = "Always empty: only the caller knows the secret.",
+  [200] = "Nothing selects it by labels: use the name of its principal.",
+  [208] = "A binding starts no work: create it, test it with CheckAccess, and undo it with DeleteBinding.",
+  [300] = "No request gives an operation labels: use `kind`, `subject` and `creator`.",
+  [344] = "Use `start_time`, `end_time` and the times of `attempts`.",
+  [347] = "Executions have no versions: FollowExecution sends each change.",
+  [384] = "Masking leaves a marker in the text itself.",
+  [411] = "It would be a guess: use `behind` and `until_time`.",
+  [424] = "The log of each attempt begins at 0.",
+  [438] = "Earlier versions of a schedule are not kept. The event `schedule.fired` has the number.",
+  [444] = "ListSkips has the range, with this execution in `made_up_by`.",
+  [445] = "It would cost a write at the end of every run. List the COMPLETED executions of the schedule.",
+  [446] = "Every run is a little late. Compare `fire_time` with `due_time`.",
+  [451] = "Use `Timeouts.progress` to end an attempt that shows none.",
+  [530] = "Executions have no versions, and their ids are never used again: leave it out.",
+  [539] = "Executions have no versions, and their ids are never used again: leave it out.",
+  [584] = "With `tail`, `next_page_token` leads backwards.",
+  [684] = "It would cost a write at the end of every run. Get `last_execution`.",
+  [691] = "PreviewSchedule has the expression in plain words.",
+  [693] = "It would cost a write at the end of every run. List the COMPLETED executions of the schedule.",
+  [901] = "Send unanswered changes again: none is applied twice.",
+  [904] = "Pace logs by the results of their chunks.",
+  [937] = "Use the member `event` of a listener's payload.",
+  [1057] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
+  [1158] = "A session belongs to no node.",
+  [1162] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1164] = "Use `create_time` and the events `worker.*`.",
+  [1167] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1191] = "A queue is known by its `name`.",
+  [1201] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
+  [1208] = "A queue begins with its first use. ListAudit says who changed it.",
+  [1372] = "Clients use `address` too.",
+  [1389] = "Use `log_bytes` for the length of the log.",
+  [1390] = "Diagnose compares the clocks.",
   [1392] = "Use the node's metrics.",
   [1393] = "Use the node's metrics.",
-  [1394] = "Use `log_bytes` for the length of the log.",
-  [1430] = "A cluster is known by its id in `cluster`.",
-  [1536] = "The event `zones.updated` has the time.",
-  [1557] = "Each stop is an event `listener.stopped`.",
-  [2178] = "Use `Job.isolation`.",
-  [2183] = "Use `Job.labels`.",
-  [2191] = "Use `Job.description`.",
-  [2495] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [1394] = "Use the node's metrics.",
+  [1395] = "Use `log_bytes` for the length of the log.",
+  [1431] = "A cluster is known by its id in `cluster`.",
+  [1537] = "The event `zones.updated` has the time.",
+  [1558] = "Each stop is an event `listener.stopped`.",
+  [2179] = "Use `Job.isolation`.",
+  [2184] = "Use `Job.labels`.",
+  [2192] = "Use `Job.description`.",
   [2496] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2497] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2497] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
   [2498] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2512] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
-  [2517] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2499] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2513] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
   [2518] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2519] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
-  [2521] = "Use `queue_depth`, or `depth_limit` of a queue.",
-  [2522] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
-  [2523] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
-  [2524] = "Use `retention`.",
+  [2519] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2520] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
+  [2522] = "Use `queue_depth`, or `depth_limit` of a queue.",
+  [2523] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
+  [2524] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
   [2525] = "Use `retention`.",
-  [2529] = "Due times would depend on which node leads. Call UpdateZones.",
-  [2544] = NULL,
+  [2526] = "Use `retention`.",
+  [2530] = "Due times would depend on which node leads. Call UpdateZones.",
+  [2545] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

@@ -78,6 +78,7 @@ enum Comments {
     carillon.v1.JobHealth.execution The execution to look at, if there is one.
     carillon.v1.JobHealth.detail A code that narrows the reason down.
     carillon.v1.JobHealth.step The step of a flow that is waiting or has lost its worker.
+    carillon.v1.JobHealth.cause The error of the failed run, or why the execution waits.
     carillon.v1.LogPolicy What happens to log lines beyond the limit.
     carillon.v1.LogPolicy.limit_bytes Of each attempt, 1 KiB or more. The setting `log_bytes_per_attempt` applies beside it.
     carillon.v1.ExclusionWindow A wall-clock window, in a zone, when nothing starts.

@@ -805,8 +805,10 @@ public struct JobHealth: WireMessage {
   public var detail: String = ""
   /// The step of a flow that is waiting or has lost its worker.
   public var step: String = ""
+  /// The error of the failed run, or why the execution waits.
+  public var cause: String = ""
 
-  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: Timeout? = nil, usualDuration: Timeout? = nil, detail: String = "", step: String = "") {
+  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: Timeout? = nil, usualDuration: Timeout? = nil, detail: String = "", step: String = "", cause: String = "") {
     self.state = state
     self.reason = reason
     self.message = message
@@ -819,6 +821,7 @@ public struct JobHealth: WireMessage {
     self.usualDuration = usualDuration
     self.detail = detail
     self.step = step
+    self.cause = cause
   }
 
   public init() {}
@@ -2038,6 +2041,7 @@ extension JobHealth: @unsafe Carried {
     if unsafe c.pointee.usual_duration != nil { self.usualDuration = try unsafe Reading.timeout(c.pointee.usual_duration, "usual_duration") }
     if unsafe c.pointee.detail.len > 0 { self.detail = try unsafe Reading.text(c.pointee.detail, "detail") }
     if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
+    if unsafe c.pointee.cause.len > 0 { self.cause = try unsafe Reading.text(c.pointee.cause, "cause") }
   }
 
   @inline(never)
@@ -2073,6 +2077,9 @@ extension JobHealth: @unsafe Carried {
     if !step.isEmpty {
       unsafe c.pointee.step = Writing.bytes(step)
     }
+    if !cause.isEmpty {
+      unsafe c.pointee.cause = Writing.bytes(cause)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2089,6 +2096,7 @@ extension JobHealth: @unsafe Carried {
     writer.field("usualDuration", usualDuration)
     writer.field("detail", detail)
     writer.field("step", step)
+    writer.field("cause", cause)
     writer.endObject()
   }
 }

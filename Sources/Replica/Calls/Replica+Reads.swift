@@ -152,7 +152,7 @@ extension Replica {
 
   private mutating func begin(_ pending: PendingQuery) {
     output.onProgress?()
-    continueQuery(machine.begin(pending.query), of: pending.call, at: applied)
+    continueQuery(machine.begin(pending.query, now: clock), of: pending.call, at: applied)
   }
 
   /// Continues a query that was begun at `place`. More entries may be applied while the store is

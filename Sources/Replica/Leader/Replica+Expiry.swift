@@ -48,6 +48,14 @@ extension Replica {
     }
   }
 
+  /// Repeated at each renewal until it is applied, because a proposal can be lost.
+  mutating func endSilence(of session: RecordID) {
+    guard machine.isSilent(session: session) else { return }
+    var header = CommandHeader(.endSilence)
+    header.session = session
+    propose(Command(header, body: []), [])
+  }
+
   /// A session that outlives the loss of its short leases gets nothing until that loss is applied. It
   /// might start an attempt that is being taken from it.
   func isLosingLeases(_ place: Int) -> Bool {
@@ -74,7 +82,8 @@ extension Replica {
       let silentSince = leadership.sessions[place].lastMessageAt + expirySpan
       // Two clocks may drift apart by a hundredth.
       let overdue = Timeout(microseconds: (now - silentSince).microseconds / 101 * 100)
-      if overdue >= shortest {
+      // The first command takes no lease yet. It records the silence, so that somebody is notified.
+      if overdue >= shortest || machine.version >= .health && !machine.isSilent(session: session) {
         command.overdue = max(overdue, .microseconds(1))
         expired.append(command)
       } else {

@@ -83,7 +83,10 @@ extension Replica {
     }
     if let place = leadership.sessions.place(of: session) {
       leadership.sessions[place].lastMessageAt = now
-      if leadership.isReady { returnUndelivered(session, lastGrant: lastGrant, held: held) }
+      if leadership.isReady {
+        returnUndelivered(session, lastGrant: lastGrant, held: held)
+        endSilence(of: session)
+      }
     }
     if mutations.contains(.renewsAtOnce) { return finish(id, of: session) }
     reads.renewals.append((id, session))

@@ -196,7 +196,8 @@ extension StateMachine {
       return .cluster((age + others).joined(separator: ", "))
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .planWindow, .grant,
       .returnLeases,
-      .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .setMember, .recover, .raiseVersion,
+      .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .endSilence, .setMember, .recover,
+      .raiseVersion,
       .recordAudit, .operationStep, .deliver, .countBacklog:
       return .cluster()
     }

@@ -78,7 +78,7 @@ extension StateMachine {
       restore.write(&output)
     }
     heldSince = nil
-    noticeState.watches.markReleased(at: time, &output)
+    noticeState.watches.markReleased(at: time, always: version >= .health, &output)
     var text = JSONText()
     text.member("snapshot_time", since)
     announce("cluster.released", key: "", text, principal: command.principal, &output)

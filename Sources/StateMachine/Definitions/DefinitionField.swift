@@ -12,6 +12,9 @@ struct DefinitionField<Message: WireMessage>: Sendable {
   let isSame: @Sendable (Message, Message) -> Bool
   /// Refuses a wrong value, which is at the given place of the request.
   var check: @Sendable (Message, _ field: String) throws(Refusal) -> Void = { _, _ in }
+  /// Replaces `check` under machine versions before the given one, whose refusals must not change.
+  var earlierCheck:
+    (before: MachineVersion, check: @Sendable (Message, String) throws(Refusal) -> Void)?
   var manifest: InManifest?
 
   /// Where a manifest has the field.
@@ -25,6 +28,11 @@ struct DefinitionField<Message: WireMessage>: Sendable {
 
   /// Whether it is a field of the message itself, and not of one inside it.
   var isTopLevel: Bool { !path.utf8.contains(UInt8(ascii: ".")) }
+
+  func check(_ message: Message, _ field: String, at version: UInt32) throws(Refusal) {
+    guard let earlierCheck, version < earlierCheck.before else { return try check(message, field) }
+    try earlierCheck.check(message, field)
+  }
 
   func contains(_ other: Self) -> Bool { other.path.utf8.starts(with: "\(path).".utf8) }
 }
@@ -103,7 +111,7 @@ struct FieldTable<Message: WireMessage>: Sendable {
 
   func check(_ message: Message, _ path: String, at version: UInt32) throws(Refusal) {
     for field in fields where version >= field.since {
-      try field.check(message, "\(path).\(field.path)")
+      try field.check(message, "\(path).\(field.path)", at: version)
     }
   }
 

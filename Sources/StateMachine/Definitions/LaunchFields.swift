@@ -95,16 +95,24 @@ extension FieldTable<Job> {
     return field
   }
 
-  private static let notices: [JobField] = [
-    row(
+  private static var notify: JobField {
+    var field = row(
       "notify", \.notify, "notify", .object(.notify), "nobody",
-      "who gets [notices](notices.md) of its trouble", check: NotifyCheck.check(_:_:)),
+      "who is [notified](notices.md) when it is unhealthy", check: NotifyCheck.check(_:_:))
+    field.earlierCheck = (
+      .health, { job, path throws(Refusal) in try NotifyCheck.checkUpToVersion9(job.notify, path) }
+    )
+    return field
+  }
+
+  private static let notices: [JobField] = [
+    notify,
     row(
       "notify.to", \.notify.orEmpty.to, "notify/to", .texts, "nobody",
       "mail addresses, and names of channels"),
     row(
-      "notify.on", \.notify.orEmpty.on, "notify/on", .choices(), "all but `output`",
-      "which notifications are sent"),
+      "notify.on", \.notify.orEmpty.on, "notify/on", .choices { $0 >= .health ? .max : 6 },
+      "all but `output`", "which notifications are sent"),
     row(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify/longerThan",
       .span(max: NotifyCheck.maxLimit),

@@ -149,7 +149,7 @@ extension CommandKind {
 
     case .fire, .setNextDue, .planWindow, .grant, .returnLeases, .timeoutAttempts, .retain, .clean,
       .tick,
-      .sessionLost, .setMember, .recordAudit, .operationStep, .deliver, .countBacklog:
+      .sessionLost, .endSilence, .setMember, .recordAudit, .operationStep, .deliver, .countBacklog:
       Spec(proposedByNodes: [])
     }
   }

@@ -64,6 +64,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case claimSession = 89
   /// The message `Capabilities`, from a worker's stream.
   case setCapabilities = 90
+  /// The worker of the header's session, which was silent, has renewed it. The body is empty.
+  case endSilence = 99
 
   // Events.
   case publishEvents = 100

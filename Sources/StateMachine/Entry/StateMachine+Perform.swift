@@ -69,6 +69,7 @@ extension StateMachine {
 
     case .openSession: try openSession(command.request(), command, &output)
     case .closeSession: try closeSession(command.request(), command, &output)
+    case .endSilence: endSilence(of: command.item.session, &output)
     case .sessionLost: loseSession(try command.decode(SessionLostCommand.init), &output)
     case .complete: try complete(command.request(), command, &output)
     case .fail: try fail(command.request(), command, &output)

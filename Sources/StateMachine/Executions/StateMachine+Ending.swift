@@ -88,7 +88,7 @@ extension StateMachine {
       (ended.event, ended.eventOffset) = (event, offset)
       output.insert(.finished, before.id) { ended.write(to: &$0) }
     }
-    if !before.options.isHostRun { noteEnd(of: before, ended, &output) }
+    noteEnd(of: before, ended, &output)
     if before.cause != .none { endDelivery(by: before.id, state, &output) }
     // `isRemovable` copies the job, so most jobs are not asked.
     if jobs[job: before.job].deletion != .none, jobs[job: before.job].isRemovable {

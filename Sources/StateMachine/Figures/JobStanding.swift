@@ -9,6 +9,9 @@ struct JobStanding {
     case stuck = "STUCK"
     case needsAttention = "NEEDS_ATTENTION"
     case disabled = "DISABLED"
+    case overdue = "OVERDUE"
+    case stale = "STALE"
+    case unhealthy = "UNHEALTHY"
   }
 
   enum Order: String, CaseIterable {
@@ -23,45 +26,26 @@ struct JobStanding {
   let failingSince: Instant?
   let deadLetters: Int
   let isDisabled: Bool
-  /// The slot of the execution that does not get its turn.
-  private(set) var stuck: Int32?
+  /// The most urgent first.
+  let problems: [JobProblem]
 
-  /// A shorter wait for a free worker is a queue at work.
-  private static let longWait = Timeout.minutes(5)
-
-  /// - Parameter served: whether any worker runs a kind of work, as far as that was asked before.
-  init(_ slot: Int32, in machine: StateMachine, served: inout [Int32: Bool], work: inout Int) {
+  init(_ slot: Int32, _ problems: [JobProblem], in machine: StateMachine) {
     self.slot = slot
-    failingSince = machine.jobs[job: slot].counts.figures.failingSince
+    self.problems = problems
+    failingSince = problems.first { $0.state == .failing }?.since
     deadLetters = machine.deadLetters.count(ofJob: machine.jobs[job: slot].id)
     isDisabled = !machine.jobs[version: machine.jobs[job: slot].current].definition.isEnabled
-    // A freeze and a hold are the cluster's state, and no job's trouble.
-    guard machine.jobs[job: slot].live > machine.jobs[job: slot].running,
-      Admission.waitReason(ofAllIn: machine) == nil
-    else { return }
-    for group in machine.jobs[job: slot].versions.flatMap({ machine.jobs[version: $0].allGroups }) {
-      guard let next = machine.jobs.ready[group: group].items.first?.slot else { continue }
-      let kind = machine.jobs.ready[group: group].kind
-      if served[kind] == nil {
-        served[kind] = Admission.hasWorker(for: next, in: machine, work: &work)
-      }
-      let reason = Admission.waitReason(of: next, in: machine)
-      if served[kind] == false || [.queuePaused, .jobDisabled, .jobOutOfService].contains(reason)
-        || machine.time - machine.executions[next].notBefore > JobStanding.longWait
-          && reason != .window && reason != .frozen
-      {
-        stuck = next
-        return
-      }
-    }
   }
 
   func isIn(_ group: Group) -> Bool {
     switch group {
     case .jobs: true
     case .failing: failingSince != nil
-    case .stuck: stuck != nil
-    case .needsAttention: failingSince != nil || stuck != nil || deadLetters > 0
+    case .stuck: problems.contains { $0.state == .stuck }
+    case .overdue: problems.contains { $0.state == .overdue }
+    case .stale: problems.contains { $0.state == .stale }
+    case .unhealthy: !problems.isEmpty
+    case .needsAttention: !problems.isEmpty || deadLetters > 0
     case .disabled: isDisabled
     }
   }
@@ -74,7 +58,7 @@ struct JobStanding {
     case .module:
       let module = machine.jobs[version: machine.jobs[job: slot].current].definition.module
       return module.isEmpty ? nil : (0, module)
-    case .urgency: number = stuck != nil ? 0 : failingSince != nil ? 1 : deadLetters > 0 ? 2 : 3
+    case .urgency: number = Int64(problems.first?.rank ?? (deadLetters > 0 ? 100 : 101))
     case .lastRun: number = Rendering.time(machine.jobs[job: slot].counts.lastStarted)?.microseconds
     case .usualDuration: number = machine.jobs[job: slot].counts.figures.usualDuration?.microseconds
     case .failingSince: number = failingSince?.microseconds

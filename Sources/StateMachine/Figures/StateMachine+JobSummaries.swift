@@ -4,7 +4,8 @@ import Units
 extension StateMachine {
   private static let maxWords = 32
 
-  func summarizeJobs(_ request: SummarizeJobsRequest, _ visibility: Visibility) throws(Failure)
+  func summarizeJobs(_ request: SummarizeJobsRequest, _ visibility: Visibility, now: Instant)
+    throws(Failure)
     -> QueryStep
   {
     let page = try Page(request.pageSize, "", request.filter, "", fields: StateMachine.jobFields)
@@ -14,7 +15,8 @@ extension StateMachine {
       isDescending ? 5 : request.orderBy.hasSuffix(" asc") ? 4 : 0)
     let order = try choice(String(field), "order_by", or: JobStanding.Order.name)
 
-    let (all, note) = try standings(request, page.filter, visibility)
+    var reader = HealthReader(at: now)
+    let (all, note) = try standings(request, page.filter, visibility, &reader)
     let keyed = all.filter { $0.isIn(only) }.map {
       (job: $0, key: $0.sortKey(order, in: self), name: jobs[job: $0.slot].name)
     }
@@ -51,7 +53,8 @@ extension StateMachine {
   }
 
   private func standings(
-    _ request: SummarizeJobsRequest, _ filter: Filter, _ visibility: Visibility
+    _ request: SummarizeJobsRequest, _ filter: Filter, _ visibility: Visibility,
+    _ reader: inout HealthReader
   ) throws(Failure) -> ([JobStanding], ListNote?) {
     let words = request.words.split(whereSeparator: \.isWhitespace).map { TextSearch(String($0)) }
     guard words.count <= StateMachine.maxWords else {
@@ -61,17 +64,17 @@ extension StateMachine {
     let decodes = filter.terms.count {
       $0.field.hasPrefix("labels.") || ["command", "user"].contains($0.field)
     }
-    var (found, served, examined, work) = ([JobStanding](), [Int32: Bool](), UInt64(0), 0)
+    var (found, examined, work) = ([JobStanding](), UInt64(0), 0)
     for slot in jobs.order where isListed(slot, in: request.module, visibility) {
       // No later page continues the count, so it may take longer than a page of a list.
-      guard examined < Page.mostExamined, work < 5 * Filter.mostWork else {
+      guard examined < Page.mostExamined, work + reader.work < 5 * Filter.mostWork else {
         return (found, ListNote(stoppedEarly: true, scanned: examined))
       }
       examined += 1
       let size = jobs[version: jobs[job: slot].current].definition.resource.count
       work += (decodes + min(words.count, 1)) * Filter.work(toDecode: size)
       if filter.matches(work: &work, { value(ofJob: slot, $0) }), has(slot, words, work: &work) {
-        found.append(JobStanding(slot, in: self, served: &served, work: &work))
+        found.append(JobStanding(slot, reader.problems(of: slot, in: self), in: self))
       }
     }
     return (found, nil)
@@ -94,10 +97,11 @@ extension StateMachine {
     let ofJobs = JobStanding.Group.allCases.map { group in
       (group.rawValue, all.count { $0.isIn(group) })
     }
-    return (ofJobs + [("RUNNING", running), ("WAITING", live - running), ("DEAD_LETTERS", dead)])
-      .map {
-        Count(name: $0, count: UInt64(clamping: $1))
-      }
+    let ofExecutions = [("RUNNING", running), ("WAITING", live - running), ("DEAD_LETTERS", dead)]
+    // The counts that earlier releases had keep their positions.
+    return (Array(ofJobs[..<5]) + ofExecutions + ofJobs[5...]).map {
+      Count(name: $0, count: UInt64(clamping: $1))
+    }
   }
 
   private func summary(_ standing: JobStanding, _ visibility: Visibility) -> JobSummary {
@@ -116,8 +120,12 @@ extension StateMachine {
       usualDuration: job.usualDuration, lastRunTime: job.lastRunTime, nextRunTime: job.nextRunTime,
       nextRunSkipped: job.nextRunSkipped, scheduleCount: UInt32(clamping: state.schedules.count),
       atBoot: job.atBoot)
-    summary.stuck = standing.stuck.map {
-      visibility.view(of: Rendering.live(self, executions[$0].id))
+    summary.health = Rendering.health(self, of: standing.slot, standing.problems.first, visibility)
+    if let stuck = standing.problems.first(where: { $0.state == .stuck }),
+      let slot = executions.slot(of: stuck.execution),
+      visibility.shows(job: jobs[job: executions[slot].job].id)
+    {
+      summary.stuck = visibility.view(of: Rendering.live(self, stuck.execution))
     }
     summary.schedules = state.schedules.prefix(3).compactMap(schedules.place(of:)).map { place in
       let whole = Rendering.schedule(self, place)

@@ -28,7 +28,9 @@ extension StateMachine {
     }
   }
 
-  func listJobs(_ request: ListJobsRequest, _ visibility: Visibility) throws(Failure) -> QueryStep {
+  func listJobs(_ request: ListJobsRequest, _ visibility: Visibility, now: Instant) throws(Failure)
+    -> QueryStep
+  {
     let page = try Page(
       of: listName("jobs"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: StateMachine.jobFields, path: request.module)
@@ -41,11 +43,12 @@ extension StateMachine {
       spellings[modules.modules[place].name] = term.text
     }
     func isShown(_ slot: Int32) -> Bool { isListed(slot, in: module, visibility) }
+    var reader = HealthReader(at: now)
     let selected = page.select(
       jobs.order, key: { self.jobs[job: $0].id.rawValue },
       isShown: isShown,
       storedBytes: { self.jobs[version: self.jobs[job: $0].current].definition.resource.count },
-      { Rendering.job(self, $0) },
+      { reader.job($0, in: self, visibility) },
       { slot, field in
         guard field == "module" else { return value(ofJob: slot, field) }
         let name = jobs[version: jobs[job: slot].current].definition.module

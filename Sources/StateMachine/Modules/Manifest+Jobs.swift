@@ -57,7 +57,9 @@ extension Manifest {
       + FieldTable.requestRules
     {
       guard let place = field.manifest else { continue }
-      try field.check(job, item.field((place.objects + [place.key.name]).joined(separator: "/")))
+      try field.check(
+        job, item.field((place.objects + [place.key.name]).joined(separator: "/")), at: item.version
+      )
     }
     return job
   }

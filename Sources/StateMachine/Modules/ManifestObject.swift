@@ -6,7 +6,7 @@ struct ManifestObject {
   private let members: [JSON.Member]
   private let path: String
   private let part: ManifestPart
-  private let version: UInt32
+  let version: UInt32
 
   init(_ json: JSON, _ path: String, _ part: ManifestPart, _ version: UInt32) throws(Refusal) {
     guard case .object(let members) = json else {

@@ -86,7 +86,11 @@ extension ManifestValue where Value: WireEnum {
     String(name.lowercased().map { $0 == "_" ? "-" : $0 })
   }
 
-  fileprivate static func value(of text: String, _ field: String) throws(Refusal) -> Value {
+  /// - Parameter count: how many of the values the machine version in force knows.
+  fileprivate static func value(of text: String, _ field: String, amongFirst count: Int = .max)
+    throws(Refusal) -> Value
+  {
+    let words = Array(words.prefix(count))
     guard text.utf8.allSatisfy({ $0 < 0x80 }), let index = words.firstIndex(of: word(text)) else {
       throw .unknownMember(field, allowed: words)
     }
@@ -95,10 +99,14 @@ extension ManifestValue where Value: WireEnum {
 }
 
 extension ManifestValue {
-  static func choices<Choice: WireEnum>() -> Self where Value == [Choice] {
+  /// - Parameter count: how many of the choices a machine version knows.
+  static func choices<Choice: WireEnum>(count: @escaping @Sendable (_ version: UInt32) -> Int)
+    -> Self where Value == [Choice]
+  {
     Self(kind: .choices(ManifestValue<Choice>.words)) { object, key throws(Refusal) in
       try object.texts(key)?.map { text throws(Refusal) in
-        try ManifestValue<Choice>.value(of: text, object.field(key))
+        try ManifestValue<Choice>.value(
+          of: text, object.field(key), amongFirst: count(object.version))
       }
     }
   }

@@ -8,6 +8,18 @@ enum NotifyCheck {
 
   static func check(_ policy: NotifyPolicy?, _ field: String) throws(Refusal) {
     guard let policy else { return }
+    try check(policy, field, requiresRunLimit: false)
+  }
+
+  /// These versions derive no limit from a job's recent runs.
+  static func checkUpToVersion9(_ policy: NotifyPolicy?, _ field: String) throws(Refusal) {
+    guard let policy else { return }
+    try check(policy, field, requiresRunLimit: true)
+  }
+
+  private static func check(_ policy: NotifyPolicy, _ field: String, requiresRunLimit: Bool)
+    throws(Refusal)
+  {
     try check(list: policy.to, "\(field).to", maxCount: maxRecipients) { name, path in
       isAddress(name) || Names.refuse(name, path) == nil
         ? nil : .badName(path, kind: .recipient, name: name.prefix(bytes: 256))
@@ -16,9 +28,10 @@ enum NotifyCheck {
     try check(span: policy.longerThan, "\(field).longer_than", max: maxLimit)
     try check(span: policy.startWithin, "\(field).start_within", max: maxLimit)
     try check(span: policy.successWithin, "\(field).success_within", max: maxLimit)
-    if policy.on.contains(.ranTooLong), policy.longerThan == nil {
+    if policy.on.contains(.ranTooLong), policy.longerThan == nil, requiresRunLimit {
       throw .required("\(field).longer_than")
     }
+    try check(span: policy.remindEvery, "\(field).remind_every", max: maxLimit)
     if policy.on.contains(.noSuccess), policy.successWithin == nil {
       throw .required("\(field).success_within")
     }
@@ -35,7 +48,7 @@ enum NotifyCheck {
 
   static func check(kinds: [NotifyPolicy.Kind], _ field: String) throws(Refusal) {
     guard kinds.count <= 16 else { throw .tooMany(field, count: kinds.count, most: 16) }
-    for kind in kinds where !(1...6).contains(kind.rawValue) {
+    for kind in kinds where !(1...8).contains(kind.rawValue) {
       throw .unknownValue(field, value: kind.rawValue)
     }
   }

@@ -87,10 +87,13 @@ extension StateMachine {
     } else {
       noticeState.outboxes.forward(new.name, to: new.addresses, at: time, &output)
     }
-    guard old.allJobs != new.allJobs || old.modules != new.modules else { return }
+    let hasNewAudience = version >= .health && (old.addresses != new.addresses || old.on != new.on)
+    guard old.allJobs != new.allJobs || old.modules != new.modules || hasNewAudience else { return }
     noticeState.indexSubscriptions()
     for job in jobs.order
-    where jobs[version: jobs[job: job].current].definition.policy.notify == nil {
+    where version >= .health
+      || jobs[version: jobs[job: job].current].definition.policy.notify == nil
+    {
       updateWatch(of: job, &output)
     }
   }

@@ -1,10 +1,9 @@
 import Messages
 import Units
 
-/// Decides when a job's trouble begins and ends. A change is an event, and a notice to each recipient.
+/// Queues notifications and publishes their events. Up to machine version 9 this file also decides when an
+/// alert begins and ends; later versions leave that to `Health`.
 extension StateMachine {
-  private static let maxNoticeErrorBytes = 512
-
   /// Nil if neither the job nor a channel asks for its notices. Every execution passes here.
   @inline(__always)
   func notifyPolicy(of job: Int32) -> NotifyPolicy? {
@@ -19,8 +18,11 @@ extension StateMachine {
   mutating func noteEnd(
     of execution: LiveExecution, _ ended: FinishedExecution, _ output: inout ApplyOutput
   ) {
+    guard version < .health else { return updateHealth(after: execution, ended, &output) }
     let job = execution.job
-    guard let policy = notifyPolicy(of: job), ended.state != .cancelled else { return }
+    guard !execution.options.isHostRun, let policy = notifyPolicy(of: job),
+      ended.state != .cancelled
+    else { return }
     if ended.state == .expired {
       guard !isStopped(job, in: execution.queue) else { return }
       return raise(JobNotice(kind: .didNotStart, reason: "EXPIRED"), job, execution, &output)
@@ -28,19 +30,12 @@ extension StateMachine {
     let over = endTroubles(
       of: job, policy, by: ended, wasLate: execution.options.attempts?.isLate == true, &output)
     guard ended.state != .completed || !over.isEmpty else { return }
-    var notice = JobNotice(kind: .recovered, host: host(ofSession: ended.last.session))
-    if notice.host.isEmpty { notice.host = ended.last.details.host }
-    if notice.host.isEmpty { notice.host = ended.last.worker }
+    var notice = JobNotice(kind: .recovered, host: host(of: ended.last))
     guard ended.state != .completed else {
       return report(notice, job, execution, ending: over, &output)
     }
     notice.kind = .failed
-    let isLost = ended.reason == "ATTEMPT_LOST" || ended.reason == "POISONED"
-    notice.reason = isLost ? ended.reason : ended.state.name
-    notice.error = ended.last.error.prefix(bytes: StateMachine.maxNoticeErrorBytes)
-    if case .resultTooLarge? = ended.last.fault { notice.error = "RESULT_TOO_LARGE" }
-    if case .logTooLarge? = ended.last.fault { notice.error = "OUTPUT_LIMIT" }
-    notice.exitCode = ended.last.exitCode
+    LastFailure(ended, attempt: execution.attempt, host: notice.host).describe(in: &notice)
     raise(notice, job, execution, &output)
   }
 
@@ -66,12 +61,23 @@ extension StateMachine {
     return over.filter { $0 != .ranTooLong }
   }
 
-  /// A due time became no execution.
-  mutating func noteSkip(_ reason: SkipReason, ofJob id: RecordID, _ output: inout ApplyOutput) {
+  /// Scheduled times became no execution.
+  ///
+  /// - Parameter count: how many; zero for a trigger.
+  mutating func noteSkip(
+    _ reason: SkipReason, count: UInt64, of place: Int, _ output: inout ApplyOutput
+  ) {
+    switch reason {
+    case .overlap, .bufferFull: noteMissedRuns(count, .overlap, of: place, &output)
+    case .missed: noteMissedRuns(count, .missed, of: place, &output)
+    case .queueFull: noteMissedRuns(count, .queueFull, of: place, &output)
+    case .requested, .disabled, .frozen, .paused, .excluded: break
+    }
+    let id = schedules[place].job
     guard let job = jobs.slot(of: id), notifyPolicy(of: job) != nil else { return }
     if reason == .frozen || reason == .requested || reason == .excluded {
       expectSuccessAnew(ofJob: id, &output)
-    } else if reason == .missed || reason == .queueFull,
+    } else if version < .health, reason == .missed || reason == .queueFull,
       !isStopped(job, in: jobs[version: jobs[job: job].current].queue)
     {
       raise(JobNotice(kind: .didNotStart, reason: reason.name), job, nil, &output)
@@ -82,10 +88,15 @@ extension StateMachine {
     sessions.place(of: session).map { sessions[$0].hostLabel } ?? ""
   }
 
+  func host(of attempt: AttemptRecord) -> String {
+    [host(ofSession: attempt.session), attempt.details.host].first { !$0.isEmpty } ?? attempt.worker
+  }
+
   /// Reports a trouble unless the job already has it.
   mutating func raise(
     _ notice: JobNotice, _ job: Int32, _ execution: LiveExecution?, _ output: inout ApplyOutput
   ) {
+    guard version < .health else { return checkSoon(job, &output) }
     let id = jobs[job: job].id
     var watch = noticeState.watches[id]
     guard !watch.troubles.contains(notice.kind), notifyPolicy(of: job) != nil else { return }
@@ -100,15 +111,9 @@ extension StateMachine {
   ) {
     guard let policy = notifyPolicy(of: job) else { return }
     var notice = notice
-    notice.job = jobs[job: job].name
-    notice.jobId = jobs[job: job].id.text
-    notice.module = jobs[version: jobs[job: job].current].definition.module
-    (notice.time, notice.firstTime, notice.count) = (time, time, 1)
-    notice.execution = execution?.id.text ?? ""
-    notice.attempt = UInt32(execution?.attempt ?? 0)
-    notice.lastSuccessTime = Rendering.time(jobs[job: job].counts.figures.lastSuccess.time)
-    let recipients = noticeState.recipients(of: policy, module: notice.module) { kinds in
-      guard kinds.contains(notice.kind) else { return kinds.isEmpty }
+    address(&notice, from: job, execution)
+    let recipients = recipients(of: job, policy) { kinds in
+      guard kinds.contains(notice.kind) else { return kinds.includes(notice.kind) }
       // Who chose among the troubles hears only of the end of those.
       return ending.isEmpty || kinds == [.recovered] || ending.contains { kinds.contains($0) }
     }
@@ -118,7 +123,25 @@ extension StateMachine {
     if notice.kind != .approvalWanted { addEvent(for: notice, execution) }
   }
 
-  private mutating func addEvent(for notice: JobNotice, _ execution: LiveExecution?) {
+  func recipients(of job: Int32, _ policy: NotifyPolicy, wants: ([NotifyPolicy.Kind]) -> Bool)
+    -> [String]
+  {
+    let module = jobs[version: jobs[job: job].current].definition.module
+    return noticeState.recipients(of: policy, module: module, wants: wants)
+  }
+
+  /// Fills in the job, the execution and the time that a notification is about.
+  func address(_ notice: inout JobNotice, from job: Int32, _ execution: LiveExecution?) {
+    notice.job = jobs[job: job].name
+    notice.jobId = jobs[job: job].id.text
+    notice.module = jobs[version: jobs[job: job].current].definition.module
+    (notice.time, notice.firstTime, notice.count) = (time, time, 1)
+    notice.execution = execution?.id.text ?? ""
+    notice.attempt = UInt32(execution?.attempt ?? 0)
+    notice.lastSuccessTime = Rendering.time(jobs[job: job].counts.figures.lastSuccess.time)
+  }
+
+  mutating func addEvent(for notice: JobNotice, _ execution: LiveExecution?) {
     var text = JSONText()
     text.member("job", notice.job)
     if let execution { text.member("execution", execution.id) }
@@ -127,7 +150,7 @@ extension StateMachine {
     event.name =
       switch notice.kind {
       case .failed: "job.failing"
-      case .ranTooLong: "job.slow"
+      case .ranTooLong, .workerLost: "job.slow"
       case .didNotStart: "job.late"
       case .noSuccess: "job.stale"
       default: "job.recovered"

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The troubles that come with time. A job has one timer, however many of its executions wait. That
+/// The problems that come with time. A job has one timer, however many of its executions wait. That
 /// timer may be early but never late: a check computes what is due from the state, and sets it again.
 extension StateMachine {
   private static let maxChecksPerEntry = 200
@@ -39,8 +39,15 @@ extension StateMachine {
   /// - Parameter isResumed: it could not run until this entry.
   mutating func updateWatch(of job: Int32, isResumed: Bool = false, _ output: inout ApplyOutput) {
     let id = jobs[job: job].id
-    guard let policy = notifyPolicy(of: job) else { return removeWatch(of: id, &output) }
     var watch = noticeState.watches[id]
+    guard let policy = notifyPolicy(of: job) else {
+      // The job's health is still shown, though nobody is notified.
+      var kept = JobWatch(failure: watch.failure, misses: watch.misses)
+      if version >= .health, jobs[job: job].live > 0 {
+        kept.enabled = isResumed ? time : watch.enabled
+      }
+      return noticeState.watches.set(kept, of: id, &output)
+    }
     if isResumed { watch.enabled = time }
     if policy.successWithin == nil {
       watch.expectedSince = .epoch
@@ -48,6 +55,12 @@ extension StateMachine {
       watch.expectedSince = time
     }
     if policy.successWithin != nil || jobs[job: job].live > 0 { watch.nextCheck = time }
+    // A new recipient is notified of the problems that the job already has.
+    if version >= .health,
+      jobs[job: job].counts.figures.failingSince != nil || !watch.misses.isEmpty
+    {
+      watch.nextCheck = time
+    }
     noticeState.watches.set(watch, of: id, &output)
   }
 
@@ -67,16 +80,17 @@ extension StateMachine {
     guard let policy = notifyPolicy(of: job), jobs[job: job].live > 0 else { return }
     let id = jobs[job: job].id
     var watch = noticeState.watches[id]
-    watch.nextCheck = min(watch.nextCheck, time + policy.startLimit)
+    let interval = version >= .health ? checkInterval(of: job, policy) : policy.startLimit
+    watch.nextCheck = min(watch.nextCheck, time + interval)
     noticeState.watches.set(watch, of: id, &output)
   }
 
   // MARK: Did not start, no success
 
   private mutating func checkWatch(of id: RecordID, _ output: inout ApplyOutput) {
-    guard let job = jobs.slot(of: id), let policy = notifyPolicy(of: job) else {
-      return removeWatch(of: id, &output)
-    }
+    guard let job = jobs.slot(of: id) else { return removeWatch(of: id, &output) }
+    guard let policy = notifyPolicy(of: job) else { return updateWatch(of: job, &output) }
+    guard version < .health else { return checkHealth(of: job, policy, &output) }
     let start = checkStart(of: job, within: policy.startLimit, &output)
     let success = policy.successWithin.map { checkSuccess(of: job, within: $0, &output) }
     var watch = noticeState.watches[id]
@@ -101,44 +115,65 @@ extension StateMachine {
   private mutating func checkSuccess(
     of job: Int32, within limit: Timeout, _ output: inout ApplyOutput
   ) -> Instant {
-    let (id, queue) = (jobs[job: job].id, jobs[version: jobs[job: job].current].queue)
-    var watch = noticeState.watches[id]
-    let due = max(watch.expectedSince, jobs[job: job].counts.figures.lastSuccess.time) + limit
-    guard due <= time else { return due }
-    guard !isStopped(job, in: queue), !areSchedulesStopped(of: job) else { return time + limit }
-    let resumed = lastResumption(of: queue) { freeze in
-      covers(freeze, job: job) || covers(freeze, queue: queue)
-        || schedulePlaces(of: job).contains { covers(freeze, schedule: $0) }
+    guard let since = successExpectedSince(of: job, within: limit, at: time) else {
+      return time + limit
     }
-    if resumed + limit > time, resumed + StateMachine.maxExcuseAge > due {
-      watch.expectedSince = resumed
-      noticeState.watches.set(watch, of: id, &output)
-      return resumed + limit
-    }
+    var watch = noticeState.watches[jobs[job: job].id]
+    if since > jobs[job: job].counts.figures.lastSuccess.time { watch.expectedSince = since }
+    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
+    guard since + limit <= time else { return since + limit }
     raise(JobNotice(kind: .noSuccess, limit: limit), job, nil, &output)
     return .distantFuture
   }
 
-  /// Of the job's executions that are first in their line, the one that has waited longest.
-  func longestWait(of job: Int32) -> (slot: Int32, since: Instant)? {
-    var longest: TimerHeap.Item?
-    let enabled = noticeState.watches[jobs[job: job].id].enabled
+  /// From when the time without a success counts; nil if it has run out while somebody has stopped the job.
+  func successExpectedSince(of job: Int32, within limit: Timeout, at now: Instant) -> Instant? {
+    let (watch, queue) = (
+      noticeState.watches[jobs[job: job].id], jobs[version: jobs[job: job].current].queue
+    )
+    let since = max(watch.expectedSince, jobs[job: job].counts.figures.lastSuccess.time)
+    guard since + limit <= now else { return since }
+    guard !isStopped(job, in: queue), !areSchedulesStopped(of: job) else { return nil }
+    // A pause after the alert does not end it.
+    if version >= .health, watch.troubles.contains(.noSuccess) { return since }
+    let resumed = lastResumption(of: queue) { freeze in
+      covers(freeze, job: job) || covers(freeze, queue: queue)
+        || schedulePlaces(of: job).contains { covers(freeze, schedule: $0) }
+    }
+    let isExcused = resumed + limit > now && resumed + StateMachine.maxExcuseAge > since + limit
+    return isExcused ? resumed : since
+  }
+
+  /// The job's ready executions that are first in their lines.
+  func firstInLines(of job: Int32) -> [Int32] {
+    var slots: [Int32] = []
     for group in jobs[job: job].versions.flatMap({ jobs[version: $0].allGroups }) {
-      let queue = jobs.ready[group: group].queue
-      guard !isStopped(job, in: queue), !queues[queue].isInWindow else { continue }
-      let thawed = lastResumption(of: queue) { covers($0, job: job) || covers($0, queue: queue) }
-      let resumed = max(enabled, thawed, windows.plans[queues[queue].name]?.computed ?? .epoch)
       for priority in UInt8(1)...9 {
         var offset = 0
         let first = jobs.ready[group: group].items.next(
           priority: priority, &offset, isReady: { executions.isReady($0) })
-        guard let first else { continue }
-        let wait = TimerHeap.Item(
-          when: max(resumed, executions[first.slot].notBefore), id: first.id, slot: first.slot)
-        if longest.map({ wait < $0 }) ?? true { longest = wait }
+        if let first { slots.append(first.slot) }
       }
     }
-    return longest.map { ($0.slot, $0.when) }
+    return slots
+  }
+
+  /// Of the job's executions that are first in their line, the one that has waited longest.
+  func longestWait(of job: Int32) -> (slot: Int32, since: Instant)? {
+    let waits = firstInLines(of: job).compactMap { slot -> TimerHeap.Item? in
+      let queue = executions[slot].queue
+      guard !isStopped(job, in: queue), !queues[queue].isInWindow else { return nil }
+      let since = max(lastResumption(of: job, in: queue), executions[slot].notBefore)
+      return TimerHeap.Item(when: since, id: executions[slot].id, slot: slot)
+    }
+    return waits.min(by: <).map { ($0.slot, $0.when) }
+  }
+
+  /// When the job's executions in a queue were last allowed to start again.
+  func lastResumption(of job: Int32, in queue: Int32) -> Instant {
+    let thawed = lastResumption(of: queue) { covers($0, job: job) || covers($0, queue: queue) }
+    let window = windows.plans[queues[queue].name]?.computed ?? .epoch
+    return max(noticeState.watches[jobs[job: job].id].enabled, thawed, window)
   }
 
   /// Whether somebody has decided that the job does not start.
@@ -171,12 +206,13 @@ extension StateMachine {
     }
   }
 
-  // MARK: Ran too long
+  // MARK: Ran too long, up to machine version 9
 
   /// The limit is that of the definition which the attempt runs.
   @inline(__always)
   private func overrunTime(of slot: Int32) -> Instant? {
-    jobs[version: executions[slot].version].definition.policy.notify?.longerThan
+    guard version < .health else { return nil }
+    return jobs[version: executions[slot].version].definition.policy.notify?.longerThan
       .map { executions[slot].granted + $0 }
   }
 

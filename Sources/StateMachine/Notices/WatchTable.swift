@@ -1,23 +1,83 @@
 import Messages
 import Units
 
-/// What has been said about a job, and when to look at it again.
+/// What the health of a job depends on besides its figures, what has been announced about it, and when to
+/// check it again.
 struct JobWatch: Hashable, Sendable {
-  /// The kinds that were announced and have not ended, in that order. None is announced twice.
+  struct Notified: Hashable, Sendable {
+    var kind: NotifyPolicy.Kind
+    var recipient: String
+  }
+
+  /// The kinds that were announced and have not ended, in that order.
   var troubles: [NotifyPolicy.Kind] = []
   /// The time without a success counts from here at the earliest.
   var expectedSince = Instant.epoch
   /// When the job or its module was last enabled.
   var enabled = Instant.epoch
   var nextCheck = Instant.distantFuture
+
+  // The other fields are set from machine version 10 on.
+
+  /// Who has been sent each of `troubles`.
+  var notified: [Notified] = []
+  /// The kinds that have ended without a completed run, so that their recovery is still to be announced.
+  var lapsed: [NotifyPolicy.Kind] = []
+  /// When the last new problem or reminder was sent.
+  var lastNotified = Instant.epoch
+  var failure: LastFailure?
+  var misses: [MissedRuns] = []
+
+  /// Ends an alert, so that its problem is announced again if it returns.
+  mutating func lapse(_ kind: NotifyPolicy.Kind) {
+    guard troubles.contains(kind) else { return }
+    troubles.removeAll { $0 == kind }
+    notified.removeAll { $0.kind == kind }
+    if !lapsed.contains(kind) { lapsed.append(kind) }
+  }
+
+  fileprivate func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    record.numbers(troubles.map { UInt64($0.rawValue) })
+    for time in [expectedSince, enabled, nextCheck] { record.time(time) }
+    let earlier = JobWatch(
+      troubles: troubles, expectedSince: expectedSince, enabled: enabled, nextCheck: nextCheck)
+    guard self != earlier else { return record.bytes }
+    record.numbers(notified.map { UInt64($0.kind.rawValue) })
+    record.texts(notified.map(\.recipient))
+    record.numbers(lapsed.map { UInt64($0.rawValue) })
+    record.time(lastNotified)
+    record.flag(failure != nil)
+    failure?.write(to: &record)
+    record.number(misses.count)
+    for item in misses { item.write(to: &record) }
+    return record.bytes
+  }
+
+  fileprivate static func read(from record: inout RecordReader) -> JobWatch {
+    func kinds(_ numbers: [UInt64]) -> [NotifyPolicy.Kind] {
+      numbers.map { NotifyPolicy.Kind(rawValue: Int32(clamping: $0)) }
+    }
+    var watch = JobWatch(
+      troubles: kinds(record.numbers()), expectedSince: record.time(), enabled: record.time(),
+      nextCheck: record.time())
+    guard !record.isAtEnd else { return watch }
+    watch.notified = zip(kinds(record.numbers()), record.texts()).map(Notified.init)
+    (watch.lapsed, watch.lastNotified) = (kinds(record.numbers()), record.time())
+    if record.flag() { watch.failure = LastFailure(from: &record) }
+    watch.misses = (0..<record.items()).map { _ in MissedRuns(from: &record) }
+    return watch
+  }
 }
 
-/// The watches of jobs with notices, and their timers.
+/// The watches of jobs, and their timers.
 struct WatchTable: Sendable {
   private var watches: [RecordID: JobWatch] = [:]
   /// By `nextCheck`. The first is never stale.
   private(set) var checks = TimerHeap()
-  /// When running attempts reach `longer_than`. The loader derives it from the executions.
+  /// When running attempts reach `longer_than`, up to machine version 9. The loader derives it from the
+  /// executions.
   var overruns = TimerHeap()
   /// The last of `overruns` that was handled, so that a restarted node handles none again.
   private(set) var lastOverrun = TimerHeap.Item(when: .epoch, id: .none, slot: 0)
@@ -33,13 +93,7 @@ struct WatchTable: Sendable {
     guard watch != self[job] else { return }
     store(watch, of: job)
     guard watch != JobWatch() else { return output.delete(Keys.key(.jobWatch, job)) }
-    var record = RecordWriter()
-    record.byte(1)
-    record.numbers(watch.troubles.map { UInt64($0.rawValue) })
-    record.time(watch.expectedSince)
-    record.time(watch.enabled)
-    record.time(watch.nextCheck)
-    output.put(Keys.key(.jobWatch, job), record.bytes)
+    output.put(Keys.key(.jobWatch, job), watch.encoded())
   }
 
   private mutating func store(_ watch: JobWatch, of job: RecordID) {
@@ -62,8 +116,8 @@ struct WatchTable: Sendable {
     writePosition(&output)
   }
 
-  mutating func markReleased(at time: Instant, _ output: inout ApplyOutput) {
-    guard !isEmpty else { return }
+  mutating func markReleased(at time: Instant, always: Bool, _ output: inout ApplyOutput) {
+    guard !isEmpty || always else { return }
     released = time
     writePosition(&output)
   }
@@ -84,10 +138,7 @@ struct WatchTable: Sendable {
       lastOverrun = TimerHeap.Item(when: record.time(), id: record.id(), slot: 0)
       released = record.time()
     } else {
-      let watch = JobWatch(
-        troubles: record.numbers().map { NotifyPolicy.Kind(rawValue: Int32(clamping: $0)) },
-        expectedSince: record.time(), enabled: record.time(), nextCheck: record.time())
-      store(watch, of: RecordID(job))
+      store(JobWatch.read(from: &record), of: RecordID(job))
     }
     return !record.isDamaged
   }

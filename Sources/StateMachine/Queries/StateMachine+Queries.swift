@@ -1,17 +1,20 @@
 import Messages
-import Units
+public import Units
 
 extension StateMachine {
   /// Answers a query from memory, or returns the reads that it needs.
-  public func begin(_ query: Query) -> QueryStep {
+  ///
+  /// - Parameter now: the node's clock. The stamped time stands still while nothing is written, but a job
+  ///   can become overdue meanwhile.
+  public func begin(_ query: Query, now: Instant = .epoch) -> QueryStep {
     do throws(Failure) {
-      return try step(query)
+      return try step(query, now: max(now, time))
     } catch {
       return .failure(error)
     }
   }
 
-  private func step(_ query: Query) throws(Failure) -> QueryStep {
+  private func step(_ query: Query, now: Instant) throws(Failure) -> QueryStep {
     let visibility = visibility(for: query.principal)
     switch query.kind {
     case .getJob:
@@ -20,11 +23,12 @@ extension StateMachine {
         return .refused(.notFound(.job, name: request.job))
       }
       return found({ () throws(Refusal) in try shownJob(request.job) }) {
-        Rendering.job(self, $0).encoded()
+        var reader = HealthReader(at: now)
+        return reader.job($0, in: self, visibility).encoded()
       }
-    case .listJobs: return try listJobs(ListJobsRequest(decoding: query.body), visibility)
+    case .listJobs: return try listJobs(ListJobsRequest(decoding: query.body), visibility, now: now)
     case .summarizeJobs:
-      return try summarizeJobs(SummarizeJobsRequest(decoding: query.body), visibility)
+      return try summarizeJobs(SummarizeJobsRequest(decoding: query.body), visibility, now: now)
     case .listJobDays: return try listJobDays(ListJobDaysRequest(decoding: query.body), visibility)
     case .getSchedule:
       let request = try GetScheduleRequest(decoding: query.body)

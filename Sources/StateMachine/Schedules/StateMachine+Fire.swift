@@ -60,7 +60,8 @@ extension StateMachine {
     } else if isMissed {
       catchUp(times, of: command, place, &output)
     } else {
-      decide(place, times, &output)
+      let cause = causeOfDelay(at: place)
+      if decide(place, times, &output) { noteScheduledRun(of: place, delayedBy: cause, &output) }
     }
   }
 
@@ -116,7 +117,7 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     schedules[place].skipped += times.count
-    noteSkip(reason, ofJob: schedules[place].job, &output)
+    noteSkip(reason, count: times.count, of: place, &output)
     recordSkip(times, reason, on: cause, of: place, &output)
     var text = scheduleText(place, "")
     text.member("due", times.last)
@@ -139,8 +140,10 @@ extension StateMachine {
       let newest = command.requested?.newestOther ?? command.through
       if left > 0, time - newest <= schedules[place].catchUpWindow {
         (times.last, times.count) = (newest, left)
-        let before = schedules[place].lastExecution
+        let (before, cause) = (schedules[place].lastExecution, causeOfDelay(at: place))
         if decide(place, times, &output) {
+          noteMissedRuns(left - 1, .missed, isMadeUp: true, of: place, &output)
+          noteScheduledRun(of: place, delayedBy: cause, &output)
           let id = schedules[place].lastExecution
           recordSkip(times, .missed, madeUpBy: id == before ? .none : id, of: place, &output)
         }
@@ -157,7 +160,7 @@ extension StateMachine {
     }
     guard left > 0 else { return }
     schedules[place].missed += left
-    noteSkip(.missed, ofJob: schedules[place].job, &output)
+    noteSkip(.missed, count: left, of: place, &output)
     times.count = left
     recordSkip(times, .missed, of: place, &output)
     var text = scheduleText(place, "")
@@ -310,7 +313,7 @@ extension StateMachine {
     _ place: Int, _ times: DueTimes, _ reason: SkipReason, _ output: inout ApplyOutput
   ) {
     schedules[place].skipped += 1
-    noteSkip(reason, ofJob: schedules[place].job, &output)
+    noteSkip(reason, count: times.count, of: place, &output)
     let other = occupant(of: place)?.id
     if times.count > 0 {
       let obstacle = reason == .overlap || reason == .bufferFull ? other : nil

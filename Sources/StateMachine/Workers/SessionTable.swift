@@ -12,6 +12,9 @@ public struct SessionState: Sendable, Hashable {
   public internal(set) var capacity: UInt32 = 1
   public internal(set) var isDraining = false
   public internal(set) var drain = DrainOrder()
+  /// When the leader gave up waiting for its worker. Such a session remains only for attempts with
+  /// `without_contact`. Set from machine version 10 on.
+  public internal(set) var silentSince: Instant?
   var builds = HandlerBuilds()
   /// Queues that it serves; empty means all.
   public internal(set) var queues: [String] = []
@@ -48,7 +51,9 @@ public struct SessionState: Sendable, Hashable {
     record.time(opened)
     record.number(UInt64(capacity))
     let hasOrder = drain != DrainOrder()
-    record.byte((isDraining ? 1 : 0) | (hasOrder ? 2 : 0) | (builds.isEmpty ? 0 : 4))
+    let marks: UInt8 = (isDraining ? 1 : 0) | (hasOrder ? 2 : 0) | (builds.isEmpty ? 0 : 4)
+    record.byte(silentSince == nil ? marks : marks | 0x80)
+    if let silentSince { record.time(silentSince) }
     if hasOrder { drain.write(to: &record) }
     if !builds.isEmpty { builds.write(to: &record) }
     record.number(queues.count)
@@ -77,6 +82,7 @@ public struct SessionState: Sendable, Hashable {
     capacity = UInt32(truncatingIfNeeded: record.number())
     let marks = record.byte()
     isDraining = marks & 1 != 0
+    if marks & 0x80 != 0 { silentSince = record.time() }
     if marks & 2 != 0 { drain = DrainOrder(from: &record) }
     if marks & 4 != 0 { builds = HandlerBuilds(from: &record) }
     for _ in 0..<record.items() { queues.append(record.text()) }

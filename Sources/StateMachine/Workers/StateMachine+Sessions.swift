@@ -85,7 +85,8 @@ extension StateMachine {
         returnToQueue(slot, notBefore: time, &output)
       }
     }
-    guard !isKept, let place = sessions.place(of: session.id) else { return }
+    guard let place = sessions.place(of: session.id) else { return }
+    guard !isKept else { return markSilent(at: place, &output) }
     sessions.remove(at: place)
     noteDeparture(of: session, &output)
     output.delete(Keys.key(.session, session.id))

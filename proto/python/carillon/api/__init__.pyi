@@ -309,6 +309,7 @@ class JobHealth(_Message):
     usual_duration: _duration.Duration
     detail: _b.str
     step: _b.str
+    cause: _b.str
     def __init__(_self, *,
         state: _b.int | _b.str | None = ...,
         reason: _b.int | _b.str | None = ...,
@@ -322,6 +323,7 @@ class JobHealth(_Message):
         usual_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         detail: _b.str | None = ...,
         step: _b.str | None = ...,
+        cause: _b.str | None = ...,
     ) -> None: ...
 class LogPolicy(_Message):
     Overflow: _Enum

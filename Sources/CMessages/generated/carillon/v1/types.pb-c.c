@@ -1930,7 +1930,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_health__reason__descriptor =
   carillon__v1__job_health__reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptors[12] =
+static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptors[13] =
 {
   {
     "state",
@@ -2076,8 +2076,21 @@ static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "cause",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, cause),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_health__field_indices_by_name[] = {
+  12,   /* field[12] = cause */
   7,   /* field[7] = count */
   10,   /* field[10] = detail */
   5,   /* field[5] = execution */
@@ -2094,7 +2107,7 @@ static const unsigned carillon__v1__job_health__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__job_health__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_health__descriptor =
 {
@@ -2104,7 +2117,7 @@ const ProtobufCMessageDescriptor carillon__v1__job_health__descriptor =
   "Carillon__V1__JobHealth",
   "carillon.v1",
   sizeof(Carillon__V1__JobHealth),
-  12,
+  13,
   carillon__v1__job_health__field_descriptors,
   carillon__v1__job_health__field_indices_by_name,
   1,  carillon__v1__job_health__number_ranges,

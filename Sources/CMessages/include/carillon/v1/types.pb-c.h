@@ -440,10 +440,11 @@ struct  Carillon__V1__JobHealth
   Google__Protobuf__Duration *usual_duration;
   ProtobufCBinaryData detail;
   ProtobufCBinaryData step;
+  ProtobufCBinaryData cause;
 };
 #define CARILLON__V1__JOB_HEALTH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_health__descriptor) \
-    , CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED, CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, {0,NULL} }
+    , CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED, CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__LogPolicy

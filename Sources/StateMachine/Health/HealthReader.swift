@@ -1,0 +1,88 @@
+public import Messages
+public import Units
+
+/// Reads the health of many jobs at one time, and remembers what they have in common.
+struct HealthReader {
+  let now: Instant
+  /// What the reading has cost so far, in the units of `Filter.mostWork`.
+  var work = 0
+  private var served: [ReadyIndex.KindName: Bool] = [:]
+
+  init(at now: Instant) { self.now = now }
+
+  mutating func hasWorker(for slot: Int32, in machine: StateMachine) -> Bool {
+    let kind = Admission.kind(of: slot, in: machine)
+    if let known = served[kind] { return known }
+    let found = Admission.hasWorker(for: slot, in: machine, work: &work)
+    served[kind] = found
+    return found
+  }
+
+  /// The problems that the job has now, the most urgent first.
+  mutating func problems(of job: Int32, in machine: StateMachine) -> [JobProblem] {
+    machine.problems(of: job, &self).filter { [now] in $0.begins <= now }
+  }
+
+  mutating func job(_ slot: Int32, in machine: StateMachine, _ visibility: Visibility) -> Job {
+    var job = Rendering.job(machine, slot)
+    job.health = Rendering.health(
+      machine, of: slot, problems(of: slot, in: machine).first, visibility)
+    return job
+  }
+}
+
+/// The health of all jobs, for metrics and `doctor`.
+public struct HealthReport: Sendable {
+  public struct UnhealthyJob: Sendable {
+    public var name: String
+    /// Without `message`, `next_step` and `cause`: see `JobHealth.addWording`.
+    public var health: JobHealth
+  }
+
+  /// The most urgent first.
+  public var unhealthy: [UnhealthyJob] = []
+  public var healthy = 0
+
+  /// Each job is counted once, by its most urgent problem.
+  public func count(_ state: JobHealth.State) -> Int {
+    state == .healthy ? healthy : unhealthy.count { $0.health.state == state }
+  }
+}
+
+extension StateMachine {
+  /// O(jobs).
+  public func health(at now: Instant) -> HealthReport {
+    var (report, reader) = (HealthReport(), HealthReader(at: max(now, time)))
+    var found: [(job: Int32, problem: JobProblem)] = []
+    for job in jobs.order where !jobs[job: job].isHidden {
+      if let problem = reader.problems(of: job, in: self).first {
+        found.append((job, problem))
+      } else {
+        report.healthy += 1
+      }
+    }
+    report.unhealthy = found.sorted { $0.problem.rank < $1.problem.rank }.map {
+      HealthReport.UnhealthyJob(name: jobs[job: $0.job].name, health: $0.problem.message)
+    }
+    return report
+  }
+}
+
+extension Rendering {
+  static func health(
+    _ machine: StateMachine, of job: Int32, _ problem: JobProblem?, _ visibility: Visibility
+  ) -> JobHealth {
+    guard let problem else { return JobHealth(state: .healthy) }
+    var health = problem.message
+    if problem.reason == .lastRunFailed {
+      health.cause = machine.noticeState.watches[machine.jobs[job: job].id].failure?.error ?? ""
+    } else if let slot = machine.executions.slot(of: problem.execution),
+      machine.executions[slot].phase == .waiting,
+      visibility.shows(job: machine.jobs[job: machine.executions[slot].job].id)
+    {
+      health.cause = waiting(machine, slot).detail
+    }
+    health.addWording(job: machine.jobs[job: job].name)
+    return health
+  }
+}

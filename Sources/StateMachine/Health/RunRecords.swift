@@ -1,0 +1,109 @@
+import Messages
+import Units
+
+/// How the last run of a failing job ended. Apply cannot read the execution's record again.
+struct LastFailure: Hashable, Sendable {
+  private static let maxErrorBytes = 512
+
+  /// FAILED, TIMEOUT, EXPIRED, ATTEMPT_LOST or POISONED.
+  var reason: String
+  var error: String
+  var exitCode: Int32
+  var attempt: UInt16
+  var host: String
+  /// The run expired while somebody had stopped the job, which needs no notification.
+  var isExcused = false
+
+  init(_ ended: FinishedExecution, attempt: UInt16, host: String) {
+    let isLost = ended.reason == "ATTEMPT_LOST" || ended.reason == "POISONED"
+    reason = isLost ? ended.reason : ended.state.name
+    error = ended.last.error.prefix(bytes: LastFailure.maxErrorBytes)
+    if case .resultTooLarge? = ended.last.fault { error = "RESULT_TOO_LARGE" }
+    if case .logTooLarge? = ended.last.fault { error = "OUTPUT_LIMIT" }
+    exitCode = ended.last.exitCode
+    self.attempt = attempt
+    self.host = host
+  }
+
+  init(from record: inout RecordReader) {
+    (reason, error, host) = (record.text(), record.text(), record.text())
+    exitCode = Int32(truncatingIfNeeded: record.signed())
+    attempt = UInt16(truncatingIfNeeded: record.number())
+    isExcused = record.flag()
+  }
+
+  func write(to record: inout RecordWriter) {
+    for text in [reason, error, host] { record.text(text) }
+    record.signed(Int64(exitCode))
+    record.number(UInt64(attempt))
+    record.flag(isExcused)
+  }
+
+  func describe(in notice: inout JobNotice) {
+    (notice.reason, notice.error, notice.exitCode) = (reason, error, exitCode)
+    (notice.attempt, notice.host) = (UInt32(attempt), host)
+  }
+}
+
+/// The scheduled runs that one schedule has missed in a row. When a run ends, only those that were missed
+/// since its creation remain. So a job that is always much slower than its schedule stays overdue, and does
+/// not alternate between alert and recovery.
+struct MissedRuns: Hashable, Sendable {
+  enum Cause: UInt8, Sendable, CaseIterable {
+    case overlap, missed, queueFull, replaced, waiting
+
+    var name: String {
+      switch self {
+      case .overlap: "OVERLAP"
+      case .missed: "MISSED"
+      case .queueFull: "QUEUE_FULL"
+      case .replaced: "REPLACED"
+      case .waiting: "WAITING"
+      }
+    }
+  }
+
+  /// So many missed runs always make a job overdue.
+  static let maxInARow: UInt64 = 3
+  /// One is enough if the run that was in the way is older than this. A nightly job cannot wait for three.
+  static let maxGap = Timeout.minutes(90)
+
+  var schedule: RecordID
+  var since: Instant
+  var cause = Cause.overlap
+  var count: UInt64 = 0
+  var isOverdue = false
+  /// The same for the time since the schedule last created a run with nothing in its way.
+  var recentCount: UInt64 = 0
+  var isRecentlyOverdue = false
+
+  init(schedule: RecordID, since: Instant) {
+    self.schedule = schedule
+    self.since = since
+  }
+
+  /// - Parameter isSerious: these runs make the job overdue, however few they are.
+  mutating func add(_ missed: UInt64, _ cause: Cause, isSerious: Bool) {
+    self.cause = cause
+    count &+= missed
+    recentCount &+= missed
+    if isSerious || recentCount >= MissedRuns.maxInARow { isRecentlyOverdue = true }
+    if isRecentlyOverdue || count >= MissedRuns.maxInARow { isOverdue = true }
+  }
+
+  init(from record: inout RecordReader) {
+    self.init(schedule: record.id(), since: record.time())
+    (cause, count, isOverdue) = (record.value(), record.number(), record.flag())
+    (recentCount, isRecentlyOverdue) = (record.number(), record.flag())
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.id(schedule)
+    record.time(since)
+    record.byte(cause.rawValue)
+    record.number(count)
+    record.flag(isOverdue)
+    record.number(recentCount)
+    record.flag(isRecentlyOverdue)
+  }
+}

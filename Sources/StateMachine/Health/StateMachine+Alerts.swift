@@ -1,0 +1,221 @@
+import Messages
+import Units
+
+/// Notifies a job's recipients of its problems, from machine version 10 on. A check compares the problems
+/// with what each recipient has been sent, so it does not matter what caused the check or how often it runs.
+extension StateMachine {
+  /// The members of a flow change without touching its job, so a flow is checked at least this often.
+  private static let flowCheckInterval = Timeout.minutes(1)
+
+  /// Makes the next entry check the job.
+  mutating func checkSoon(_ job: Int32, _ output: inout ApplyOutput) {
+    guard notifyPolicy(of: job) != nil else { return }
+    var watch = noticeState.watches[jobs[job: job].id]
+    watch.nextCheck = min(watch.nextCheck, time)
+    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
+  }
+
+  /// How soon a job with live executions can have a problem that its last check did not foresee.
+  func checkInterval(of job: Int32, _ policy: NotifyPolicy) -> Timeout {
+    if !flows.isEmpty, flows.running[jobs[job: job].id] != nil || flows.hasLine(jobs[job: job].id) {
+      return min(policy.startLimit, policy.longerThan ?? .hours(1), StateMachine.flowCheckInterval)
+    }
+    guard jobs[job: job].running > 0 else { return policy.startLimit }
+    return min(policy.startLimit, policy.longerThan ?? StateMachine.minRunLimit)
+  }
+
+  /// Sends what is due, and sets the job's timer.
+  ///
+  /// - Parameter ended: the execution that has just failed, if that is the reason for the check.
+  mutating func checkHealth(
+    of job: Int32, _ policy: NotifyPolicy, after ended: LiveExecution? = nil,
+    _ output: inout ApplyOutput
+  ) {
+    let id = jobs[job: job].id
+    var next = Instant.distantFuture
+    if let limit = policy.successWithin {
+      // A pause is stored as an excuse only once, or a daily freeze would hide the problem for ever.
+      var watch = noticeState.watches[id]
+      let since = successExpectedSince(of: job, within: limit, at: time)
+      if let since, since > jobs[job: job].counts.figures.lastSuccess.time {
+        watch.expectedSince = since
+      }
+      noticeState.watches.set(watch, of: id, &output)
+      if since == nil { next = time + limit }
+    }
+    var reader = HealthReader(at: time)
+    let all = problems(of: job, &reader)
+    let due = isInService(job) ? all.filter { $0.notifyTime <= time } : []
+    for problem in due { announce(problem, of: job, policy, after: ended, &output) }
+    if let interval = policy.remindEvery, !due.isEmpty {
+      next = min(next, remind(of: due, every: interval, job, policy, &output))
+    }
+    for problem in all where problem.notifyTime > time { next = min(next, problem.notifyTime) }
+    if jobs[job: job].live > 0 { next = min(next, time + checkInterval(of: job, policy)) }
+    var watch = noticeState.watches[id]
+    watch.nextCheck = next
+    noticeState.watches.set(watch, of: id, &output)
+  }
+
+  /// Notifies the recipients that have not been sent this kind of problem yet.
+  private mutating func announce(
+    _ problem: JobProblem, of job: Int32, _ policy: NotifyPolicy, after ended: LiveExecution?,
+    _ output: inout ApplyOutput
+  ) {
+    var watch = noticeState.watches[jobs[job: job].id]
+    let (kind, isNew) = (problem.kind, !watch.troubles.contains(problem.kind))
+    let wanted = recipients(of: job, policy) { $0.includes(kind) }
+    let known = Set(watch.notified.lazy.filter { $0.kind == kind }.map(\.recipient))
+    let unaware = wanted.filter {
+      !known.contains($0) && (isNew || !mutations.contains(.notifiesOnce))
+    }
+    guard isNew || !unaware.isEmpty else { return }
+    let notice = notice(about: problem, of: job)
+    for recipient in unaware { noticeState.outboxes.add(notice, for: recipient, at: time, &output) }
+    if isNew {
+      watch.troubles.append(kind)
+      addEvent(for: notice, executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
+    }
+    watch.notified.removeAll { $0.kind == kind }
+    watch.notified += wanted.map { JobWatch.Notified(kind: kind, recipient: $0) }
+    if isNew || watch.lastNotified == .epoch { watch.lastNotified = time }
+    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
+  }
+
+  /// Sends each recipient the most urgent problem that it subscribes to. Returns when to do so again.
+  private mutating func remind(
+    of problems: [JobProblem], every interval: Timeout, _ job: Int32, _ policy: NotifyPolicy,
+    _ output: inout ApplyOutput
+  ) -> Instant {
+    var watch = noticeState.watches[jobs[job: job].id]
+    guard watch.lastNotified + interval <= time else { return watch.lastNotified + interval }
+    var reminded: Set<String> = []
+    for problem in problems {
+      var notice = notice(about: problem, of: job)
+      notice.reminder = true
+      for recipient in recipients(of: job, policy, wants: { $0.includes(problem.kind) })
+      where reminded.insert(recipient).inserted {
+        noticeState.outboxes.add(notice, for: recipient, at: time, &output)
+      }
+    }
+    watch.lastNotified = time
+    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
+    return time + interval
+  }
+
+  private func notice(about problem: JobProblem, of job: Int32) -> JobNotice {
+    var notice = JobNotice(
+      kind: problem.kind, host: problem.host, reason: problem.detail, limit: problem.limit)
+    notice.health = problem.message
+    address(&notice, from: job, executions.slot(of: problem.execution).map { executions[$0] })
+    notice.execution = problem.message.execution
+    if problem.reason == .lastRunFailed {
+      noticeState.watches[jobs[job: job].id].failure?.describe(in: &notice)
+    } else if problem.state == .stuck {
+      (notice.reason, notice.limit) = ("WAITING", problem.notifyTime - problem.since)
+    }
+    return notice
+  }
+
+  // MARK: The end of a run
+
+  /// Call it once the execution has left the tables, and while its job exists.
+  mutating func updateHealth(
+    after execution: LiveExecution, _ ended: FinishedExecution, _ output: inout ApplyOutput
+  ) {
+    let (job, policy) = (execution.job, notifyPolicy(of: execution.job))
+    var watch = noticeState.watches[ended.job]
+    // Most executions leave here.
+    guard ended.state.isFailure || policy != nil || watch.failure != nil || !watch.misses.isEmpty
+    else { return }
+    if !execution.options.isHostRun {
+      if ended.state == .completed { watch.failure = nil }
+      if ended.state.isFailure {
+        watch.failure = LastFailure(ended, attempt: execution.attempt, host: host(of: ended.last))
+        watch.failure?.isExcused = ended.state == .expired && isStopped(job, in: execution.queue)
+      }
+      if ended.state != .cancelled, ended.state != .expired {
+        forgetMissedRuns(after: execution, in: &watch)
+      }
+      noticeState.watches.set(watch, of: ended.job, &output)
+    }
+    guard let policy else { return }
+    let notified = watch.notified
+    if !execution.options.isHostRun {
+      if !watch.troubles.isEmpty || !watch.lapsed.isEmpty {
+        endAlerts(after: execution, ended, policy, &output)
+      }
+      if ended.state.isFailure { checkHealth(of: job, policy, after: execution, &output) }
+    }
+    guard ended.last.logged > 0, !ended.last.details.hasNoOutput, ended.state != .cancelled else {
+      return
+    }
+    // The notification of a new failure has the log already.
+    let informed = noticeState.watches[ended.job].notified.filter {
+      $0.kind == .failed && !notified.contains($0)
+    }
+    sendOutput(of: execution, ended, policy, except: informed.map(\.recipient), &output)
+  }
+
+  /// Ends the alerts whose problems are gone. Only a run that completes is announced as a recovery, but
+  /// after any end such a problem is announced again if it returns.
+  private mutating func endAlerts(
+    after execution: LiveExecution, _ ended: FinishedExecution, _ policy: NotifyPolicy,
+    _ output: inout ApplyOutput
+  ) {
+    var (watch, reader) = (noticeState.watches[ended.job], HealthReader(at: time))
+    var lasting = problems(of: execution.job, &reader).filter { $0.notifyTime <= time }.map(\.kind)
+    // A job whose every run is too slow has one problem, not one for each run.
+    let duration = ended.last.started == .epoch ? .zero : time - ended.last.started
+    let wasSlow = runLimit(of: execution.job).map { duration >= $0 } ?? false
+    let wasStopped = ended.state == .cancelled && watch.misses.allSatisfy { $0.cause != .replaced }
+    if !wasStopped, wasSlow || execution.options.attempts?.isLate == true {
+      lasting.append(.ranTooLong)
+    }
+    for kind in watch.troubles where !lasting.contains(kind) { watch.lapse(kind) }
+    let over = ended.state == .completed ? watch.lapsed : []
+    if !over.isEmpty { (watch.lapsed, watch.nextCheck) = ([], time) }
+    if watch.troubles.isEmpty { watch.lastNotified = .epoch }
+    noticeState.watches.set(watch, of: ended.job, &output)
+    guard !over.isEmpty else { return }
+
+    var notice = JobNotice(kind: .recovered, host: host(of: ended.last))
+    address(&notice, from: execution.job, execution)
+    // A pager resolves by job, so nobody is sent a recovery while another of its alerts lasts.
+    let relieved = recipients(of: execution.job, policy) { kinds in
+      if kinds.alerts == [.recovered] { return watch.troubles.isEmpty }
+      return kinds.includes(.recovered) && over.contains(where: kinds.includes)
+        && !watch.troubles.contains(where: kinds.includes)
+    }
+    for recipient in relieved {
+      noticeState.outboxes.add(notice, for: recipient, at: time, &output)
+    }
+    if watch.troubles.isEmpty { addEvent(for: notice, execution) }
+  }
+
+  private mutating func sendOutput(
+    of execution: LiveExecution, _ ended: FinishedExecution, _ policy: NotifyPolicy,
+    except informed: [String], _ output: inout ApplyOutput
+  ) {
+    let wanted = recipients(of: execution.job, policy) { $0.includes(.output) }
+    guard !wanted.isEmpty else { return }
+    var notice = JobNotice(kind: .output, host: host(of: ended.last))
+    address(&notice, from: execution.job, execution)
+    if ended.state.isFailure {
+      LastFailure(ended, attempt: execution.attempt, host: notice.host).describe(in: &notice)
+    }
+    for recipient in wanted where !informed.contains(recipient) {
+      noticeState.outboxes.add(notice, for: recipient, at: time, &output)
+    }
+  }
+}
+
+extension [NotifyPolicy.Kind] {
+  /// OUTPUT is an addition to the other kinds, and selects none of them.
+  var alerts: [NotifyPolicy.Kind] { filter { $0 != .output } }
+
+  /// Whether a recipient with this `on` list is sent notifications of a kind.
+  func includes(_ kind: NotifyPolicy.Kind) -> Bool {
+    contains(kind) || kind != .output && alerts.isEmpty
+  }
+}

@@ -1,0 +1,95 @@
+import Messages
+import Units
+
+/// Counts the scheduled runs that did not happen although nobody wanted that. From machine version 10 on.
+extension StateMachine {
+  /// Further schedules of a job are counted with the last of these.
+  private static let maxSchedulesWithMisses = 16
+
+  /// - Parameter isMadeUp: one late run stands for them.
+  mutating func noteMissedRuns(
+    _ count: UInt64, _ cause: MissedRuns.Cause, isMadeUp: Bool = false, of place: Int,
+    _ output: inout ApplyOutput
+  ) {
+    if mutations.contains(.ignoresSkips), cause == .overlap { return }
+    guard version >= .health, count > 0, let job = jobs.slot(of: schedules[place].job) else {
+      return
+    }
+    let other = occupant(of: place).flatMap { executions.slot(of: $0.id) }
+    let queue = other.map { executions[$0].queue } ?? jobs[version: jobs[job: job].current].queue
+    // A run that hangs is in the way whether or not its queue is open.
+    let isRunning = other.map { executions[$0].phase == .running } ?? false
+    guard !isStopped(job, in: queue), isRunning || !queues[queue].isInWindow else { return }
+
+    var watch = noticeState.watches[schedules[place].job]
+    watch.misses.removeAll { schedules.place(of: $0.schedule) == nil }
+    let id = schedules[place].id
+    if !watch.misses.contains(where: { $0.schedule == id }),
+      watch.misses.count < StateMachine.maxSchedulesWithMisses
+    {
+      watch.misses.append(MissedRuns(schedule: id, since: time))
+    }
+    let index = watch.misses.firstIndex { $0.schedule == id } ?? watch.misses.count - 1
+    let before = watch.misses[index]
+    // A run has started since the earlier ones were missed, so these are not in a row with them.
+    if !before.isOverdue, before.recentCount == 0, other.map(hasStarted) == true {
+      watch.misses[index] = MissedRuns(schedule: before.schedule, since: time)
+    }
+    let isDropped = cause == .queueFull || cause == .missed && !isMadeUp
+    let gap = other.map { time - executions[$0].created } ?? .zero
+    watch.misses[index].add(count, cause, isSerious: isDropped || gap > MissedRuns.maxGap)
+    // An operator has cancelled a hung run and takes the job for fixed, but the next run hangs too.
+    if before.isOverdue, !before.isRecentlyOverdue, watch.misses[index].isRecentlyOverdue,
+      jobs[job: job].counts.lastState == ExecutionState.cancelled.rawValue
+    {
+      watch.lapse(.didNotStart)
+    }
+    noticeState.watches.set(watch, of: schedules[place].job, &output)
+    guard watch.misses[index].isOverdue, let policy = notifyPolicy(of: job) else { return }
+    checkHealth(of: job, policy, &output)
+  }
+
+  private func hasStarted(_ slot: Int32) -> Bool {
+    executions[slot].attempt > 0 || hasBegunFlow(executions[slot].id)
+  }
+
+  /// Why the schedule's previous run counts as missed if another one is due now; nil if it does not count.
+  /// Call it before the overlap policy acts.
+  func causeOfDelay(at place: Int) -> MissedRuns.Cause? {
+    guard version >= .health else { return nil }
+    switch schedules[place].overlap {
+    case .allow:
+      guard let slot = executions.slot(of: schedules[place].lastExecution) else { return nil }
+      return hasStarted(slot) || executions[slot].notBefore > time ? nil : .waiting
+    case .cancelOther, .terminateOther: return occupant(of: place) == nil ? nil : .replaced
+    case .skip, .bufferOne, .bufferAll:
+      return occupant(of: place) == nil && schedules[place].buffered.isEmpty ? nil : .waiting
+    }
+  }
+
+  /// A scheduled run was not skipped.
+  mutating func noteScheduledRun(
+    of place: Int, delayedBy cause: MissedRuns.Cause?, _ output: inout ApplyOutput
+  ) {
+    if let cause { return noteMissedRuns(1, cause, of: place, &output) }
+    var watch = noticeState.watches[schedules[place].job]
+    guard let index = watch.misses.firstIndex(where: { $0.schedule == schedules[place].id })
+    else { return }
+    (watch.misses[index].recentCount, watch.misses[index].isRecentlyOverdue) = (0, false)
+    noticeState.watches.set(watch, of: schedules[place].job, &output)
+  }
+
+  /// Forgets the missed runs for which a run that has completed or failed makes up.
+  func forgetMissedRuns(after ended: LiveExecution, in watch: inout JobWatch) {
+    watch.misses = watch.misses.compactMap { misses in
+      guard let place = schedules.place(of: misses.schedule) else { return nil }
+      guard misses.schedule == ended.schedule else {
+        // A run by hand does not help a schedule whose own run still hangs.
+        return occupant(of: place) == nil ? nil : misses
+      }
+      var misses = misses
+      (misses.count, misses.isOverdue) = (misses.recentCount, misses.isRecentlyOverdue)
+      return misses.count > 0 ? misses : nil
+    }
+  }
+}

@@ -1,0 +1,209 @@
+import Messages
+import Units
+
+/// The rules of health. Queries read them through `HealthReader`, and apply notifies by them, so the
+/// console, `status`, `doctor`, metrics and notifications cannot disagree.
+extension StateMachine {
+  /// No run is overdue before this time, unless its job sets `longer_than`.
+  static let minRunLimit = Timeout.minutes(5)
+  /// The limit of a job that has never completed.
+  private static let firstRunLimit = Timeout.hours(24)
+  /// A shorter wait for a free worker is a queue at work.
+  private static let usualWaitLimit = Timeout.minutes(5)
+  /// A worker may be cut off for a moment; `without_contact` exists for that.
+  private static let silenceGrace = Timeout.seconds(30)
+  /// How many executions are examined for one job, besides those that run.
+  private static let maxExamined = 256
+
+  /// At most one problem for each reason, the most urgent first. Those that will begin unless something
+  /// changes are included.
+  func problems(of job: Int32, _ reader: inout HealthReader) -> [JobProblem] {
+    var found = problemsOfHistory(of: job, at: reader.now)
+    if jobs[job: job].live > 0 {
+      found += problemsOfRuns(of: job, &reader) + problemsOfWaits(of: job, &reader)
+    }
+    guard found.count > 1 else { return found }
+    found.sort { ($0.rank, $0.begins, $0.execution) < ($1.rank, $1.begins, $1.execution) }
+    var seen: [JobHealth.Reason] = []
+    return found.filter { problem in
+      defer { seen.append(problem.reason) }
+      return !seen.contains(problem.reason)
+    }
+  }
+
+  // MARK: Ended and missed runs
+
+  private func problemsOfHistory(of job: Int32, at now: Instant) -> [JobProblem] {
+    var found: [JobProblem] = []
+    let watch = noticeState.watches[jobs[job: job].id]
+    if let since = jobs[job: job].counts.figures.failingSince {
+      let figures = jobs[job: job].counts.figures
+      let lastState = figures.history.runs.last { $0.state.isFailure }?.state ?? .failed
+      found.append(
+        JobProblem(
+          reason: .lastRunFailed, since: since,
+          grace: watch.failure?.isExcused == true ? nil : .zero,
+          execution: figures.lastFailure.execution, count: max(figures.history.failures, 1),
+          detail: watch.failure?.reason ?? lastState.name, host: watch.failure?.host ?? ""))
+    }
+    for misses in watch.misses where misses.isOverdue && isInService(job) {
+      guard let place = schedules.place(of: misses.schedule), schedules[place].isActive else {
+        continue
+      }
+      let blocking = misses.isRecentlyOverdue ? occupant(of: place)?.id : nil
+      found.append(
+        JobProblem(
+          reason: .runsSkipped, since: misses.since, execution: blocking ?? .none,
+          count: misses.count, detail: misses.cause.name))
+    }
+    if let limit = ownNotifyPolicy(of: job)?.successWithin,
+      let since = successExpectedSince(of: job, within: limit, at: now)
+    {
+      found.append(
+        JobProblem(reason: .noRecentSuccess, since: since, begins: since + limit, limit: limit))
+    }
+    return found
+  }
+
+  func isInService(_ job: Int32) -> Bool {
+    jobs[job: job].deletion == .none && jobs[version: jobs[job: job].current].definition.isEnabled
+  }
+
+  private func ownNotifyPolicy(of job: Int32) -> NotifyPolicy? {
+    jobs[version: jobs[job: job].current].definition.policy.notify
+  }
+
+  // MARK: Runs under way
+
+  /// How long a run of the job may take; nil if there is no limit.
+  func runLimit(of job: Int32) -> Timeout? {
+    if let limit = ownNotifyPolicy(of: job)?.longerThan { return limit }
+    guard let usual = jobs[job: job].counts.figures.usualDuration else {
+      // A command that starts at boot may be a daemon.
+      let isAtBoot = jobs[version: jobs[job: job].current].definition.message.atBoot
+      return isAtBoot ? nil : StateMachine.firstRunLimit
+    }
+    // The longest recent run keeps a weekly full backup from alarming among its daily increments.
+    let longest = jobs[job: job].counts.figures.history.runs.lazy
+      .filter { $0.state == .completed }.map(\.duration).max()
+    return max(StateMachine.minRunLimit, usual * 5, (longest ?? .zero) * 2)
+  }
+
+  private func problemsOfRuns(of job: Int32, _ reader: inout HealthReader) -> [JobProblem] {
+    var found: [JobProblem] = []
+    var limits: [Int32: Timeout?] = [:]
+    for (slot, step) in parts(of: job, work: &reader.work) {
+      let live = executions[slot]
+      if live.options.attempts?.isLate == true {
+        found.append(
+          JobProblem(
+            reason: .runningTooLong, since: live.created, execution: live.id, detail: "LATE",
+            step: step))
+      }
+      let session = live.phase == .running ? sessions.place(of: live.session) : nil
+      let host = session.map { sessions[$0].hostLabel } ?? ""
+      if let since = session.flatMap({ sessions[$0].silentSince }) {
+        found.append(
+          JobProblem(
+            reason: .workerLost, since: since, begins: since, grace: StateMachine.silenceGrace,
+            execution: live.id, step: step, host: host))
+      }
+      if let start = start(ofRun: live) {
+        let limit = limits[live.job] ?? runLimit(of: live.job)
+        limits[live.job] = limit
+        guard let limit else { continue }
+        found.append(
+          JobProblem(
+            reason: .runningTooLong, since: start, begins: start + limit, execution: live.id,
+            limit: limit, usualDuration: jobs[job: live.job].counts.figures.usualDuration,
+            step: step, host: host))
+      } else if live.job != job, live.isReady,
+        var wait = problem(ofWaiting: slot, for: job, &reader)
+      {
+        wait.step = step
+        found.append(wait)
+      }
+    }
+    return found
+  }
+
+  /// When the attempt or the flow of steps began. A fleet run is judged by its hosts, because its waves
+  /// may take any time.
+  private func start(ofRun live: LiveExecution) -> Instant? {
+    // An attempt from before a restore only waits to be found lost.
+    if live.phase == .running {
+      return heldSince == nil && live.granted >= noticeState.watches.released ? live.granted : nil
+    }
+    guard hasBegunFlow(live.id), let flow = flows[live.id], flow.source.kind == .steps,
+      !isStopped(live.job, in: live.queue)
+    else { return nil }
+    return max(flow.progress.began, lastResumption(of: live.job, in: live.queue))
+  }
+
+  /// The job's oldest executions, all its running ones, and the open members of its flows.
+  private func parts(of job: Int32, work: inout Int) -> [(slot: Int32, step: String)] {
+    var parts: [(slot: Int32, step: String)] = []
+    var (next, running) = (executions.first(ofJob: job), 0)
+    while let slot = next, parts.count < StateMachine.maxExamined {
+      parts.append((slot, ""))
+      if executions[slot].phase == .running { running += 1 }
+      next = executions.next(after: slot)
+    }
+    var index = 0
+    while !flows.isEmpty, index < parts.count, parts.count < 2 * StateMachine.maxExamined {
+      let (parent, path) = parts[index]
+      index += 1
+      let members = flows[executions[parent].id]?.members ?? []
+      work += members.count / 8
+      for member in members where member.status == .open {
+        guard parts.count < 2 * StateMachine.maxExamined else { break }
+        guard let slot = executions.slot(of: member.execution), executions[slot].job != job else {
+          continue
+        }
+        parts.append((slot, path.isEmpty && member.kind == .steps ? member.name : path))
+      }
+    }
+    work += parts.count
+    guard running < jobs[job: job].running else { return parts }
+    // Some attempts run behind a long line of delayed executions.
+    for place in sessions.sessions.indices {
+      work += 1 + sessions[place].leases.count / 4
+      for id in sessions[place].leases {
+        guard let slot = executions.slot(of: id), executions[slot].job == job else { continue }
+        parts.append((slot, ""))
+      }
+    }
+    return parts
+  }
+
+  // MARK: Waiting executions
+
+  /// Looks only at the executions that are first in their lines, so a long backlog costs nothing.
+  private func problemsOfWaits(of job: Int32, _ reader: inout HealthReader) -> [JobProblem] {
+    guard jobs[job: job].live > jobs[job: job].running else { return [] }
+    return firstInLines(of: job).compactMap { problem(ofWaiting: $0, for: job, &reader) }
+  }
+
+  /// - Parameter job: the execution's own job, or that of the flow which waits for it.
+  private func problem(ofWaiting slot: Int32, for job: Int32, _ reader: inout HealthReader)
+    -> JobProblem?
+  {
+    // A freeze, a hold or a window is the cluster's state, and no job's problem.
+    let reason = Admission.waitReason(of: slot, in: self)
+    guard reason != .held, reason != .frozen, reason != .window, reason != .notBefore else {
+      return nil
+    }
+    let live = executions[slot]
+    var problem = JobProblem(reason: .paused, since: live.notBefore, grace: nil, execution: live.id)
+    if reason == .queuePaused || reason == .jobDisabled || reason == .jobOutOfService {
+      return problem
+    }
+    let policy = ownNotifyPolicy(of: job) ?? NotifyPolicy()
+    problem.since = max(live.notBefore, lastResumption(of: live.job, in: live.queue))
+    let hasWorker = reader.hasWorker(for: slot, in: self)
+    let limit = hasWorker ? policy.startWithin ?? StateMachine.usualWaitLimit : .zero
+    (problem.reason, problem.limit) = hasWorker ? (.waitingTooLong, limit) : (.noWorker, nil)
+    (problem.begins, problem.grace) = (problem.since + limit, policy.startLimit - limit)
+    return problem
+  }
+}
