@@ -181,6 +181,10 @@ package struct Bug: Sendable {
     state("keeps-permits", .keepsPermits, "A start takes no permit of its rates"),
     state("takes-no-units", .takesNoUnits, "A running execution counts for no pool and no key"),
     state("closes-late", .closesLate, "A queue stays open for the first half second of its window"),
+    state("ignores-skips", .ignoresSkips, "Runs that are skipped for overlap leave a job healthy"),
+    state(
+      "notifies-once", .notifiesOnce,
+      "A recipient that is added during a problem is not notified of it"),
 
     replica(
       "renews-at-once", .renewsAtOnce, "A renewal is acknowledged without a round to a quorum"),

@@ -67,6 +67,8 @@ enum ClientEvent {
   case keepQuiet
   /// An operator sets up, enqueues or approves `GuardedJobs`.
   case guardedJobs
+  /// An operator sets up, checks or changes `WatchedJobs`.
+  case watchedJobs
   /// An operator changes what happens to the workload's job when its worker is silent.
   case restrictWork
   /// The importer sends a large batch.
@@ -107,6 +109,7 @@ extension Simulation {
     restrictWork()
     if mix.consumes { beginConsumers() }
     if hasGuardedJobs { queue.add(.client(.guardedJobs), at: now) }
+    if hasWatchedJobs { queue.add(.client(.watchedJobs), at: now) }
     if seed % 8 == 6 { queue.add(.client(.keepQuiet), at: now) }
     if seed % 4 == 0 { queue.add(.client(.freeze), at: now + .seconds(1)) }
     if mix.imports { queue.add(.client(.batch), at: now + .milliseconds(500)) }
@@ -149,6 +152,7 @@ extension Simulation {
     case .freeze: freeze()
     case .keepQuiet: keepQuiet()
     case .guardedJobs: driveGuardedJobs()
+    case .watchedJobs: driveWatchedJobs()
     case .restrictWork: restrictWork()
     case .batch: sendBatch()
     case .consumers(let event): handle(event)

@@ -155,7 +155,7 @@ extension Simulation {
     // The checkers know no parents, so `checkGuardedJobs` judges them.
     let parents = Set(
       created.compactMap(Simulation.execution).filter {
-        GuardedJobs.parents.contains($0.record.jobName)
+        GuardedJobs.parents.contains($0.record.jobName) || $0.record.jobName == WatchedJobs.flow
       }.map(\.id))
     for final in finals
     where !final.attempts.isEmpty || final.state != .completed || !parents.contains(final.execution)

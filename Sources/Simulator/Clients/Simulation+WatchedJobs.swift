@@ -1,0 +1,133 @@
+import Messages
+import Replica
+import StateMachine
+import Units
+
+/// Jobs that are due every second and notify somebody. An operator moves them between hosts, of which one
+/// does not exist, changes their recipients and pauses their schedules.
+enum WatchedJobs {
+  static let flow = "watched-flow"
+  static let step = "watched-step"
+  static let scheduled = ["watched-a", "watched-b", flow]
+  /// The jobs that have a placement.
+  static let placed = ["watched-a", "watched-b", step]
+  static let policies: [Schedule.Overlap] = [
+    .skip, .allow, .bufferOne, .bufferAll, .terminateOther,
+  ]
+
+  static func job(_ name: String) -> Job {
+    var job = Job(name: name)
+    if name == flow {
+      job.steps = [FlowStep(name: step)]
+    } else {
+      job.handler = "run"
+      job.retry = RetryPolicy(retries: 1, backoff: .fixed, delay: .milliseconds(100))
+      job.placement = Placement(required: "host = away")
+    }
+    if name != step { job.notify = NotifyPolicy(to: ["first@example.org"]) }
+    return job
+  }
+}
+
+extension Simulation {
+  var hasWatchedJobs: Bool { seed % 8 == 7 }
+
+  /// Sets the jobs up until that has succeeded. Then it checks their health and changes one of them.
+  func driveWatchedJobs() {
+    queue.add(.client(.watchedJobs), at: now + .milliseconds(isHealed ? 200 : 500))
+    guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine }),
+      machine.version >= .health
+    else { return }
+    let jobs = (WatchedJobs.scheduled + [WatchedJobs.step]).compactMap {
+      machine.answer(.getJob, GetJobRequest(job: $0), as: Job.self)
+    }
+    for job in jobs { checkHealth(of: job, among: jobs, in: machine) }
+    if isHealed {
+      // Every execution has to end.
+      for job in jobs where job.placement?.required.isEmpty == false { move(job.name, to: nil) }
+    } else if WatchedJobs.scheduled.allSatisfy({ machine.schedule(named: "\($0)/every") != nil }) {
+      changeWatchedJob()
+    } else {
+      setUpWatchedJobs(hasJobs: !jobs.isEmpty)
+    }
+  }
+
+  private func operate(_ kind: CommandKind, _ request: some WireMessage) {
+    ask(Command(CommandHeader(kind, principal: "test"), body: request.encoded()), .freeze)
+  }
+
+  private func setUpWatchedJobs(hasJobs: Bool) {
+    if !hasJobs {
+      let names = [WatchedJobs.step] + WatchedJobs.scheduled
+      operate(.applyJobs, ApplyJobsRequest(jobs: names.map(WatchedJobs.job)))
+    }
+    for (index, name) in WatchedJobs.scheduled.enumerated() {
+      let policy = WatchedJobs.policies[
+        (Int(seed / 8 % 5) + 2 * index) % WatchedJobs.policies.count]
+      var schedule = Schedule(name: "every", job: name, timing: .cron("* * * * * *"))
+      (schedule.overlap, schedule.lateness) = (
+        name == WatchedJobs.flow ? .skip : policy, .seconds(1)
+      )
+      if index == 1 { schedule.catchUp = .nothing }
+      operate(.createSchedule, CreateScheduleRequest(schedule: schedule))
+    }
+  }
+
+  private func changeWatchedJob() {
+    let index = Int(random.clients.below(3))
+    let name = WatchedJobs.scheduled[index]
+    switch random.clients.below(10) {
+    case 0: move(WatchedJobs.placed[index], to: "w\(random.clients.below(3))")
+    case 1, 2: move(WatchedJobs.placed[index], to: "away")
+    case 3...6:
+      var job = Job(name: name)
+      job.notify = NotifyPolicy(to: ["r\(random.clients.below(100))@example.org"])
+      operate(.updateJob, UpdateJobRequest(job: job, updateMask: ["notify.to"]))
+    case 7:
+      operate(
+        .pauseSchedule,
+        PauseScheduleRequest(schedule: "\(name)/every", untilTime: latestTimestamp + .seconds(2)))
+    default: break
+    }
+  }
+
+  private func move(_ name: String, to host: String?) {
+    var job = Job(name: name)
+    job.placement = host.map { Placement(required: "host = \($0)") }
+    operate(.updateJob, UpdateJobRequest(job: job, updateMask: ["placement"]))
+  }
+
+  /// If an enabled job has missed three scheduled runs in a row, and nobody paused them, it is unhealthy
+  /// and its recipients have a notification queued. What was missed follows from the times alone.
+  private func checkHealth(of job: Job, among jobs: [Job], in machine: StateMachine) {
+    guard let schedule = machine.schedule(named: "\(job.name)/every"), schedule.isActive else {
+      return
+    }
+    // The newest scheduled run may be about to start, so the three before it count.
+    let first = schedule.decided - .seconds(3)
+    let runner = job.name == WatchedJobs.flow ? jobs.first { $0.name == WatchedJobs.step } : job
+    guard schedule.updated < first, runner?.lastRunTime ?? .epoch < first else { return }
+    let missed = "'\(job.name)' has not started since \(first), and \(schedule.decided) is decided"
+    guard job.health?.state != .healthy else { return fail("\(missed), but it is healthy") }
+    // The entry after an edit notifies a new recipient.
+    guard job.updateTime != machine.time else { return }
+    for recipient in job.notify?.to ?? [] {
+      let request = ListNoticesRequest(job: job.name, recipient: recipient, undelivered: true)
+      let newest = machine.answer(.listNotices, request, as: ListNoticesResponse.self)?.notices
+        .first
+      if newest == nil || newest?.kind == .recovered {
+        fail("\(missed), but \(recipient) has no notification")
+      }
+    }
+  }
+}
+
+extension StateMachine {
+  /// Nil if the query is refused or needs the store.
+  fileprivate func answer<Answer: WireMessage>(
+    _ kind: QueryKind, _ request: some WireMessage, as: Answer.Type
+  ) -> Answer? {
+    guard case .answer(let bytes) = begin(Query(kind, request.encoded())) else { return nil }
+    return try? Answer(decoding: bytes)
+  }
+}
