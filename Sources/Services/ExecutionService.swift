@@ -23,6 +23,7 @@ struct ExecutionService {
     context.registerWrite(&router, Method.approveExecution, .approveExecution)
     context.registerWrite(&router, Method.refuseExecution, .refuseExecution)
     context.registerWrite(&router, Method.cancelExecution, .cancelExecution)
+    context.registerWrite(&router, Method.abandonExecution, .abandonExecution)
     delete(&router, Method.deleteExecution)
     let node = context.node
     node.serve(into: &router, Method.awaitExecution, .read) { call in
@@ -59,6 +60,8 @@ struct ExecutionService {
               let live = node.liveExecution(id)
             else { continue }
             page.executions[place].worker = live.worker
+            page.executions[place].workerHost = live.workerHost
+            page.executions[place].workerLostTime = live.workerLostTime
             page.executions[place].waiting = live.waiting
             page.executions[place].maxAttempts = live.maxAttempts
           }

@@ -16,6 +16,7 @@ public enum Services {
     QueueService(context: context).register(into: &router)
     OperationService(context: context).register(into: &router)
     WorkerService(context: context).register(into: &router)
+    HostService(context: context).register(into: &router)
     EventService(context: context).register(into: &router)
     EventTypeService(context: context).register(into: &router)
     ConsumerService(context: context).register(into: &router)
@@ -37,7 +38,7 @@ public enum Services {
     Methods.OperationService.name, Methods.QueueService.name, Methods.ConsumerService.name,
     Methods.ScheduleService.name, Methods.SettingsService.name, Methods.WorkerService.name,
     Methods.AccessService.name, Methods.Health.name, Methods.ServerReflection.name,
-    Methods.SecretService.name,
+    Methods.SecretService.name, Methods.HostService.name,
     Methods.NoticeService.name,
   ].sorted()
 }

@@ -41,8 +41,7 @@ public struct StateMachine: Sendable {
   var flows = FlowTable()
   var gates = GateTable()
   var sessions = SessionTable()
-  /// By the hash of their names.
-  var hosts: [UInt64: HostRecord] = [:]
+  var hosts = HostTable()
   var modules = ModuleTable()
   var events = EventState()
   var eventTypes = EventTypeTable()

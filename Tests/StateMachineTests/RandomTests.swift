@@ -51,7 +51,7 @@ import Units
     }
     let name = "job\(random.below(4))"
     let now = node.clock
-    switch random.below(24) {
+    switch random.below(28) {
     case 0:
       _ = node.job(name) { job in
         job.concurrency = Concurrency(limit: UInt32(random.below(3)))
@@ -61,6 +61,8 @@ import Units
     case 1:
       var job = Job(name: name, handler: "run\(random.below(2))")
       job.timeouts = Timeouts(attempt: .seconds(Int64(1 + random.below(5))))
+      if random.below(2) == 0 { job.timeouts?.withoutContact = .seconds(60) }
+      if random.below(3) == 0 { job.placement = Placement(required: "host = w\(random.below(3))") }
       node.send(.updateJob, UpdateJobRequest(job: job))
     case 2:
       node.send(
@@ -90,7 +92,9 @@ import Units
       _ = try? node.batch(requests)
     case 10 where model.sessions.count < 4:
       model.sessions.append(
-        node.session("w\(random.below(3))", capacity: UInt32(1 + random.below(5))))
+        node.worker(on: "w\(random.below(3))", capacity: UInt32(1 + random.below(5))) {
+          ($0.handlers, $0.anyHandler, $0.capabilities) = ([], true, Capabilities(bootId: "first"))
+        })
     case 11 where random.below(3) == 0:
       guard let session = pick(model.sessions) else { return }
       model.sessions.removeAll { $0 == session }
@@ -127,6 +131,13 @@ import Units
     case 22:
       node.send(
         random.below(2) == 0 ? .pauseQueue : .resumeQueue, PauseQueueRequest(queue: "slow"))
+    case 23, 24:
+      guard let id = pick(model.leases.keys.sorted()) else { return }
+      let (cancel, force) = (random.below(3) == 0, random.below(2) == 0)
+      node.send(
+        .abandonExecution, AbandonExecutionRequest(execution: id.text, cancel: cancel, force: force)
+      )
+    case 25: node.forget("w\(random.below(3))")
     default:
       guard let lease = pick(model.leases.keys.sorted().compactMap { model.leases[$0] }) else {
         return

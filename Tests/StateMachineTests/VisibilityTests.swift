@@ -60,6 +60,8 @@ import Units
     case .getNoticeSettings, .getNoticeChannel, .listNoticeChannels, .listNotices: []
     // `CalendarTests` has these.
     case .getCalendar, .listCalendars: []
+    // `HostTests` has these.
+    case .getHost, .listHosts: []
     // `PoolRequestTests` has these.
     case .getPool, .listPools, .listHolds: []
     // `EventTypeTests` has these.

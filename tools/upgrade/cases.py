@@ -709,6 +709,11 @@ REQUESTS: list[Case] = [
     ("ExecutionService.CancelExecution", "", {"execution": "$first"}),
 ]
 
+HOSTS: list[Case] = [
+    ("HostService.ForgetHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
+    ("ExecutionService.AbandonExecution", "NOT_FOUND|UNIMPLEMENTED", {"execution": NO_ID}),
+]
+
 SECRET = {"name": "db/secret-~", "value": Text("hunter2")}
 
 SECRETS: list[Case] = [
@@ -787,6 +792,6 @@ BLOCKS = {
     "work": WORK, "modules": MODULES, "listeners": LISTENERS, "members": MEMBERS, "access": ACCESS,
     "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
     "event refusals": EVENT_REFUSALS, "consumers": CONSUMERS, "event types": EVENT_TYPES,
-    "notices": NOTICES,
+    "notices": NOTICES, "hosts": HOSTS,
     "secrets": SECRETS, "pools": POOLS, "requests": REQUESTS, "calendars": CALENDARS,
 }

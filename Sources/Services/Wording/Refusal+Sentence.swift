@@ -16,6 +16,7 @@ extension Refusal {
     case .gate(let refusal): refusal.sentence
     case .secret(let refusal): refusal.sentence
     case .calendar(let refusal): refusal.sentence
+    case .host(let refusal): refusal.sentence
     case .approval(let refusal): refusal.sentence
     case .pool(let refusal): refusal.sentence
     case .foreignSession: "this session belongs to another principal: open one of your own"

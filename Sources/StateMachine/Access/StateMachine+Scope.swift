@@ -58,6 +58,14 @@ extension StateMachine {
       items =
         RecordID(text: text).flatMap { job(ofLive: $0) }.map { [item(execution: text, of: $0)] }
         ?? []
+    case .abandonExecution:
+      let request = try read(AbandonExecutionRequest.self)
+      let text = request.execution
+      let job = RecordID(text: text).flatMap { self.job(ofLive: $0) }
+      return CommandScope(
+        job.map { [item(execution: text, of: $0)] } ?? [],
+        subject: text + (request.cancel ? " cancel=true" : "")
+          + (request.force ? " force=true" : ""))
     case .deleteExecution:
       let ended = try command.decode(RetainCommand.init).executions
       items = ended.map { item(execution: $0.execution.text, of: $0.job) }
@@ -91,6 +99,7 @@ extension StateMachine {
     case .complete, .fail, .appendLogs, .reportProgress, .extendLease:
       return CommandScope([], subject: nil)
     case .setCapabilities: return CommandScope([], subject: nil)
+    case .forgetHost: return .cluster(try read(ForgetHostRequest.self).host)
     case .drainWorker:
       let request = try read(DrainWorkerRequest.self)
       return .cluster(request.worker + (request.undo ? " undo=true" : ""))

@@ -44,6 +44,7 @@ extension StateMachine {
       throw .approval(ApprovalRefusal(.replaced, revision: state.revision))
     }
     executions[slot].options.approval = state
+    fixPlacement(ofApproved: slot)
     unblock(slot, from: .approval, &output)
     touch(executions[slot].job)
     let live = executions[slot]

@@ -32,6 +32,7 @@ extension StateMachine {
       case .approveExecution: try (command.request() as ApproveExecutionRequest).note
       case .refuseExecution: try (command.request() as RefuseExecutionRequest).note
       case .cancelExecution: try (command.request() as CancelExecutionRequest).reason
+      case .abandonExecution: try (command.request() as AbandonExecutionRequest).reason
       case .startCancel: try command.decode(StartOperationCommand.init).spec.reason
       case .closeSession: try (command.request() as CloseSessionRequest).reason
       case .drainWorker: try (command.request() as DrainWorkerRequest).note

@@ -169,7 +169,7 @@ extension StateMachine {
     (record.queue, record.priority) = (queues[live.queue].name, live.priority)
     (record.created, record.due, record.notBefore) = (live.created, live.due, live.notBefore)
     (record.startBy, record.cause, record.root) = (live.startBy, live.cause, live.root)
-    (record.placement, record.options) = (live.placement, live.options)
+    (record.placement, record.options) = (live.placement?.requested, live.options)
     record.options.approval = nil
     (record.origin, record.principal, record.trace) = (new.origin, new.principal, new.trace)
     (record.dedupKey, record.labels, record.contentType) = (

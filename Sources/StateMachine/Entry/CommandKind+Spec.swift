@@ -34,6 +34,7 @@ extension CommandKind {
     case .approveExecution: Spec("ApproveExecution", .operator, Execution.rules, [])
     case .refuseExecution: Spec("RefuseExecution", .operator, Execution.rules, [])
     case .cancelExecution: Spec("CancelExecution", .operator, Execution.rules, [])
+    case .abandonExecution: Spec("AbandonExecution", .operator, Execution.rules, .changesAccess)
     case .deleteExecution: Spec("DeleteExecution", .operator, nil, [])
     case .requeue: Spec("RequeueExecutions", .operator, RequeueExecutionsResponse.rules, .grows)
     case .discardExecutions: Spec("DiscardExecutions", .operator, Operation.rules, [])
@@ -49,6 +50,7 @@ extension CommandKind {
     case .reportProgress: Spec("ReportProgress", .worker, ReportProgressResponse.rules, .floods)
     case .extendLease: Spec("ExtendLease", .worker, ExtendLeaseResponse.rules, .floods)
     case .drainWorker: Spec("DrainWorker", .operator, Worker.rules, .clusterWide)
+    case .forgetHost: Spec("ForgetHost", .operator, ForgetHostResponse.rules, .clusterWide)
     case .claimSession: Spec("OpenSession", .worker, nil, [])
     case .setCapabilities: Spec("OpenSession", .worker, nil, [])
 

@@ -184,4 +184,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case updateCalendar = 301
   case deleteCalendar = 302
   case planWindow = 303
+
+  // Hosts.
+  case forgetHost = 320
+  case abandonExecution = 321
 }

@@ -4,7 +4,7 @@ public import Units
 private enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, throttles, delayedEvents,
     consumers,
-    notices, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp
+    notices, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp, hosts
 
   static let ordered = allCases
 }
@@ -54,6 +54,7 @@ extension StateMachine {
     case .makeUp:
       freezes.makingUp != nil && heldSince == nil ? time + StateMachine.pauseBetweenSteps : nil
     case .queuePauses: queues.pauseEnds.first?.time
+    case .hosts: hosts.soonestExpiry
     }
   }
 
@@ -83,6 +84,7 @@ extension StateMachine {
       case .schedulePauses: endSchedulePauses(&output)
       case .makeUp: advanceMakeUp(&output)
       case .queuePauses: endQueuePauses(&output)
+      case .hosts: hosts.unlistExpired(at: time, &output)
       }
     }
   }

@@ -9,6 +9,8 @@ public enum AttemptFault: Hashable, Sendable {
   case endNotReported
   case resultTooLarge(bytes: UInt64, most: UInt64)
   case logTooLarge(max: UInt64)
+  /// An operator ended it without its worker.
+  case abandoned(by: String, reason: String)
 
   /// A bit in the byte of an attempt's outcome: a fault follows instead of the worker's error.
   static let mark: UInt8 = 0x40
@@ -24,6 +26,10 @@ public enum AttemptFault: Hashable, Sendable {
     case .logTooLarge(let max):
       record.byte(4)
       record.number(max)
+    case .abandoned(let principal, let reason):
+      record.byte(10)
+      record.text(principal)
+      record.text(reason)
     }
   }
 
@@ -34,6 +40,7 @@ public enum AttemptFault: Hashable, Sendable {
     case 2: self = .endNotReported
     case 3: self = .resultTooLarge(bytes: record.number(), most: record.number())
     case 4: self = .logTooLarge(max: record.number())
+    case 10: self = .abandoned(by: record.text(), reason: record.text())
     default:
       record.fail()
       return nil

@@ -73,6 +73,11 @@ struct ExecutionTable: Sendable {
     return slot
   }
 
+  mutating func setPlacement(_ rule: PlacementRule, of slot: Int32) {
+    if let old = self[slot].placement { placements.remove(old) }
+    self[slot].placement = placements.add(rule)
+  }
+
   mutating func refreshLabels(of slot: Int32) {
     let (hashes, place) = (self[slot].labelHashes, Int(slot) & (ExecutionTable.size - 1))
     chunks[Int(slot) >> ExecutionTable.bits].summary.setLabels(hashes, at: place)

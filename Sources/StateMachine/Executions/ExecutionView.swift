@@ -27,6 +27,8 @@ extension Rendering {
       execution.attempts = [running(live, worker: execution.worker)]
       execution.attempts[0].handlerVersion = machine.handlerVersion(of: slot)
       execution.attempts[0].host = machine.host(of: slot)
+      execution.workerHost = execution.attempts[0].host
+      execution.workerLostTime = machine.session(live.session)?.silentSince
     } else {
       execution.waiting = waiting(machine, slot)
     }
@@ -42,7 +44,7 @@ extension Rendering {
     execution.jobVersion = version
     execution.queue = queue
     execution.priority = UInt32(live.priority)
-    execution.placement = live.placement?.message
+    execution.placement = live.placement?.requested?.message
     live.options.fill(&execution)
     execution.attempt = UInt32(live.attempt)
     execution.cancelling = live.cancelling != nil
@@ -131,6 +133,7 @@ extension Rendering {
     execution.startTime = ended.last.started
     execution.duration = ended.last.ended - ended.last.started
     execution.worker = ended.last.worker
+    execution.workerHost = ended.last.details.host
     execution.error = error(of: ended.last)
     execution.logBytes = ended.last.logged
     execution.logDroppedBytes = ended.last.logDropped
@@ -143,6 +146,8 @@ extension Rendering {
     case .timeout: "the attempt ran into its timeout"
     case .endNotReported: "the worker did not report the end in time"
     case .logTooLarge(let max): "OUTPUT_LIMIT: its log may have \(max) bytes, and it wrote more"
+    case .abandoned(let principal, let reason):
+      "the attempt was abandoned by '\(principal)'" + (reason.isEmpty ? "" : ": \(reason)")
     case .resultTooLarge(let bytes, let most):
       "RESULT_TOO_LARGE: the result has \(bytes) bytes, at most \(most) are kept"
     }

@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 /// An execution that has not ended: the few fields that decisions need, in memory and, encoded,
@@ -197,14 +198,16 @@ struct LiveExecution: Sendable, Hashable {
     if mask & 64 != 0 { record.id(requeuedFrom) }
     if !labelHashes.isEmpty { record.numbers(labelHashes) }
     // The fields of machine version 9 follow a second mask, which is left out if it is 0.
+    let approvedMark: UInt8 = placement?.approved == nil ? 0 : 16
     let more: UInt8 =
       (footprint == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (options.isEmpty ? 0 : 4)
-      | (blocks.isEmpty ? 0 : 8)
+      | (blocks.isEmpty ? 0 : 8) | approvedMark
     if more != 0 { record.byte(more) }
     footprint?.write(to: &record)
     placement?.write(to: &record)
     if more & 4 != 0 { options.write(to: &record) }
     if more & 8 != 0 { record.byte(blocks.rawValue) }
+    placement?.approved?.write(to: &record)
   }
 
   /// A decoded record; the caller finds the slots.
@@ -265,6 +268,9 @@ struct LiveExecution: Sendable, Hashable {
     if more & 2 != 0 { live.placement = .read(from: &record) }
     if more & 4 != 0 { live.options = ExecutionOptions(from: &record) }
     if more & 8 != 0 { live.blocks = Blocks(rawValue: record.byte()) }
+    if more & 16 != 0 {
+      live.placement = PlacementRule(live.placement, approvedFor: Placement(from: &record))
+    }
     return record.isDamaged
       ? nil : Decoded(execution: live, job: job, version: version, queue: queue)
   }

@@ -60,6 +60,10 @@ extension StateMachine {
     if version >= .lists {
       ended.priority = before.priority
       ended.labelHashes = before.labelHashes
+      if version >= .health, !ended.last.details.host.isEmpty {
+        ended.labelHashes.append(
+          searchIndex.note(host: ended.last.details.host, in: index, &output))
+      }
       searchIndex.insert(before.id, ended, &output)
       outcomes.add(state, at: time, job: .none, &output)
       if !before.options.isHostRun {

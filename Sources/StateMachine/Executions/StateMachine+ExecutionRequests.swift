@@ -133,6 +133,7 @@ extension StateMachine {
     cancel(slot, because: request.reason, grace: grace, &output)
     if executions.slot(of: id) != nil {
       answered = Rendering.live(self, id)
+      answered.warnings += Rendering.warnings(aboutCancelling: answered)
     } else {
       answered.state = .cancelled
       answered.endTime = time

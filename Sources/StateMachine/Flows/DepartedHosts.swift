@@ -20,6 +20,13 @@ struct DepartedHosts: Sendable {
     hosts.values.joined().filter { $0.left > time }.map(\.session)
   }
 
+  /// The last to leave comes last.
+  subscript(host: String) -> [SessionState] { hosts[HostTable.key(host)]?.map(\.session) ?? [] }
+
+  mutating func remove(host: String, _ output: inout ApplyOutput) {
+    if hosts[HostTable.key(host)] != nil { set([], HostTable.key(host), &output) }
+  }
+
   mutating func add(_ session: SessionState, at time: Instant, _ output: inout ApplyOutput) {
     let key = Self.key(session)
     if hosts[key] == nil, hosts.count >= Self.maxHosts,
@@ -29,6 +36,7 @@ struct DepartedHosts: Sendable {
     }
     var session = session
     (session.id, session.leases, session.builds) = (.none, [], HandlerBuilds())
+    session.silentSince = nil
     let others = (hosts[key] ?? []).filter { !session.replaces($0.session) }
     set(
       others.suffix(Self.maxWorkersPerHost - 1) + [Worker(left: time, session: session)], key,
@@ -42,9 +50,7 @@ struct DepartedHosts: Sendable {
     set(workers.filter { !session.replaces($0.session) }, key, &output)
   }
 
-  private static func key(_ session: SessionState) -> UInt64 {
-    Hash128(of: Bytes(session.hostLabel.utf8)).low
-  }
+  private static func key(_ session: SessionState) -> UInt64 { HostTable.key(session.hostLabel) }
 
   private mutating func set(_ workers: [Worker], _ key: UInt64, _ output: inout ApplyOutput) {
     hosts[key] = workers.isEmpty ? nil : workers

@@ -208,7 +208,7 @@ extension StateMachine {
     var options = FlowOptions()
     (new.payload, new.contentType) =
       member.input.isEmpty ? (source.payload, source.contentType) : (member.input, "")
-    (new.labels, new.placement) = (source.labels, parent.placement)
+    (new.labels, new.placement) = (source.labels, parent.placement?.requested)
     if member.kind == .steps {
       options.step = member.name
     } else {

@@ -76,17 +76,6 @@ extension StateMachine {
     return hosts
   }
 
-  /// Call it when a session has ended.
-  mutating func noteDeparture(of session: SessionState, _ output: inout ApplyOutput) {
-    guard version >= .functions else { return }
-    // A worker that was killed is often back before its old session is lost.
-    let host = session.hostLabel
-    let isBack = sessions.candidates(for: .of(nil, .on(host: host))).contains {
-      sessions[$0].id > session.id && sessions[$0].replaces(session)
-    }
-    if !isBack { flows.departed.add(session, at: time, &output) }
-  }
-
   mutating func advanceWaves(
     _ slot: Int32, _ target: Target, failures: Int, _ budget: inout Int, _ output: inout ApplyOutput
   ) {

@@ -11,13 +11,20 @@ struct JobVersion: Sendable {
       runtime = definition.runtime
       let job = definition.message
       (requirements, runsAtBoot) = (Requirements.of(job), job.atBoot)
+      (placement, movedTo, definedRequirements) = (job.placement.orEmpty, nil, requirements)
       limits = JobLimits(job)
       describesProcess = runtime != nil || job.describesProcess
     }
   }
   /// Caches `definition.runtime`, which every grant reads.
   private(set) var runtime: HandlerRuntime?
+  /// With the placement `movedTo`, if there is one.
   private(set) var requirements: Requirements?
+  private var definedRequirements: Requirements?
+  /// As in the definition.
+  private(set) var placement = Placement()
+  /// The placement that the job has been given since this version; see `moveVersions`.
+  private(set) var movedTo: Placement?
   private(set) var runsAtBoot = false
   /// Whether a lease has to decode the definition.
   private(set) var describesProcess = false
@@ -35,6 +42,25 @@ struct JobVersion: Sendable {
   var live = 0
 
   var allGroups: [Int32] { placedGroups.isEmpty ? groups : groups + placedGroups.values.sorted() }
+
+  mutating func move(to new: Placement) {
+    movedTo = new.hasSameBytes(as: placement) ? nil : new
+    requirements = requirements(under: new)
+  }
+
+  /// The requirements of an execution of this version, given its own placement.
+  fileprivate func requirements(with rule: PlacementRule?) -> Requirements? {
+    guard let rule else { return requirements }
+    if let approved = rule.approved { return .of(requirements(under: approved), rule.requested) }
+    return .of(rule.required == nil ? requirements : definedRequirements, rule)
+  }
+
+  private func requirements(under other: Placement) -> Requirements? {
+    if other.hasSameBytes(as: placement) { return definedRequirements }
+    var job = definition.message
+    job.placement = other
+    return Requirements.of(job)
+  }
 
   struct Destination: Hashable, Sendable {
     var queue: Int32
@@ -338,7 +364,7 @@ struct JobTable: Sendable {
     return ReadyIndex.KindName(
       queue: queue, module: versions[starting].definition.module,
       handler: versions[starting].definition.handler, runtime: versions[starting].runtime,
-      requirements: .of(versions[starting].requirements, rule))
+      requirements: versions[starting].requirements(with: rule))
   }
 
   private func status(_ job: Int32) -> ReadyIndex.JobStatus {

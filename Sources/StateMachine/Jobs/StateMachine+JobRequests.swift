@@ -76,7 +76,9 @@ extension StateMachine {
     let addsSchedule = schedule != nil && lacksDefaultSchedule(slot)
     try checkLimits(queues: [definition.queue], schedules: addsSchedule ? 1 : 0)
     if merged.steps != before.steps { try checkSteps(of: [definition]) }
-    let warnings = omissions(of: request, from: before, slot)
+    let warnings =
+      omissions(of: request, from: before, slot)
+      + Rendering.warnings(aboutMoving: slot, to: merged, in: self)
     if request.validateOnly {
       merged.warnings += warnings
       return answer(output) { merged.encoded() }

@@ -124,6 +124,7 @@ extension StateMachine {
     if version >= .functions, owner != oldOwner { item.changedFields.append("owner") }
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
+    let moves = Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
     if !request.validateOnly {
       recordEnabledChange(slot, to: plan.definition, principal: principal)
       update(slot, to: plan.definition, owner: owner, principal: principal, &output)
@@ -133,6 +134,7 @@ extension StateMachine {
       }
       item.after = Rendering.job(self, slot)
     }
+    item.after?.warnings += moves
     if version >= .functions, !oldOwner.isEmpty, owner != oldOwner {
       item.after?.warnings.append(
         "job '\(item.job)' passes from the owner '\(oldOwner)' to '\(owner)', whose prune can delete it"

@@ -92,7 +92,7 @@ extension StateMachine {
   }
 
   /// Makes `definition` the newest one if it differs. Live executions keep the one that they were
-  /// created with.
+  /// created with, except for its placement.
   ///
   /// - Parameter event: nil publishes none.
   @discardableResult
@@ -126,6 +126,7 @@ extension StateMachine {
     _ slot: Int32, _ definition: JobDefinition, _ output: inout ApplyOutput
   ) {
     let old = jobs[job: slot].current
+    let moved = moveVersions(of: slot, to: definition)
     entry.versionedJob = jobs[job: slot].id
     var version = JobVersion()
     version.job = slot
@@ -141,13 +142,19 @@ extension StateMachine {
     if jobs[version: old].live == 0 {
       jobs.remove(version: old)
     } else {
-      var record = RecordWriter(capacity: 256)
-      record.byte(1)
-      jobs[version: old].definition.write(to: &record)
-      output.put(
-        Keys.key(.jobVersion, jobs[job: slot].id.rawValue, jobs[version: old].number), record.bytes)
+      put(oldVersion: old, &output)
     }
+    for version in moved where version != old { put(oldVersion: version, &output) }
     put(job: slot, &output)
+  }
+
+  private func put(oldVersion slot: Int32, _ output: inout ApplyOutput) {
+    var record = RecordWriter(capacity: 256)
+    record.byte(1)
+    jobs[version: slot].definition.write(to: &record)
+    jobs[version: slot].movedTo?.write(to: &record)
+    let job = jobs[job: jobs[version: slot].job].id
+    output.put(Keys.key(.jobVersion, job.rawValue, jobs[version: slot].number), record.bytes)
   }
 
   /// Writes a job and its newest definition.

@@ -1,6 +1,7 @@
 import Units
 
-/// The last boots of a host, by which `Job.at_boot` runs once for each however often its workers start.
+/// What the cluster remembers of a host: its last boots, so that `Job.at_boot` runs once for each however
+/// often its workers start, and whether it is listed while it has no worker.
 struct HostRecord: Hashable, Sendable {
   struct Boot: Hashable, Sendable {
     var id: Hash128
@@ -9,14 +10,26 @@ struct HostRecord: Hashable, Sendable {
     var startedJobs: [RecordID] = []
   }
 
-  /// When a worker last told of it.
+  /// From machine version 10 on.
+  struct Listing: Hashable, Sendable {
+    var name: String
+    var joined: Instant
+    /// Whether the host stays listed until somebody forgets it.
+    var isPermanent = false
+    /// When a worker last closed its session, or was declared lost.
+    var left = Instant.epoch
+    /// Whether that session was lost, rather than closed.
+    var isLost = false
+    var expires: Instant?
+  }
+
+  /// When a worker last reported its boot, or left.
   var seen = Instant.epoch
   /// Oldest first. More than one is kept, because two machines may use one name.
   var boots: [Boot] = []
+  var listing: Listing?
 
   static let maxBoots = 8
-  /// Beyond this the host that was not seen for longest is forgotten.
-  static let maxHosts = 20_000
 
   init() {}
 
@@ -30,6 +43,14 @@ struct HostRecord: Hashable, Sendable {
       record.time(boot.time)
       record.numbers(boot.startedJobs.map(\.rawValue))
     }
+    if let listing {
+      record.text(listing.name)
+      record.time(listing.joined)
+      record.flag(listing.isPermanent)
+      record.time(listing.left)
+      record.flag(listing.isLost)
+      record.time(listing.expires ?? .epoch)
+    }
     return record.bytes
   }
 
@@ -42,6 +63,13 @@ struct HostRecord: Hashable, Sendable {
         Boot(
           id: record.hash(), time: record.time(), startedJobs: record.numbers().map { RecordID($0) }
         ))
+    }
+    if !record.isAtEnd {
+      listing = Listing(
+        name: record.text(), joined: record.time(), isPermanent: record.flag(), left: record.time(),
+        isLost: record.flag())
+      let expires = record.time()
+      if expires != .epoch { listing?.expires = expires }
     }
     if record.isDamaged { return nil }
   }

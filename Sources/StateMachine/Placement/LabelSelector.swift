@@ -63,7 +63,7 @@ extension SessionState {
 }
 
 extension [Label] {
-  fileprivate func value(of key: String) -> String {
+  func value(of key: String) -> String {
     last { $0.key.utf8.elementsEqual(key.utf8) }?.value ?? ""
   }
 }

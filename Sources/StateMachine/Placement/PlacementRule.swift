@@ -6,12 +6,15 @@ import Units
 final class PlacementRule: Sendable, Hashable {
   let required: LabelSelector?
   let preferred: LabelSelector?
+  /// The placement that the job had when the execution was approved. It replaces the job's.
+  let approved: Placement?
   /// Strings that Unicode holds equal select different workers, so rules are compared by these.
   private let bytes: Bytes
 
   /// Nil if it selects all workers alike.
   init?(_ placement: Placement?, _ field: String = "placement") throws(Refusal) {
     guard let placement else { return nil }
+    approved = nil
     required = try LabelSelector(placement.required, "\(field).required")
     preferred = try LabelSelector(placement.preferred, "\(field).preferred")
     var record = RecordWriter()
@@ -20,6 +23,14 @@ final class PlacementRule: Sendable, Hashable {
     bytes = record.bytes
     if required == nil && preferred == nil { return nil }
   }
+
+  init(_ own: PlacementRule?, approvedFor placement: Placement) {
+    (required, preferred, approved) = (own?.required, own?.preferred, placement)
+    bytes = own?.bytes ?? [0, 0]
+  }
+
+  /// The rule as the execution's request had it, which is what users see and what children inherit.
+  var requested: PlacementRule? { approved == nil ? self : try? PlacementRule(message) }
 
   static func on(host: String) -> PlacementRule? {
     let escaped = host.utf8.flatMap { "\\\"".utf8.contains($0) ? [UInt8(ascii: "\\"), $0] : [$0] }
@@ -31,21 +42,31 @@ final class PlacementRule: Sendable, Hashable {
     Placement(required: required?.text ?? "", preferred: preferred?.text ?? "")
   }
 
+  /// Writes only the requested part.
   func write(to record: inout RecordWriter) { record.append(bytes) }
 
   /// For a record that goes on after the place of the rule.
   static func writeNone(to record: inout RecordWriter) { record.append([0, 0] as Bytes) }
 
   static func read(from record: inout RecordReader) -> PlacementRule? {
-    let placement = Placement(required: record.text(), preferred: record.text())
+    let placement = Placement(from: &record)
     let rule = try? PlacementRule(placement)
     if rule == nil, placement != Placement() { record.fail() }
     return rule
   }
 
-  static func == (left: PlacementRule, right: PlacementRule) -> Bool { left.bytes == right.bytes }
+  static func == (left: PlacementRule, right: PlacementRule) -> Bool {
+    guard left.bytes == right.bytes else { return false }
+    guard let one = left.approved, let other = right.approved else {
+      return left.approved == nil && right.approved == nil
+    }
+    return one.hasSameBytes(as: other)
+  }
 
-  func hash(into hasher: inout Hasher) { hasher.combine(bytes) }
+  func hash(into hasher: inout Hasher) {
+    hasher.combine(bytes)
+    hasher.combine(approved?.required)
+  }
 }
 
 /// The different placements that live executions have of their own. Each is a kind of work that every

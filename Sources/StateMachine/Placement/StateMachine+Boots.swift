@@ -5,7 +5,6 @@ extension StateMachine {
   /// What follows from a worker's word about its host's boot.
   struct BootPlan {
     fileprivate var host: String
-    fileprivate var key: UInt64
     fileprivate var record: HostRecord
     fileprivate var jobs: [Int32]
   }
@@ -14,10 +13,10 @@ extension StateMachine {
   /// since the boot. Changes nothing.
   func planBoot(of session: SessionState) throws(Refusal) -> BootPlan? {
     guard !session.capabilities.bootId.isEmpty else { return nil }
-    let key = Hash128(of: Bytes(session.hostLabel.utf8)).low
     let id = Hash128(of: Bytes(session.capabilities.bootId.utf8))
-    var record = hosts[key] ?? HostRecord()
+    var record = hosts[session.hostLabel] ?? HostRecord()
     record.seen = time
+    record.listing = listing(with: session)
     // A new host may have been up for months. A known one is not asked: its clock may be unset yet.
     let booted = record.boots.isEmpty ? min(session.capabilities.bootTime ?? .epoch, time) : time
     var boot = record.boots.first { $0.id == id } ?? HostRecord.Boot(id: id, time: booted)
@@ -31,7 +30,7 @@ extension StateMachine {
     guard entry.room >= due.count + StateMachine.margin else { throw .entryFull }
     boot.startedJobs += due.map { jobs[job: $0].id }
     record.boots = record.boots.filter { $0.id != id }.suffix(HostRecord.maxBoots - 1) + [boot]
-    return BootPlan(host: session.hostLabel, key: key, record: record, jobs: Array(due))
+    return BootPlan(host: session.hostLabel, record: record, jobs: Array(due))
   }
 
   /// What one entry has ids for. Further jobs start when a worker of the host next connects.
@@ -39,14 +38,7 @@ extension StateMachine {
 
   /// A full queue refuses none of these executions, since nobody would ask again.
   mutating func start(_ plan: BootPlan, _ output: inout ApplyOutput) {
-    if hosts[plan.key] == nil, hosts.count >= HostRecord.maxHosts,
-      let oldest = hosts.min(by: { ($0.value.seen, $0.key) < ($1.value.seen, $1.key) })
-    {
-      hosts[oldest.key] = nil
-      output.delete(Keys.key(.host, oldest.key))
-    }
-    hosts[plan.key] = plan.record
-    output.put(Keys.key(.host, plan.key), plan.record.encoded())
+    hosts.put(plan.record, named: plan.host, &output)
     let placement = PlacementRule.on(host: plan.host)
     for job in plan.jobs {
       var new = NewExecution(job: job)

@@ -36,6 +36,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getCalendar, listCalendars
   case getPool, listPools, listHolds
   case listWorkers, getWorker
+  case listHosts, getHost
   case getEvent, listEvents, traceEvent
   /// An `EventRange`; answers a `ListEventsResponse` in ascending order.
   case eventRange
@@ -76,7 +77,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
     case .listJobs, .summarizeJobs, .listJobDays, .listSchedules, .listExecutions, .listOperations,
       .operationCount, .getFlow, .listQueues, .listPools, .listCalendars, .listHolds,
       .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
-      .listConsumers, .listSecrets, .listNotices:
+      .listConsumers, .listSecrets, .listHosts, .getHost, .listNotices:
       true
     default: false
     }

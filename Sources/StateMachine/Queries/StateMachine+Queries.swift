@@ -94,6 +94,8 @@ extension StateMachine {
       return found({ () throws(Refusal) in try workerPlace(request.worker) }) {
         visibility.view(of: Rendering.worker(self, $0)).encoded()
       }
+    case .listHosts: return try listHosts(ListHostsRequest(decoding: query.body))
+    case .getHost: return getHost(try GetHostRequest(decoding: query.body), visibility)
     case .getEvent: return try getAnyEvent(GetEventRequest(decoding: query.body), visibility)
     case .listEvents:
       let request = try ListEventsRequest(decoding: query.body)

@@ -144,8 +144,8 @@ extension StateMachine {
         }
         machine.sessions.append(session)
       case .host:
-        guard let hash = key.number(), let host = HostRecord(value) else { return false }
-        machine.hosts[hash] = host
+        guard let hash = key.number() else { return false }
+        return machine.hosts.load(hash, value)
       case .bucket: return machine.gates.buckets.load(key, value, at: machine.time)
       case .departedHost, .resultHolder, .resultStore, .flow, .flowProgress, .flowMember:
         return machine.flows.load(kind, key, value)
@@ -215,6 +215,7 @@ extension StateMachine {
       version.job = slot
       version.number = pair.1
       version.definition = JobDefinition(from: &record)
+      if !record.isAtEnd { version.move(to: Placement(from: &record)) }
       version.queue = machine.queues.findOrCreate(version.definition.queue)
       _ = machine.jobs.insert(version)
       return !record.isDamaged

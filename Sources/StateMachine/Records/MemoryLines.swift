@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 extension StateMachine {
@@ -45,6 +46,7 @@ extension StateMachine {
         lines.append(
           "version \(state.number) queue \(queues[state.queue].name) live \(state.live) "
             + "ready \(ready.sorted())")
+        if let moved = state.movedTo { add("moved", moved.encoded()) }
       }
     }
     for slot in queues.sortedSlots() {
@@ -59,10 +61,7 @@ extension StateMachine {
     }
     lines.append("due \(schedules.due.soonest.map { "\($0)" } ?? "none")")
     lines.append("compute \(schedules.uncomputed(limit: .max).sorted())")
-    lines += flows.memoryLines
-    for (key, host) in hosts.sorted(by: { $0.key < $1.key }) {
-      add("host", host.encoded(), "\(key)")
-    }
+    lines += flows.memoryLines + hosts.memoryLines
     for session in sessions.sessions {
       add("session", session.encoded(), "\(session.id) \(session.leases)")
     }

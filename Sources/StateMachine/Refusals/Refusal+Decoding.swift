@@ -115,6 +115,7 @@ extension Refusal {
     case 191: self = .pool(PoolRefusal(from: &record))
     case 192: self = .approval(ApprovalRefusal(from: &record))
     case 194: self = .calendar(CalendarRefusal(from: &record))
+    case 195: self = .host(HostRefusal(from: &record))
     case 196: self = .gate(GateRefusal(from: &record))
     default: return nil
     }

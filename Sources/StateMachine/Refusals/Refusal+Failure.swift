@@ -53,6 +53,7 @@ extension Refusal {
     case .secret(let refusal): refusal.status
     case .flow(let refusal): refusal.status
     case .calendar(let refusal): refusal.status
+    case .host(let refusal): refusal.status
     case .approval(let refusal): refusal.status
     case .pool(let refusal): refusal.status
     case .lastAdmin: (.failedPrecondition, .lastAdmin)
@@ -199,6 +200,7 @@ extension Refusal.ResourceKind {
     case .consumer: "consumer"
     case .secret: "secret"
     case .calendar: "calendar"
+    case .host: "host"
     case .pool: "pool"
     case .hold: "hold"
     case .route: "route"

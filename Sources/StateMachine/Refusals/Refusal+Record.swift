@@ -303,6 +303,9 @@ extension Refusal {
     case .calendar(let refusal):
       record.number(194)
       refusal.write(to: &record)
+    case .host(let refusal):
+      record.number(195)
+      refusal.write(to: &record)
     case .approval(let refusal):
       record.number(192)
       refusal.write(to: &record)

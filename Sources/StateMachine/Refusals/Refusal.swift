@@ -117,6 +117,7 @@ public enum Refusal: Error, Hashable, Sendable {
   indirect case approval(ApprovalRefusal)
   indirect case pool(PoolRefusal)
   indirect case calendar(CalendarRefusal)
+  indirect case host(HostRefusal)
 
   // MARK: Bounds of the cluster
   /// The entry has no record ids left for the records that the command creates.
@@ -245,5 +246,6 @@ public enum Refusal: Error, Hashable, Sendable {
     case pool = 30
     case hold = 31
     case calendar = 32
+    case host = 40
   }
 }

@@ -21,6 +21,12 @@ struct Candidate: Sendable {
     init(_ value: Value) { self.value = value }
   }
 
+  /// Where the running attempt is, or where the last one was.
+  struct Runner: Sendable {
+    var worker = ""
+    var host = ""
+  }
+
   let id: RecordID
   let job: RecordID
   private(set) var state: ExecutionState?
@@ -36,10 +42,19 @@ struct Candidate: Sendable {
   private var liveBox: Box<LiveExecution.Decoded>?
   private var endedBox: Box<FinishedExecution>?
   private var creationBox: Box<NewExecutionRecord>?
+  private var runnerBox: Box<Runner>?
 
   var live: LiveExecution.Decoded? { liveBox?.value }
   var ended: FinishedExecution? { endedBox?.value }
   var creation: NewExecutionRecord? { creationBox?.value }
+
+  /// Nil while it is not known. The live record does not have it, so only memory knows it for a running one.
+  var runner: Runner? {
+    if let ended { return Runner(worker: ended.last.worker, host: ended.last.details.host) }
+    return runnerBox?.value ?? (parts.contains(.state) ? Runner() : nil)
+  }
+
+  mutating func set(_ runner: Runner) { runnerBox = Box(runner) }
 
   /// From an index.
   init(_ id: RecordID, job: RecordID, state: ExecutionState? = nil) {

@@ -4,20 +4,21 @@ import Units
 /// The fields that a filter of executions may name.
 enum ExecutionField: Int, CaseIterable {
   case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, module,
-    parent, approval, label
+    parent, approval, host, worker, label
 
   /// In the order of the cases, so that `Filter.Term.place` is the raw value.
   static let all: [Filter.Field] = [
     .init("state", .oneOf(ExecutionState.allCases.map(\.name))), "job", "queue", "schedule",
     .init("priority", .number), .init("dead_letter", .flag), .init("create_time", .time),
     .init("end_time", .time), .init("error", .prose), "module", "parent",
-    .init("approval", .oneOf(["WAITING", "APPROVED", "REFUSED", "EXPIRED"])), "labels.",
+    .init("approval", .oneOf(["WAITING", "APPROVED", "REFUSED", "EXPIRED"])), "host", "worker",
+    "labels.",
   ]
 
   /// The records that hold its value.
   fileprivate var parts: Candidate.Parts {
     switch self {
-    case .state, .createTime, .endTime, .error, .approval: .state
+    case .state, .createTime, .endTime, .error, .approval, .host, .worker: .state
     case .job, .queue, .schedule, .parent, .label: .creation
     case .priority: [.state, .creation]
     case .deadLetter: .deadLetter
@@ -81,6 +82,10 @@ struct ExecutionFilter: Sendable {
     }
   }
 
+  var namesRunner: Bool {
+    filter.terms.contains { $0.executionField == .host || $0.executionField == .worker }
+  }
+
   /// An execution is in the module that its job is in today.
   mutating func findModules(in jobs: JobDirectory) {
     if filter.terms.contains(where: { $0.executionField == .module }) { directory = jobs }
@@ -104,6 +109,8 @@ struct ExecutionFilter: Sendable {
     case .state: .text(state.name)
     case .endTime where !state.isTerminal: .none
     case .error where !state.isTerminal || state == .completed: .text("")
+    case .host where !state.isTerminal && state != .running: .text("")
+    case .worker where !state.isTerminal && state != .running: .text("")
     case .deadLetter where state != .failed && state != .timeout: .flag(false)
     default: .unknown
     }
@@ -170,6 +177,8 @@ struct ExecutionFilter: Sendable {
       case .error: execution.ended.map { .text(Rendering.error(of: $0.last)) }
       case .module: .text(directory.target(of: execution.job).module)
       case .approval: execution.approval.map { .text($0.protoName ?? "") }
+      case .host: execution.runner.map { .text($0.host) }
+      case .worker: execution.runner.map { .text($0.worker) }
       case .parent:
         execution.creation.map { .text(Rendering.text($0.options.flow?.parent ?? .none)) }
       case .label: execution.creation.map { label(term, in: $0.labels) }

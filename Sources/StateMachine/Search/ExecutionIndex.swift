@@ -3,8 +3,8 @@ import Units
 /// The indexes of ended executions: their keys, and from which id on each is complete. Below that
 /// id a search has to read the executions themselves.
 ///
-/// An execution gets its keys once, when it ends: one by state, and one for each indexed label. The
-/// keys of `NewExecutionRecord` are the index by job.
+/// An execution gets its keys once, when it ends: one by state, one by host, and one for each indexed label.
+/// The keys of `NewExecutionRecord` are the index by job.
 struct ExecutionIndex: Sendable {
   /// When machine version 6 came into force.
   var since = RecordID.none
@@ -27,13 +27,16 @@ struct ExecutionIndex: Sendable {
   /// Starts to index a key. In a full table it replaces the oldest, which comes back when it is used.
   mutating func declare(_ key: UInt64, _ output: inout ApplyOutput) {
     guard labelKeys[key] == nil else { return }
+    declare(key, from: max(since, RecordID(newestUnindexed.rawValue + 1)), &output)
+  }
+
+  private mutating func declare(_ key: UInt64, from first: RecordID, _ output: inout ApplyOutput) {
     if labelKeys.count >= ExecutionIndex.mostLabelKeys,
       let oldest = labelKeys.min(by: { ($0.value, $0.key) < ($1.value, $1.key) })
     {
       labelKeys[oldest.key] = nil
       output.delete(Keys.key(.indexedLabel, oldest.key))
     }
-    let first = max(since, RecordID(newestUnindexed.rawValue + 1))
     labelKeys[key] = first
     var record = RecordWriter(capacity: 12)
     record.id(first)
@@ -50,6 +53,21 @@ struct ExecutionIndex: Sendable {
   }
 
   mutating func noteUnindexed(_ id: RecordID) { newestUnindexed = max(newestUnindexed, id) }
+
+  // MARK: Hosts
+
+  /// The host of the last attempt is indexed like a label. No label has this key, since it is not UTF-8.
+  static let hostKey = hash(key: [0xFF])
+
+  static func hash(host: String) -> UInt64 { hash(value: Bytes(host.utf8)[...], ofKey: hostKey) }
+
+  /// Returns the hash under which an execution that ends in `entry` is indexed.
+  mutating func note(host: String, in entry: LogIndex, _ output: inout ApplyOutput) -> UInt64 {
+    if labelKeys[ExecutionIndex.hostKey] == nil {
+      declare(ExecutionIndex.hostKey, from: RecordID(index: entry.next(), position: 0), &output)
+    }
+    return ExecutionIndex.hash(host: host)
+  }
 
   // MARK: Keys
 

@@ -89,6 +89,7 @@ extension StateMachine {
   private static let mostLive = 4_096
   /// The guess for the executions with one value of an indexed label.
   private static let usualLabelSize: UInt64 = 2_000
+  private static let usualHostSize: UInt64 = 5_000
 
   /// - Parameter most: how many matches are wanted.
   func plan(
@@ -104,6 +105,7 @@ extension StateMachine {
     chooseByJob(&plan, &live, &choices)
     plan.filter.findModules(in: jobs.directory)
     chooseByLabel(filter, &live, &choices)
+    chooseByHost(filter, &choices)
     let queueNames =
       filter.queue.isEmpty ? filter.alternatives(.queue).first?.map(\.text) : [filter.queue]
     live.queues = queueNames?.compactMap { queues.slot(named: $0) }
@@ -186,6 +188,16 @@ extension StateMachine {
     }
   }
 
+  private func chooseByHost(_ filter: ExecutionFilter, _ choices: inout [SearchPlan.Choice]) {
+    guard let since = searchIndex.labelKeys[ExecutionIndex.hostKey],
+      let terms = filter.alternatives(.host).first(where: { $0.allSatisfy { !$0.text.isEmpty } })
+    else { return }
+    let hashes = Set(terms.map { ExecutionIndex.hash(host: $0.text) }).sorted()
+    choices.append(
+      SearchPlan.Choice(
+        indexes: hashes.map { .label($0) }, since: since, size: StateMachine.usualHostSize))
+  }
+
   /// Takes one more than is wanted, or a whole batch if the rest of the filter may rule some out.
   private func addLive(_ search: LiveSearch, to plan: inout SearchPlan, most: Int) {
     guard search.states != 0 else { return }
@@ -194,10 +206,15 @@ extension StateMachine {
     let found = search.run(
       executions, most: plan.filter.isDecidedInMemory ? min(most + 1, limit) : limit)
     plan.isLiveComplete = found.isComplete
+    let namesRunner = plan.filter.namesRunner
     plan.live = found.slots.map { slot in
-      Candidate(
+      var candidate = Candidate(
         executions[slot], job: jobs[job: executions[slot].job].id,
         queue: queues[executions[slot].queue].name, at: time)
+      if namesRunner, let index = sessions.place(of: executions[slot].session) {
+        candidate.set(Candidate.Runner(worker: sessions[index].name, host: host(of: slot)))
+      }
+      return candidate
     }
   }
 }

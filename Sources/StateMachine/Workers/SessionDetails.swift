@@ -84,13 +84,15 @@ struct HandlerBuilds: Hashable, Sendable {
 }
 
 extension StateMachine {
-  /// The host of a running execution, if it is placed or a command.
+  /// The host of a running execution. It is empty where it would only enlarge the record: for a library
+  /// worker, unless the execution is placed.
   func host(of slot: Int32) -> String {
-    guard
+    guard let place = sessions.place(of: executions[slot].session),
       executions[slot].placement != nil
         || jobs[version: executions[slot].version].requirements?.concernsHost == true
+        || version >= .health && !sessions[place].capabilities.bootId.isEmpty
     else { return "" }
-    return sessions.place(of: executions[slot].session).map { sessions[$0].hostLabel } ?? ""
+    return sessions[place].hostLabel
   }
 
   /// The version that the worker of a running execution has named for its handler.

@@ -88,7 +88,7 @@ extension StateMachine {
     guard let place = sessions.place(of: session.id) else { return }
     guard !isKept else { return markSilent(at: place, &output) }
     sessions.remove(at: place)
-    noteDeparture(of: session, &output)
+    noteDeparture(of: session, isLost: outcome == .lost, &output)
     output.delete(Keys.key(.session, session.id))
     output.notices.append(.sessionClosed(session.id))
     announceWorker(event, session, reason: details.reason, &output)

@@ -18,6 +18,7 @@ from . import (  # noqa: F401, they add their cases
     cases_consumers,
     cases_events,
     cases_executions,
+    cases_hosts,
     cases_notices,
     cases_pools,
     cases_secrets,

@@ -1,0 +1,16 @@
+internal import GRPC
+internal import Messages
+internal import Node
+internal import StateMachine
+
+/// `carillon.v1.HostService`: the hosts of workers, including those that are away.
+struct HostService {
+  let context: ServiceContext
+
+  func register(into router: inout Router) {
+    typealias Method = Methods.HostService
+    context.registerRead(&router, Method.listHosts, .listHosts)
+    context.registerRead(&router, Method.getHost, .getHost)
+    context.registerWrite(&router, Method.forgetHost, .forgetHost)
+  }
+}

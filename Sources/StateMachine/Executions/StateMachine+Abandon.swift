@@ -1,0 +1,61 @@
+import Messages
+import Units
+
+extension StateMachine {
+  /// Ends a running attempt now, as the loss of its session would later. Its token no longer holds a lease,
+  /// so whatever its worker reports afterwards is refused.
+  mutating func abandonExecution(
+    _ request: AbandonExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    try Bounds.check(text: request.reason, "reason")
+    let id = try id(request.execution, "execution")
+    guard let slot = executions.slot(of: id) else { throw notLive(id, request.execution) }
+    let before = executions[slot]
+    guard before.phase == .running else { throw .host(HostRefusal(.notRunning, id.text)) }
+    guard request.attempt == 0 || request.attempt == UInt32(before.attempt) else {
+      throw .host(HostRefusal(.otherAttempt, id.text, number: UInt64(before.attempt)))
+    }
+    var answered = Rendering.live(self, id)
+    guard request.force || isSilent(session: before.session) else {
+      throw .host(HostRefusal(.workerInContact, answered.worker))
+    }
+    guard entry.room >= 2 * StateMachine.margin else { throw .entryFull }
+
+    if request.cancel { cancel(slot, because: request.reason, &output) }
+    let fault = AttemptFault.abandoned(by: command.principal, reason: request.reason)
+    let attempt = record(
+      of: slot, .lost, fault: fault, details: AttemptDetails(nil, reason: "ABANDONED"))
+    let cancelReason = executions[slot].cancelNote ?? ""
+    output.notices.append(.leaseEnded(session: before.session, execution: id, token: before.token))
+    if executions[slot].cancelling != nil {
+      endCancelled(slot, attempt, &output)
+    } else {
+      endLost(slot, attempt, waits: false, &output)
+    }
+    if executions.slot(of: id) != nil {
+      answered = Rendering.live(self, id)
+    } else {
+      answered.state = Rendering.state(entry.lastState)
+      (answered.endTime, answered.error) = (time, Rendering.error(of: attempt))
+      (answered.cancelling, answered.cancelReason) = (false, cancelReason)
+      (answered.attempts, answered.workerLostTime) = ([], nil)
+    }
+    endIfSilentAndIdle(before.session, &output)
+    answered.warnings.append(
+      "the process of attempt \(attempt.number) may still be running on the worker '\(attempt.worker)'. "
+        + "The worker kills it when it next reaches the cluster, and its result is ignored")
+    return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
+  }
+}
+
+extension Rendering {
+  /// The warning for a cancellation that cannot reach its worker.
+  static func warnings(aboutCancelling execution: Execution) -> [String] {
+    guard execution.workerLostTime != nil else { return [] }
+    return [
+      "the worker '\(execution.worker)' has stopped answering, so the execution stays RUNNING until the "
+        + "worker returns or its lease ends. To end it now, run "
+        + "'clusterctl execution abandon \(execution.id)'"
+    ]
+  }
+}

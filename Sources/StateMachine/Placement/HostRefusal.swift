@@ -1,0 +1,46 @@
+import Messages
+import Units
+
+/// Why a host cannot be forgotten, or an attempt cannot be abandoned.
+public struct HostRefusal: Hashable, Sendable {
+  public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
+    /// The host `name` has a worker that is in contact.
+    case hostOnline = 1
+    /// The host `name` is silent, and `number` attempts still count as running there.
+    case hostHasAttempts = 2
+    /// The execution `name` is waiting.
+    case notRunning = 3
+    /// The execution `name` is running attempt `number`, and the request names another one.
+    case otherAttempt = 4
+    /// The cluster has not lost contact with the worker `name`.
+    case workerInContact = 5
+  }
+
+  public let rule: Rule
+  public let name: String
+  public let number: UInt64
+
+  init(_ rule: Rule, _ name: String, number: UInt64 = 0) {
+    (self.rule, self.name, self.number) = (rule, name, number)
+  }
+
+  init(from record: inout RecordReader) {
+    rule = record.value()
+    name = record.text()
+    number = record.number()
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.byte(rule.rawValue)
+    record.text(name)
+    record.number(number)
+  }
+
+  var status: (StatusCode, Reason) {
+    switch rule {
+    case .hostOnline, .notRunning, .workerInContact: (.failedPrecondition, .fieldInvalid)
+    case .hostHasAttempts: (.failedPrecondition, .executionLive)
+    case .otherAttempt: (.failedPrecondition, .versionMismatch)
+    }
+  }
+}

@@ -1,0 +1,141 @@
+import Messages
+import Units
+
+/// What decides how a host is listed.
+private struct HostEntry {
+  var name: String
+  var listing: HostRecord.Listing?
+  /// Indexes of its sessions, oldest first.
+  var sessions: [Int] = []
+}
+
+extension StateMachine {
+  fileprivate static let maxNamesPerHost = 100
+
+  /// The number of hosts that ListHosts shows as AWAY. O(hosts + sessions).
+  public var absentHostCount: Int { hostEntries().values.count { !isOnline($0) } }
+
+  private func hostEntries() -> [UInt64: HostEntry] {
+    var entries = hosts.records.compactMapValues { record in
+      record.listing.map { HostEntry(name: $0.name, listing: $0) }
+    }
+    for index in sessions.sessions.indices {
+      let name = sessions[index].hostLabel
+      entries[HostTable.key(name), default: HostEntry(name: name)].sessions.append(index)
+    }
+    return entries
+  }
+
+  private func isOnline(_ host: HostEntry) -> Bool {
+    host.sessions.contains { sessions[$0].silentSince == nil }
+  }
+
+  private func awayTime(of host: HostEntry) -> Instant? {
+    guard !isOnline(host) else { return nil }
+    return (host.sessions.map { sessions[$0].silentSince } + [host.listing?.left])
+      .compactMap(\.self).max()
+  }
+
+  /// The host's sessions, or the last ones that it had; the newest comes last.
+  private func workers(of host: HostEntry) -> [SessionState] {
+    host.sessions.isEmpty ? flows.departed[host.name] : host.sessions.map { sessions[$0] }
+  }
+
+  private func message(of entry: HostEntry) -> Host {
+    let workers = workers(of: entry)
+    var host = Host(name: entry.name)
+    host.state = isOnline(entry) ? .online : .away
+    host.awayTime = awayTime(of: entry)
+    if host.state == .away {
+      host.awayReason =
+        !entry.sessions.isEmpty ? .silent : entry.listing?.isLost == true ? .lost : .disconnected
+    }
+    if entry.sessions.isEmpty { host.expireTime = entry.listing?.expires }
+    host.workers = Array(Set(workers.map(\.name)).sorted().prefix(StateMachine.maxNamesPerHost))
+    for index in entry.sessions {
+      host.running &+= UInt32(clamping: sessions[index].leases.count)
+      if sessions[index].silentSince == nil { host.capacity &+= sessions[index].capacity }
+    }
+    host.softwareVersion = workers.last?.version ?? ""
+    host.labels = workers.last?.labels ?? []
+    host.bootTime = workers.compactMap(\.capabilities.bootTime).last
+    host.createTime = entry.listing?.joined ?? workers.first?.opened
+    return host
+  }
+
+  func getHost(_ request: GetHostRequest, _ visibility: Visibility) -> QueryStep {
+    let name = request.host
+    let entry = HostEntry(
+      name: name, listing: hosts[name]?.listing, sessions: sessions(onHost: name))
+    guard entry.listing != nil || !entry.sessions.isEmpty else {
+      return .refused(.notFound(.host, name: name))
+    }
+    var host = message(of: entry)
+    let visible = jobs(naming: name).filter { visibility.shows(job: jobs[job: $0].id) }
+    host.jobs = Array(visible.map { jobs[job: $0].name }.sorted().prefix(Self.maxNamesPerHost))
+    return .answer(host.encoded())
+  }
+
+  /// The jobs whose required placement asks for the host by its name.
+  fileprivate func jobs(naming host: String) -> [Int32] {
+    let label = LabelIndex.key(SessionState.hostKey, host)
+    return jobs.order.filter { job in
+      let selectors = jobs[version: jobs[job: job].current].requirements?.selectors ?? []
+      return !jobs[job: job].isDeleting
+        && selectors.contains { $0.indexedLabels?.contains(label) == true }
+    }
+  }
+
+  /// Every viewer sees every host, as it sees every worker. Hosts have no ids, so a page token holds the
+  /// hash of the last name.
+  func listHosts(_ request: ListHostsRequest) throws(Failure) -> QueryStep {
+    var page = try Page(
+      of: "hosts", request.pageSize, request.pageToken, request.filter, "create_time",
+      fields: [
+        "name", .init("state", .oneOf(["ONLINE", "AWAY"])), .init("away_time", .time), "labels.",
+      ])
+    let entries = hostEntries()
+    let away = entries.values.count { !isOnline($0) }
+    var rest = entries.values.sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }[...]
+    if page.after != 0 {
+      guard let last = rest.firstIndex(where: { HostTable.key($0.name) == page.after }) else {
+        throw .field(
+          "page_token", .pageTokenInvalid,
+          "the last host of the previous page has left the list: start again without a token")
+      }
+      rest = rest[(last + 1)...]
+    }
+    page.after = 0
+    let selected = page.select(
+      rest, key: { HostTable.key($0.name) }, message(of:),
+      { host, field in
+        switch field {
+        case "name", "labels.host": return .text(host.name)
+        case "state": return .text(isOnline(host) ? "ONLINE" : "AWAY")
+        case "away_time": return awayTime(of: host).map { .time($0) } ?? .none
+        default: return label(field, workers(of: host).last?.labels ?? [])
+        }
+      })
+    let counts = [
+      Count(name: "ONLINE", count: UInt64(entries.count - away)),
+      Count(name: "AWAY", count: UInt64(away)),
+    ]
+    return .answer(
+      ListHostsResponse(
+        hosts: selected.messages, nextPageToken: selected.token, counts: counts, note: selected.note
+      ).encoded())
+  }
+}
+
+extension Rendering {
+  static func warnings(aboutForgetting host: String, in machine: StateMachine) -> [String] {
+    let names = machine.jobs(naming: host).map { machine.jobs[job: $0].name }.sorted()
+    guard !names.isEmpty else { return [] }
+    let shown = names.prefix(5).joined(separator: ", ")
+    let rest = names.count > 5 ? " and \(names.count - 5) more" : ""
+    return [
+      "these jobs still name the host '\(host)': \(shown)\(rest). "
+        + "Move each with 'clusterctl job update JOB --on host=NAME'"
+    ]
+  }
+}

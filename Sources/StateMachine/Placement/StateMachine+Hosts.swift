@@ -1,0 +1,93 @@
+import Messages
+import Units
+
+extension SessionState {
+  /// Whether the worker's host stays listed after it has gone. Only `clusterd` reports a boot id. The host
+  /// of a library worker is usually a container that never returns.
+  var keepsHostListed: Bool {
+    !capabilities.bootId.isEmpty && labels.value(of: "ephemeral") != "true"
+  }
+
+  /// Whether somebody chose the host's name, as `worker join-command` does.
+  fileprivate var hasNamedHost: Bool { !labels.value(of: SessionState.hostKey).isEmpty }
+}
+
+/// Hosts that come and go. Whether a host is online follows from its sessions; its record says what to show
+/// once it has none.
+extension StateMachine {
+  /// A host without a chosen name stays listed for as long as it was there, within these bounds.
+  private static let timeListedWhileAway = Timeout.hours(1)...Timeout.hours(7 * 24)
+
+  /// The indexes of the host's sessions, oldest first.
+  func sessions(onHost name: String) -> [Int] {
+    guard let rule = PlacementRule.on(host: name), !name.isEmpty else { return [] }
+    return sessions.candidates(for: .of(nil, rule))
+  }
+
+  /// The host's listing while `session` is one of its workers; nil if the host is not listed.
+  func listing(with session: SessionState) -> HostRecord.Listing? {
+    var listing = hosts[session.hostLabel]?.listing
+    guard version >= .health, session.keepsHostListed else { return listing }
+    // A session that is being opened has no time yet.
+    let joined = session.opened == .epoch ? time : session.opened
+    listing = listing ?? HostRecord.Listing(name: session.hostLabel, joined: joined)
+    if session.hasNamedHost { listing?.isPermanent = true }
+    listing?.expires = nil
+    return listing
+  }
+
+  /// Call it when a session has ended.
+  mutating func noteDeparture(
+    of session: SessionState, isLost: Bool, _ output: inout ApplyOutput
+  ) {
+    guard version >= .functions else { return }
+    let others = sessions(onHost: session.hostLabel)
+    // A worker that was killed is often back before its old session is lost.
+    let isBack = others.contains { sessions[$0].id > session.id && sessions[$0].replaces(session) }
+    if !isBack { flows.departed.add(session, at: time, &output) }
+
+    guard var listing = listing(with: session) else { return }
+    let left = session.silentSince ?? time
+    if left >= listing.left { (listing.left, listing.isLost) = (left, isLost) }
+    if others.isEmpty, !listing.isPermanent {
+      let bounds = StateMachine.timeListedWhileAway
+      listing.expires = time + min(max(time - listing.joined, bounds.lowerBound), bounds.upperBound)
+    }
+    var record = hosts[session.hostLabel] ?? HostRecord()
+    (record.seen, record.listing) = (time, listing)
+    hosts.put(record, named: session.hostLabel, &output)
+  }
+
+  /// Ends a silent session that has no attempt left to live for.
+  mutating func endIfSilentAndIdle(_ session: RecordID, _ output: inout ApplyOutput) {
+    guard isSilent(session: session), leases(of: session).isEmpty else { return }
+    _ = loseSession(SessionLostCommand(session: session, term: term), &output)
+  }
+
+  mutating func forgetHost(
+    _ request: ForgetHostRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let name = request.host
+    guard !name.isEmpty else { throw .required("host") }
+    try Bounds.check(text: name, "host")
+    let workers = sessions(onHost: name).map { sessions[$0] }
+    guard workers.allSatisfy({ $0.silentSince != nil }) else {
+      throw .host(HostRefusal(.hostOnline, name))
+    }
+    let running = workers.reduce(0) { $0 + $1.leases.count }
+    guard running == 0 else {
+      throw .host(HostRefusal(.hostHasAttempts, name, number: UInt64(running)))
+    }
+    // Fleet runs also wait for hosts that are not listed, such as those of library workers.
+    guard !workers.isEmpty || hosts[name]?.listing != nil || !flows.departed[name].isEmpty else {
+      throw .notFound(.host, name: name)
+    }
+    guard entry.room >= StateMachine.margin * (workers.count + 1) else { throw .entryFull }
+    for worker in workers { endIfSilentAndIdle(worker.id, &output) }
+    hosts.unlist(name, &output)
+    flows.departed.remove(host: name, &output)
+    return answer(output) {
+      ForgetHostResponse(warnings: Rendering.warnings(aboutForgetting: name, in: self)).encoded()
+    }
+  }
+}

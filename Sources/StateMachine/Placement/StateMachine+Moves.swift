@@ -1,0 +1,126 @@
+import Messages
+import Units
+
+/// Waiting executions follow their job's placement, although they keep the rest of their definition.
+///
+/// An edit changes the job's older versions and not its executions, so its cost does not grow with the number
+/// that wait, and it also reaches running ones that return to the queue later. Two kinds do not follow:
+/// - An execution with a required placement of its own, which was meant to narrow the old placement and might
+///   contradict the new one. The runs of a fleet run and of `at_boot` are of this kind.
+/// - An approved execution. Its approval fixes the placement that the job had at that moment.
+extension StateMachine {
+  /// Call it before `definition` becomes the job's newest one.
+  mutating func moveVersions(of job: Int32, to definition: JobDefinition) -> [Int32] {
+    guard version >= .health, jobs[job: job].live > 0 else { return [] }
+    let placement = definition.message.placement.orEmpty
+    guard !placement.hasSameBytes(as: jobs[version: jobs[job: job].current].placement) else {
+      return []
+    }
+    let moved = jobs[job: job].versions.filter {
+      jobs[version: $0].live > 0
+        && jobs[version: $0].definition.policy.requests?.value.approval == nil
+    }
+    for version in moved { jobs[version: version].move(to: placement) }
+    return moved.sorted { jobs[version: $0].number < jobs[version: $1].number }
+  }
+
+  /// Call it while the execution is still blocked, so that it is in no index.
+  mutating func fixPlacement(ofApproved slot: Int32) {
+    guard version >= .health else { return }
+    let live = executions[slot]
+    let isFleetRun = flows[live.id]?.source.kind == .hosts
+    let source =
+      live.placement?.required == nil || isFleetRun
+      ? jobs[job: live.job].current : jobs.startingVersion(of: live.version)
+    let rule = PlacementRule(live.placement, approvedFor: jobs[version: source].placement)
+    executions.setPlacement(rule, of: slot)
+  }
+}
+
+extension Rendering {
+  /// Beyond this number of live executions, the answer gives the rule and not its outcome for each.
+  private static let maxExaminedForMove = 1_000
+
+  /// What a change of the job's required placement does to its live executions. Call it before the change.
+  static func warnings(aboutMoving job: Int32, to new: Job, in machine: StateMachine) -> [String] {
+    let old = machine.jobs[version: machine.jobs[job: job].current].placement.required
+    let required = new.placement?.required ?? ""
+    let (live, running) = (machine.jobs[job: job].live, machine.jobs[job: job].running)
+    guard machine.version >= .health, live > 0, !old.utf8.elementsEqual(required.utf8) else {
+      return []
+    }
+    let target = required.isEmpty ? "any worker" : "'\(required)'"
+    func runs(_ count: Int, _ singular: String, _ plural: String) -> String {
+      count == 1 ? "1 waiting run \(singular)" : "\(count) waiting runs \(plural)"
+    }
+    var lines: [String] = []
+    if live > maxExaminedForMove {
+      lines.append(
+        runs(live - running, "moves", "move")
+          + " to \(target), except those that have been approved "
+          + "or have a placement of their own")
+    } else {
+      let (moved, approved, placed) = waitingRuns(of: job, in: machine)
+      if moved > 0 { lines.append(runs(moved, "moves", "move") + " to \(target)") }
+      for (ids, why) in [(approved, "after approval"), (placed, "with its own placement")]
+      where !ids.isEmpty {
+        let shown = ids.prefix(3).map(\.text) + (ids.count > 3 ? ["…"] : [])
+        lines.append(
+          runs(ids.count, "does", "do")
+            + " not move (\(shown.joined(separator: ", "))), because a run "
+            + "\(why) keeps its hosts. To move such a run, cancel it and run the job again")
+      }
+    }
+    if running > 0 {
+      lines.append(
+        running == 1
+          ? "1 running attempt continues on its current host"
+          : "\(running) running attempts continue on their current hosts")
+    }
+    return lines
+  }
+
+  private static func waitingRuns(of job: Int32, in machine: StateMachine)
+    -> (moved: Int, approved: [RecordID], placed: [RecordID])
+  {
+    var (moved, approved, placed) = (0, [RecordID](), [RecordID]())
+    // A module's waiting executions use its newest definition as a whole.
+    let isInModule = machine.jobs[job: job].module != .none
+    var next = machine.executions.first(ofJob: job)
+    while let slot = next {
+      next = machine.executions.next(after: slot)
+      let live = machine.executions[slot]
+      // The parent of a fleet run that has chosen its hosts waits for no worker.
+      let flow = machine.flows[live.id]
+      let isFleetRun = flow?.source.kind == .hosts
+      guard live.phase == .waiting, !isFleetRun || flow?.progress.hasMembers == false else {
+        continue
+      }
+      if live.options.approval?.decision == .approved {
+        approved.append(live.id)
+      } else if live.placement?.required != nil, !isInModule, !isFleetRun {
+        placed.append(live.id)
+      } else {
+        moved += 1
+      }
+    }
+    return (moved, approved, placed)
+  }
+}
+
+extension Placement {
+  /// Strings that Unicode holds equal select different workers.
+  func hasSameBytes(as other: Placement) -> Bool {
+    required.utf8.elementsEqual(other.required.utf8)
+      && preferred.utf8.elementsEqual(other.preferred.utf8)
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.text(required)
+    record.text(preferred)
+  }
+
+  init(from record: inout RecordReader) {
+    self.init(required: record.text(), preferred: record.text())
+  }
+}
