@@ -21,7 +21,7 @@ struct Clusterctl: AsyncParsableCommand {
       UnfreezeCommand.self, OperationCommand.self,
       EventCommand.self, ConsumerCommand.self, NoticeCommand.self, ModuleCommand.self,
       ImportCommand.self,
-      WorkerCommand.self, SettingsCommand.self, ConsoleCommand.self,
+      WorkerCommand.self, HostCommand.self, SettingsCommand.self, ConsoleCommand.self,
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
       SecretCommand.self,

@@ -59,7 +59,8 @@ class OneMachine(unittest.TestCase):
         self.addCleanup(self.machine.sh, "systemctl disable --now carillon-worker")
         self.machine.sh(manual("A worker of its own")[0])
         until(
-            "it has a session", lambda: "one" in self.machine.sh("clusterctl worker list").split()
+            "it has a session",
+            lambda: "one" in self.machine.sh("clusterctl worker list -o name").split(),
         )
         self.machine.sh("systemctl stop carillon-worker")
         self.assertEqual(self.machine.show("Result", "carillon-worker"), "success")

@@ -47,6 +47,7 @@ extension Page {
   func document(for visit: Visit, strip: HTML, modules: HTML, notice: String) -> HTML {
     var top = Link(segments: Array(visit.here.segments.prefix(1)))
     if [.pools, .holds].contains(top) { top = .queues }
+    if top == .hosts { top = .workers }
     if top == .calendars { top = .schedules }
     let current = [.eventTypes, .consumers].contains(top) ? Link.events : top
     let links = Page.places.map { place -> HTML in

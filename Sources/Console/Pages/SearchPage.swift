@@ -205,6 +205,11 @@ struct SearchPage {
         badge: Badge.html(worker.state))
     }
     sift("Workers", hosts, next: workers?.nextPageToken, .workers)
+    let known: ListHostsResponse? = try await visit.readIfServed(
+      Methods.HostService.listHosts, ListHostsRequest(pageSize: size, filter: "state = AWAY"))
+    sift(
+      "Hosts that are away", known?.hosts.map { Hit(name: $0.name, link: .host($0.name)) },
+      next: known?.nextPageToken, .hosts)
     let modules: ListModulesResponse? = try await visit.readIfServed(
       Methods.ModuleService.listModules, ListModulesRequest(pageSize: size))
     sift(

@@ -7,7 +7,7 @@ struct ExecutionCommand: AsyncParsableCommand {
     commandName: "execution", abstract: "Run, list, cancel and requeue executions.",
     subcommands: [
       ExecutionList.self, ExecutionGet.self, ExecutionRun.self, ExecutionLogs.self,
-      ExecutionFlow.self,
+      ExecutionFlow.self, ExecutionAbandon.self,
       ExecutionCancel.self, ExecutionRequeue.self, ExecutionDiscard.self, ExecutionDelete.self,
       ExecutionApprovals.self, ExecutionApprove.self, ExecutionRefuse.self,
     ], defaultSubcommand: ExecutionList.self, aliases: ["executions", "exec"])
@@ -27,6 +27,7 @@ enum ExecutionText {
       let name = waiting.reason.protoName ?? ""
       return waiting.detail.isEmpty ? name : "\(name)  \(waiting.detail)"
     }
+    if execution.workerLostTime != nil { return "its worker has stopped answering" }
     if execution.cancelling { return "is being cancelled" }
     if let approval = execution.approval, [.refused, .expired].contains(approval.decision) {
       return "approval \(approval.summary)"

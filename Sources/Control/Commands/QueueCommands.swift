@@ -201,6 +201,8 @@ struct WorkerList: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List all workers, with their load and their queues.",
     discussion: """
+      The hosts that are away follow the table. Other output formats list only the workers.
+
       Examples:
         clusterctl worker list
         clusterctl worker list -o wide
@@ -215,7 +217,9 @@ struct WorkerList: ClusterCommand {
         Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: size, pageToken: token))
       return (page.workers, page.nextPageToken)
     }
-    Printer(format: cluster.output).list(workers.items, names: \.name) { workers, isWide in
+    let absent = try await HostList.absentLines(on: cluster)
+    Printer(format: cluster.output).list(workers.items, names: \.name, footer: absent) {
+      workers, isWide in
       let now = TimeText.now()
       let hasNotes = workers.contains { $0.drain?.note.isEmpty == false }
       let hasBuilds = workers.contains { !WorkerList.builds(of: $0).isEmpty }

@@ -7,11 +7,12 @@ struct Printer {
   /// A list: a table for people, one object a line as JSON.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func list<Item: WireMessage>(
-    _ items: [Item], names: (Item) -> String, table: ([Item], _ wide: Bool) -> Table
+    _ items: [Item], names: (Item) -> String, footer: [String] = [],
+    table: ([Item], _ wide: Bool) -> Table
   ) {
     switch format {
     case .table, .wide:
-      show(table(items, format == .wide).lines)
+      show(table(items, format == .wide).lines + footer)
     case .json: show(items.map(\.jsonLine))
     case .yaml:
       for (place, item) in items.enumerated() {

@@ -250,6 +250,7 @@ class Datacenter(RestCluster, Site):
         backfill = self.post("/schedules/sync-inventory/twice-a-day:backfill", range=past)
         made["operation"] = backfill["id"]
         made["worker"] = self.get("/workers")["workers"][0]["id"]
+        made["host"] = self.get("/hosts")["hosts"][0]["name"]
         self.ctl("access", "grant", "night-shift", "operator")
         for kind in "token", "binding":
             found = self.get(f"/{kind}s", filter='principal = "night-shift"')

@@ -35,6 +35,7 @@ extension Execution {
     if let waiting {
       return waiting.html(bytes: 160)
     }
+    if workerLostTime != nil { return "its worker has stopped answering" }
     if state == .running, let progress {
       return "\(HTML.progress(progress.percent, of: 100)) \(HTML.excerpt(progress.message))"
     }

@@ -54,6 +54,11 @@ enum ExecutionForms {
       \(HTML.execution(execution.id)) is \(execution.badge). A running handler gets SIGTERM, and SIGKILL \
       if it does not end.
       """
+    if execution.workerLostTime != nil {
+      let abandon = HTML.link("abandon the attempt", Link.execution(execution.id) / "abandon")
+      form.about +=
+        " Its worker has stopped answering and cannot do that. To end it now, \(abandon)."
+    }
     if execution.childrenOpen > 0 {
       form.about += " Its steps, hosts or children are cancelled too."
     }

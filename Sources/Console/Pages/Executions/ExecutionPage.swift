@@ -26,7 +26,8 @@ enum ExecutionPage {
       [
         .heading(title, actions: actions), verdict(execution, visit.now),
         #"<p class="about">\#(story(execution))</p>"#, try await WayOut.callout(execution, visit),
-        try await flow.html(), attempts(execution, shown: attempt, visit),
+        AbandonForm.callout(execution, visit), try await flow.html(),
+        attempts(execution, shown: attempt, visit),
         hasLog ? try await LogRequests.section(execution, attempt: attempt, visit) : "",
         .fold("Payload", Payload(payload).html(download: link / "payload")),
         .fold("Result", Payload(execution.result).html(download: link / "result")),
@@ -75,7 +76,7 @@ enum ExecutionPage {
     }
     let missed = execution.due?.standsFor ?? 0
     return .line(
-      due, execution.worker.isEmpty ? nil : "on \(HTML.link(execution.worker, .workers))",
+      due, execution.worker.isEmpty ? nil : "on \(execution.runner)",
       execution.parent.isEmpty ? "from \(execution.source)" : execution.placeInFlow,
       execution.approval?.verdict,
       missed > 1 ? "stands for \(missed.of("due time"))" : nil,
@@ -107,7 +108,7 @@ enum ExecutionPage {
     func size(_ bytes: UInt64) -> HTML? { bytes == 0 ? nil : .text(ByteCount(bytes).description) }
     guard let attempt else { return "" }
     let facts: [(String, HTML?)] = [
-      ("Host", .excerpt(attempt.host)),
+      ("Host", attempt.host.isEmpty ? nil : .link(attempt.host, .host(attempt.host))),
       ("Reason", .excerpt(attempt.reason)),
       ("Signal", attempt.signal == 0 ? nil : "\(attempt.signal)"),
       ("Version of the handler", .excerpt(attempt.handlerVersion)),

@@ -27,7 +27,7 @@ struct ExecutionQuery {
   static let fields = [
     "state", "job", "queue", "schedule", "priority", "dead_letter", "create_time", "end_time",
     "parent", "error", "module", "approval", "labels", "status", "moduleId", "jobId", "completedAt",
-    "createdAt",
+    "createdAt", "host", "worker",
   ]
 
   let search: TypedSearch
@@ -50,6 +50,7 @@ struct ExecutionQuery {
     terms =
       [
         visit.moduleTerm, FilterText.term("job", bar.jobName),
+        FilterText.term("host", visit.input["host"].trimmed),
         view?.term ?? FilterText.term("state", state.uppercased()),
       ] + time.terms("create_time")
     isOldestFirst = visit.input["order"] == "create_time"

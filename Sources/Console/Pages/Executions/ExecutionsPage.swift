@@ -43,7 +43,8 @@ enum ExecutionsPage {
         bar.html(
           .executions, listing,
           example: #"Words of a job's name or an error, or labels.vm = "db1""#,
-          kept: ["state", "order"], [bar.job, query.time.html]),
+          kept: ["state", "order"],
+          [bar.job, bar.text("host", "Host", example: "Any host"), query.time.html]),
         query.search.isFilter && !listing.isRefused ? terms(query.typed, at: first) : "",
         SearchBar.unfinished(
           list.note, noun: "execution", found: list.executions.count,

@@ -8,42 +8,7 @@ enum WorkerPages {
     let list: ListWorkersResponse = try await listing.read(
       Methods.WorkerService.listWorkers,
       ListWorkersRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
-    var table = Table(
-      "workers",
-      [
-        "Worker", "State", "Slots", .init("Serves", .wide), .init("Runs", .named),
-        .init("Host", .minor), .actions,
-      ])
-    for (place, worker) in list.workers.sorted(by: { $0.name < $1.name }).enumerated() {
-      // Viewers are not shown the ids of sessions.
-      let link = Link.workers / (worker.id.isEmpty ? worker.name : worker.id)
-      let idle: HTML? = worker.seenTime.map {
-        Badge.html("asks for no work", .warning) + " since \(HTML.time($0))"
-      }
-      let slots: HTML = """
-        <meter aria-label="Busy" value="\(worker.busy)" max="\(max(1, worker.capacity))"></meter> \
-        \(worker.busy) of \(worker.capacity) busy
-        """
-      let leases = HTML(worker.leases.prefix(3).map { .execution($0.execution) }, separator: " ")
-      let host = worker.labels.last { $0.key == "host" }?.value ?? worker.host
-      table.add(
-        worker.id.isEmpty ? "\(worker.name) \(place)" : worker.id,
-        [
-          .excerpt(worker.name), Badge.html(worker.state),
-          slots,
-          .line(
-            idle, worker.drain.map { .excerpt($0.note) }, serves(worker),
-            .labels(Array(worker.labels.prefix(6))) + rest(worker.labels.count - 6))
-            + abilities(worker),
-          // The column would come and go with each short run.
-          worker.busy == 0 && visit.overCluster.may(.viewer)
-            ? .muted("nothing") : leases + rest(worker.leases.count - 3),
-          .muted(.excerpt(host)),
-          worker.state == .active
-            ? visit.overCluster.button("Drain…", link / "drain")
-            : visit.overCluster.post("Resume", link / "resume"),
-        ])
-    }
+    let table = table(list.workers, visit)
     let free = list.workers.filter { $0.state == .active }.reduce(0) {
       $0 + max(0, Int($1.capacity) - Int($1.busy))
     }
@@ -62,11 +27,54 @@ enum WorkerPages {
       "Workers",
       [
         .heading("Workers", about: table.isEmpty ? "" : .text(summary)),
+        HostPages.tabs(.workers),
         listing.box(example: "A part of the name, or draining = true"),
         table.html(ifEmpty: nothing),
-        listing.pager(list.nextPageToken, list.note),
+        listing.pager(list.nextPageToken, list.note), try await HostPages.absent(visit),
         visit.overCluster.may(.admin) ? joining : "",
       ])
+  }
+
+  static func table(_ workers: [Worker], _ visit: Visit) -> Table {
+    var table = Table(
+      "workers",
+      [
+        "Worker", "State", "Slots", .init("Serves", .wide), .init("Runs", .named),
+        .init("Host", .minor), .actions,
+      ])
+    for (place, worker) in workers.sorted(by: { $0.name < $1.name }).enumerated() {
+      // Viewers are not shown the ids of sessions.
+      let link = Link.workers / (worker.id.isEmpty ? worker.name : worker.id)
+      let idle: HTML? = worker.seenTime.map {
+        Badge.html("asks for no work", .warning) + " since \(HTML.time($0))"
+      }
+      let slots: HTML = """
+        <meter aria-label="Busy" value="\(worker.busy)" max="\(max(1, worker.capacity))"></meter> \
+        \(worker.busy) of \(worker.capacity) busy
+        """
+      let leases = HTML(worker.leases.prefix(3).map { .execution($0.execution) }, separator: " ")
+      let host =
+        [worker.labels.last { $0.key == "host" }?.value ?? "", worker.host, worker.name]
+        .first { !$0.isEmpty } ?? ""
+      table.add(
+        worker.id.isEmpty ? "\(worker.name) \(place)" : worker.id,
+        [
+          .excerpt(worker.name), Badge.html(worker.state),
+          slots,
+          .line(
+            idle, worker.drain.map { .excerpt($0.note) }, serves(worker),
+            .labels(Array(worker.labels.prefix(6))) + rest(worker.labels.count - 6))
+            + abilities(worker),
+          // The column would come and go with each short run.
+          worker.busy == 0 && visit.overCluster.may(.viewer)
+            ? .muted("nothing") : leases + rest(worker.leases.count - 3),
+          .link(markup: .excerpt(host), .host(host)),
+          worker.state == .active
+            ? visit.overCluster.button("Drain…", link / "drain")
+            : visit.overCluster.post("Resume", link / "resume"),
+        ])
+    }
+    return table
   }
 
   private static func rest(_ count: Int) -> HTML { count > 0 ? " and \(count.grouped) more" : "" }

@@ -11,6 +11,7 @@ struct ExecutionList: ClusterCommand {
       Examples:
         clusterctl execution list --state pending
         clusterctl execution list --job report --state failed --since 24h
+        clusterctl execution list --host db1
         clusterctl execution list --state failed,timeout --error 'disk quota' --until yesterday
       """, aliases: ["ls"])
 

@@ -15,6 +15,12 @@ struct ExecutionSelection: ParsableArguments {
   var state: [String] = []
   @Option(help: "Only in this queue.", completion: Completion.queues) var queue: String?
   @Option(
+    help: "Only those whose current or last attempt ran on this host; may be repeated.",
+    completion: Completion.hosts)
+  var host: [String] = []
+  @Option(help: "Only those whose current or last attempt ran on this worker; may be repeated.")
+  var worker: [String] = []
+  @Option(
     help: ArgumentHelp("Only with this label; may be repeated.", valueName: "key=value"))
   var label: [String] = []
   @Option(help: ArgumentHelp("Only where the error contains this, in any case.", valueName: "text"))
@@ -32,7 +38,7 @@ struct ExecutionSelection: ParsableArguments {
 
   /// Whether no flag is given.
   var isEmpty: Bool {
-    job.isEmpty && state.isEmpty && label.isEmpty && !deadLetters
+    job.isEmpty && state.isEmpty && label.isEmpty && host.isEmpty && worker.isEmpty && !deadLetters
       && [queue, error, since, until, filter].allSatisfy { $0 == nil }
   }
 
@@ -83,6 +89,14 @@ struct ExecutionSelection: ParsableArguments {
   func terms(states: [Execution.State], moments: MomentText) throws(Problem) -> [String] {
     var terms = [filter ?? "", FilterText.any("state", states.compactMap(\.protoName))]
     if let queue { terms.append(FilterText.term("queue", queue)) }
+    for (field, names) in [("host", host), ("worker", worker)] {
+      // An empty name would select every execution that has not started.
+      if names.contains("") {
+        throw Problem(
+          "--\(field) is empty", hint: "give it a value, or leave it out", status: .usage)
+      }
+      if !names.isEmpty { terms.append(FilterText.any(field, names)) }
+    }
     terms += try labelTerms()
     if error == "*" {
       throw Problem(

@@ -1,0 +1,171 @@
+import Messages
+import Units
+
+extension Link {
+  static let hosts = Link("hosts")
+
+  static func host(_ name: String) -> Link { hosts / name }
+}
+
+/// `/hosts`: which hosts are away, and what ran on each.
+enum HostPages {
+  private static let maxAbsentShown: UInt32 = 20
+
+  static func tabs(_ current: Link) -> HTML {
+    .tabs(
+      "Workers and hosts",
+      [("Workers", .workers, current == .workers), ("Hosts", .hosts, current == .hosts)])
+  }
+
+  static func list(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "name")
+    let list: ListHostsResponse = try await listing.read(
+      Methods.HostService.listHosts,
+      ListHostsRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+    let counts = list.counts.map { "\($0.count.grouped) \($0.name.lowercased())" }
+    return Page(
+      "Hosts",
+      [
+        .heading("Hosts", about: .text(counts.joined(separator: ", "))), tabs(.hosts),
+        listing.box(example: "A part of the name, or state = AWAY"),
+        table(list.hosts, visit).html(
+          ifEmpty: listing.nothing("host", otherwise: "No worker has connected yet.")),
+        listing.pager(list.nextPageToken, list.note),
+      ])
+  }
+
+  /// The section of the Workers page that shows the hosts which are away; empty if there are none.
+  static func absent(_ visit: Visit) async throws -> HTML {
+    let filter = "state = AWAY"
+    let list: ListHostsResponse? = try await visit.readIfServed(
+      Methods.HostService.listHosts, ListHostsRequest(pageSize: maxAbsentShown, filter: filter))
+    guard let list, !list.hosts.isEmpty else { return "" }
+    let count = list.counts.first { $0.name == "AWAY" }?.count ?? 0
+    let all = HTML.link("Show all \(count.grouped)", Link.hosts.with("filter", filter))
+    return .section(
+      "Hosts that are away", aside: count > list.hosts.count ? all : "",
+      table(list.hosts, visit).html(ifEmpty: ""))
+  }
+
+  static func one(_ visit: Visit) async throws -> Page {
+    let host = try await find(visit)
+    let term = FilterText.term("host", host.name)
+    let workers: ListWorkersResponse = try await visit.read(
+      Methods.WorkerService.listWorkers,
+      ListWorkersRequest(pageSize: 100, filter: FilterText.term("labels.host", host.name)))
+    let running = try await visit.executions(term, "state = RUNNING", most: 20, oldestFirst: true)
+    let ended = try await visit.executions(term, "state != RUNNING", most: 20)
+    let facts = HTML.facts([
+      ("Jobs that name it", HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", ")),
+      ("Last workers", workers.workers.isEmpty ? names(host.workers) : nil),
+      ("Labels", .labels(host.labels)), ("Version", .excerpt(host.softwareVersion)),
+      ("Booted", .time(host.bootTime)), ("Joined", .time(host.createTime)),
+      ("Leaves the list", .time(host.expireTime)),
+    ])
+    let history = ExecutionsPage.table(ended.executions, within: term, visit)
+    let nothing: HTML =
+      ended.nextPageToken.isEmpty
+      ? "No execution that is still kept has run here." : "No recent execution has run here."
+    return Page(
+      "Host \(host.name)", refresh: ended.note?.stoppedEarly == true ? Page.slowRefresh : 2,
+      [
+        .heading(
+          "\(HTML.link("Host", .hosts)) \(HTML.excerpt(host.name))",
+          actions: [forgetButton(host, visit)]),
+        "<p>\(HTML.line(state(of: host), reason(of: host)))</p>", facts,
+        .section("Workers", workers.workers.isEmpty ? "" : workerTable(workers.workers, visit)),
+        .section(
+          "Running here", aside: more(running, .executions(where: term, "state = RUNNING")),
+          runningTable(running.executions, visit)),
+        .section(
+          "What ran here", aside: .link("Search them", .executions(where: term)),
+          history.html(ifEmpty: nothing)),
+      ])
+  }
+
+  static func forget(_ visit: Visit) async throws -> Form {
+    let host = try await find(visit)
+    var form = Form("Forget the host \(host.name)", [], visit, back: .host(host.name))
+    form.about = """
+      The host leaves the list, and later fleet runs do not wait for it. Its executions are kept, and it is \
+      listed again if one of its workers returns.
+      """
+    if !host.jobs.isEmpty {
+      form.about +=
+        " These jobs still name it: \(HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", "))."
+    }
+    form.command = Command("host forget", host.name)
+    return form.submits("Forget") { _ in
+      try await visit.perform(Methods.HostService.forgetHost, ForgetHostRequest(host: host.name))
+      return .done("The host \(host.name) is forgotten.", at: .hosts)
+    }
+  }
+
+  private static func find(_ visit: Visit) async throws -> Host {
+    try await visit.read(Methods.HostService.getHost, GetHostRequest(host: visit.name))
+  }
+
+  private static func table(_ hosts: [Host], _ visit: Visit) -> Table {
+    var table = Table(
+      "hosts",
+      ["Host", "State", .init("Details", .wide), .init("Workers", .minor), .actions])
+    for host in hosts {
+      let load: HTML = "\(host.running) of \(host.capacity) slots busy"
+      table.add(
+        host.name,
+        [
+          .link(markup: .excerpt(host.name), .host(host.name)), state(of: host),
+          host.state == .online ? load : reason(of: host), names(host.workers),
+          forgetButton(host, visit),
+        ])
+    }
+    return table
+  }
+
+  private static func workerTable(_ workers: [Worker], _ visit: Visit) -> HTML {
+    WorkerPages.table(workers, visit).html(ifEmpty: "")
+  }
+
+  private static func runningTable(_ executions: [Execution], _ visit: Visit) -> HTML {
+    guard !executions.isEmpty else { return "" }
+    var table = Table(
+      "running", ["State", "Job", .init("Execution", .wide), .init("For", .number), .actions])
+    for execution in executions {
+      table.add(
+        execution.id,
+        [
+          execution.badge, .link(execution.job, .job(execution.job)), .execution(execution.id),
+          .span(execution.age(at: visit.now)), AbandonForm.button(execution, visit),
+        ])
+    }
+    return table.html(ifEmpty: "")
+  }
+
+  private static func more(_ list: ListExecutionsResponse, _ all: Link) -> HTML {
+    list.nextPageToken.isEmpty ? "" : .link("Show all", all)
+  }
+
+  private static func forgetButton(_ host: Host, _ visit: Visit) -> HTML {
+    guard host.state == .away, host.running == 0 else { return "" }
+    return visit.overCluster.button("Forget…", Link.host(host.name) / "forget")
+  }
+
+  private static func names(_ workers: [String]) -> HTML {
+    HTML(workers.prefix(3).map { .excerpt($0) }, separator: ", ")
+      + (workers.count > 3 ? " and \((workers.count - 3).grouped) more" : "")
+  }
+
+  private static func state(of host: Host) -> HTML {
+    guard let since = host.awayTime else { return Badge.html("ONLINE", .done) }
+    return Badge.html("AWAY", .warning) + " since \(HTML.time(since))"
+  }
+
+  private static func reason(of host: Host) -> HTML {
+    switch host.awayReason {
+    case .disconnected: "Its worker was stopped."
+    case .lost: "Its worker stopped answering."
+    case .silent: "Its worker stopped answering, with \(host.running.of("attempt")) running."
+    case .unspecified, .unrecognized: ""
+    }
+  }
+}

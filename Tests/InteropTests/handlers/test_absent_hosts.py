@@ -1,0 +1,71 @@
+"""A host that stops answering while it runs an attempt with `without_contact`."""
+
+import json
+import os
+import signal
+import urllib.parse
+import urllib.request
+
+from modules import NodeCase
+from nodes import HOST, eventually
+
+
+class AbsentHosts(NodeCase):
+    def page(self, path, **form):
+        address = f"http://{HOST}:{self.node.console_port}"
+        data = urllib.parse.urlencode(form).encode() if form else None
+        request = urllib.request.Request(address + path, data, {"Origin": address})
+        with urllib.request.urlopen(request, timeout=30) as answer:
+            return answer.read().decode()
+
+    def execution(self, execution):
+        return self.api.ok("GET", f"/executions/{execution}")
+
+    def test_an_operator_moves_a_job_away_from_a_silent_host(self):
+        self.api.ok("PUT", "/settings?updateMask=sessionTtl", {"sessionTtl": "2s"})
+        self.api.ok("PUT", "/settings?updateMask=killGrace", {"killGrace": "1s"})
+        db1 = self.worker("db1", "--label", "host=db1")
+        self.worker("db2", "--label", "host=db2")
+        pid_file = self.folder / "pid"
+        command = f"[ -e {pid_file} ] || {{ echo $$ >{pid_file}; exec sleep 600; }}"
+        options = "--on", "host=db1", "--without-contact", "1h"
+        self.ctl("job", "create", "backup", "--command", command, *options)
+        execution = self.execute("backup")
+        pid = int(eventually("it starts", lambda: pid_file.exists() and pid_file.read_text()))
+
+        db1.send_signal(signal.SIGSTOP)
+        try:
+            eventually("it is away", lambda: self.execution(execution).get("workerLostTime"))
+            self.assertEqual(self.api.ok("GET", "/hosts/db1")["awayReason"], "SILENT")
+            self.assertIn("host db1 is AWAY since", self.ctl("worker", "list").stdout)
+            for line in self.ctl("worker", "list", "-o", "json").stdout.splitlines():
+                self.assertIn("id", json.loads(line))
+            away = self.ctl("host", "list", "--state", "away", "-o", "name")
+            self.assertIn("db1", away.stdout.split())
+            running = self.ctl("execution", "list", "--host", "db1", "-o", "name")
+            self.assertEqual(running.stdout.split(), [execution])
+            self.assertIn("/hosts/db1", self.page("/workers"))
+            self.assertIn(f"/executions/{execution}/abandon", self.page("/hosts/db1"))
+            self.assertIn("abandon", self.ctl("host", "forget", "db1", status=65).stderr)
+
+            moved = self.ctl("job", "update", "backup", "--on", "host=db2")
+            self.assertIn("1 running attempt continues", moved.stderr)
+            asked = self.ctl("execution", "abandon", execution, status=64)
+            self.assertIn("may still be running", asked.stderr)
+            self.assertEqual(self.execution(execution)["attempt"], 1)
+            self.ctl("execution", "abandon", execution, "--yes", "--reason", "no power")
+            end = self.ended(execution)
+            first, last = end["attempts"][0], end["attempts"][-1]
+            self.assertEqual((first["host"], first["outcome"]), ("db1", "LOST"))
+            self.assertEqual((last["host"], last["outcome"]), ("db2", "COMPLETED"))
+            self.assertIn("no power", self.ctl("audit", "--method", "AbandonExecution").stdout)
+            self.assertIn(f"/executions/{execution}", self.page("/hosts/db2"))
+
+            self.page("/hosts/db1/forget", _key="forget")
+            self.ctl("host", "get", "db1", status=66)
+        finally:
+            db1.send_signal(signal.SIGCONT)
+
+        eventually("the worker kills the attempt", lambda: not os.path.exists(f"/proc/{pid}"))
+        online = "host", "list", "--state", "online", "-o", "name"
+        eventually("it is listed again", lambda: "db1" in self.ctl(*online).stdout.split())
