@@ -34,7 +34,10 @@ public enum ImportManifest {
     let placement = object([
       "required": text(job.placement?.required), "preferred": text(job.placement?.preferred),
     ])
-    let notify = object(["to": list(job.notify?.to.map(JSON.string) ?? [])])
+    let notify = object([
+      "to": list(job.notify?.to.map(JSON.string) ?? []),
+      "on": list(job.mailsOutput ? [.string("output")] : []),
+    ])
     return object([
       "name": text(job.name), "description": text(job.description), "enabled": .bool(false),
       "command": text(job.command), "shell": text(job.shell), "input": text(job.input),
@@ -45,7 +48,8 @@ public enum ImportManifest {
       "retry": object(["onLost": text("fail")]), "timeout": span(job.timeouts?.attempt),
       "startWithin": span(job.timeouts?.startWithin),
       "withoutContact": span(job.timeouts?.withoutContact),
-      "waitForBackground": flag(job.waitForBackground),
+      "waitForBackground": flag(job.waitForBackground), "keepBackground": flag(job.keepBackground),
+      "successExitCodes": list(job.successExitCodes.compactMap { number($0) }),
       "concurrency": number(job.concurrency?.limit ?? 0), "resources": resources,
       "labels": map(job.labels),
     ]) ?? .null

@@ -12,6 +12,11 @@ public struct ImportOptions: Sendable {
   public var set: String?
   /// Instead of `MAILTO`.
   public var recipients: [String] = []
+  /// Whether recipients also get the output of a crontab's lines. If nil, they do unless they are channels.
+  public var mailsOutput: Bool?
+  public var flavor = CronFlavor.debian
+  /// Why `flavor` is assumed, as in "as on this machine". Nil if the user named it.
+  public var flavorReason: String? = "the default"
   public var overlap: Schedule.Overlap?
   public var catchUp: Schedule.CatchUp?
   public var isZone: @Sendable (String) -> Bool = { _ in true }
@@ -29,6 +34,12 @@ public struct ImportOptions: Sendable {
   }
 
   var namePrefix: String { scope.isEmpty ? "" : JobName.distinct(scope) + "-" }
+
+  /// Like `namePrefix`, but never with a hash.
+  var readablePrefix: String {
+    let plain = JobName.slug(scope, keeping: "._")
+    return plain.isEmpty ? "" : plain + "-"
+  }
 
   func setName(_ kind: String, _ source: String) -> String {
     self.set ?? "\(namePrefix)\(kind)-\(JobName.distinct(source))"

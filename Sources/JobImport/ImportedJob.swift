@@ -1,4 +1,5 @@
 public import Messages
+import StateMachine
 import Units
 
 /// A line of a crontab, or a timer with its service.
@@ -15,13 +16,55 @@ public struct ImportedJob: Sendable {
   public private(set) var schedules: [Schedule] = []
   /// `crontab, line 3`
   public let place: String
-  /// The name without the number that tells lines with the same command apart.
-  let stem: String
-  /// Whether the file asks for no mail, rather than not mentioning it.
-  var isSilent = false
+  /// The job of the cluster that an earlier import made of this line or timer.
+  public internal(set) var match: Job?
+  /// The name that release 0.3.0 gave it, without the number that tells equal commands apart.
+  let hashedName: String
+  /// The name of a new job, unless another job has it.
+  let title: String
+  /// A hash of what makes it the same line or timer, on any host.
+  let identity: String
+  /// Nil for a timer.
+  let line: Line?
+  var recipients: RecipientSource
 
-  init(_ job: Job, schedules: [Schedule], set: String, place: String, options: ImportOptions) {
-    (self.job, self.place, stem) = (job, place, job.name)
+  /// What only the line of a crontab has.
+  struct Line: Sendable {
+    /// The file's name, without its folder.
+    var file: String
+    var titleWords: [String]
+    /// The command as Debian's cron reads it, so that a line is the same line in each flavor.
+    var command: String
+  }
+
+  enum RecipientSource: Sendable {
+    case flag, mailTo
+    /// The user whom cron would mail, because nothing names a recipient.
+    case user
+    /// `MAILTO=""`
+    case silenced
+    case unstated
+  }
+
+  /// - Parameter job: named as release 0.3.0 named it.
+  init(
+    _ job: Job, schedules: [Schedule], set: String, place: String, options: ImportOptions,
+    line: Line? = nil
+  ) {
+    (self.job, self.place, self.line, hashedName) = (job, place, line, job.name)
+    recipients = options.recipients.isEmpty ? .unstated : .flag
+    let words: String
+    if let line {
+      identity = Self.identity(user: job.user, input: job.input, command: line.command)
+      words = JobName.slug(line.titleWords.joined(separator: " "))
+    } else {
+      let (timer, unit) = (job.name.dropFirst(options.namePrefix.count), place.dropLast(6))
+      identity = ImportRecord.longHash(String(timer))
+      // A unit's name has a hash if it had to be changed.
+      words = timer.hasSuffix(unit) ? String(timer) : JobName.slug(String(unit), keeping: ".")
+    }
+    title = options.readablePrefix + (words.isEmpty ? "job" : words)
+    self.job.name = title
     self.job.labels = [Label(Self.setLabel, set)]
     for (index, var schedule) in schedules.enumerated() {
       schedule.overlap = options.overlap ?? schedule.overlap
@@ -31,7 +74,7 @@ public struct ImportedJob: Sendable {
         break
       }
       schedule.name = index == 0 ? "default" : "\(Self.schedulePrefix)\(index + 1)"
-      schedule.job = job.name
+      schedule.job = title
       self.schedules.append(schedule)
     }
     // Catch-up covers a cluster that was down. While only the host is down, the execution waits.
@@ -45,42 +88,44 @@ public struct ImportedJob: Sendable {
     for index in schedules.indices { schedules[index].job = name }
   }
 
-  /// `stored` with what the file states. The rest may be an operator's, and stays.
-  public func merged(into stored: Job) -> Job {
-    var new = stored
-    (new.command, new.shell, new.input) = (job.command, job.shell, job.input)
-    (new.user, new.directory, new.placement) = (job.user, job.directory, job.placement)
-    (new.schedule, new.atBoot) = (job.schedule, job.atBoot)
-    if stored.zoneInForce != job.zoneInForce { new.zone = job.zone }
-    let environment = job.environment.filter { variable in
-      !stored.secrets.contains {
-        [.environment(variable.key), .file(variable.key)].contains($0.delivery)
-      }
-    }
-    if Set(environment) != Set(stored.environment) { new.environment = environment }
-    if stored.importSet != job.importSet {
-      new.labels = stored.labels.filter { $0.key != Self.setLabel } + job.labels
-    }
-    if !job.description.isEmpty { new.description = job.description }
-    if !job.queue.isEmpty { new.queue = job.queue }
-    new.resources = job.resources ?? stored.resources
-    if let span = job.timeouts?.attempt { new.timeouts?.attempt = span }
-    if schedules.contains(where: { $0.catchUp != .unspecified }) {
-      new.timeouts?.startWithin = job.timeouts?.startWithin
-    }
-    if let notify = job.notify {
-      new.notify = stored.notify ?? notify
-      new.notify?.to = notify.to
-    } else if isSilent, !stored.environment.contains(Label("MAILTO", "")) {
-      new.notify = nil
-    }
-    return new
+  static func identity(user: String, input: String, command: String) -> String {
+    ImportRecord.longHash([user, input, command.trimmedAtEnd].joined(separator: "\0"))
+  }
+
+  /// False if `match` only happens to have a timer's name.
+  public var isMatchImported: Bool {
+    line != nil || match.map { $0.importSet != nil || !$0.importRecord.isEmpty } == true
+  }
+
+  /// A hash of what usually stays the same when somebody edits the line's command.
+  var origin: String? {
+    line.map { JobName.hash(([$0.file, job.user] + $0.titleWords).joined(separator: "\0")) }
+  }
+
+  /// Switches to the defaults of release 0.3.0: a run waits for its background processes, and only
+  /// full addresses are notified.
+  mutating func useEarlierDefaults(keepingOutput: Bool) {
+    if job.keepBackground { (job.keepBackground, job.waitForBackground) = (false, true) }
+    if !keepingOutput { job.mailsOutput = false }
+    guard recipients == .mailTo || recipients == .user else { return }
+    let isDefault = recipients == .user
+    job.notify?.to.removeAll { isDefault || !JobCheck.isMailAddress($0) }
+    if job.notify?.to.isEmpty != false { (job.notify, recipients) = (nil, .unstated) }
   }
 }
 
 extension Job {
   /// The cluster leaves out the default.
   var zoneInForce: String { zone.isEmpty ? "UTC" : zone }
+
+  var mailsOutput: Bool {
+    get { notify?.on.contains(.output) == true }
+    set {
+      var policy = notify ?? NotifyPolicy()
+      policy.on = policy.on.filter { $0 != .output } + (newValue ? [.output] : [])
+      notify = policy == NotifyPolicy() ? nil : policy
+    }
+  }
 
   /// Nil if it was not imported.
   public var importSet: String? { labels.first { $0.key == ImportedJob.setLabel }?.value }

@@ -1,6 +1,6 @@
 import Units
 
-/// Names for what has none. A change of these rules makes the next import duplicate every job.
+/// Builds the names of jobs and sets.
 enum JobName {
   private static let maxPartLength = 40
   /// Commands that only prepare the one that matters.
@@ -9,8 +9,9 @@ enum JobName {
     "sh bash env nice ionice nohup exec sudo flock timeout chronic then php perl python python3 ruby node"
       .words)
 
-  /// `backup-full-1c9e04d7`: words for people, and a hash of what makes the line the same line.
-  static func name(command: String, identity: [String]) -> String {
+  /// The name that release 0.3.0 gave a line, such as `backup-full-1c9e04d7`. An import recognizes those
+  /// jobs by it, so its rules must not change.
+  static func hashed(command: String, identity: [String]) -> String {
     let words = slug(keywords(command).joined(separator: " "))
     return
       "\(words.isEmpty ? "job" : words)-\(hash((identity + [command]).joined(separator: "\0")))"
@@ -33,12 +34,12 @@ enum JobName {
     return String(name[..<mark])
   }
 
-  private static func hash(_ text: String) -> String {
+  static func hash(_ text: String) -> String {
     let digits = String(ContentHash(of: Bytes(text.utf8)).words.a, radix: 16)
     return String(repeating: "0", count: 8 - digits.count) + digits
   }
 
-  private static func slug(_ text: String, keeping marks: String = "") -> String {
+  static func slug(_ text: String, keeping marks: String = "") -> String {
     let words = text.unicodeScalars.drop { !$0.isLetter && !$0.isDigit }.split {
       !$0.isLetter && !$0.isDigit && !marks.unicodeScalars.contains($0)
     }
@@ -46,7 +47,7 @@ enum JobName {
     return slug.dropLast(slug.hasSuffix("-") ? 1 : 0).lowercased()
   }
 
-  /// The program and its last two plain arguments. The value of an option may be a password.
+  /// The words of a hashed name: the program and its last two plain arguments.
   private static func keywords(_ command: String) -> [String] {
     for part in command.unicodeScalars.split(whereSeparator: { $0 == ";" || $0 == "&" || $0 == "|" }
     ) {

@@ -75,6 +75,15 @@ extension String {
   /// Of at most nine digits, and without a sign.
   var number: Int? { utf8.count <= 9 && unicodeScalars.allSatisfy(\.isDigit) ? Int(self) : nil }
 
+  /// The last component of a path.
+  var fileName: String { parts("/").last { !$0.isEmpty } ?? "" }
+
+  /// `user@host:port` of a URL. Nil if the text is not a URL.
+  var urlAuthority: String? {
+    guard let (_, rest) = cut(at: ":"), rest.hasPrefix("//") else { return nil }
+    return String(rest.dropFirst(2).prefix { $0 != "/" && $0 != "?" })
+  }
+
   /// In quotes and of bounded length, for a message.
   var cited: String { "'\(String(unicodeScalars.prefix(60)))'" }
 

@@ -37,8 +37,11 @@ struct CrontabTests {
     ("@daily date +%F", "% ends"), ("@daily a &>b", "needs bash"),
     ("@daily [ -e a ] && b", "failed"),
     ("@daily root a", "--format system"), ("PATH=$PATH:/a", "not expanded"), ("# a", "no jobs"),
-    ("0 0 * * 1#2 a", "misreads"), ("0 0 * * sat-sun a", "misreads"), ("MAILTO=root", "no address"),
+    ("0 0 * * 1#2 a", "misreads"), ("0 0 * * sat-sun a", "misreads"),
+    ("MAILTO=a@@b", "not a valid address"),
     ("PGPASSWORD=hunter22", "secret set"), ("@daily a --password=hunter22", "secret set"),
+    ("@daily a", "PATH get /usr/bin:/bin"), (#"@daily a '\\b'"#, "two backslashes become one"),
+    ("#!/bin/sh\nset -e\nlogrotate a", "tab: not imported: it is a program"),
     ("CRON_TZ=Mars\n@daily a", "no time zone"),
     ("SHELL=bash\n@daily a", "'bash' is no absolute path"),
   ])
@@ -55,9 +58,71 @@ struct CrontabTests {
     ]
     let result = Import(crontab: lines.joined(separator: "\n"))
     #expect(result.all.map(\.zone) == ["Europe/Berlin", "Asia/Tokyo", "Asia/Tokyo"])
-    #expect(result.all.map { $0.notify?.to } == [nil, ["a@b.org", "c@d.org"], nil])
+    #expect(result.all.map { $0.notify?.to } == [["ada"], ["a@b.org", "c@d.org"], nil])
     #expect(result.all.map(\.description) == ["", "Rotates", ""])
     #expect(result.jobs.map { $0.schedules.first?.spread } == [nil, nil, .minutes(5)])
+  }
+
+  @Test(
+    arguments: [
+      ("", [], ["ada"], true), ("MAILTO=root", [], ["root"], true), ("MAILTO=\"\"", [], [], false),
+      ("MAILTO=root", ["a@b.org"], ["a@b.org"], true), ("MAILTO=root", ["pager"], ["pager"], false),
+      ("MAILTO=\"\"", ["a@b.org"], ["a@b.org"], false),
+    ] as [(String, [String], [String], Bool)])
+  func outputIsMailedAsUnderCron(_ mailTo: String, _ flag: [String], _ to: [String], _ output: Bool)
+  {
+    let job = Import(crontab: mailTo + "\n@daily a") { $0.recipients = flag }.all.first
+    #expect(job?.notify == (to.isEmpty ? nil : NotifyPolicy(to: to, on: output ? [.output] : [])))
+    #expect(job?.keepBackground == true && job?.waitForBackground == false)
+  }
+
+  @Test(arguments: [
+    (CronFlavor.debian, #"a \b \"#, "/bin"), (.ubuntu, #"a \b \"#, "/snap/bin"),
+    (.cronie, #"a \\b \\"#, "/sbin"),
+  ])
+  func theFlavorDecidesPathAndBackslashes(_ flavor: CronFlavor, _ command: String, _ last: String) {
+    let result = Import(crontab: #"@daily a \\b \\%c"#) {
+      ($0.flavor, $0.flavorReason) = (flavor, nil)
+    }
+    #expect(result.all.first?.command == command && result.all.first?.input == "c\n")
+    #expect(result.all.first?.environment.first?.value.hasSuffix(":" + last) == true)
+    #expect(!result.says("--cron"))
+  }
+
+  @Test func flavorsAreRecognized() {
+    let releases = [
+      "ID=debian", "ID=linuxmint\nID_LIKE=\"ubuntu debian\"", "ID_LIKE=\"rhel centos\"", "ID=a",
+    ]
+    #expect(
+      releases.map { CronFlavor(osRelease: Bytes($0.utf8)) } == [.debian, .ubuntu, .cronie, nil])
+    #expect(CronFlavor(crontab: [], path: "/var/spool/cron/ada") == .cronie)
+    #expect(CronFlavor(crontab: [], path: "/var/spool/cron/crontabs/ada") == nil)
+  }
+
+  @Test(arguments: [
+    "mysqldump -uroot -pwinter shop", "curl -u bob:winter https://example.org/",
+    "sshpass -p winter scp a b",
+    "curl -fsu bob:winter a", "curl --user=bob:winter a", "wget --password winter a",
+    "psql postgres://bob:winter@db/shop", "PGPASSWORD=winter pg_dump", "mysqladmin password winter",
+    "ssh db 'mariadb -pwinter shop'", "a $(mysql -p'winter' -e b)", "redis-cli -a winter save",
+    "smbclient //a/b -U bob\\%winter", "lftp -u bob,winter a", "htpasswd -b a bob winter",
+    "openssl enc -pass pass:winter", "sqlplus bob/winter", "docker exec db mysqldump -pwinter",
+    "a --pass winter",
+  ])
+  func aPasswordGetsAWarningAndStaysOutOfTheName(_ command: String) {
+    let result = Import(crontab: "@daily " + command)
+    #expect(
+      result.says("seems to contain a password") && !result.says("winter"), "\(result.warnings)")
+    #expect(result.all.count == 1 && !result.all[0].name.contains("winter"))
+  }
+
+  @Test(arguments: [
+    "mysqldump -p shop", "mysql -p\"$PW\"", "mysql -p$(cat /etc/a)", "mkdir -p a", "curl -u bob a",
+    "sshpass -f a ssh -p 22 b", "find /var/lib/mysql -print", "pg_dump --no-password shop",
+    "docker run -p 80:80 a", "a --password-file /etc/b",
+  ])
+  func similarOptionsGetNoWarning(_ command: String) {
+    #expect(!Import(crontab: "@daily " + command).says("contain a password"))
   }
 
   @Test func filesAsPeopleSaveThem() {

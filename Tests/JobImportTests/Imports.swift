@@ -5,9 +5,9 @@ import Units
 extension Import {
   init(
     crontab text: String, _ format: CrontabFormat = .user(owner: "ada"), host: String = "db1",
-    path: String = "tab", stored: [Job] = []
+    path: String = "tab", stored: [Job] = [], _ adjust: (inout ImportOptions) -> Void = { _ in }
   ) {
-    self.init(host: host)
+    self.init(host: host, adjust)
     read(crontab: Bytes((text + "\n").utf8), path: path, format: format)
     assignNames(among: stored)
   }
@@ -31,14 +31,41 @@ extension Import {
       ["lib/a.timer": "[Timer]\n" + timer, "lib/a.service": "[Service]\n" + service])
   }
 
-  init(host: String) {
+  init(host: String, _ adjust: (inout ImportOptions) -> Void = { _ in }) {
     var options = ImportOptions()
     (options.scope, options.zone) = (host, "Europe/Berlin")
     options.isZone = { $0 == "Asia/Tokyo" }
+    adjust(&options)
     self.init(options)
   }
 
   var all: [Job] { jobs.map(\.job) }
 
   func says(_ text: String) -> Bool { warnings.contains { $0.contains(text) } }
+}
+
+/// Keeps the jobs that imports have written, for tests of repeated imports.
+struct ImportTarget {
+  var jobs: [Job] = []
+  var options = JobMerge.Options()
+  private(set) var warnings = ""
+
+  @discardableResult
+  mutating func load(
+    _ text: String, _ format: CrontabFormat = .user(owner: "ada"), host: String = "db1",
+    path: String = "tab", schedules: [Schedule] = [], notify: [String] = []
+  ) -> [JobMerge] {
+    let result = Import(crontab: text, format, host: host, path: path, stored: jobs) {
+      ($0.placement, $0.recipients) = (Placement(required: "host = \(host)"), notify)
+    }
+    warnings = result.warnings.joined(separator: "\n")
+    let merges = result.jobs.map {
+      JobMerge($0, of: result, schedules: schedules, options: options)
+    }
+    for merge in merges {
+      jobs.removeAll { $0.name == merge.job.name }
+      jobs.append(merge.job)
+    }
+    return merges
+  }
 }

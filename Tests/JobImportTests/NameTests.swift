@@ -4,52 +4,81 @@ import Testing
 import Units
 
 struct NameTests {
-  @Test func aNameNeverChanges() {
-    let result = Import(crontab: "0 2 * * * /usr/local/bin/backup.sh --full")
-    #expect(result.all.map(\.name) == ["db1-backup-full-aab59ecd"])
-  }
-
   @Test(arguments: [
+    ("/usr/local/bin/backup.sh --full", "backup-full"),
     ("cd /srv && php artisan schedule:run >/dev/null 2>&1", "artisan-schedule-run"),
     ("flock -n /run/a.lock timeout 5m /opt/sync.py eu", "sync-eu"), ("备份", "job"),
-    ("A=hunter2 dump -p hunter2 -phunter2 https://a.example/hunter2", "dump"),
+    ("cd / && run-parts --report /etc/cron.hourly", "cron-hourly"),
+    ("test -x /usr/sbin/anacron || { cd / && run-parts --report /etc/cron.daily; }", "cron-daily"),
+    ("test -x /usr/sbin/anacron || ( cd / && run-parts /etc/cron.weekly )", "cron-weekly"),
+    ("perl -e 'sleep int(rand(43200))' && certbot -q renew --no-random-sleep", "certbot-renew"),
+    ("[ -x /a ] && if [ ! -d /run/b ]; then /usr/lib/php/sessionclean; fi", "sessionclean"),
+    ("test -e /run/a || SERVICE_MODE=1 /sbin/e2scrub_all -A -r", "e2scrub-all"),
+    ("su - postgres -c 'nice -n 19 pg_dump shop | gzip >/a'", "pg-dump-shop"),
+    ("sudo -u www-data python3.11 -m app.jobs", "app"), ("$HOME/bin/warm-cache", "warm-cache"),
+    ("curl -fsS https://example.org/Hunter2", "curl-example-org"), ("echo hello", "echo"),
+    // Any of these arguments may be a password.
+    ("A=hunter dump -p hunter -phunter", "dump"), ("dump Hunter2", "dump"),
+    ("dump shop hunter", "dump-shop"), ("sshpass -p hunter scp a b", "scp"),
   ])
   func namesAreReadable(_ command: String, _ words: String) {
-    #expect(
-      Import(crontab: "@daily " + command).all.map { String($0.name.dropLast(9)) } == [
-        "db1-" + words
-      ])
+    #expect(Import(crontab: "@daily " + command).all.map(\.name) == ["db1-" + words])
   }
 
-  @Test(arguments: 1...10 as ClosedRange<UInt64>)
-  func namesOutlastOrderTimesAndOtherLines(seed: UInt64) {
-    var random = SeededGenerator(seed: seed)
-    func names(_ count: Int, host: String = "db1") -> Set<[String]> {
-      let lines = (0..<count).shuffled(using: &random).map {
-        "\(random.below(60)) * * * * a -n \($0)"
-      }
-      return Set(
-        Import(crontab: lines.joined(separator: "\n"), host: host).all.map {
-          [$0.name, $0.command]
-        })
+  @Test func aTimerIsNamedAfterItsUnit() throws {
+    let files = [
+      "lib/a@.timer": "[Timer]\nOnCalendar=daily", "lib/a@.service": "[Service]\nExecStart=/a",
+    ]
+    #expect(try Import(timer: "a@Shop.timer", files).all.map(\.name) == ["db1-a-shop"])
+  }
+
+  @Test func aTakenNameGetsTheUserOrANumber() {
+    let text = "@daily root a -x\n@daily root a -y\n@daily www a -z\n@daily root b"
+    let result = Import(crontab: text, .system, stored: [Job(name: "db1-b")])
+    #expect(result.all.map(\.name) == ["db1-a", "db1-a_2", "db1-a-www", "db1-b_2"])
+    #expect(result.says("the job db1-b exists and was not imported"))
+  }
+
+  @Test(arguments: 1...4 as ClosedRange<UInt64>)
+  func jobsOutlastOrderTimesAndOtherLines(seed: UInt64) {
+    var (random, cluster) = (SeededGenerator(seed: seed), ImportTarget())
+    func load(_ numbers: Range<Int>) -> Set<[String]> {
+      let lines = numbers.shuffled(using: &random).map { "\(random.below(60)) * * * * a -n \($0)" }
+      return Set(cluster.load(lines.joined(separator: "\n")).map { [$0.job.name, $0.job.command] })
     }
-    let first = names(20)
+    let first = load(10..<30)
     #expect(Set(first.map(\.first)).count == 20)
-    #expect(first.isSubset(of: names(30)))
-    #expect(first.isDisjoint(with: names(20, host: "DB1")))
+    #expect(first.isSubset(of: load(0..<40)) && cluster.jobs.count == 40)
   }
 
   @Test func linesWithOneCommandKeepTheirJobs() {
-    func jobs(_ minutes: [Int], path: String = "tab", over stored: [Job] = []) -> [Job] {
+    var start = ImportTarget()
+    func names(_ minutes: [Int], path: String = "tab") -> [String] {
+      var cluster = start
       let text = minutes.map { "\($0) * * * * root a" }.joined(separator: "\n")
-      return Import(crontab: text, .system, path: path, stored: stored).all
+      return cluster.load(text, .system, path: path).map(\.job.name)
     }
-    let stored = jobs([3, 5])
-    let (first, second) = (stored[0].name, stored[1].name)
-    #expect(jobs([5, 3]).map(\.name) == [second, first])
-    #expect(jobs([1, 3, 5], over: stored).map(\.name) == [first + "_3", first, second])
-    #expect(jobs([5, 9], over: stored).map(\.name) == [second, first])
-    #expect(jobs([5], over: stored).map(\.name) == [second])
-    #expect(jobs([5, 9], path: "other", over: stored).map(\.name) == [second, first + "_3"])
+    #expect(names([5, 3]) == ["db1-a_2", "db1-a"])
+    start.load("3 * * * * root a\n5 * * * * root a", .system)
+    #expect(names([1, 3, 5]) == ["db1-a_3", "db1-a", "db1-a_2"])
+    #expect(names([5, 9]) == ["db1-a_2", "db1-a"])
+    #expect(names([5]) == ["db1-a_2"])
+    #expect(names([5, 5, 3]) == ["db1-a_2", "db1-a_3", "db1-a"])
+    #expect(names([5, 9], path: "other") == ["db1-a_2", "db1-a_3"])
+  }
+
+  @Test(arguments: [
+    ("0 1 * * * a 2>&1", "tab", ["db1-a"]), ("0 9 * * * a -x", "tab", ["db1-a"]),
+    ("0 9 * * * a -x\n0 1 * * * a -y", "tab", ["db1-a_2", "db1-a"]),
+    // It is not certain that these replace the old line.
+    ("0 8 * * * a -x\n0 9 * * * a -y", "tab", ["db1-a_2", "db1-a_3"]),
+    ("0 1 * * * a --full", "tab", ["db1-a-full"]), ("0 1 * * * a -x", "other", ["db1-a_2"]),
+  ])
+  func anEditedCommandUpdatesItsJobIfThatIsCertain(
+    _ text: String, _ path: String, _ names: [String]
+  ) {
+    var cluster = ImportTarget()
+    cluster.load("0 1 * * * a")
+    #expect(cluster.load(text, path: path).map(\.job.name) == names)
   }
 }

@@ -4,10 +4,11 @@ struct CrontabCommand {
   private(set) var input = ""
   private var isCut = false
 
-  init(_ field: String) {
+  init(_ field: String, flavor: CronFlavor) {
     var rest = field.unicodeScalars[...]
     while !isCut, let scalar = rest.popFirst() {
       if scalar == "\\", rest.first == "%" || rest.first == "\\" {
+        if flavor == .cronie, rest.first == "\\" { command.unicodeScalars.append(scalar) }
         command.unicodeScalars.append(rest.removeFirst())
       } else if scalar == "%" {
         isCut = true

@@ -17,6 +17,7 @@ extension Import {
       warn(
         "\(path): carriage returns at the ends of lines are dropped; cron passes them to the shell")
     }
+    if let reason = Self.whyNoCrontab(file, path: path) { return skip(path, reason) }
     var comments: [String] = []
     for (index, (text, isValid)) in file.lines.enumerated() {
       let (line, place) = (text.trimmed, "\(path), line \(index + 1)")
@@ -38,15 +39,27 @@ extension Import {
       }
     }
     if jobs.count + skippedCount == before { warn("\(path) has no jobs") }
-    if reader.mailsOwner {
-      warn(
-        "\(path): without MAILTO cron mails output to the user; to hear of failures, add --notify")
+  }
+
+  /// Recognizes files that lie beside crontabs, so that they get one message instead of one for each line.
+  private static func whyNoCrontab(_ file: TextLines, path: String) -> String? {
+    if path.fileName == "anacrontab" {
+      return
+        "anacron's format is not supported; import the folders that it runs, such as /etc/cron.daily"
     }
+    guard let first = file.lines.first?.text, first.hasPrefix("#!") || first.hasPrefix("\u{7F}ELF")
+    else { return nil }
+    let hasTimes = file.lines.contains { line in
+      var text = line.text
+      return (try? CrontabTimes(CrontabTimes.popFields(&text))) != nil
+    }
+    return hasTimes
+      ? nil : "it is a program, not a crontab; schedule it with 'clusterctl job create'"
   }
 }
 
 /// Reads the lines of one crontab, and remembers what its variables say about the lines below them.
-private struct CrontabReader {
+struct CrontabReader {
   /// More than a job can have, so that the jobs below are refused rather than changed.
   private static let maxVariables = 256
   private static let commonUsers = Set("root www-data nobody apache ubuntu".words)
@@ -55,15 +68,17 @@ private struct CrontabReader {
       .words)
 
   let set: String
-  private(set) var mailsOwner = false
+  /// Set for the scripts of a folder such as /etc/cron.daily. It begins their jobs' names.
+  var period: String?
+  private let file: String
   private let format: CrontabFormat
   private let options: ImportOptions
-  private var variables = ["PATH": "/usr/bin:/bin", "SHELL": "/bin/sh"]
+  private var variables = ["SHELL": "/bin/sh"]
   private var recipients: [String] = []
   private var knownTimes: [[String]: CrontabTimes] = [:]
 
   init(path: String, format: CrontabFormat, options: ImportOptions) {
-    (self.format, self.options) = (format, options)
+    (self.format, self.options, file) = (format, options, path.fileName)
     switch format {
     case .user(let owner): set = options.setName("user", owner)
     case .system: set = options.setName("cron", path.parts("/").last ?? "")
@@ -89,7 +104,8 @@ private struct CrontabReader {
     let times: CrontabTimes
     if let known = knownTimes[fields] { times = known } else { times = try CrontabTimes(fields) }
     knownTimes[fields] = times
-    var job = try job(rest, notes: &notes)
+    let (parsed, source) = try job(rest, notes: &notes)
+    var job = parsed
     job.atBoot = times.expression == nil
     job.description = Self.description(comments)
     var schedules: [Schedule] = []
@@ -100,15 +116,43 @@ private struct CrontabReader {
       schedules = [Schedule(expression, in: zone.isEmpty ? options.zone : zone)]
       schedules[0].spread = randomDelay
     }
-    var one = ImportedJob(job, schedules: schedules, set: set, place: place, options: options)
-    one.isSilent = variables["MAILTO"] == ""
+    var one = ImportedJob(
+      job, schedules: schedules, set: set, place: place, options: options, line: source)
+    notes += addRecipients(to: &one)
     try result.add(one)
-    if job.notify == nil, variables["MAILTO"] == nil { mailsOwner = true }
+    if variables["PATH"] == nil, let reason = options.flavorReason {
+      result.warnOnce(
+        "lines without PATH get \(options.flavor.path), the default of \(options.flavor.title) "
+          + "(\(reason)); if the host runs another cron, use --cron \(options.flavor.others)")
+    }
     return times.notes + notes
   }
 
+  private func addRecipients(to one: inout ImportedJob) -> [String] {
+    let mailTo = variables["MAILTO"]
+    if one.recipients != .flag {
+      if mailTo == "" {
+        one.recipients = .silenced
+      } else if !recipients.isEmpty {
+        (one.job.notify, one.recipients) = (NotifyPolicy(to: recipients), .mailTo)
+      } else if mailTo == nil {
+        guard JobCheck.isRecipient(one.job.user) else {
+          return ["the user \(one.job.user.cited) is not a valid recipient; use --notify ADDRESS"]
+        }
+        (one.job.notify, one.recipients) = (NotifyPolicy(to: [one.job.user]), .user)
+      }
+    }
+    guard one.job.notify != nil else { return [] }
+    // A channel may page somebody, which is not what cron's mail did.
+    one.job.mailsOutput =
+      options.mailsOutput ?? (mailTo != "" && options.recipients.allSatisfy(JobCheck.isMailAddress))
+    return []
+  }
+
   /// - Parameter text: what follows the times.
-  private func job(_ text: String, notes: inout [String]) throws(Unimportable) -> Job {
+  private func job(_ text: String, notes: inout [String]) throws(Unimportable) -> (
+    Job, ImportedJob.Line
+  ) {
     var (job, rest) = (options.template, text)
     let first = rest.popWord()
     guard !CrontabTimes.isField(first) else {
@@ -135,7 +179,7 @@ private struct CrontabReader {
     for _ in 0..<3 where ["-n ", "-q ", "-s "].contains(where: rest.hasPrefix) {
       notes.append("\(rest.popWord()) is taken for an option of cronie or BSD, and left out")
     }
-    let (field, shell) = (CrontabCommand(rest), variables["SHELL"] ?? "")
+    let (field, shell) = (CrontabCommand(rest, flavor: options.flavor), variables["SHELL"] ?? "")
     guard !field.command.isEmpty, field.command.unicodeScalars.first != "#" else {
       throw Unimportable("it has no command")
     }
@@ -143,15 +187,23 @@ private struct CrontabReader {
     (job.command, job.input, job.shell) = (
       field.command, field.input, shell == "/bin/sh" ? "" : shell
     )
-    job.environment = variables.sorted { $0.key < $1.key }.map { Label($0.key, $0.value) }
-    job.directory = variables["HOME"] ?? ""
-    job.waitForBackground = true
-    if job.notify == nil, !recipients.isEmpty { job.notify = NotifyPolicy(to: recipients) }
+    let debian = CrontabCommand(rest, flavor: .debian).command
+    if options.flavorReason != nil, debian != CrontabCommand(rest, flavor: .cronie).command {
+      notes.append(
+        options.flavor == .cronie
+          ? "two backslashes stay two, as in cronie; with --cron debian or ubuntu they become one"
+          : "two backslashes become one, as in Debian's cron; with --cron cronie they stay two")
+    }
+    job.environment = variables.merging(["PATH": options.flavor.path]) { own, _ in own }
+      .sorted { $0.key < $1.key }.map { Label($0.key, $0.value) }
+    job.directory = period == nil ? variables["HOME"] ?? "" : "/"
+    job.keepBackground = true
     job.name =
       options.namePrefix
-      + JobName.name(
-        command: job.command.trimmedAtEnd, identity: [options.scope, job.user, job.input])
-    return job
+      + JobName.hashed(
+        command: debian.trimmedAtEnd, identity: [options.scope, job.user, job.input])
+    let words = (period.map { [$0] } ?? []) + CommandTitle.words(of: debian)
+    return (job, ImportedJob.Line(file: file, titleWords: words, command: debian))
   }
 
   /// Cronie's, which is the same for every run.
@@ -170,15 +222,11 @@ private struct CrontabReader {
     switch name {
     case "MAILTO" where options.recipients.isEmpty:
       let all = value.parts(",").flatMap(\.words)
-      recipients = all.filter(JobCheck.isMailAddress)
-      let difference =
-        "MAILTO gets a notice when a job begins to fail and when it recovers, not a mail for all output; "
-        + "'clusterctl notice setup' shows or sets the mail server"
-      return (recipients.isEmpty ? [] : [difference])
-        + all.filter { !JobCheck.isMailAddress($0) }.map {
-          "MAILTO \($0.cited) is no address with a domain, and gets no notices; add --notify"
-        }
-    case "MAILFROM": return ["MAILFROM does not change the sender of notices"]
+      recipients = all.filter(JobCheck.isRecipient)
+      return all.filter { !JobCheck.isRecipient($0) }.map {
+        "MAILTO \($0.cited) is not a valid address or user name, and is left out; use --notify ADDRESS"
+      }
+    case "MAILFROM": return ["MAILFROM does not change the sender of notifications"]
     case "CRON_TZ" where !value.isEmpty:
       return ["CRON_TZ is the zone of the lines below, as in cronie; Debian's cron ignores it"]
     case "TZ":

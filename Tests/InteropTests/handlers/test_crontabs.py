@@ -4,6 +4,7 @@ import json
 import random
 import re
 import shlex
+import socket
 from datetime import UTC, datetime
 
 import real_cron
@@ -38,7 +39,7 @@ JOB a%
 
 
 class CrontabTests(NodeCase):
-    def load(self, text, *flags, status=0):
+    def load(self, text, *flags, status=0, host="db1"):
         (self.folder / "tab").write_text(text)
         flags = flags if "--format" in flags else ("--format", "user", *flags)
         done = self.ctl(
@@ -46,7 +47,7 @@ class CrontabTests(NodeCase):
             "crontab",
             "tab",
             "--on",
-            "host=db1",
+            f"host={host}",
             "-o",
             "json",
             *flags,
@@ -93,7 +94,7 @@ class CrontabTests(NodeCase):
         expected = records()
         self.worker("db1", "--label", "host=db1", "--worker-users", "root,daemon")
         for kind, text in tabs.items():
-            self.follow(self.load(text, "--format", kind))
+            self.follow(self.load(text, "--format", kind, "--cron", "debian"))
         for job in self.jobs().values():
             self.execute(job["name"])
         added = ("CARILLON_", "TRACEPARENT=", "USER=", "LANG=", "PYTHONUNBUFFERED=")
@@ -132,6 +133,102 @@ class CrontabTests(NodeCase):
         enabled = {command: job["enabled"] for command, job in self.jobs().items()}
         self.assertEqual(enabled, {"a": True, "b": False, "d": True, "e": False})
 
+    def test_a_repeated_import_shows_its_changes_and_keeps_edits(self):
+        def differences(answer):
+            return [(one["field"], one["outcome"]) for one in answer.get("differences", [])]
+
+        flags = ("--overlap", "allow", "--catch-up", "nothing")
+        self.load("A=1\nB=1\n0 1 * * * a\n@daily b\n", *flags)
+        self.ctl("import", "move", self.jobs()["a"]["labels"]["import"], "--on", "host=db2")
+        self.ctl("job", "update", "db1-a", "--set-env", "C=own", "--unset-env", "B")
+        self.ctl("schedule", "update", "db1-a/default", "--overlap", "skip")
+        before = self.jobs()
+        text = "A=2\nB=1\n5 1 * * * a 2>&1\n"
+        expected = [
+            ("command", "CHANGED"),
+            ("placement.required", "EDIT_KEPT"),
+            ("schedule", "CHANGED"),
+            ("environment.A", "CHANGED"),
+            ("environment.B", "EDIT_KEPT"),
+            ("environment.C", "EDIT_KEPT"),
+            ("schedules.default.overlap", "EDIT_KEPT"),
+        ]
+        dry = self.load(text, *flags, "--dry-run", "--prune")
+        self.assertEqual((differences(dry), dry["deleted"]), (expected, ["db1-b"]))
+        self.assertEqual(self.jobs(), before)
+        self.assertEqual(differences(self.load(text, *flags)), expected)
+        job = self.jobs()["a 2>&1"]
+        self.assertEqual(
+            (job["id"], job["placement"]), (before["a"]["id"], before["a"]["placement"])
+        )
+        self.assertEqual(sorted(job["environment"]), ["A", "C", "PATH", "SHELL"])
+        self.assertEqual(self.api.ok("GET", "/schedules/db1-a/default")["overlap"], "SKIP")
+
+        self.assertIn("import move db1-user-", str(self.load(text, "--dry-run", host="db3")))
+        self.assertEqual(self.load(text, *flags, "--overwrite", host="db2")["changes"], ["UPDATED"])
+        self.assertEqual(differences(self.load(text, *flags, host="db2")), [])
+        self.assertEqual(self.api.ok("GET", "/schedules/db1-a/default")["overlap"], "ALLOW")
+        self.assertEqual(len(self.jobs()), 2)
+
+    def test_the_first_evening(self):
+        self.worker("db1", "--label", "host=db1")
+        slots = self.api.ok("GET", "/workers")["workers"][0]["capacity"]
+        answer = self.load("0 2 1 1 * echo tried\n", "--zone", "Asia/Tokyo")
+        self.assertIn(f"db1 has {slots} slot", str(answer["warnings"]))
+        self.assertIn("--mail-domain", str(answer["warnings"]))
+        (job,) = answer["jobs"]
+        self.assertEqual((job["keepBackground"], job["notify"]["on"]), (True, ["OUTPUT"]))
+        self.assertIn("tried", self.ctl("job", "run", "db1-echo", "--wait").stdout)
+        self.assertFalse(self.jobs()["echo tried"]["enabled"])
+
+        # Once somebody has disabled the job, a run waits, and does not start by surprise.
+        self.follow(answer)
+        self.ctl("import", "disable", job["labels"]["import"])
+        forgotten = self.ctl("job", "run", "db1-echo", "-o", "name")
+        self.assertIn("waits until the job is enabled", forgotten.stderr)
+        self.follow(answer)
+        self.assertEqual(self.ended(forgotten.stdout.strip())["state"], "CANCELLED")
+
+        for command in (
+            "execution logs",
+            "job get",
+            "job run",
+            "execution list --job",
+            "job export",
+        ):
+            said = self.ctl(*command.split(), "db1-ehco", status=66).stderr
+            self.assertIn("did you mean 'db1-echo'?", said)
+        self.assertRegex(self.ctl("job", "list").stdout, r"0 2 1 1 \* +Asia/Tokyo")
+        said = self.ctl("job", "update", "db1-echo", "--env", "A=1", "--timeout", "1m").stderr
+        self.assertIn("removed PATH, SHELL", said)
+        self.assertIn("--attempt-timeout 1m", said)
+
+    def test_each_script_of_cron_daily_becomes_a_job(self):
+        files = {
+            "etc/crontab": "MAILTO=a@example.org\n5 4 * * * root run-parts /etc/cron.daily\n",
+            "etc/cron.daily/rotate": "#!/bin/sh\nset -e\necho rotated\n",
+            "etc/cron.daily/rotate.dpkg-old": "#!/bin/sh\n",
+            "etc/cron.daily/README": "not executable\n",
+        }
+        etc = write(self.folder, files) / "etc"
+
+        def load(*arguments):
+            done = self.ctl("import", "crontab", *arguments, "--on", "host=db1", "-o", "json")
+            return json.loads(done.stdout)
+
+        (job,) = load(etc / "cron.daily")["jobs"]
+        self.assertEqual(
+            (job["name"], job["command"], job["schedule"], job["user"], job["notify"]["to"]),
+            (
+                "db1-daily-rotate",
+                f"{etc.resolve()}/cron.daily/rotate",
+                "5 4 * * *",
+                "root",
+                ["a@example.org"],
+            ),
+        )
+        self.assertIn("run twice", str(load(etc / "crontab", "--format", "system")["warnings"]))
+
     def test_the_pause_is_not_made_up(self):
         answer = self.load("@every 1s a\n")
         eventually(
@@ -164,13 +261,15 @@ class CrontabTests(NodeCase):
         write(self.folder, {"ada.cron": re.search(r"```crontab\n(.*?)```", guide, re.S).group(1)})
         steps = re.findall(r"^\$ clusterctl (.*?)\n(.*?)(?=^\$ |```)", guide, re.S | re.M)
         self.assertEqual(len(steps), 2)
+        unreachable = self.enterContext(socket.socket())
+        unreachable.bind(("127.0.0.1", 0))
         offline = ctl(
             *shlex.split(steps[0][0]),
             "--dry-run",
             "-o",
             "json",
             cwd=self.folder,
-            CARILLON_ENDPOINTS="",
+            CARILLON_ENDPOINTS=f"127.0.0.1:{unreachable.getsockname()[1]}",
         )
         self.assertEqual(list(json.loads(offline.stdout)), ["jobs", "warnings"])
         for command, printed in steps:

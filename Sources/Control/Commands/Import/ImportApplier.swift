@@ -11,45 +11,58 @@ struct ImportApplier {
   private static let (maxBatchJobs, maxBatchBytes) = (500, 1 << 20)
   private static let maxCallsAtOnce = 64
 
-  /// - Parameter pruning: nil if jobs that the files lack are only named.
-  func apply(_ report: inout ImportReport, pruning: Confirmation?) async throws {
+  /// What an import has to write.
+  struct Plan {
+    /// One for each job of the import.
+    var merges: [JobMerge]
+    /// The jobs of the import's sets that the files lack.
+    var gone: [Job]
+  }
+
+  /// Compares the import with the cluster, and changes nothing.
+  func plan(_ report: inout ImportReport, _ options: JobMerge.Options) async throws -> Plan {
     let all = try await jobs()
-    report.result.assignNames(among: all)
-    report.stored = Dictionary(all.map { ($0.name, $0) }) { $1 }
-    let (wanted, sets) = (report.result.jobs, report.result.sets)
-    let planned = try wanted.map { try definition(of: $0, over: report.stored[$0.job.name]) }
-    var changes: [ImportReport.Change] = planned.map { job in
-      job.map { report.stored[$0.name] == nil ? .created : .updated } ?? .unchanged
+    let isDeleted = { (job: Job) in !JobText.isInService(job) && !JobText.isModuleDisabled(job) }
+    report.result.assignNames(
+      among: all.filter { !isDeleted($0) }, reserved: Set(all.filter(isDeleted).map(\.name)))
+    let result = report.result
+    try result.jobs.forEach(Self.checkOwner)
+    let matched = result.jobs.compactMap(\.match?.name)
+    // One list of all schedules is cheaper than many lists of a few.
+    var schedules: [Schedule] = []
+    for job in matched.count <= 20 ? matched : [""] {
+      schedules += try await self.schedules(of: job)
     }
-    let names = Set(wanted.map(\.job.name))
+    let byJob = Dictionary(grouping: schedules, by: \.job)
+    let merges = result.jobs.map {
+      JobMerge($0, of: result, schedules: byJob[$0.job.name] ?? [], options: options)
+    }
+    report.merges = merges
+    report.stored = Dictionary(merges.map { ($0.job.name, $0.job) }) { $1 }
+    report.changes = zip(result.jobs, merges).map { one, merge in
+      one.match == nil
+        ? .created : merge.differences.contains { $0.outcome != .editKept } ? .updated : .unchanged
+    }
     let gone = all.filter {
-      $0.module.isEmpty && sets.contains($0.importSet ?? "") && !names.contains($0.name)
+      $0.module.isEmpty && result.sets.contains($0.importSet ?? "") && !isDeleted($0)
+        && report.stored[$0.name] == nil
     }
-    if !gone.isEmpty {
-      let more = gone.count > 10 ? " and \(gone.count - 10) more" : ""
-      try pruning?.ask(
-        "delete the jobs \(gone.prefix(10).map(\.name).joined(separator: ", "))\(more)")
-    }
+    return Plan(merges: merges, gone: gone)
+  }
+
+  func apply(_ plan: Plan, to report: inout ImportReport, prunes: Bool) async throws {
     do {
-      // A schedule has more than its job says if the file states that, or did so before.
-      let detailed = wanted.indices.filter {
-        !wanted[$0].schedules.isEmpty || changes[$0] == .updated
-      }
-      for job in try await write(planned.compactMap { $0 }) { report.stored[job.name] = job }
-      let changed = try await Self.each(detailed) {
-        try await setSchedules(of: wanted[$0]) ? $0 : nil
-      }
-      for index in changed where changes[index] == .unchanged { changes[index] = .updated }
-      report.deleted = try await Self.each(pruning == nil ? [] : gone, delete).sorted()
+      let new = zip(report.result.jobs, plan.merges).filter { $0.0.match == nil }.map(\.1.job)
+      let changed = plan.merges.filter { !$0.job.id.isEmpty && !$0.mask.isEmpty }
+      var written = try await create(new)
+      written += try await Self.each(changed) { try await update($0.job, mask: $0.mask.sorted()) }
+      written += try await Self.each(
+        plan.merges.filter { !$0.scheduleChanges.isEmpty }, setSchedules)
+      for job in written { report.stored[job.name] = job }
+      report.deleted = try await Self.each(prunes ? plan.gone : [], delete).sorted()
     } catch {
-      Terminal.printError("the import is not complete; another one does the rest")
+      Terminal.printError("the import is not complete; run it again to do the rest")
       throw error
-    }
-    report.changes = changes
-    for warning in ImportReport.warnings(of: report.jobs) { report.result.warn(warning) }
-    for job in gone where pruning == nil {
-      let state = job.enabled == false ? "" : ", and still runs"
-      report.result.warn("the job \(job.name) is not in the files\(state); --prune deletes it")
     }
   }
 
@@ -78,26 +91,43 @@ struct ImportApplier {
     }
   }
 
-  /// What to send; nil if the cluster has it already.
-  private func definition(of one: ImportedJob, over stored: Job?) throws -> Job? {
-    guard let stored else { return one.job }
-    guard stored.module.isEmpty, stored.importSet != nil else {
-      let whose =
-        stored.module.isEmpty ? "was not imported" : "belongs to the module \(stored.module)"
-      throw Problem(
-        "\(one.place): the job \(stored.name) exists, and \(whose)",
-        hint: stored.module.isEmpty ? "delete it first" : "write the module again with --out",
-        status: .data)
+  /// Writes the top-level fields in `mask`, unless somebody has changed the job since it was read.
+  func update(_ job: Job, mask: [String]) async throws -> Job {
+    let values = FieldValues(of: job).filter {
+      $0.key == "name" || mask.contains($0.key.topLevelField)
     }
-    let merged = one.merged(into: stored)
-    guard merged != stored else { return nil }
-    // Without the fields that only answers have.
-    var job: Job = try FieldValues(of: merged).message()
-    job.enabled = nil
-    return job
+    do {
+      return try await cluster.write(
+        Methods.JobService.updateJob,
+        UpdateJobRequest(
+          job: try values.message(Job.self), updateMask: mask, expectedVersion: job.version))
+    } catch var problem as Problem {
+      problem.message = "cannot update the job \(job.name): \(problem.message)"
+      throw problem
+    }
   }
 
-  private func write(_ jobs: [Job]) async throws -> [Job] {
+  private static func checkOwner(of one: ImportedJob) throws {
+    guard let stored = one.match, !stored.module.isEmpty || !one.isMatchImported else { return }
+    let whose =
+      stored.module.isEmpty ? "was not imported" : "belongs to the module \(stored.module)"
+    throw Problem(
+      "\(one.place): the job \(stored.name) exists, and \(whose)",
+      hint: stored.module.isEmpty ? "delete it first" : "write the module again with --out",
+      status: .data)
+  }
+
+  /// - Parameter job: empty for the schedules of all jobs.
+  private func schedules(of job: String) async throws -> [Schedule] {
+    try await Listing<Schedule>(limit: .max) { size, token in
+      let page: ListSchedulesResponse = try await cluster.read(
+        Methods.ScheduleService.listSchedules,
+        ListSchedulesRequest(pageSize: size, pageToken: token, job: job))
+      return (page.schedules, page.nextPageToken)
+    }.items
+  }
+
+  private func create(_ jobs: [Job]) async throws -> [Job] {
     var (rest, written) = (jobs[...], [Job]())
     while !rest.isEmpty {
       var (batch, bytes) = ([Job](), 0)
@@ -119,38 +149,29 @@ struct ImportApplier {
     return written
   }
 
-  /// Returns whether anything changed.
-  private func setSchedules(of one: ImportedJob) async throws -> Bool {
-    let page: ListSchedulesResponse = try await cluster.read(
-      Methods.ScheduleService.listSchedules,
-      ListSchedulesRequest(pageSize: 1_000, job: one.job.name))
-    var isChanged = false
-    for var schedule in one.schedules {
-      guard let stored = page.schedules.first(where: { $0.name == schedule.name }) else {
+  /// Returns the job if its record had to follow.
+  private func setSchedules(of merge: JobMerge) async throws -> Job? {
+    let name = merge.job.name
+    for change in merge.scheduleChanges {
+      switch change {
+      case .create(let schedule):
         let _: Schedule = try await cluster.write(
           Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule))
-        isChanged = true
-        continue
+      case .update(let schedule, let mask):
+        let values = FieldValues(of: schedule).filter { (mask + ["name", "job"]).contains($0.key) }
+        let _: Schedule = try await cluster.write(
+          Methods.ScheduleService.updateSchedule,
+          UpdateScheduleRequest(schedule: try values.message(Schedule.self), updateMask: mask))
+      case .delete(let schedule):
+        let _: Empty = try await cluster.write(
+          Methods.ScheduleService.deleteSchedule,
+          DeleteScheduleRequest(schedule: "\(name)/\(schedule)"))
       }
-      let old = FieldValues(of: stored).filter { $0.value != .span(.zero) }
-      let new = FieldValues(of: schedule)
-      let paths = Set(new.keys).union(["jitter", "spread"]).filter { old[$0] != new[$0] }
-      if paths.isEmpty { continue }
-      schedule.id = stored.id
-      let _: Schedule = try await cluster.write(
-        Methods.ScheduleService.updateSchedule,
-        UpdateScheduleRequest(schedule: schedule, updateMask: paths.sorted()))
-      isChanged = true
     }
-    for stored in page.schedules
-    where stored.name.hasPrefix(ImportedJob.schedulePrefix)
-      && !one.schedules.contains(where: { $0.name == stored.name })
-    {
-      let _: Empty = try await cluster.write(
-        Methods.ScheduleService.deleteSchedule, DeleteScheduleRequest(schedule: stored.id))
-      isChanged = true
-    }
-    return isChanged
+    guard let record = merge.finalRecord else { return nil }
+    var job = Job(name: name)
+    job.importRecord = record
+    return try await update(job, mask: ["import_record"])
   }
 
   private func delete(_ job: Job) async throws -> String? {

@@ -3,7 +3,7 @@ internal import JobImport
 internal import Messages
 internal import StateMachine
 
-/// The flags and the steps that the imports of crontabs and of timers share.
+/// The flags that the imports of crontabs and of timers share.
 struct ImportFlags: ParsableArguments {
   enum Overlap: String, ExpressibleByArgument, CaseIterable { case skip, allow }
   enum CatchUp: String, ExpressibleByArgument, CaseIterable { case latest, nothing }
@@ -13,7 +13,8 @@ struct ImportFlags: ParsableArguments {
   @Option(help: "The queue of the jobs.") var queue: String?
   @Option(
     help: ArgumentHelp(
-      "An address or channel that hears of failures; may be repeated.", valueName: "to"))
+      "An address or channel to notify, instead of MAILTO or the owner; may be repeated.",
+      valueName: "to"))
   var notify: [String] = []
   @Option(help: "Whether a run starts while the one before it goes on.") var overlap: Overlap?
   @Option(help: "Whether one run makes up for those that an outage missed.") var catchUp: CatchUp?
@@ -21,31 +22,43 @@ struct ImportFlags: ParsableArguments {
     help: ArgumentHelp(
       "One name for these jobs (default: one for each user, file or timer).", valueName: "name"))
   var set: String?
-  @Flag(help: "Print the jobs, and change nothing. It needs no cluster.") var dryRun = false
+  @Flag(
+    help:
+      "Print the jobs and what would change, but change nothing. It also works without a cluster.")
+  var dryRun = false
   @Option(
     help: ArgumentHelp("Write a module instead. It needs no cluster.", valueName: "dir"),
     completion: .directory)
   var out: String?
   @Flag(help: "Import nothing unless everything can be imported.") var strict = false
   @Flag(help: "Delete the jobs of these sets that the files lack.") var prune = false
+  @Flag(help: "Replace the edits that operators made to values of the files.") var overwrite = false
+  @Flag(help: "Give jobs that an earlier release imported the defaults of a new import.")
+  var updateDefaults = false
   @OptionGroup var confirmation: Confirmation
 
   func validate() throws {
-    if prune, dryRun || out != nil {
-      throw ValidationError(
-        "--prune needs the cluster; an import without it names what it would delete")
+    if out != nil, prune || overwrite || updateDefaults {
+      throw ValidationError("--prune, --overwrite and --update-defaults have no effect with --out")
     }
     if let set, set.wholeMatch(of: /[a-z0-9][a-z0-9._-]{0,127}/) == nil {
       throw ValidationError("--set takes up to 128 small letters, digits, '.', '_' and '-'")
     }
   }
 
-  func begin() throws -> Import {
+  /// Nil unless `--on` names one host.
+  var host: String? {
+    let selector = try? PlacementFlags.selector(placement.on.sorted(), "on")
+    return selector?.wholeMatch(of: /host *= *"?([^"\s]+)"?/).map { String($0.output.1) }
+  }
+
+  /// - Parameter adjust: sets the options that only one kind of import has.
+  func begin(_ adjust: (inout ImportOptions) -> Void = { _ in }) throws -> Import {
     var options = ImportOptions()
+    adjust(&options)
     options.placement = try placement.placement()
     let selector = try PlacementFlags.selector(placement.on.sorted(), "on")
-    let host = selector.wholeMatch(of: /host *= *"?([^"\s]+)"?/)
-    options.scope = host.map { String($0.output.1) } ?? selector
+    options.scope = host ?? selector
     options.zone = try zone ?? ImportHost.zone()
     guard ImportHost.isZone(options.zone) else {
       throw Problem(
@@ -77,56 +90,5 @@ struct ImportFlags: ParsableArguments {
       result.warn("with --overlap allow, runs pile up while the host is down; see --catch-up")
     }
     return result
-  }
-
-  /// - Parameter switchOff: what has to be done before the jobs are enabled.
-  func finish(_ read: Import, _ global: GlobalOptions, switchOff: String) async throws {
-    var report = ImportReport(result: read)
-    let isRefused = read.skippedCount > 0 && (strict || prune || read.jobs.isEmpty)
-    if dryRun || isRefused {
-      report.result.assignNames()
-      if dryRun { report.show(as: global.outputFormat) } else { Terminal.warn(read.warnings) }
-      guard isRefused else { return }
-      throw Problem(
-        "nothing was changed, since \(read.skippedCount) of the lines or timers cannot be imported",
-        hint: prune ? "--prune would delete their jobs" : "the warnings say why", status: .data)
-    }
-    if let out {
-      report.result.assignNames()
-      report.changes = read.jobs.map { _ in .written }
-      report.steps = try ImportModules.write(report.result.jobs, to: out).map {
-        "clusterctl module apply \(JoinLine.quoted($0))\(connection(global))"
-      }
-    } else {
-      var cluster = try await Cluster.connect(global)
-      cluster.printsWarnings = false
-      do {
-        try await ImportApplier(cluster: cluster).apply(
-          &report, pruning: prune ? confirmation : nil)
-      } catch {
-        await cluster.close()
-        throw error
-      }
-      await cluster.close()
-    }
-    let waiting = Set(report.jobs.filter(\.awaitsImportEnable).compactMap(\.importSet)).sorted()
-    if !waiting.isEmpty {
-      report.switchOff = switchOff
-      report.steps.append(
-        "clusterctl import enable \(waiting.joined(separator: " "))\(connection(global))")
-    }
-    report.show(as: global.outputFormat)
-  }
-
-  /// The flags by which a printed command reaches the same cluster.
-  private func connection(_ global: GlobalOptions) -> String {
-    let files = [
-      ("tls-authority", global.tlsAuthority), ("tls-certificate", global.tlsCertificate),
-      ("tls-key", global.tlsKey),
-      ("token-file", global.tokenFile),
-    ]
-    return (global.endpoint.map { ("endpoint", $0) } + files).compactMap { flag, value in
-      value.map { " --\(flag) \(JoinLine.quoted($0))" }
-    }.joined()
   }
 }

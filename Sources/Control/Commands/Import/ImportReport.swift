@@ -7,14 +7,19 @@ struct ImportReport {
   enum Change: String, CaseIterable { case written, created, updated, unchanged }
 
   var result: Import
-  /// One for each job; nil in a dry run.
+  var isDryRun = false
+  /// One for each job; nil in a dry run without a cluster.
   var changes: [Change]?
-  /// By name, as the cluster has them.
+  /// One for each job, if there is a cluster.
+  var merges: [JobMerge] = []
+  /// By name, as the cluster has them or would have them.
   var stored: [String: Job] = [:]
   var deleted: [String] = []
   /// What the user does next, and the commands after that.
   var switchOff = ""
   var steps: [String] = []
+  /// The command that runs one of the paused jobs.
+  var trial: String?
 
   var jobs: [Job] { result.jobs.map { stored[$0.job.name] ?? $0.job } }
 
@@ -46,6 +51,7 @@ struct ImportReport {
     let optional = [
       ("schedules", result.jobs.flatMap(\.schedules).map(\.jsonLine)),
       ("changes", quoted((changes ?? []).map { $0.rawValue.uppercased() })),
+      ("differences", merges.flatMap(Self.json)),
       ("deleted", quoted(deleted)), ("next", quoted(steps)),
     ]
     let members = (always + optional.filter { !$0.1.isEmpty }).map {
@@ -54,21 +60,49 @@ struct ImportReport {
     return "{\(members.joined(separator: ","))}"
   }
 
+  private static func json(_ merge: JobMerge) -> [String] {
+    merge.differences.map {
+      let members = [
+        ("job", merge.job.name), ("field", $0.field), ("current", $0.current),
+        ("imported", $0.imported), ("outcome", $0.outcome.rawValue),
+      ]
+      return JSON.object(members.map { JSON.Member($0, .string($1)) }).encoded
+    }
+  }
+
+  private static func lines(of difference: JobMerge.Difference) -> [String] {
+    let (old, new) = (difference.current, difference.imported)
+    let note = difference.outcome == .editReplaced ? " (replaces an edit)" : ""
+    guard !old.contains("\n"), !new.contains("\n") else {
+      let (before, after) = (old.split(separator: "\n"), new.split(separator: "\n"))
+      let head =
+        difference.outcome == .editKept ? "keeps an edit; the import differs:" : "changes\(note):"
+      return ["  \(difference.field): \(head)"]
+        + before.filter { !after.contains($0) }.map { "    - \($0)" }
+        + after.filter { !before.contains($0) }.map { "    + \($0)" }
+    }
+    let (from, to) = (old.isEmpty ? "none" : old, new.isEmpty ? "none" : new)
+    return difference.outcome == .editKept
+      ? ["  \(difference.field): keeps the edit \(from) (the import has \(to))"]
+      : ["  \(difference.field): \(from) → \(to)\(note)"]
+  }
+
   private func lines(isWide: Bool) -> [String] {
     let titles = ["NAME"] + (changes == nil ? [] : ["CHANGE"]) + ["SCHEDULE", "USER", "COMMAND"]
     var table = Table(titles.map { Table.Column($0) })
     for (index, one) in result.jobs.enumerated() {
+      let job = stored[one.job.name] ?? one.job
       let more = one.schedules.count > 1 ? "\(one.schedules.count - 1) more" : ""
-      let times = [one.job.schedule, one.job.atBoot ? Job.bootSchedule : "", more].filter {
+      let times = [job.schedule, job.atBoot ? Job.bootSchedule : "", more].filter {
         !$0.isEmpty
       }
-      let script = one.job.command.split(separator: "\n")
+      let script = job.command.split(separator: "\n")
       var command = (script.count > 1 ? "… " : "") + String(script.last ?? "")
       if !isWide, command.count > 60 { command = command.prefix(59) + "…" }
       let change = changes.map { [$0[index].rawValue] } ?? []
       table.add(
         [one.job.name] + change + [
-          times.joined(separator: ", "), one.job.user, command,
+          times.joined(separator: ", "), job.user, command,
         ])
     }
     let counts =
@@ -77,8 +111,16 @@ struct ImportReport {
     let summary =
       [NumberText.count(UInt64(result.jobs.count), "job")]
       + counts.filter { $0.0 > 0 }.map { "\($0) \($1)" }
-    var lines = (result.jobs.isEmpty ? [] : table.lines) + deleted.map { "job \($0) deleted" }
-    lines.append(summary.joined(separator: ", ") + (changes == nil ? " (dry run)" : ""))
+    var lines = result.jobs.isEmpty ? [] : table.lines
+    for merge in merges where !merge.differences.isEmpty {
+      lines += ["\(merge.job.name):"] + merge.differences.flatMap(Self.lines(of:))
+    }
+    lines += deleted.map { "job \($0) \(isDryRun ? "would be " : "")deleted" }
+    lines.append(summary.joined(separator: ", ") + (isDryRun ? " (dry run)" : ""))
+    if merges.contains(where: { $0.differences.contains { $0.outcome == .editKept } }) {
+      lines.append("To replace the edits with the imported values, add --overwrite.")
+    }
+    if let trial { lines += ["To try a job while it is paused, run:", "  " + trial] }
     if !steps.isEmpty {
       lines +=
         ["New jobs are paused. To start them, \(switchOff), then run:"] + steps.map { "  " + $0 }

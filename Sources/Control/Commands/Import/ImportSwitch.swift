@@ -7,7 +7,8 @@ struct ImportEnable: ClusterCommand {
     commandName: "enable",
     abstract: "Switch imported jobs on, once cron's or systemd's copy is off.",
     discussion: """
-      Due times that have passed are not made up. A job that was disabled by hand stays so.
+      Scheduled times that have passed are not run, and runs that have been waiting for a paused job are
+      cancelled. A job that was disabled by hand stays disabled.
 
       Examples:
         clusterctl import enable db1-user-alice
@@ -16,9 +17,11 @@ struct ImportEnable: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var sets: ImportSets
+  @Flag(help: "Start the runs that have been waiting for these jobs, instead of cancelling them.")
+  var keepWaiting = false
 
   func run(on cluster: Cluster) async throws {
-    try await sets.change("enabled", on: cluster) { job, cluster in
+    try await sets.change("enabled", on: cluster) { [keepWaiting] job, cluster in
       guard job.awaitsImportEnable else {
         if job.enabled == false {
           Terminal.warn([
@@ -27,8 +30,30 @@ struct ImportEnable: ClusterCommand {
         }
         return nil
       }
+      if !keepWaiting { try await Self.cancelForgottenRuns(of: job, on: cluster) }
       return try await cluster.write(
         Methods.JobService.enableJob, EnableJobRequest(job: job.id), as: Job.self)
+    }
+  }
+
+  /// Cron has done the job's work meanwhile, so a run that was requested then would come as a surprise.
+  private static func cancelForgottenRuns(of job: Job, on cluster: Cluster) async throws {
+    guard job.counts.contains(where: { $0.name == "WAITING" && $0.count > 0 }) else { return }
+    let newest = try await Listing<Execution>(limit: 1_000) { size, token in
+      let page: ListExecutionsResponse = try await cluster.read(
+        Methods.ExecutionService.listExecutions,
+        ListExecutionsRequest(pageSize: size, pageToken: token, job: job.name))
+      return (page.executions, page.nextPageToken)
+    }
+    for run in newest.items where run.waiting?.reason == .jobDisabled {
+      let _: Execution = try await cluster.write(
+        Methods.ExecutionService.cancelExecution,
+        CancelExecutionRequest(
+          execution: run.id, reason: "it was requested while the import was paused"))
+      Terminal.warn([
+        "cancelled the execution \(run.id), which waited while \(job.name) was paused; "
+          + "'clusterctl job run \(job.name)' runs the job now"
+      ])
     }
   }
 }

@@ -1,0 +1,34 @@
+internal import ArgumentParser
+internal import JobImport
+internal import Messages
+
+struct ImportMove: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "move", abstract: "Move imported jobs to another host.",
+    discussion: """
+      The jobs keep their names, their history and their state. Their programs and users have to exist
+      on the new host. A later import for either host recognizes them.
+
+      Examples:
+        clusterctl import move db1-user-alice --on host=db2
+        clusterctl import move db1-cron-crontab db1-timer-logrotate --on host=db2
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @OptionGroup var sets: ImportSets
+  @Option(
+    help: ArgumentHelp(
+      "The workers that run them from now on, as in host=db2; may be repeated.",
+      valueName: "key=value"))
+  var on: [String]
+
+  func run(on cluster: Cluster) async throws {
+    let selector = try PlacementFlags.selector(on, "on")
+    try await sets.change("moved", on: cluster) { job, cluster in
+      guard job.placement?.required != selector else { return nil }
+      var moved = job
+      moved.placement = Placement(required: selector, preferred: job.placement?.preferred ?? "")
+      return try await ImportApplier(cluster: cluster).update(moved, mask: ["placement"])
+    }
+  }
+}

@@ -1,0 +1,137 @@
+internal import JobImport
+internal import Messages
+internal import StateMachine
+internal import Units
+
+/// Takes the jobs that were read to their destination: a cluster, a module, or only the terminal.
+struct ImportRun {
+  let flags: ImportFlags
+  let global: GlobalOptions
+
+  /// A dry run works without a cluster, so it does not wait long for one.
+  private static let dryRunTimeout = Timeout.seconds(3)
+
+  /// - Parameter switchOff: what has to be done before the jobs are enabled.
+  func finish(_ read: Import, switchOff: String) async throws {
+    var report = ImportReport(result: read, isDryRun: flags.dryRun)
+    if read.skippedCount > 0, flags.strict || flags.prune || read.jobs.isEmpty {
+      report.result.assignNames()
+      if flags.dryRun { report.show(as: global.outputFormat) } else { Terminal.warn(read.warnings) }
+      throw Problem(
+        "nothing was changed, since \(read.skippedCount) of the lines or timers cannot be imported",
+        hint: flags.prune ? "--prune would delete their jobs" : "the warnings say why",
+        status: .data)
+    }
+    if flags.out == nil, let (cluster, version) = try await connect(&report) {
+      do {
+        try await send(&report, to: cluster, hasRecords: version >= MachineVersion.health.rawValue)
+      } catch {
+        await cluster.close()
+        throw error
+      }
+      await cluster.close()
+    } else {
+      report.result.assignNames()
+      await advise(&report, on: nil, hasRecords: true)
+      if let out = flags.out, !flags.dryRun {
+        report.changes = read.jobs.map { _ in .written }
+        report.steps = try ImportModules.write(report.result.jobs, to: out).map {
+          "clusterctl module apply \(JoinLine.quoted($0))\(connection)"
+        }
+      }
+    }
+    let paused = report.jobs.filter(\.awaitsImportEnable)
+    let sets = Set(paused.compactMap(\.importSet)).sorted()
+    if !sets.isEmpty, !flags.dryRun {
+      report.switchOff = switchOff
+      report.steps.append("clusterctl import enable \(sets.joined(separator: " "))\(connection)")
+      report.trial = paused.first { !$0.importRecord.isEmpty && $0.disabled == nil }.map {
+        "clusterctl job run \($0.name) --wait\(connection)"
+      }
+    }
+    report.show(as: global.outputFormat)
+  }
+
+  /// Returns the cluster and its machine version, or nil for a dry run that cannot reach it.
+  private func connect(_ report: inout ImportReport) async throws -> (Cluster, UInt64)? {
+    let isOptional = flags.dryRun && !flags.prune
+    var opened: Cluster?
+    do {
+      var cluster = try await Cluster.connect(global)
+      cluster.printsWarnings = false
+      opened = cluster
+      // A node reports the version that it has applied, so it first has to catch up for a read.
+      let _: ListJobsResponse = try await cluster.read(
+        Methods.JobService.listJobs, ListJobsRequest(pageSize: 1),
+        timeout: isOptional && global.timeout == nil ? Self.dryRunTimeout : nil)
+      let status: ClusterStatus = try await cluster.read(
+        Methods.ClusterService.getStatus, GetStatusRequest(local: true))
+      return (cluster, status.machineVersion)
+    } catch {
+      await opened?.close()
+      guard isOptional, let problem = error as? Problem else { throw error }
+      report.result.warn(
+        "the jobs are shown as new, because they cannot be compared with a cluster: \(problem.message)"
+      )
+      return nil
+    }
+  }
+
+  private func send(_ report: inout ImportReport, to cluster: Cluster, hasRecords: Bool)
+    async throws
+  {
+    var options = JobMerge.Options()
+    (options.hasRecords, options.overwrites) = (hasRecords, flags.overwrite)
+    options.updatesDefaults = flags.updateDefaults
+    let applier = ImportApplier(cluster: cluster)
+    let plan = try await applier.plan(&report, options)
+    if flags.dryRun {
+      if flags.prune { report.deleted = plan.gone.map(\.name).sorted() }
+    } else {
+      if flags.prune, !plan.gone.isEmpty {
+        let more = plan.gone.count > 10 ? " and \(plan.gone.count - 10) more" : ""
+        try flags.confirmation.ask(
+          "delete the jobs \(plan.gone.prefix(10).map(\.name).joined(separator: ", "))\(more)")
+      }
+      try await applier.apply(plan, to: &report, prunes: flags.prune)
+    }
+    for warning in ImportReport.warnings(of: report.jobs) { report.result.warn(warning) }
+    await advise(&report, on: cluster, hasRecords: hasRecords)
+    for job in plan.gone where !flags.prune {
+      let state = job.enabled == false ? "" : ", and still runs"
+      report.result.warn("the job \(job.name) is not in the files\(state); --prune deletes it")
+    }
+  }
+
+  private func advise(_ report: inout ImportReport, on cluster: Cluster?, hasRecords: Bool) async {
+    guard !report.result.jobs.isEmpty else { return }
+    var warnings: [String?] = []
+    if report.changes?.contains(.created) != false {
+      warnings.append(await ImportAdvice.slots(of: flags.host, on: cluster))
+    }
+    if !hasRecords {
+      warnings += ImportAdvice.olderCluster(report.result)
+    } else {
+      warnings.append(ImportAdvice.earlierDefaults(report.merges))
+      // The cluster's own warnings may have said it.
+      if !report.result.warnings.contains(where: { $0.contains("--mail-domain") }) {
+        let notified = Set(report.jobs.flatMap { $0.notify?.to ?? [] })
+        let recipients = report.result.localRecipients.filter(notified.contains)
+        warnings.append(await ImportAdvice.mailDomain(for: recipients, on: cluster))
+      }
+    }
+    for case let warning? in warnings { report.result.warn(warning) }
+  }
+
+  /// The flags by which a printed command reaches the same cluster.
+  private var connection: String {
+    let files = [
+      ("tls-authority", global.tlsAuthority), ("tls-certificate", global.tlsCertificate),
+      ("tls-key", global.tlsKey),
+      ("token-file", global.tokenFile),
+    ]
+    return (global.endpoint.map { ("endpoint", $0) } + files).compactMap { flag, value in
+      value.map { " --\(flag) \(JoinLine.quoted($0))" }
+    }.joined()
+  }
+}

@@ -1,0 +1,125 @@
+import Messages
+import Units
+
+/// A value of a job or a schedule that a repeated import compares and updates.
+struct ImportField<Subject>: Sendable {
+  /// What it means if the import has no value for the field.
+  enum Absence {
+    /// The job must not have one either.
+    case removes
+    /// The same, but a job without a record keeps its value, which may be an operator's.
+    case removesImported
+    /// The same, but an operator's value is not worth reporting, since few files can state one.
+    case usual
+    /// Nothing: the value comes from a flag that was left out this time.
+    case keeps
+  }
+
+  /// As people see it, and as an update mask has it up to the first dot.
+  let path: String
+  let absence: Absence
+  /// Empty if there is no value.
+  let text: @Sendable (Subject) -> String
+  let copy: @Sendable (_ from: Subject, _ to: inout Subject) -> Void
+}
+
+extension ImportField {
+  init<Value>(
+    _ path: String, _ member: any WritableKeyPath<Subject, Value> & Sendable, _ absence: Absence,
+    _ text: @escaping @Sendable (Value) -> String
+  ) where Subject: SendableMetatype, Value: SendableMetatype {
+    self.init(
+      path: path, absence: absence, text: { text($0[keyPath: member]) },
+      copy: { $1[keyPath: member] = $0[keyPath: member] })
+  }
+}
+
+private func span(_ span: Timeout?) -> String { span == .zero ? "" : span?.exactText ?? "" }
+private func flag(_ isSet: Bool) -> String { isSet ? "true" : "" }
+private func number(_ value: some BinaryInteger) -> String { value == 0 ? "" : "\(value)" }
+
+extension ImportField<Job> {
+  static let all: [Self] = process + timing + limits + notifications
+
+  private static let process: [Self] = [
+    Self("command", \.command, .removesImported) { $0 },
+    Self("input", \.input, .removesImported) { $0 },
+    Self("shell", \.shell, .removesImported) { $0 },
+    Self("user", \.user, .removesImported) { $0 },
+    Self("directory", \.directory, .removesImported) { $0 },
+    Self("description", \.description, .usual) { $0 },
+    Self("queue", \.queue, .keeps) { $0 },
+    Self("placement.required", \.placement.filled.required, .removesImported) { $0 },
+    Self("placement.preferred", \.placement.filled.preferred, .usual) { $0 },
+    Self("success_exit_codes", \.successExitCodes, .usual) {
+      $0.map { String($0) }.joined(separator: " ")
+    },
+    // One field, because the two flags exclude each other.
+    Self(
+      path: "background", absence: .usual,
+      text: { $0.keepBackground ? "keep" : $0.waitForBackground ? "wait" : "" },
+      copy: {
+        ($1.keepBackground, $1.waitForBackground) = ($0.keepBackground, $0.waitForBackground)
+      }),
+  ]
+
+  private static let timing: [Self] = [
+    Self("schedule", \.schedule, .removes) { $0 },
+    Self("zone", \.zone, .removes) { $0.isEmpty ? "UTC" : $0 },
+    Self("at_boot", \.atBoot, .removes) { flag($0) },
+    Self("timeouts.start_within", \.timeouts.filled.startWithin, .removes) { span($0) },
+  ]
+
+  private static let limits: [Self] = [
+    Self("timeouts.attempt", \.timeouts.filled.attempt, .usual) { span($0) },
+    Self("resources.memory_bytes", \.resources.filled.memoryBytes, .usual) { number($0) },
+    Self("resources.cpu_time", \.resources.filled.cpuTime, .usual) { span($0) },
+    Self("resources.cpu_permille", \.resources.filled.cpuPermille, .usual) { number($0) },
+    Self("resources.processes", \.resources.filled.processes, .usual) { number($0) },
+    Self("resources.open_files", \.resources.filled.openFiles, .usual) { number($0) },
+    Self("resources.file_bytes", \.resources.filled.fileBytes, .usual) { number($0) },
+  ]
+
+  private static let notifications: [Self] = [
+    Self("notify.to", \.notify.filled.to, .removes) { $0.joined(separator: ", ") },
+    Self("notify.on", \.mailsOutput, .usual) { $0 ? "output" : "" },
+  ]
+
+  static func variable(_ name: String) -> Self {
+    Self(
+      path: "environment.\(name)", absence: .removesImported,
+      // In quotes, because an empty variable differs from none.
+      text: { $0.environment.first { $0.key == name }.map { "\"\($0.value)\"" } ?? "" },
+      copy: { from, to in
+        let others = to.environment.filter { $0.key != name }
+        to.environment = (others + from.environment.filter { $0.key == name }).sorted {
+          $0.key < $1.key
+        }
+      })
+  }
+}
+
+extension ImportField<Schedule> {
+  /// The schedule `default` has these two in its job.
+  static let timing: [Self] = [
+    Self(
+      path: "cron", absence: .removes, text: { $0.expression }, copy: { $1.timing = $0.timing }),
+    Self("zone", \.zone, .keeps) { $0 },
+  ]
+
+  static let options: [Self] = [
+    Self("overlap", \.overlap, .keeps) { $0 == .unspecified ? "" : "\($0)" },
+    Self("catch_up", \.catchUp, .keeps) { $0 == .unspecified ? "" : "\($0)" },
+    Self("catch_up_window", \.catchUpWindow, .keeps) { span($0) },
+    Self("jitter", \.jitter, .usual) { span($0) },
+    Self("spread", \.spread, .usual) { span($0) },
+  ]
+}
+
+extension Optional where Wrapped: WireMessage {
+  /// Lets a key path lead through a message that may be absent. An empty message is stored as absent.
+  fileprivate var filled: Wrapped {
+    get { self ?? Wrapped() }
+    set { self = newValue == Wrapped() ? nil : newValue }
+  }
+}

@@ -1,0 +1,216 @@
+public import Messages
+
+/// A three-way merge of a line or timer into its job. The import decides each value that it has changed
+/// since the last import. Every other value stays as the job has it, because it may be an operator's edit.
+public struct JobMerge: Sendable {
+  public struct Options: Sendable {
+    /// False below machine version 10, which has no records and none of the newer defaults.
+    public var hasRecords = true
+    /// Replaces edits with the import's values.
+    public var overwrites = false
+    /// Gives the jobs of earlier releases the defaults of new jobs.
+    public var updatesDefaults = false
+
+    public init() {}
+  }
+
+  public struct Difference: Sendable, Hashable {
+    public enum Outcome: String, Sendable {
+      case changed = "CHANGED"
+      /// Both the file and an operator changed the value, or `overwrites` is set.
+      case editReplaced = "EDIT_REPLACED"
+      case editKept = "EDIT_KEPT"
+    }
+
+    public var field: String
+    /// What the job had, and what the import has. Empty stands for no value.
+    public var current: String
+    public var imported: String
+    public var outcome: Outcome
+  }
+
+  public enum ScheduleChange: Sendable {
+    case create(Schedule)
+    case update(Schedule, mask: [String])
+    case delete(name: String)
+  }
+
+  /// The job to write. Its record does not cover `scheduleChanges` yet, so that the next import does not
+  /// take them for edits if this one is interrupted.
+  public private(set) var job: Job
+  /// The top-level fields of `job` that differ from those in the cluster.
+  public private(set) var mask: Set<String> = []
+  public private(set) var scheduleChanges: [ScheduleChange] = []
+  /// The record to write after `scheduleChanges`. Nil if `job` has it already.
+  public private(set) var finalRecord: String?
+  /// Empty for a new job.
+  public private(set) var differences: [Difference] = []
+  /// Whether `updatesDefaults` would change the job.
+  public private(set) var hasEarlierDefaults = false
+
+  private static let schedulePrefix = "schedules."
+  private let overwrites: Bool
+  /// Nil for a job without a record.
+  private let base: ImportRecord?
+  private var record = ImportRecord()
+
+  /// - Parameter schedules: those that `source.match` has in the cluster.
+  public init(
+    _ source: ImportedJob, of result: Import, schedules: [Schedule] = [],
+    options: Options = Options()
+  ) {
+    var one = source
+    overwrites = options.overwrites
+    base = one.match == nil ? ImportRecord() : one.match.flatMap(ImportRecord.init(of:))
+    let isEarlier = !options.updatesDefaults && (base == nil || base?[.earlierDefaults] != nil)
+    if isEarlier || !options.hasRecords {
+      one.useEarlierDefaults(
+        keepingOutput: options.hasRecords && result.options.mailsOutput == true)
+    }
+    if !options.hasRecords { one.job.successExitCodes = [] }
+    job = one.match ?? one.job
+    hasEarlierDefaults =
+      isEarlier
+      && (source.job.keepBackground && job.waitForBackground
+        || source.job.notify != nil && job.notify == nil)
+
+    mergeFields(of: one, result.options)
+    mergeVariables(of: one, result)
+    if job.importSet != one.job.importSet {
+      let (old, new) = (job.importSet ?? "", one.job.importSet ?? "")
+      differences.append(Difference(field: "set", current: old, imported: new, outcome: .changed))
+      job.labels = job.labels.filter { $0.key != ImportedJob.setLabel } + one.job.labels
+      mask.insert("labels")
+    }
+    (record[.job], record[.identity]) = (JobName.hash(job.name), one.identity)
+    (record[.scope], record[.origin]) = (JobName.hash(result.options.scope), one.origin)
+    record[.earlierDefaults] = isEarlier ? "1" : nil
+    var interim = record
+    interim.entries.merge(base?.entries.filter { $0.key.hasPrefix(Self.schedulePrefix) } ?? [:]) {
+      $1
+    }
+    mergeSchedules(of: one, schedules)
+    if one.match == nil { differences = [] }
+
+    // A record lets a paused job start requested runs. One that waits from before must not start now.
+    let hasForgottenRun =
+      job.importRecord.isEmpty && job.enabled == false && job.disabled == nil
+      && job.counts.contains { $0.name == "WAITING" && $0.count > 0 }
+    guard options.hasRecords, !hasForgottenRun else { return }
+    let text = (scheduleChanges.isEmpty ? record : interim).text
+    if text != job.importRecord { mask.insert("import_record") }
+    job.importRecord = text
+    if text != record.text { finalRecord = record.text }
+  }
+
+  private mutating func mergeFields(of one: ImportedJob, _ options: ImportOptions) {
+    var unstated: Set<String> = []
+    if !one.schedules.contains(where: { $0.catchUp != .unspecified }) {
+      unstated.insert("timeouts.start_within")
+    }
+    if one.match != nil, !statesRecipients(one) {
+      unstated.formUnion(options.mailsOutput == nil ? ["notify.to", "notify.on"] : ["notify.to"])
+    }
+    // Without a record, the name still shows for which host the job was imported. A hashed name also
+    // shows the command, the input and the user.
+    var known = ["placement.required": one.job.placement?.required ?? ""]
+    if let line = one.line, JobName.stem(of: job.name) == one.hashedName {
+      known.merge(["command": line.command, "input": one.job.input, "user": one.job.user]) { $1 }
+    }
+    var merged = job
+    for field in ImportField<Job>.all {
+      if unstated.contains(field.path) {
+        record.entries[field.path] = base?.entries[field.path]
+      } else if merge(field, of: one.job, into: &merged, lastImported: known[field.path]) {
+        mask.insert(field.path == "background" ? "wait_for_background" : field.path.parts(".")[0])
+        if merged.keepBackground != job.keepBackground { mask.insert("keep_background") }
+      }
+    }
+    job = merged
+  }
+
+  /// A default does not replace recipients that `--notify` or an operator has named.
+  private func statesRecipients(_ one: ImportedJob) -> Bool {
+    switch one.recipients {
+    case .flag, .mailTo: true
+    case .user: base?.entries["notify.to"] == nil && job.notify?.to.isEmpty != false
+    case .silenced: !job.environment.contains(Label("MAILTO", ""))
+    case .unstated: false
+    }
+  }
+
+  private mutating func mergeVariables(of one: ImportedJob, _ result: Import) {
+    var merged = job
+    let all = one.job.environment + job.environment
+    for name in Set(all.map(\.key)).sorted() {
+      // An operator has replaced the variable with a secret.
+      let deliveries = job.secrets.map(\.delivery)
+      if deliveries.contains(.environment(name)) || deliveries.contains(.file(name)) { continue }
+      let (key, count) = (ImportRecord.key(ofVariable: name), differences.count)
+      if merge(.variable(name), key: key, of: one.job, into: &merged) { mask.insert("environment") }
+      if differences.count > count, all.contains(where: { $0.key == name && result.isPassword($0) })
+      {
+        if !differences[count].current.isEmpty { differences[count].current = "***" }
+        if !differences[count].imported.isEmpty { differences[count].imported = "***" }
+      }
+    }
+    job = merged
+  }
+
+  private mutating func mergeSchedules(of one: ImportedJob, _ stored: [Schedule]) {
+    let further = (one.schedules + stored).map(\.name).filter {
+      $0.hasPrefix(ImportedJob.schedulePrefix)
+    }
+    for name in ["default"] + Set(further).sorted() {
+      let wanted = one.schedules.first { $0.name == name }
+      let old = stored.first { $0.name == name }
+      var merged = old ?? Schedule(name: name, job: job.name)
+      var paths: [String] = []
+      let fields = ImportField<Schedule>.options
+      for field in name == "default" ? fields : ImportField<Schedule>.timing + fields {
+        let path = "\(Self.schedulePrefix)\(name).\(field.path)"
+        // The rest of a schedule that is gone, or is about to go, does not matter.
+        if field.path != "cron", (name == "default" ? job.schedule : merged.expression).isEmpty {
+          record.entries[path] = base?.entries[path]
+        } else if merge(field, path: path, of: wanted ?? Schedule(), into: &merged) {
+          paths.append(field.path)
+        }
+      }
+      if paths.isEmpty { continue }
+      if name == "default" || old != nil && !merged.expression.isEmpty {
+        scheduleChanges.append(.update(merged, mask: paths))
+      } else if let wanted {
+        scheduleChanges.append(.create(wanted))
+      } else {
+        scheduleChanges.append(.delete(name: name))
+      }
+    }
+  }
+
+  /// Returns whether it changed `current`.
+  /// - Parameter lastImported: what the last import had, if that is known without a record.
+  private mutating func merge<Subject>(
+    _ field: ImportField<Subject>, path: String? = nil, key: String? = nil, of wanted: Subject,
+    into current: inout Subject, lastImported: String? = nil
+  ) -> Bool {
+    let path = path ?? field.path
+    let (key, new, old) = (key ?? path, field.text(wanted), field.text(current))
+    if new.isEmpty, field.absence == .keeps {
+      record.entries[key] = base?.entries[key]
+      return false
+    }
+    record.entries[key] = ImportRecord.hash(new)
+    guard new != old else { return false }
+    // Without a record, a value that the file states is assumed to have changed in the file.
+    let assumed = lastImported ?? (new.isEmpty && field.absence != .removes ? "" : old)
+    let last = base.map { $0.entries[key] } ?? ImportRecord.hash(assumed)
+    let isChanged = last != record.entries[key]
+    if !isChanged, new.isEmpty, field.absence == .usual { return false }
+    let isEdited = last != nil && last != ImportRecord.hash(old) || !isChanged
+    let outcome: Difference.Outcome =
+      !isChanged && !overwrites ? .editKept : isEdited ? .editReplaced : .changed
+    differences.append(Difference(field: path, current: old, imported: new, outcome: outcome))
+    if outcome != .editKept { field.copy(wanted, &current) }
+    return outcome != .editKept
+  }
+}

@@ -1,0 +1,150 @@
+import JobImport
+import Messages
+import Testing
+import Units
+
+struct MergeTests {
+  private static let backup = "0 2 * * * /usr/local/bin/backup.sh --full"
+
+  /// The job that release 0.3.0 made of `backup`.
+  private static var released: Job {
+    var job = Job(name: "db1-backup-full-aab59ecd", enabled: true)
+    (job.command, job.user) = ("/usr/local/bin/backup.sh --full", "ada")
+    (job.schedule, job.zone, job.waitForBackground) = ("0 2 * * *", "Europe/Berlin", true)
+    job.environment = [Label("PATH", "/usr/bin:/bin"), Label("SHELL", "/bin/sh")]
+    (job.placement, job.labels) = (
+      Placement(required: "host = db1"), [Label("import", "db1-user-ada")]
+    )
+    return job
+  }
+
+  private func outcomes(_ merges: [JobMerge]) -> [String] {
+    merges.flatMap(\.differences).map { "\($0.field) \($0.outcome.rawValue)" }
+  }
+
+  @Test func theFileDecidesOnlyWhatItHasChanged() {
+    var cluster = ImportTarget()
+    cluster.load("A=1\nB=1\nC=1\n0 1 * * * a")
+    cluster.jobs[0].command = "fixed"
+    cluster.jobs[0].placement?.required = "host = db2"
+    cluster.jobs[0].timeouts?.attempt = .hours(1)
+    cluster.jobs[0].environment[0].value = "edit"
+    cluster.jobs[0].environment.append(Label("Z", "own"))
+    let edited = cluster.jobs
+    #expect(cluster.load("A=1\nB=1\nC=1\n0 1 * * * a")[0].mask.isEmpty && cluster.jobs == edited)
+
+    let text = "A=2\nB=2\n5 1 * * * a"
+    #expect(
+      outcomes(cluster.load(text)) == [
+        "command EDIT_KEPT", "placement.required EDIT_KEPT", "schedule CHANGED",
+        "environment.A EDIT_REPLACED", "environment.B CHANGED", "environment.C CHANGED",
+        "environment.Z EDIT_KEPT",
+      ])
+    #expect(cluster.jobs[0].environment.map(\.key) == ["A", "B", "PATH", "SHELL", "Z"])
+    #expect(cluster.jobs[0].command == "fixed" && cluster.jobs[0].schedule == "5 1 * * *")
+
+    cluster.options.overwrites = true
+    cluster.load(text)
+    #expect(cluster.jobs.map(\.command) == ["a"] && cluster.jobs[0].timeouts?.attempt == .hours(1))
+    #expect(outcomes(cluster.load(text)).isEmpty)
+  }
+
+  @Test func aPasswordIsNeitherShownNorRecordedNorBroughtBack() {
+    var cluster = ImportTarget()
+    cluster.load("PGPASSWORD=winter\n@daily a")
+    let shown = cluster.load("PGPASSWORD=summer\n@daily a")[0].differences
+    #expect(shown.map { $0.current + $0.imported } == ["******"])
+    #expect(!cluster.jobs[0].importRecord.contains("summer"))
+    cluster.jobs[0].environment.removeFirst()
+    cluster.jobs[0].secrets = [SecretReference(name: "db")]
+    cluster.jobs[0].secrets[0].delivery = .environment("PGPASSWORD")
+    cluster.load("PGPASSWORD=autumn\n@daily a")
+    #expect(cluster.jobs[0].environment.map(\.key) == ["PATH", "SHELL"])
+  }
+
+  @Test func theOwnerDoesNotReplaceNamedRecipients() {
+    var cluster = ImportTarget()
+    let steps: [(text: String, flag: [String], to: [String]?)] = [
+      ("", ["a@b.org"], ["a@b.org"]), ("", [], ["a@b.org"]), ("MAILTO=root", [], ["root"]),
+      ("MAILTO=''", [], nil), ("", [], ["ada"]),
+    ]
+    for step in steps {
+      #expect(
+        cluster.load(step.text + "\n@daily a", notify: step.flag)[0].job.notify?.to == step.to)
+    }
+  }
+
+  @Test func aReleasedJobKeepsItsNameItsEditsAndItsDefaults() {
+    var cluster = ImportTarget()
+    cluster.jobs = [Self.released]
+    cluster.jobs[0].command = "fixed"
+    cluster.jobs[0].placement?.required = "host = db2"
+    for mask in [["import_record"], []] as [Set<String>] {
+      let merge = cluster.load(Self.backup)[0]
+      #expect(
+        merge.job.name == Self.released.name && merge.mask == mask && merge.hasEarlierDefaults)
+    }
+    cluster.options.updatesDefaults = true
+    #expect(
+      outcomes(cluster.load(Self.backup)) == [
+        "command EDIT_KEPT", "placement.required EDIT_KEPT", "background CHANGED",
+        "notify.to CHANGED",
+        "notify.on CHANGED",
+      ])
+    cluster.options.updatesDefaults = false
+    #expect(cluster.load(Self.backup)[0].mask.isEmpty && cluster.jobs[0].keepBackground)
+  }
+
+  @Test func aRunThatWaitsFromBeforeIsNotStartedByAnImport() {
+    var cluster = ImportTarget()
+    cluster.jobs = [Self.released]
+    (cluster.jobs[0].enabled, cluster.jobs[0].counts) = (false, [Count(name: "WAITING", count: 1)])
+    #expect(cluster.load(Self.backup)[0].mask.isEmpty)
+  }
+
+  @Test func anOlderClusterGetsNoNewerFields() {
+    var cluster = ImportTarget()
+    cluster.options.hasRecords = false
+    let text = "MAILTO=root,a@b.org\n" + Self.backup
+    let job = cluster.load(text)[0].job
+    #expect(job.importRecord.isEmpty && job.waitForBackground && !job.keepBackground)
+    #expect(job.notify == NotifyPolicy(to: ["a@b.org"]))
+    #expect(cluster.load(text)[0].mask.isEmpty)
+    cluster.options = JobMerge.Options()
+    cluster.options.updatesDefaults = true
+    cluster.load(text)
+    #expect(cluster.jobs.map(\.notify) == [NotifyPolicy(to: ["root", "a@b.org"], on: [.output])])
+  }
+
+  @Test func anInterruptedImportFinishesItsSchedules() throws {
+    var cluster = ImportTarget()
+    let text = "RANDOM_DELAY=5\n@daily a"
+    cluster.load(text)
+    // The job was written, but its schedule was not.
+    let second = cluster.load(text)[0]
+    #expect(second.scheduleChanges.count == 1)
+    cluster.jobs[0].importRecord = try #require(second.finalRecord)
+    // Now a schedule without the spread is an operator's edit.
+    #expect(outcomes(cluster.load(text)) == ["schedules.default.spread EDIT_KEPT"])
+  }
+
+  @Test func aMovedJobIsRecognizedAndAnotherHostsIsMentioned() {
+    var cluster = ImportTarget()
+    cluster.load("@daily a\n@daily b")
+    var copying = cluster
+    #expect(copying.load("@daily a", host: "db2").map(\.job.name) == ["db2-a"])
+    #expect(copying.warnings.contains("clusterctl import move db1-user-ada --on host=db2"))
+    for index in 0...1 { cluster.jobs[index].placement?.required = "host = db2" }
+    #expect(outcomes(cluster.load("@daily a", host: "db2")) == ["set CHANGED"])
+    #expect(cluster.jobs.count == 2 && cluster.warnings.contains("db1-b was moved here"))
+  }
+
+  @Test func aJobThatLostItsLabelIsFoundAndItsCopyIsNot() {
+    var cluster = ImportTarget()
+    var copy = cluster.load("@daily a")[0].job
+    (copy.name, copy.labels, cluster.jobs[0].labels) = ("copy", [], [])
+    cluster.jobs.append(copy)
+    let job = cluster.load("@hourly a")[0].job
+    #expect(job.name == "db1-a" && job.importSet == "db1-user-ada")
+  }
+}
