@@ -15,8 +15,9 @@ extension ClusterCommand {
     do {
       try await run(on: cluster)
     } catch {
+      let explained = await JobSuggestion.added(to: error, on: cluster)
       await cluster.close()
-      throw error
+      throw explained
     }
     await cluster.close()
   }

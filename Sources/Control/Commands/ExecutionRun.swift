@@ -84,6 +84,12 @@ struct ExecutionRun: ClusterCommand {
     if made.waiting?.reason == .approval, cluster.output == .table {
       Terminal.printError("it waits for approval: clusterctl execution approve \(made.id)")
     }
+    if made.waiting?.reason == .jobDisabled {
+      Terminal.warn([
+        "the run waits until the job is enabled; "
+          + "to withdraw it, use 'clusterctl execution cancel \(made.id)'"
+      ])
+    }
     guard wait, !dryRun else {
       if let waiting = made.waiting, waiting.reason == .noWorker, cluster.output == .table {
         Terminal.warn(["it waits: \(waiting.detail)"])

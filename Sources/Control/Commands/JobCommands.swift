@@ -41,6 +41,12 @@ struct JobList: ClusterCommand {
     Printer(format: cluster.output).list(jobs.items, names: \.name) {
       JobText.table($0, schedules: schedules, wide: $1, now: TimeText.now())
     }
+    if isTable, jobs.items.contains(where: { $0.nextRunTime != nil }),
+      let local = try? ImportHost.zone(),
+      JobText.zones(of: jobs.items, schedules).values.contains(where: { $0 != local })
+    {
+      Terminal.printError("NEXT and the other times are in \(local), the time zone of this machine")
+    }
     jobs.reportTruncation("--limit")
   }
 
@@ -87,13 +93,16 @@ enum JobText {
     }
     func moment(_ time: Instant?) -> String { time.map { TimeText.moment($0, now: now) } ?? "–" }
     let hasNotes = jobs.contains { !whyDisabled($0).isEmpty }
-    var titles = ["JOB", "MODULE", "HANDLER", "SCHEDULE", "NEXT", "LAST", "STATE"]
+    let zones = zones(of: jobs, schedules)
+    var titles = ["JOB", "MODULE", "HANDLER", "SCHEDULE"] + (zones.isEmpty ? [] : ["ZONE"])
+    titles += ["NEXT", "LAST", "STATE"]
     titles += (wide ? ["QUEUE", "ID"] : []) + ["SUCCESS", "FAILURE", "USUALLY"]
     titles += hasNotes ? ["DISABLED"] : []
     var table = Table(titles.map { .init($0) }, width: Terminal.width)
     for job in jobs {
-      var cells = [
-        job.name, job.module, program(of: job, wide: wide), timing(job),
+      var cells = [job.name, job.module, program(of: job, wide: wide), timing(job)]
+      if !zones.isEmpty { cells.append(zones[job.name] ?? "") }
+      cells += [
         ScheduleText.next(job.nextRunTime, isSkipped: job.nextRunSkipped, now: now) ?? "–",
         moment(job.lastRunTime),
         job.enabled ?? true && !isModuleDisabled(job)
@@ -106,6 +115,23 @@ enum JobText {
       table.add(cells)
     }
     return table
+  }
+
+  /// The time zone of the schedule that the list shows for each job, if that is a cron expression.
+  static func zones(of jobs: [Job], _ schedules: [Schedule]) -> [String: String] {
+    let first = Dictionary(schedules.map { ($0.job, $0) }) { first, _ in first }
+    var zones: [String: String] = [:]
+    for job in jobs {
+      var (expression, zone) = (job.schedule, job.zone)
+      if expression.isEmpty, let schedule = first[job.name], case .cron(let text) = schedule.timing
+      {
+        (expression, zone) = (text, schedule.zone)
+      }
+      if !expression.isEmpty, !expression.hasPrefix("@every") {
+        zones[job.name] = zone.isEmpty ? "UTC" : zone
+      }
+    }
+    return zones
   }
 
   /// The handler, or the beginning of the command.
@@ -141,7 +167,7 @@ enum JobText {
   private static let ownLines: Set = [
     "name", "module", "handler", "enabled", "description", "queue", "priority", "config",
     "retry.retries", "timeouts.attempt", "schedule", "zone", "labels", "payload_schema",
-    "indexed_labels", "command", "input", "environment", "steps",
+    "indexed_labels", "command", "input", "environment", "steps", "import_record",
   ]
 
   static func lines(_ job: Job) -> [String] {
@@ -234,6 +260,7 @@ struct JobCreate: ClusterCommand {
   }
 
   func run(on cluster: Cluster) async throws {
+    Terminal.warn(settings.given.warnings(about: global))
     let job = try await definition()
     let made: Job = try await cluster.write(
       Methods.JobService.createJob, CreateJobRequest(job: job, validateOnly: dryRun))

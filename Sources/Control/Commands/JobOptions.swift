@@ -125,6 +125,15 @@ extension GivenFields {
     if isNew { Terminal.warn(StatedJob.warnings(stated)) }
     return try StatedJob.job(stated)
   }
+
+  /// In the API and in manifests, `timeout` is the job's limit, so people expect that of the flag too.
+  func warnings(about global: GlobalOptions) -> [String] {
+    guard let timeout = global.timeout, self["timeouts.attempt"] == nil else { return [] }
+    return [
+      "--timeout only limits how long this command waits for the cluster; "
+        + "to limit how long the job runs, use --attempt-timeout \(timeout)"
+    ]
+  }
 }
 
 struct JobUpdate: ClusterCommand {
@@ -133,22 +142,41 @@ struct JobUpdate: ClusterCommand {
     abstract: "Change the settings of a job that are given; the others stay.",
     discussion: """
       An empty value, as in --retry-delay '', puts a setting back to its default. --label replaces all
-      labels of the job, --env all variables, and so does each flag that may be repeated.
+      labels of the job, --env all variables, and so does each flag that may be repeated. --set-env and
+      --unset-env change single variables.
 
       Examples:
         clusterctl job update invoice --payload-schema invoice.json --index-label customer=/customer
         clusterctl job update invoice --retries 5 --retry-delay 30s --keep-failed 90d --memory ''
+        clusterctl job update backup --set-env LANG=C --unset-env DEBUG
       """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
   @OptionGroup var settings: FieldFlags<Updating<JobOptions>>
+  @Option(
+    help: ArgumentHelp(
+      "Set one variable, and keep the others; may be repeated.", valueName: "key=value"))
+  var setEnv: [String] = []
+  @Option(
+    help: ArgumentHelp(
+      "Remove one variable, and keep the others; may be repeated.", valueName: "key"))
+  var unsetEnv: [String] = []
   @Flag(help: "Check the definition, and change nothing.") var dryRun = false
 
+  /// The fields that the flags change.
+  private var paths: [String] {
+    let given = settings.given.paths
+    return given
+      + (setEnv.isEmpty && unsetEnv.isEmpty || given.contains("environment") ? [] : ["environment"])
+  }
+
   func run(on cluster: Cluster) async throws {
+    Terminal.warn(settings.given.warnings(about: global))
     let stored: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: job))
     let changed = try await cluster.update(request(for: stored))
-    let fields = settings.given.paths.joined(separator: ", ")
+    Terminal.warn(warnings(from: stored, to: changed))
+    let fields = paths.joined(separator: ", ")
     Printer(format: cluster.output).object(changed, name: changed.name) {
       if dryRun { return ["job \(changed.name) would be updated: \(fields)"] }
       return changed.version == stored.version && changed.schedule == stored.schedule
@@ -159,15 +187,40 @@ struct JobUpdate: ClusterCommand {
   }
 
   func request(for stored: Job) async throws -> UpdateJobRequest {
-    let mask = StatedJob.mask(for: settings.given.paths)
+    let mask = StatedJob.mask(for: paths)
     // An empty mask would replace the whole definition.
     guard !mask.isEmpty else {
       throw Problem("no setting is given", hint: "see clusterctl job update --help", status: .usage)
     }
     let touched = Set(mask.map(\.topLevelField) + ["name"])
     let kept = StatedJob.values(of: stored).filter { touched.contains($0.key.topLevelField) }
+    var job = try await settings.given.job(kept)
+    job.environment.removeAll { unsetEnv.contains($0.key) }
+    for variable in try setEnv.map({ try Label(flag: $0, of: "--set-env") }) {
+      job.environment = job.environment.filter { $0.key != variable.key } + [variable]
+    }
     return UpdateJobRequest(
-      job: try await settings.given.job(kept), updateMask: mask, expectedVersion: stored.version,
-      validateOnly: dryRun)
+      job: job, updateMask: mask, expectedVersion: stored.version, validateOnly: dryRun)
+  }
+
+  /// Names what `--env` and `--label` drop, since they look as if they only added something.
+  func warnings(from stored: Job, to changed: Job) -> [String] {
+    func dropped(_ member: KeyPath<Job, [Label]>, _ path: String, except: [String] = []) -> String?
+    {
+      guard settings.given[path]?.isEmpty == false else { return nil }
+      let kept = changed[keyPath: member].map(\.key) + except
+      let names = stored[keyPath: member].map(\.key).filter { !kept.contains($0) }
+      return names.isEmpty ? nil : names.joined(separator: ", ")
+    }
+    let verb = dryRun ? "would remove" : "removed"
+    let variables = dropped(\.environment, "environment", except: unsetEnv).map {
+      "--env replaces all variables, and \(verb) \($0); --set-env changes one and keeps the others"
+    }
+    let labels = dropped(\.labels, "labels").map {
+      "--label replaces all labels, and \(verb) \($0)"
+    }
+    let unknown = unsetEnv.filter { name in !stored.environment.contains { $0.key == name } }
+    return [variables, labels].compactMap { $0 }
+      + unknown.map { "--unset-env: the job has no variable '\($0)'" }
   }
 }

@@ -1,0 +1,40 @@
+internal import Messages
+
+/// Suggests job names when a command names a job that does not exist.
+enum JobSuggestion {
+  private static let (maxJobs, maxNames) = (10_000, 3)
+
+  /// The error with a hint, if it is about an unknown job and there are similar names.
+  static func added(to error: any Error, on cluster: Cluster) async -> any Error {
+    // Both the cluster and this program use these words, whichever field or argument named the job.
+    guard var problem = error as? Problem, problem.hint == nil,
+      let match = problem.message.firstMatch(
+        of: /there is (?:no job|neither a job nor [a-z ]+) '([^']+)'/)
+    else { return error }
+    let jobs = try? await Listing<Job>(limit: maxJobs) { size, token in
+      let page: ListJobsResponse = try await cluster.read(
+        Methods.JobService.listJobs, ListJobsRequest(pageSize: size, pageToken: token))
+      return (page.jobs, page.nextPageToken)
+    }
+    let near = names(like: String(match.output.1), in: jobs?.items.map(\.name) ?? [])
+    guard !near.isEmpty else { return error }
+    problem.hint = "did you mean \(near.map { "'\($0)'" }.joined(separator: " or "))?"
+    return problem
+  }
+
+  /// Names that contain the word, or else the nearest name, with or without its ending.
+  static func names(like word: String, in known: [String]) -> [String] {
+    guard !known.contains(word) else { return [] }
+    let word = word.lowercased()
+    let containing = word.count < 3 ? [] : known.filter { $0.contains(word) }
+    if !containing.isEmpty {
+      return Array(containing.sorted { ($0.count, $0) < ($1.count, $1) }.prefix(maxNames))
+    }
+    if let nearest = Suggestion.nearest(to: word, in: known) { return [nearest] }
+    let stems = Dictionary(grouping: known) {
+      String($0.prefix(upTo: $0.lastIndex(of: "-") ?? $0.endIndex))
+    }
+    let stem = Suggestion.nearest(to: word, in: Array(stems.keys))
+    return Array((stem.flatMap { stems[$0] } ?? []).sorted().prefix(maxNames))
+  }
+}
