@@ -3,7 +3,7 @@ enum CommandTitle {
   private static let maxDepth = 3
   /// Commands that only prepare or guard the one that matters.
   private static let preludes = Set(
-    "cd test [ [[ sleep source . export command if elif umask ulimit set echo printf fi done } : for while"
+    "cd test [ [[ sleep source . export command if elif umask ulimit set echo printf fi done } for"
       .words)
   private static let shells = Set("sh bash dash zsh su runuser flock".words)
   private static let interpreters = Set("php perl python ruby node".words)

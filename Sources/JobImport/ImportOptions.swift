@@ -12,7 +12,7 @@ public struct ImportOptions: Sendable {
   public var set: String?
   /// Instead of `MAILTO`.
   public var recipients: [String] = []
-  /// Whether recipients also get the output of a crontab's lines. If nil, they do unless they are channels.
+  /// Whether recipients also get the output of a crontab. If nil, they do unless they are channels.
   public var mailsOutput: Bool?
   public var flavor = CronFlavor.debian
   /// Why `flavor` is assumed, as in "as on this machine". Nil if the user named it.

@@ -1,7 +1,7 @@
 public import Messages
 
 /// A three-way merge of a line or timer into its job. The import decides each value that it has changed
-/// since the last import. Every other value stays as the job has it, because it may be an operator's edit.
+/// since the last import. Every other value stays as it is, because it may be an operator's edit.
 public struct JobMerge: Sendable {
   public struct Options: Sendable {
     /// False below machine version 10, which has no records and none of the newer defaults.

@@ -41,7 +41,7 @@ extension Import {
     if jobs.count + skippedCount == before { warn("\(path) has no jobs") }
   }
 
-  /// Recognizes files that lie beside crontabs, so that they get one message instead of one for each line.
+  /// Recognizes files that lie beside crontabs, so that each gets one message, not one for each line.
   private static func whyNoCrontab(_ file: TextLines, path: String) -> String? {
     if path.fileName == "anacrontab" {
       return
