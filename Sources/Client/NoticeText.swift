@@ -6,7 +6,8 @@ extension NoticeChannel {
   public var formText: String {
     if !addresses.isEmpty { return "mail" }
     if format == .slack { return "Slack" }
-    return signingSecret.isEmpty ? "webhook" : "signed webhook"
+    return (signingSecret.isEmpty ? "webhook" : "signed webhook")
+      + (bodyTemplate.isEmpty ? "" : " with a template")
   }
 
   public var receiverText: String {
@@ -22,10 +23,23 @@ extension NoticeChannel {
 
 extension JobNotice {
   /// Whether it is undelivered for the reason in `lastError`.
-  public var isHeldUp: Bool { (state == .waiting || state == .sending) && !lastError.isEmpty }
+  public var isHeldUp: Bool {
+    [.waiting, .sending, .rejected].contains(state) && !lastError.isEmpty
+  }
 }
 
 extension NoticeSettings {
+  /// Where the heartbeat goes; empty if there is none.
+  public var heartbeatTarget: String {
+    heartbeatUrlSecret.isEmpty ? heartbeatUrl : "the URL in the secret \(heartbeatUrlSecret)"
+  }
+
+  /// The update that changes nothing, and so only has all undelivered notifications tried again.
+  public var retryRequest: UpdateNoticeSettingsRequest {
+    UpdateNoticeSettingsRequest(
+      settings: NoticeSettings(sender: sender), updateMask: ["sender"], expectedVersion: version)
+  }
+
   /// A deadline for TestNotice that outlasts the leader's wait for a slot and its try, so that the
   /// caller learns the reason.
   public var testTimeout: Timeout { (timeout ?? .seconds(30)) * 2 + .seconds(10) }

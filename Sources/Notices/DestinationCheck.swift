@@ -1,3 +1,4 @@
+public import Messages
 internal import SwiftASN1
 internal import Units
 internal import X509
@@ -10,6 +11,12 @@ public enum DestinationCheck {
   /// What every server must take (RFC 5321, section 4.5.3.1).
   static let maxRecipients = 100
   static let maxAddressBytes = 254
+  private static let maxHeaderBytes = 8_192
+  /// These decide which host is addressed, where the request ends, and how it is verified.
+  private static let ownHeaders: Set<String> = [
+    "host", "content-length", "transfer-encoding", "connection", "expect", "upgrade", "webhook-id",
+    "webhook-timestamp", "webhook-signature",
+  ]
 
   /// Without a policy, only the form is checked.
   public static func problem(of destination: NoticeDestination, policy: SendPolicy?) -> String? {
@@ -52,17 +59,45 @@ public enum DestinationCheck {
       + "without a name, spaces or line breaks"
   }
 
+  /// The result never quotes the value, which may be a secret.
+  public static func problem(ofHeader header: Label) -> String? {
+    let (name, value) = (header.key, header.value)
+    guard !name.isEmpty, name.utf8.allSatisfy({ $0.isAlphanumeric(or: "-_.") }) else {
+      // The name of a mistyped `--header 'Authorization: Basic a2V5=='` contains the credential.
+      return "a header name may contain only letters, digits, '-', '_' and '.': write NAME=VALUE"
+    }
+    guard !ownHeaders.contains(name.lowercased()) else {
+      return "the header \(name) is set by Carillon and cannot be replaced"
+    }
+    guard value.utf8.count <= maxHeaderBytes, value.utf8.contains(where: { $0 > 0x20 }),
+      value.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x7F })
+    else {
+      return
+        "the header \(name) needs a value of 1 to \(maxHeaderBytes) bytes, without line breaks or "
+        + "control characters"
+    }
+    return nil
+  }
+
   static func url(of destination: NoticeDestination, policy: SendPolicy?) throws(SendFailure)
     -> ParsedURL
   {
     let url: ParsedURL
     switch destination {
     case .mail(let relay, let recipients): url = try mailURL(of: relay, to: recipients)
-    case .webhook(let text, _), .slack(let text):
+    case .webhook(let text, _, let options), .slack(let text, let options):
       url = try ParsedURL(text, schemes: webSchemes)
-      if url.hasLogin, url.scheme == "http", !url.isLoopback {
+      let isExposed = url.scheme == "http" && !url.isLoopback
+      if url.hasLogin, isExposed {
         throw SendFailure(
           message: "the login in the URL would cross the network in the clear: use https://")
+      }
+      if isExposed, !options.secretHeaders.isEmpty || !options.secrets.isEmpty {
+        throw SendFailure(
+          message: "the channel's secrets would cross the network in the clear: use https://")
+      }
+      for header in options.headers + options.secretHeaders {
+        if let problem = problem(ofHeader: header) { throw SendFailure(message: problem) }
       }
     }
     if let policy, !policy.allowedHosts.contains(where: { HostPattern($0)?.matches(url) == true }) {
@@ -99,7 +134,11 @@ public enum DestinationCheck {
       throw SendFailure(
         message: "the mail password would cross the network in the clear: use TLS, or no login")
     }
-    return url
+    // libcurl greets with the path. Without one, it would cut the host's name at the first dot.
+    guard url.path == "/", url.text.hasSuffix("/"), let name = GreetingName.current else {
+      return url
+    }
+    return try ParsedURL(url.text + name, schemes: mailSchemes)
   }
 
   /// One broken certificate would make libcurl refuse all of them.

@@ -1,11 +1,25 @@
+public import Messages
 public import Units
 
 /// Where a message goes, and in which form.
 public enum NoticeDestination: Hashable, Sendable {
   case mail(MailRelay, to: [String])
   /// The secret is `whsec_` and a key in base64, or else the key itself.
-  case webhook(url: String, secret: Bytes?)
-  case slack(url: String)
+  case webhook(url: String, secret: Bytes?, options: WebhookOptions = WebhookOptions())
+  case slack(url: String, options: WebhookOptions = WebhookOptions())
+}
+
+/// What a channel changes in the requests to its webhook.
+public struct WebhookOptions: Hashable, Sendable {
+  public var headers: [Label] = []
+  /// Headers whose values come from secrets.
+  public var secretHeaders: [Label] = []
+  /// Replaces the body of Carillon's own format.
+  public var template: BodyTemplate?
+  /// The values of the secrets that the template names.
+  public var secrets: [String: String] = [:]
+
+  public init() {}
 }
 
 /// The SMTP server that takes the cluster's mail.

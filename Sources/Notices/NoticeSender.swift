@@ -14,13 +14,24 @@ public final class NoticeSender: Sendable {
   public func send(
     _ message: NoticeMessage, to destination: NoticeDestination, policy: SendPolicy, now: Instant
   ) async -> SendOutcome {
-    guard !Task.isCancelled else { return .failed(.cancelled) }
-    let request: TransferRequest
     do {
-      request = try TransferRequest(message, to: destination, policy: policy, now: now)
+      return await perform(try TransferRequest(message, to: destination, policy: policy, now: now))
     } catch {
       return .failed(error)
     }
+  }
+
+  /// Sends one GET request, under the same rules as a webhook.
+  public func ping(_ url: String, policy: SendPolicy) async -> SendOutcome {
+    do {
+      return await perform(try TransferRequest(pinging: url, policy: policy))
+    } catch {
+      return .failed(error)
+    }
+  }
+
+  private func perform(_ request: TransferRequest) async -> SendOutcome {
+    guard !Task.isCancelled else { return .failed(.cancelled) }
     let receiver = request.url.hostAndPort
     let busy = SendFailure(message: "\(receiver) was not tried: too many messages are under way")
     let transfer = Transfer(request) { self.slots.withLock { $0.release(receiver) }?.start() }
@@ -29,7 +40,7 @@ public final class NoticeSender: Sendable {
     case .refused: return .failed(busy)
     case .waits:
       // The signature's time and the check of the host must not grow old in the queue.
-      transfer.after(policy.timeout) { transfer in
+      transfer.after(request.policy.timeout) { transfer in
         if self.slots.withLock({ $0.withdraw(transfer) }) { transfer.interrupt(busy) }
       }
     }

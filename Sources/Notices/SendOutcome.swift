@@ -13,11 +13,23 @@ public struct RefusedRecipient: Hashable, Sendable {
 }
 
 public struct SendFailure: Error, Hashable, Sendable {
+  /// What a failure is about.
+  public enum Scope: Hashable, Sendable {
+    /// The connection, the login or the address. Any other message would fail too.
+    case receiver
+    /// The content of this message, which must not be sent again as it is.
+    case message
+    /// The receiver saw the content and then failed, which may or may not have been its cause.
+    case unclear
+  }
+
   public var message: String
+  public var scope: Scope
   /// How long the receiver asked to be left alone, at most an hour.
   public var retryAfter: Timeout?
 
-  public init(message: String, retryAfter: Timeout? = nil) {
+  public init(message: String, scope: Scope = .receiver, retryAfter: Timeout? = nil) {
+    self.scope = scope
     self.message = message
     self.retryAfter = retryAfter
   }

@@ -1,3 +1,4 @@
+import Messages
 import Testing
 import Units
 
@@ -57,6 +58,44 @@ struct DestinationCheckTests {
   func loginWithoutTLS(_ url: String, _ isValid: Bool) {
     let relay = MailRelay(url: url, from: "a@b", user: "u", password: "p", allowsPlaintext: true)
     #expect((DestinationCheck.problem(of: .mail(relay, to: []), policy: nil) == nil) == isValid)
+  }
+
+  @Test(arguments: [
+    ("Host", "HIDDEN"), ("content-LENGTH", "1"), ("A: HIDDEN", "="), ("", "HIDDEN"), ("A", " "),
+    ("A", "HIDDEN\r\nB: c"), ("A", "HIDDEN\0"),
+  ])
+  func aWrongHeaderIsRefusedWithoutQuoting(_ name: String, _ value: String) throws {
+    #expect(
+      try !#require(DestinationCheck.problem(ofHeader: Label(name, value))).contains("HIDDEN"))
+  }
+
+  @Test(arguments: [
+    ("https://a.example", true), ("http://localhost", true), ("http://a.example", false),
+  ])
+  func aSecretHeaderNeedsTLS(_ url: String, _ isValid: Bool) {
+    var options = WebhookOptions()
+    options.secretHeaders = [Label("Authorization", "Bearer x")]
+    let problem = DestinationCheck.problem(of: .slack(url: url, options: options), policy: nil)
+    #expect((problem == nil) == isValid)
+  }
+
+  @Test(arguments: [
+    ("554 no", SendFailure.Scope.receiver), ("354 go on|554 spam", .message),
+    ("354 go on|451 later", .unclear),
+  ])
+  func onlyAReplyToTheContentRejectsAMessage(_ replies: String, _ scope: SendFailure.Scope) {
+    var dialogue = MailDialogue(user: "", password: "")
+    dialogue.sent("DATA\r\n")
+    for reply in replies.split(separator: "|") { dialogue.received(reply + "\r\n") }
+    #expect(dialogue.refusal?.scope == scope)
+  }
+
+  @Test(arguments: [
+    ("n1.a.org", "n1.a.org"), ("n1", "n1.b.org"), ("n2", ""), ("n3", ""), ("a b.c", ""),
+  ])
+  func theGreetingHasTheFullHostName(_ host: String, _ name: String) {
+    let hosts = "192.0.2.1 n11.c.org n2\n# 192.0.2.3 n3.b.org\n127.0.1.1\tn1.b.org n1\n"
+    #expect(GreetingName.qualified(host, hosts: hosts) ?? "" == name)
   }
 
   @Test func aReplyNeverShowsThePassword() {

@@ -16,7 +16,8 @@ struct FormTests {
   private func message(_ text: String, count: Int = 1) -> NoticeMessage {
     var notice = NoticeContent(kind: .failed, job: text, time: Self.now)
     (notice.error, notice.host, notice.execution, notice.link) = (text, text, text, text)
-    notice.logEnd = Bytes(text.utf8) + [0xFF, 0xC3] + Bytes("last".utf8)
+    (notice.command, notice.description, notice.user) = (text, text, text)
+    notice.log = Bytes(text.utf8) + [0xFF, 0xC3] + Bytes("last".utf8)
     return NoticeMessage(id: text, notices: Array(repeating: notice, count: count))
   }
 
@@ -45,6 +46,40 @@ struct FormTests {
     #expect(words.map { String(decoding: $0, as: UTF8.self) }.joined() == subject)
   }
 
+  @Test func aLongASCIISubjectIsFoldedAndStaysReadable() {
+    let subject = Array(repeating: "/usr/local/bin/backup", count: 9).joined(separator: " ")
+    let lines = MailEncoding.header("Subject", subject).split(separator: "\r\n")
+    #expect(lines.count == 3 && lines.joined() == "Subject: \(subject)")
+  }
+
+  @Test(arguments: [(Int64(19_800), "15:30:07 +05:30"), (-39_600, "23:00:07 -11:00")])
+  func timeIsLocal(_ offset: Int64, _ clock: String) {
+    var notice = NoticeContent(kind: .failed, job: "a", time: Self.now)
+    notice.zone = .init(name: "Z", offset: offset)
+    #expect(notice.shownTime == "2026-12-\(offset < 0 ? 27 : 28) \(clock) (Z)")
+  }
+
+  @Test(arguments: texts.indices) func noValueChangesTheStructureOfATemplate(_ index: Int) throws {
+    let template = try BodyTemplate(
+      #"{"a": ["{{error:100}}", 7], "b": "{{log:64}}", "c": "{{secret:k}}", "d": "{{details}}"}"#)
+    let text = Self.texts[index] + #"", "e": "{{secret:k}}"#
+    let body = try JSON(parsing: template.body(of: message(text), secrets: ["k": "K\"EY"]))
+    #expect(body["e"] == nil && body["a"]?[1] == .number("7") && body["c"]?.text == "K\"EY")
+    let (error, log) = (try #require(body["a"]?[0]?.text), try #require(body["b"]?.text))
+    #expect(error.utf8.count <= 100 && log.utf8.count <= 64 && log.hasSuffix("last"))
+    let details = try #require(body["d"]?.text)
+    #expect(!details.contains("K\"EY") && !details.contains("```"))
+  }
+
+  @Test(arguments: [
+    "{{summary}}", #""{{}}""#, #""{{sumary}}""#, #""{{ summary }}""#, #""{{summary""#,
+    #""{{log:1}}""#, #""{{log:x}}""#, #""{{action:20}}""#, #""{{secret:}}""#,
+    "\"" + String(repeating: "{{log}}", count: 65) + "\"",
+  ])
+  func aWrongTemplateIsRefused(_ text: String) {
+    #expect(throws: SendFailure.self) { try BodyTemplate(text) }
+  }
+
   @Test func quotedPrintable() {
     #expect(MailEncoding.quotedPrintable(".\na=ö. ") == Bytes("=2E\r\na=3D=C3=B6.=20\r\n".utf8))
   }
@@ -70,7 +105,7 @@ struct FormTests {
 
   @Test func aDigestListsOrCountsEveryNotice() throws {
     let digest = message("job", count: 1_000)
-    #expect(digest.subject == "[carillon] 1000 notices: 1000 failed")
+    #expect(digest.subject == "[carillon] 1000 notifications: 1000 failed")
     #expect(
       MailForm.body(of: digest).split(separator: "\n").count { $0.hasPrefix("2026") } == 1_000)
     let json = try JSON(parsing: WebhookForm.body(of: digest, now: Self.now))
@@ -84,12 +119,14 @@ struct FormTests {
   /// The signature is from `printf id.7.{} | openssl dgst -sha256 -hmac abc -binary | base64`.
   @Test(arguments: ["abc", "whsec_YWJj", "whsec_YWJj\n"]) func signature(_ secret: String) throws {
     let headers = WebhookForm.headers(
-      id: "id", body: Bytes("{}".utf8), key: try WebhookForm.key(of: Bytes(secret.utf8)),
+      id: "id", body: Bytes("{}".utf8), keys: try WebhookForm.keys(of: Bytes(secret.utf8)),
       now: Instant(seconds: 7))
-    #expect(headers.last == "webhook-signature: v1,frF59QvuX7w6geSqSD4EmzNNE9CtjxVsX08PRJPS7ug=")
+    #expect(
+      headers.last?.split(separator: " ").prefix(2)
+        == ["webhook-signature:", "v1,frF59QvuX7w6geSqSD4EmzNNE9CtjxVsX08PRJPS7ug="])
   }
 
   @Test(arguments: ["", "whsec_", "whsec_!"]) func aSecretWithoutAKey(_ secret: String) {
-    #expect(throws: SendFailure.self) { try WebhookForm.key(of: Bytes(secret.utf8)) }
+    #expect(throws: SendFailure.self) { try WebhookForm.keys(of: Bytes(secret.utf8)) }
   }
 }

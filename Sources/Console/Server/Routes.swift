@@ -91,6 +91,7 @@ enum Routes {
     ("notices", .page(NoticePages.list)),
     ("notices/-/settings", .form(NoticeForms.settings)),
     ("notices/-/test", .form(NoticeForms.test)),
+    ("notices/-/retry", .form(NoticeForms.retry)),
     ("notices/-/discard", .form(NoticeForms.discard)),
     ("notices/channels", .page(NoticePages.channels)),
     ("notices/channels/-/new", .form(ResourceForms<NoticeChannel>.create)),

@@ -4,13 +4,21 @@ internal import Units
 enum MailEncoding {
   static let maxLineBytes = 76
 
-  /// An unstructured header. What is not short, printable ASCII becomes encoded words (RFC 2047).
+  /// An unstructured header. Printable ASCII is folded at its spaces, so that simple filters can read it.
+  /// Other text, and text with very long words, becomes encoded words (RFC 2047).
   static func header(_ name: String, _ value: String) -> String {
-    let plain = "\(name): \(value)"
-    if plain.utf8.count <= maxLineBytes, value.utf8.allSatisfy({ (0x20...0x7E).contains($0) }),
-      !value.contains("=?")
+    let parts = value.split(separator: " ", omittingEmptySubsequences: false)
+    if value.utf8.allSatisfy({ (0x20...0x7E).contains($0) }), !value.contains("=?"),
+      parts.allSatisfy({ (1...maxLineBytes - name.utf8.count - 2).contains($0.utf8.count) })
     {
-      return plain
+      var lines = ["\(name):"]
+      for part in parts {
+        if lines[lines.count - 1].utf8.count + 1 + part.utf8.count > maxLineBytes {
+          lines.append("")
+        }
+        lines[lines.count - 1] += " " + part
+      }
+      return lines.joined(separator: "\r\n")
     }
     let maxWordBytes = (maxLineBytes - "\(name): =?utf-8?B??=".utf8.count) / 4 * 3
     var words = [Bytes()]

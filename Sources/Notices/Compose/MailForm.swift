@@ -8,7 +8,7 @@ enum MailForm {
       "Date: \(MailEncoding.date(now))",
       "From: Carillon <\(from)>",
       "To: \(to.joined(separator: ",\r\n "))",
-      MailEncoding.header("Subject", message.subject),
+      MailEncoding.header("Subject", message.mailSubject),
       "Message-ID: <\(message.headerID)\(from.drop { $0 != "@" })>",
       // These two keep out-of-office replies away: RFC 3834, and Exchange's own.
       "Auto-Submitted: auto-generated",
@@ -24,11 +24,7 @@ enum MailForm {
 
   static func body(of message: NoticeMessage) -> String {
     if let single = message.single { return details(of: single) }
-    var lines = [message.headline, ""]
-    for notice in message.notices {
-      let error = notice.error.isEmpty ? "" : ": \(notice.shortError)"
-      lines.append("\(notice.shownTime)  \(notice.headline)\(error)")
-    }
+    var lines = [message.headline, ""] + message.notices.map(\.listLine)
     if message.notices.count > NoticeMessage.maxDetailed {
       lines += ["", "The first \(NoticeMessage.maxDetailed) follow in full."]
     }
@@ -39,28 +35,27 @@ enum MailForm {
   }
 
   private static func details(of notice: NoticeContent) -> String {
-    let rows = [
-      ("Job:       ", PlainText.line(notice.job, maxBytes: NoticeContent.maxNameBytes)),
-      (notice.kind == .failed ? "Error:     " : "Detail:    ", notice.shownError),
-      ("Host:      ", PlainText.line(notice.host, maxBytes: NoticeContent.maxNameBytes)),
-      ("Time:      ", notice.shownTime),
-      ("Execution: ", PlainText.line(notice.execution, maxBytes: NoticeContent.maxNameBytes)),
-      ("Link:      ", notice.shownLink),
-    ]
-    var lines = [notice.headline, ""]
-    // The indentation keeps a job's output from passing for a row.
-    for (label, value) in rows where !value.isEmpty {
-      lines.append(label + continued(value, indent: label.count))
-    }
-    let log = notice.shownLog
+    var lines = [notice.headline, ""] + notice.rows
+    if !notice.shownLink.isEmpty { lines.append(NoticeContent.row("Link", notice.shownLink)) }
+    for note in notice.notes { lines += ["", note] }
+    let log =
+      notice.logPart == .output
+      ? PlainText.lines(String(decoding: notice.log, as: UTF8.self)) : notice.shownLog
     if !log.isEmpty {
-      lines += ["", "The end of the log:", "", "    " + continued(log, indent: 4)]
+      lines += ["", notice.logPart.title, "", "    " + PlainText.continued(log, indent: 4)]
     }
     return lines.joined(separator: "\n")
   }
+}
 
-  private static func continued(_ text: String, indent: Int) -> String {
-    text.split(separator: "\n", omittingEmptySubsequences: false)
-      .joined(separator: "\n" + String(repeating: " ", count: indent))
+extension NoticeContent.LogPart {
+  fileprivate var title: String {
+    switch self {
+    case .end: "The end of the log:"
+    case .soFar: "The latest stored lines of the log (the run has not ended):"
+    case .beforeLimit:
+      "The last lines before the log reached its size limit (its end was not stored):"
+    case .output: "The output:"
+    }
   }
 }

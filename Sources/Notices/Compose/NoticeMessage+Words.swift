@@ -17,13 +17,21 @@ extension NoticeMessage {
 
   var subject: String { "[carillon] \(headline)" }
 
+  /// Like cron's, it has the command. The lines of a script would say less than the job's description.
+  var mailSubject: String {
+    guard let single, !single.command.isEmpty else { return subject }
+    let isScript = single.shownCommand.contains("\n") && !single.description.isEmpty
+    return
+      "\(subject): \(PlainText.line(isScript ? single.description : single.command, maxBytes: 160))"
+  }
+
   var headline: String {
     if let single { return single.headline }
     let parts: [String] = NoticeContent.Kind.allCases.compactMap { kind in
       let count = notices.count { $0.kind == kind }
       return count == 0 ? nil : "\(count) \(kind.words)"
     }
-    return "\(notices.count) notices: \(parts.joined(separator: ", "))"
+    return "\(notices.count) notifications: \(parts.joined(separator: ", "))"
   }
 }
 
@@ -34,17 +42,32 @@ extension NoticeContent {
   static let maxNameBytes = 256
 
   var headline: String {
-    if kind == .test { return "Test notice" }
+    if kind == .test { return "Test notification" }
     let place = host.isEmpty ? "" : " on \(PlainText.line(host, maxBytes: Self.maxNameBytes))"
-    return "\(PlainText.line(job, maxBytes: Self.maxNameBytes)) \(kind.words)\(place)"
+    let name = PlainText.line(job, maxBytes: Self.maxNameBytes)
+    let words = kind == .output && isFailure ? "failed and \(kind.words)" : kind.words
+    return "\(isReminder ? "Reminder: " : "")\(name) \(words)\(place)"
   }
+
+  /// Only the first failure in a row is of the kind `failed`. Later ones arrive as output with an error.
+  var isFailure: Bool { kind == .failed || (kind == .output && !error.isEmpty) }
 
   var shownError: String {
     PlainText.start(of: PlainText.lines(error), maxBytes: Self.maxErrorBytes)
   }
   var shortError: String { PlainText.line(error, maxBytes: Self.maxShortErrorBytes) }
-  var shownLog: String { PlainText.end(of: logEnd, maxBytes: Self.maxLogBytes) }
-  var shownTime: String { "\(time.description.prefix(10)) \(time.timeOfDay) UTC" }
+  var shownLog: String { PlainText.end(of: log, maxBytes: Self.maxLogBytes) }
+  var shownCommand: String { PlainText.lines(command) }
+  var shownDescription: String { PlainText.line(description, maxBytes: Self.maxErrorBytes) }
+
+  /// `2027-03-01 03:00:07 +01:00 (Europe/Berlin)`, or `2027-03-01 02:00:07 UTC`.
+  var shownTime: String {
+    let local = time + .seconds(zone?.offset ?? 0)
+    let clock = "\(local.description.prefix(10)) \(local.timeOfDay)"
+    guard let zone else { return "\(clock) UTC" }
+    let offset = Instant(seconds: abs(zone.offset)).timeOfDay.prefix(5)
+    return "\(clock) \(zone.offset < 0 ? "-" : "+")\(offset) (\(zone.name))"
+  }
 
   /// Empty unless the link is a web address that no form could take for markup.
   var shownLink: String {
@@ -61,6 +84,8 @@ extension NoticeContent.Kind {
     case .recovered: "recovered"
     case .ranTooLong: "ran too long"
     case .didNotStart: "did not start"
+    case .workerLost: "lost its worker"
+    case .output: "wrote output"
     case .noSuccess: "had no success"
     case .approvalWanted: "asked for approval"
     case .test: "test"

@@ -42,6 +42,12 @@ enum PlainText {
     return lines(String(decoding: end, as: UTF8.self))
   }
 
+  /// Indents each line after the first.
+  static func continued(_ text: String, indent: Int) -> String {
+    text.split(separator: "\n", omittingEmptySubsequences: false)
+      .joined(separator: "\n" + String(repeating: " ", count: indent))
+  }
+
   static func base64(_ bytes: some Sequence<UInt8>) -> String {
     String(decoding: Base64.encode(Bytes(bytes)), as: UTF8.self)
   }

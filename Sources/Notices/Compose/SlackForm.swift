@@ -1,8 +1,7 @@
 internal import Messages
 internal import Units
 
-/// A message for an incoming webhook of Slack. It has only `text`, which the programs that imitate
-/// Slack read too.
+/// A message for an incoming webhook of Slack. Discord and Google Chat refuse it, and have templates.
 enum SlackForm {
   /// Slack splits a text of more than 4,000 characters, even inside a code block.
   static let maxTextBytes = 3_900
@@ -22,8 +21,10 @@ enum SlackForm {
     text += link(of: notice)
     let (error, log) = (notice.shownError, notice.shownLog)
     if !error.isEmpty { text += block(start(of: error, maxBytes: 800)) }
+    if !notice.nextStep.isEmpty { text += "\n" + start(of: notice.nextStep, maxBytes: 400) }
+    for note in notice.notes { text += "\n" + start(of: note, maxBytes: 200) }
     let room = maxTextBytes - text.utf8.count - block("").utf8.count
-    if !log.isEmpty {
+    if !log.isEmpty, room > 0 {
       text += block(escaped(log.unicodeScalars.reversed(), maxBytes: room).reversed().joined())
     }
     return text

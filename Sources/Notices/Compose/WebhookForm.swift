@@ -27,27 +27,38 @@ enum WebhookForm {
       "execution": notice.execution, "host": notice.host,
       "error": isDetailed ? notice.shownError : notice.shortError,
       "logEnd": isDetailed ? notice.shownLog : "", "link": notice.shownLink,
+      "localTime": notice.shownTime, "command": notice.shownCommand, "user": notice.user,
+      "description": notice.shownDescription, "nextStep": notice.nextStep,
+      "note": notice.notes.joined(separator: " "),
     ]
-    return .object(members.map { JSON.Member($0.key, .string($0.value)) })
+    let texts = members.map { JSON.Member($0.key, .string($0.value)) }
+    return .object(texts + [JSON.Member("reminder", .bool(notice.isReminder))])
   }
 
-  static func headers(id: String, body: Bytes, key: Bytes?, now: Instant) -> [String] {
+  static func headers(id: String, body: Bytes, keys: [Bytes], now: Instant) -> [String] {
     let headers = ["webhook-id: \(id)", "webhook-timestamp: \(now.seconds)"]
-    guard let key else { return headers }
-    let code = HMAC<Crypto.SHA256>.authenticationCode(
-      for: Bytes("\(id).\(now.seconds).".utf8) + body, using: SymmetricKey(data: key))
-    return headers + ["webhook-signature: v1,\(PlainText.base64(code))"]
+    let signatures = keys.map { key in
+      let code = HMAC<Crypto.SHA256>.authenticationCode(
+        for: Bytes("\(id).\(now.seconds).".utf8) + body, using: SymmetricKey(data: key))
+      return "v1,\(PlainText.base64(code))"
+    }
+    return headers
+      + (keys.isEmpty ? [] : ["webhook-signature: \(signatures.joined(separator: " "))"])
   }
 
-  static func key(of secret: Bytes) throws(SendFailure) -> Bytes {
+  /// A secret without `whsec_` is the key itself. The libraries of Standard Webhooks decode such a secret
+  /// as base64 too, so where that is possible, the request is signed with both keys.
+  static func keys(of secret: Bytes) throws(SendFailure) -> [Bytes] {
     guard !secret.isEmpty else { throw SendFailure(message: "the signing secret is empty") }
     let prefix = "whsec_".utf8
-    guard secret.starts(with: prefix) else { return secret }
-    let digits = secret.dropFirst(prefix.count).filter { $0 > 0x20 }
-    guard let key = Base64.decode(digits[...]), !key.isEmpty else {
+    let hasPrefix = secret.starts(with: prefix)
+    let digits = secret.dropFirst(hasPrefix ? prefix.count : 0).filter { $0 > 0x20 }
+    let decoded = Base64.decode(digits[...]).flatMap { $0.isEmpty ? nil : [$0] }
+    guard hasPrefix else { return [secret] + (decoded ?? []) }
+    guard let decoded else {
       throw SendFailure(
         message: "the signing secret begins with whsec_, but no key in base64 follows")
     }
-    return key
+    return decoded
   }
 }

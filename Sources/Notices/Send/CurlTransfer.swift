@@ -43,6 +43,7 @@ internal import Units
     switch request.kind {
     case .mail(let relay, let recipients): setMail(relay, to: recipients)
     case .post(let headers): setPost(headers)
+    case .get: setWeb()
     }
     // An option that libcurl refused could be one that protects.
     guard result.code == CURLE_OK else { return result }
@@ -96,12 +97,16 @@ internal import Units
     set(CURLOPT_VERBOSE, 1)
   }
 
-  private func setPost(_ headers: [String]) {
-    set(CURLOPT_POST, 1)
-    set(CURLOPT_POSTFIELDSIZE, request.body.count)
+  private func setWeb() {
     set(CURLOPT_HTTP_VERSION, Int(CURL_HTTP_VERSION_1_1))
     set(CURLOPT_USERAGENT, "Carillon")
-    set(CURLOPT_HTTPHEADER, ["Content-Type: application/json", "Expect:"] + headers)
+  }
+
+  private func setPost(_ headers: [String]) {
+    setWeb()
+    set(CURLOPT_POST, 1)
+    set(CURLOPT_POSTFIELDSIZE, request.body.count)
+    set(CURLOPT_HTTPHEADER, ["Expect:"] + headers)
   }
 
   private static func from(_ context: UnsafeMutableRawPointer?) -> CurlTransfer? {

@@ -3,7 +3,7 @@ internal import Units
 /// Follows an SMTP session, because libcurl says neither which recipients were refused nor why.
 struct MailDialogue {
   private enum Step: Equatable {
-    case greeting, login, sender, content, quit
+    case greeting, login, sender, data, content, quit
     case recipient(String)
   }
 
@@ -24,7 +24,7 @@ struct MailDialogue {
     case "MAIL": step = .sender
     case "RCPT":
       step = .recipient(String(command.drop { $0 != "<" }.dropFirst().prefix { $0 != ">" }))
-    case "DATA": step = .content
+    case "DATA": step = .data
     case "QUIT": step = .quit
     default: break
     }
@@ -33,6 +33,7 @@ struct MailDialogue {
 
   /// Of a reply with several lines, the first counts.
   mutating func received(_ line: String) {
+    if step == .data, line.hasPrefix("354") { step = .content }
     guard refusal == nil, let code = Int(line.prefix(3)), code >= 400 else { return }
     let masked = secrets.reduce(line) { $0.replacing($1, with: "***") }
     let reply = PlainText.line(masked, maxBytes: 200)
@@ -43,11 +44,13 @@ struct MailDialogue {
     // The reply may repeat a part of what it was sent.
     case .login: what = "the login with code \(code): check the user and the password"
     case .sender: what = "the sender: \(reply)"
-    case .content: what = "the mail: \(reply)"
+    case .data, .content: what = "the mail: \(reply)"
     case .recipient(let address):
       refused.append(RefusedRecipient(address: address, reply: reply))
       what = "\(address)\(refused.count > 1 ? " and \(refused.count - 1) more" : ""): \(reply)"
     }
-    refusal = SendFailure(message: "refused \(what)")
+    // Only the reply to the end of the data can be about the content (RFC 5321, section 4.2.5).
+    let scope: SendFailure.Scope = step != .content ? .receiver : code >= 500 ? .message : .unclear
+    refusal = SendFailure(message: "refused \(what)", scope: scope)
   }
 }

@@ -1,3 +1,4 @@
+internal import Messages
 internal import Units
 
 /// A composed message with a destination that has passed the checks.
@@ -5,6 +6,7 @@ struct TransferRequest: Sendable {
   enum Kind {
     case mail(MailRelay, to: [String])
     case post(headers: [String])
+    case get
   }
 
   let url: ParsedURL
@@ -22,20 +24,37 @@ struct TransferRequest: Sendable {
       guard !recipients.isEmpty else { throw SendFailure(message: "the mail has no recipient") }
       body = MailForm.mail(message, from: relay.from, to: recipients, now: now)
       kind = .mail(relay, to: recipients)
-    case .webhook(_, let secret):
-      let key = try secret.map(WebhookForm.key)
-      body = WebhookForm.body(of: message, now: now)
-      kind = .post(
-        headers: WebhookForm.headers(id: message.headerID, body: body, key: key, now: now))
-    case .slack:
+    case .webhook(_, let secret, let options):
+      let keys = try secret.map(WebhookForm.keys) ?? []
+      body =
+        options.template?.body(of: message, secrets: options.secrets)
+        ?? WebhookForm.body(of: message, now: now)
+      let signed = WebhookForm.headers(id: message.headerID, body: body, keys: keys, now: now)
+      kind = .post(headers: options.headerLines + signed)
+    case .slack(_, let options):
       body = SlackForm.body(of: message)
-      kind = .post(headers: [])
+      kind = .post(headers: options.headerLines)
     }
+  }
+
+  init(pinging address: String, policy: SendPolicy) throws(SendFailure) {
+    self.policy = policy
+    url = try DestinationCheck.url(of: .webhook(url: address, secret: nil), policy: policy)
+    (kind, body) = (.get, [])
   }
 
   /// Empty for a direct connection.
   var proxy: String {
-    if case .post = kind, !url.isLoopback { policy.proxy } else { "" }
+    if case .mail = kind { return "" }
+    return url.isLoopback ? "" : policy.proxy
+  }
+
+  /// Whether the request contains a text. A receiver that repeats such a text may be repeating a secret.
+  func contains(_ text: String) -> Bool {
+    if case .post(let headers) = kind, headers.contains(where: { $0.contains(text) }) {
+      return true
+    }
+    return url.text.contains(text) || body.contains(text.utf8)
   }
 
   /// The receiver as errors name it.
@@ -43,5 +62,14 @@ struct TransferRequest: Sendable {
 
   var timedOut: SendFailure {
     SendFailure(message: "\(receiver) did not answer within \(policy.timeout)")
+  }
+}
+
+extension WebhookOptions {
+  fileprivate var headerLines: [String] {
+    let all = headers + secretHeaders
+    let hasType = all.contains { $0.key.lowercased() == "content-type" }
+    return (hasType ? [] : ["Content-Type: application/json"])
+      + all.map { "\($0.key): \($0.value)" }
   }
 }

@@ -35,12 +35,21 @@ struct TransferResult {
     }
     // Slack names its reason in one word, like `channel_is_archived`. Other bodies may repeat the URL.
     let isWord = bodyStart.utf8.allSatisfy { (0x61...0x7A).contains($0) || $0 == UInt8(ascii: "_") }
-    if isWord, (1...48).contains(bodyStart.utf8.count), !request.url.text.contains(bodyStart) {
+    if isWord, (1...48).contains(bodyStart.utf8.count), !request.contains(bodyStart) {
       message += " (\(bodyStart))"
     }
     return SendFailure(
-      message: message,
+      message: message, scope: TransferResult.scope(ofStatus: status),
       retryAfter: retryAfterSeconds > 0 ? .seconds(Int64(min(retryAfterSeconds, 3_600))) : nil)
+  }
+
+  /// RFC 9110, section 15.5. A firewall that objects to the content often answers with 403.
+  static func scope(ofStatus status: Int) -> SendFailure.Scope {
+    switch status {
+    case 400, 413, 422: .message
+    case 403, 406, 409, 451, 500: .unclear
+    default: .receiver
+    }
   }
 
   private func connectionFailure(of request: TransferRequest) -> SendFailure {

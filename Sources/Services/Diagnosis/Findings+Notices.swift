@@ -1,13 +1,22 @@
 internal import StateMachine
 
 extension Findings {
-  /// Nil while all recipients take their notices.
+  /// Nil while all recipients accept their notifications, and the heartbeat is delivered.
   var notices: Finding? {
-    guard let first = facts.notices.blocked.first else { return nil }
-    return .warning(
-      "notices for \(Findings.list(facts.notices.blocked.map(\.recipient))) are not delivered: "
-        + first.reason,
-      "'clusterctl notice list --undelivered' has each reason; 'clusterctl notice discard RECIPIENT' "
-        + "gives up on a wrong address")
+    var (problems, fixes) = ([String](), [String]())
+    if let first = facts.notices.blocked.first {
+      let recipients = Findings.list(facts.notices.blocked.map(\.recipient))
+      problems.append("notifications for \(recipients) are not delivered: \(first.reason)")
+      fixes.append(
+        "'clusterctl notice list --undelivered' shows each reason; 'clusterctl notice retry' sends them "
+          + "again, and 'clusterctl notice discard RECIPIENT' discards them")
+    }
+    if !facts.notices.heartbeatError.isEmpty {
+      problems.append("the heartbeat is not delivered: \(facts.notices.heartbeatError)")
+      fixes.append(
+        "check the heartbeat URL with 'clusterctl notice setup', and that the leader can reach it")
+    }
+    guard !problems.isEmpty else { return nil }
+    return .warning(problems.joined(separator: "; "), fixes.joined(separator: "; "))
   }
 }

@@ -1,3 +1,4 @@
+internal import Cron
 internal import GRPC
 internal import Logging
 internal import Messages
@@ -7,15 +8,18 @@ internal import Notices
 internal import StateMachine
 internal import Units
 
-/// Delivers notices while this node leads: it seals a message, sends it, and records the result. The
-/// state machine says what is due, so a new leader continues at any of these steps.
+/// Delivers notifications while this node leads: it seals a message, sends it, and records the result.
+/// The state machine says what is due, so a new leader continues at any of these steps.
 final class NoticeCourier {
   private static let interval = TimeAmount.milliseconds(500)
   /// Bounds the reads and entries of one round.
   private static let maxStartsPerRound = 32
+  /// After this many tries, about ten minutes, the content is suspected of causing an unclear failure.
+  private static let maxUnclearTries: UInt32 = 10
 
   private let node: Node
   private let transfers: NoticeTransfers
+  private let heartbeat: Heartbeat
   private var timer: Scheduled<Void>?
   /// The recipients for which a step is under way.
   private var busy: Set<String> = []
@@ -25,6 +29,7 @@ final class NoticeCourier {
   init(_ node: Node, _ transfers: NoticeTransfers) {
     self.node = node
     self.transfers = transfers
+    heartbeat = Heartbeat(node, transfers)
     node.onChange { [weak self] in self?.setTimer() }
     setTimer()
   }
@@ -44,6 +49,7 @@ final class NoticeCourier {
   }
 
   private func startRound() {
+    heartbeat.startIfDue()
     for (recipient, result) in unrecorded where !busy.contains(recipient) {
       busy.insert(recipient)
       record(result, for: recipient)
@@ -52,8 +58,8 @@ final class NoticeCourier {
     let due = node.readMachine { $0.dueRecipients(at: now) } ?? []
     for recipient in due.filter({ !busy.contains($0) }).prefix(NoticeCourier.maxStartsPerRound) {
       busy.insert(recipient)
-      if let command = node.readMachine({ $0.planMessage(for: recipient) }) {
-        seal(command, readingLogAt: 0)
+      if let command = node.readMachine({ $0.planMessage(for: recipient, at: now) }) {
+        seal(command)
       } else {
         // A leader that is deposed or not up to date would send what another has delivered.
         node.query(Query(.barrier, []), for: nil) { [self] in send(to: recipient, after: $0) }
@@ -61,33 +67,12 @@ final class NoticeCourier {
     }
   }
 
-  /// A log that cannot be read, as after retention, does not hold the notice back.
-  private func seal(_ command: SealNoticesCommand, readingLogAt index: Int) {
-    var command = command
-    guard index < command.details.count else {
-      if command.consoleURL.isEmpty { command.consoleURL = node.consoleURL }
-      return node.submit(Command(CommandHeader(.sealNotices), body: command.encoded()), for: nil) {
+  private func seal(_ plan: SealNoticesCommand) {
+    NoticeDetails(plan, at: node).gather { [self] command in
+      node.submit(Command(CommandHeader(.sealNotices), body: command.encoded()), for: nil) {
         [self] in send(to: command.recipient, after: $0)
       }
     }
-    let detail = command.details[index]
-    let request = ListLogsRequest(
-      execution: detail.execution, attempt: detail.attempt, pageSize: 20, tail: true)
-    node.query(Query(.listLogs, request.encoded()), .stale, for: nil) { [self] answer in
-      node.runInBackground {
-        NoticeCourier.logEnd(in: answer)
-      } then: { [self] logEnd in
-        command.details[index].logEnd = logEnd
-        seal(command, readingLogAt: index + 1)
-      }
-    }
-  }
-
-  private static func logEnd(in answer: NodeAnswer) -> Bytes {
-    let lines = (try? ListLogsResponse(decoding: answer.result.get()))?.lines ?? []
-    let text = lines.suffix(50).map(\.text).joined(separator: "\n")
-    // A cut may fall within a character.
-    return Bytes(text.utf8.suffix(SealNoticesCommand.maxLogBytes).drop { $0 & 0xC0 == 0x80 })
   }
 
   private func send(to recipient: String, after answer: NodeAnswer) {
@@ -97,15 +82,21 @@ final class NoticeCourier {
       busy.remove(recipient)
       return
     }
-    transfers.send(to: recipient) {
-      NoticeMessage(outgoing)
+    transfers.send(to: recipient) { [zones = node.zones] in
+      NoticeMessage(outgoing, zones: zones)
     } then: { [self] failure in
       var result = SettleNoticesCommand(outgoing)
       result.error = failure?.message.withoutNUL
       result.retryAfter = failure?.retryAfter ?? .zero
-      if let failure, outgoing.tries == 0, isActive {
+      let isSuspect = !outgoing.isShortened && outgoing.tries >= NoticeCourier.maxUnclearTries
+      result.isRejected =
+        node.machineVersion >= .health
+        && (failure?.scope == .message || (failure?.scope == .unclear && isSuspect))
+      if let failure, outgoing.tries == 0 || result.isRejected, isActive {
         node.logger.warning(
-          "a notice was not delivered, and will be tried again",
+          result.isRejected && outgoing.isShortened
+            ? "a notification was rejected, and is set aside"
+            : "a notice was not delivered, and will be tried again",
           metadata: ["recipient": "\(recipient)", "error": "\(failure.message)"])
       }
       record(result, for: recipient)

@@ -1,29 +1,96 @@
+internal import Cron
 internal import Messages
 internal import Notices
 internal import StateMachine
 internal import Units
 
 extension NoticeMessage {
-  /// Reads only what the log has fixed, so that a repeat is the same message.
-  init(_ outgoing: OutgoingNotices) {
+  /// Apart from the zone data, it reads only what the log has fixed, so that a repeat is the same
+  /// message.
+  init(_ outgoing: OutgoingNotices, zones: ZoneBundle?) {
     var console = outgoing.seal.consoleURL
     while console.hasSuffix("/") { console.removeLast() }
     let contents = outgoing.notices.map { notice in
       let detail = outgoing.seal.details.first {
         $0.execution == notice.execution && $0.attempt == notice.attempt
       }
-      var content = NoticeContent(
-        kind: notice.contentKind, job: notice.job.isEmpty ? "(other jobs)" : notice.job,
-        time: notice.time ?? .epoch)
-      content.execution = notice.execution
-      content.host = notice.host
-      content.logEnd = detail?.logEnd ?? []
-      content.error = [notice.sentence, detail?.waitReason ?? "", notice.repetitions]
-        .filter { !$0.isEmpty }.joined(separator: "; ")
+      let job = outgoing.seal.jobs.first { $0.job == notice.jobId }
+      var content = NoticeContent(notice, detail, job, isShortened: outgoing.isShortened)
+      if let name = job?.zone, !["", "UTC"].contains(name), let zone = try? zones?.zone(named: name)
+      {
+        content.zone = .init(name: name, offset: zone.segment(at: content.time).offset)
+      }
       if !console.isEmpty { content.link = console + notice.consolePath }
       return content
     }
-    self.init(id: outgoing.id, notices: contents)
+    // A receiver that remembers the id of the rejected message must not drop the short one as a repeat.
+    self.init(id: outgoing.id + (outgoing.isShortened ? "-short" : ""), notices: contents)
+  }
+
+  /// The message of `notice test`. It is as long as a real one, so that it meets a receiver's size limit.
+  static func sample(link: String, at time: Instant) -> NoticeMessage {
+    var sample = NoticeContent(kind: .test, job: "test", time: time)
+    sample.link = link
+    sample.error = "This is a test. No job has a problem."
+    let lines = (1...LogExcerpt.maxEndLines).map {
+      "Line \($0) of a sample log, which is as long as the log in a real notification.\n"
+    }
+    sample.log = Bytes(lines.joined().utf8)
+    return NoticeMessage(
+      id: "test-\(RecordID(UInt64.random(in: 1...UInt64.max)).text)", notices: [sample])
+  }
+}
+
+extension NoticeContent {
+  /// - Parameter isShortened: leaves out all text that comes from the job, since any of it may be what
+  ///   the receiver has rejected. The error is usually the last line of the log.
+  fileprivate init(
+    _ notice: JobNotice, _ detail: SealNoticesCommand.Detail?, _ job: SealNoticesCommand.JobDetail?,
+    isShortened: Bool
+  ) {
+    var notice = notice
+    if isShortened { notice.error = "" }
+    // The error has a row of its own, so only the reason for a wait is the cause in the health's message.
+    let waitReason = detail?.waitReason ?? ""
+    notice.health?.cause = waitReason
+    notice.health?.addWording(job: notice.job)
+    self.init(
+      kind: notice.contentKind, job: notice.job.isEmpty ? "(other jobs)" : notice.job,
+      time: notice.time ?? .epoch)
+    (execution, host, isReminder) = (notice.execution, notice.host, notice.reminder)
+    let health = notice.health?.message ?? ""
+    if notice.kind == .failed || health.isEmpty {
+      error = [notice.sentence, waitReason].filter { !$0.isEmpty }.joined(separator: "; ")
+      status = health
+    } else {
+      error = health
+    }
+    nextStep = notice.health?.nextStep ?? ""
+    user = job?.user ?? ""
+    if notice.count > 1 { notes.append(notice.foldingNote) }
+    let logs =
+      execution.isEmpty ? "" : " To read the log, run: clusterctl execution logs \(execution)"
+    guard !isShortened else {
+      notes.append(
+        "The full message was rejected, so the job's log and command are left out." + logs)
+      return
+    }
+    if let job { (command, handler, description) = (job.command, job.handler, job.description) }
+    if job?.isEdited == true {
+      notes.append(
+        "The job has been edited since this run. This message shows its current settings.")
+    }
+    log = detail?.log ?? []
+    logPart =
+      switch detail?.logPart ?? .end {
+      case .end: .end
+      case .soFar: .soFar
+      case .beforeLimit: .beforeLimit
+      case .output: .output
+      }
+    if notice.kind == .output, !execution.isEmpty, log.isEmpty {
+      notes.append("The output is no longer stored.")
+    }
   }
 }
 
@@ -33,8 +100,10 @@ extension JobNotice {
     case .recovered: .recovered
     case .ranTooLong: .ranTooLong
     case .didNotStart: .didNotStart
+    case .workerLost: .workerLost
     case .noSuccess: .noSuccess
     case .approvalWanted: .approvalWanted
+    case .output: .output
     default: .failed
     }
   }
@@ -44,30 +113,53 @@ extension JobNotice {
     return job.isEmpty ? "/jobs" : "/jobs/\(job)"
   }
 
-  fileprivate var repetitions: String {
-    count > 1 ? "\(count) times since \(Instant(seconds: firstTime?.seconds ?? 0))" : ""
+  fileprivate var foldingNote: String {
+    let firstSecond = Instant(seconds: firstTime?.seconds ?? 0)
+    guard kind == .output else {
+      return "This stands for \(count) notifications since \(firstSecond)."
+    }
+    let runs =
+      job.isEmpty ? "\(count) runs" : count == 2 ? "1 earlier run" : "\(count - 1) earlier runs"
+    return
+      "Too many notifications were waiting, so the output of \(runs) since \(firstSecond) is left "
+      + "out. To find it, run: clusterctl execution list\(job.isEmpty ? "" : " --job \(job)")"
   }
 
-  fileprivate var sentence: String {
-    guard !job.isEmpty else { return "too many notices waited to name each job" }
-    let span = limit?.exactText ?? ""
+  /// Why the run failed; empty for the output of a run that succeeded.
+  private var failure: String {
     let reported = error.isEmpty ? "" : ": \(error)"
+    switch reason {
+    case "TIMEOUT": return "the run reached its timeout\(reported)"
+    case "ATTEMPT_LOST": return "the attempt was interrupted and is not repeated\(reported)"
+    case "POISONED": return "too many attempts in a row were interrupted\(reported)"
+    default:
+      guard exitCode != 0 else { return error }
+      // A worker reports one of these if the command wrote nothing to standard error.
+      let isBare = ["exit code \(exitCode)", "the handler exited with \(exitCode)"].contains(error)
+      return "exit code \(exitCode)\(isBare ? "" : reported)"
+    }
+  }
+
+  /// For a failure, and for the notifications that have no `health`, such as those of machine version 9.
+  fileprivate var sentence: String {
+    if job.isEmpty, kind != .output {
+      return "too many notifications were waiting to name each job"
+    }
+    let duration = limit?.exactText ?? ""
     switch (kind, reason) {
-    case (.failed, "TIMEOUT"): return "it ran into its timeout\(reported)"
-    case (.failed, "ATTEMPT_LOST"): return "its attempt was cut off and is not repeated\(reported)"
-    case (.failed, "POISONED"): return "its attempts were cut off too often\(reported)"
-    case (.failed, _): return error.isEmpty ? "exit code \(exitCode)" : error
-    case (.ranTooLong, "LATE"): return "it had not ended by the time when it should have"
-    case (.ranTooLong, _): return "it was still running after \(span)"
-    case (.didNotStart, "EXPIRED"): return "it expired before it could start"
-    case (.didNotStart, "MISSED"):
-      return "the cluster missed a due time and does not make up for it"
-    case (.didNotStart, "QUEUE_FULL"): return "a due time was skipped because its queue is full"
-    case (.didNotStart, _): return "it was still waiting after \(span)"
-    case (.approvalWanted, _): return "to let it run: clusterctl execution approve \(execution)"
+    case (.failed, _), (.output, _): return failure
+    case (.ranTooLong, "LATE"): return "the run had not ended by the time at which it should have"
+    case (.ranTooLong, _): return "the job was still running after \(duration)"
+    case (.didNotStart, "EXPIRED"): return "the run expired before it could start"
+    case (.didNotStart, "MISSED"): return "the cluster missed a scheduled run and will not run it"
+    case (.didNotStart, "QUEUE_FULL"):
+      return "a scheduled run was skipped because its queue is full"
+    case (.didNotStart, _): return "the run was still waiting after \(duration)"
+    case (.approvalWanted, _):
+      return "to approve it, run: clusterctl execution approve \(execution)"
     case (.noSuccess, _):
       let last = lastSuccessTime.map { "since \(Instant(seconds: $0.seconds))" } ?? "yet"
-      return "no success \(last), and one is expected every \(span)"
+      return "no success \(last), and one is expected every \(duration)"
     default: return ""
     }
   }

@@ -10,7 +10,10 @@ struct NoticeRoute: Sendable {
   private(set) var policy: SendPolicy
 
   init(to recipient: String, at node: Node) throws(Failure) {
-    let channel = node.readMachine { $0.noticeChannel(named: recipient) }
+    let channel = node.readMachine {
+      $0.noticeChannel(named: recipient)
+        ?? NoticeChannel(addresses: [$0.noticeSettings.address(of: recipient)])
+    }
     try self.init(to: channel ?? NoticeChannel(addresses: [recipient]), at: node)
   }
 
@@ -18,14 +21,17 @@ struct NoticeRoute: Sendable {
     let settings = node.readMachine { $0.noticeSettings } ?? NoticeSettings()
     policy = SendPolicy(settings)
     if channel.addresses.isEmpty {
-      let url = try NoticeRoute.line(ofSecret: channel.urlSecret, node) ?? channel.url
+      let url = try node.line(ofSecret: channel.urlSecret) ?? channel.url
       let key =
         channel.signingSecret.isEmpty ? nil : try node.openSecret(named: channel.signingSecret)
-      destination = channel.format == .slack ? .slack(url: url) : .webhook(url: url, secret: key)
+      let options = try NoticeRoute.options(of: channel, at: node)
+      destination =
+        channel.format == .slack
+        ? .slack(url: url, options: options) : .webhook(url: url, secret: key, options: options)
     } else {
       let relay = MailRelay(
         url: settings.smtpUrl, from: settings.sender, user: settings.smtpUser,
-        password: try NoticeRoute.line(ofSecret: settings.smtpPasswordSecret, node) ?? "",
+        password: try node.line(ofSecret: settings.smtpPasswordSecret) ?? "",
         allowsPlaintext: settings.allowPlaintext)
       destination = .mail(relay, to: channel.addresses)
       // Mail goes only to the server that an admin has named in these settings.
@@ -33,10 +39,36 @@ struct NoticeRoute: Sendable {
     }
   }
 
-  /// Without the line break with which a file or `echo` ends.
-  private static func line(ofSecret name: String, _ node: Node) throws(Failure) -> String? {
+  private static func options(of channel: NoticeChannel, at node: Node) throws(Failure)
+    -> WebhookOptions
+  {
+    var options = WebhookOptions()
+    options.headers = channel.headers
+    for header in channel.headerSecrets {
+      options.secretHeaders.append(Label(header.key, try node.line(ofSecret: header.value) ?? ""))
+    }
+    options.template = try channel.parsedTemplate()
+    for name in options.template?.secretNames ?? [] {
+      options.secrets[name] = try node.line(ofSecret: name)
+    }
+    return options
+  }
+}
+
+extension NoticeChannel {
+  func parsedTemplate() throws(Failure) -> BodyTemplate? {
+    guard !bodyTemplate.isEmpty else { return nil }
+    do { return try BodyTemplate(bodyTemplate) } catch {
+      throw .field("channel.body_template", .fieldInvalid, error.message)
+    }
+  }
+}
+
+extension Node {
+  /// A secret without the line break with which a file or `echo` ends; nil for an empty name.
+  func line(ofSecret name: String) throws(Failure) -> String? {
     guard !name.isEmpty else { return nil }
-    var value = try node.openSecret(named: name)
+    var value = try openSecret(named: name)
     while value.last == UInt8(ascii: "\n") || value.last == UInt8(ascii: "\r") {
       value.removeLast()
     }

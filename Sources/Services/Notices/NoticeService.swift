@@ -78,6 +78,25 @@ final class NoticeService {
       try refuse("it must have no line breaks or control characters", "settings.smtp_user")
     }
     try check(url: settings.consoleUrl, "settings.console_url")
+    try check(url: settings.heartbeatUrl, "settings.heartbeat_url")
+    let domain = settings.mailDomain
+    if !domain.isEmpty, DestinationCheck.problem(ofAddress: "root@\(domain)") != nil {
+      try refuse(
+        "invalid mail domain '\(domain.prefix(bytes: 80))': write a name such as example.org",
+        "settings.mail_domain")
+    }
+  }
+
+  private static func check(_ channel: NoticeChannel) throws(Failure) {
+    try check(url: channel.url, "channel.url")
+    for (field, headers) in [
+      ("headers", channel.headers), ("header_secrets", channel.headerSecrets),
+    ] {
+      for header in headers {
+        try refuse(DestinationCheck.problem(ofHeader: header), "channel.\(field)")
+      }
+    }
+    _ = try channel.parsedTemplate()
   }
 
   private static func check(url: String, _ field: String) throws(Failure) {
@@ -94,7 +113,7 @@ final class NoticeService {
         node.submit(command, for: call) { [self] in call.finish($0.with(warnings(about: $0))) }
       }
       context.handle(call, method, kind, proceed: submit) { (body, _) throws(Failure) in
-        try NoticeService.check(url: channel(body)?.url ?? "", "channel.url")
+        try NoticeService.check(channel(body) ?? NoticeChannel())
         return nil
       }
     }
@@ -111,7 +130,7 @@ final class NoticeService {
       problem = error.message
     }
     return problem.flatMap {
-      AnswerWarnings(["its notices will wait: \($0)"], in: \NoticeChannel.warnings)
+      AnswerWarnings(["its notifications will wait: \($0)"], in: \NoticeChannel.warnings)
     }
   }
 
@@ -123,23 +142,27 @@ final class NoticeService {
 
   private func test(_ recipient: String, _ call: NodeCall) throws(Failure) {
     guard !recipient.isEmpty else { throw Refusal.required("recipient").clientFailure }
+    let settings = node.readMachine { $0.noticeSettings } ?? NoticeSettings()
     if recipient.utf8.contains(UInt8(ascii: "@")) {
       try NoticeService.refuse(DestinationCheck.problem(ofAddress: recipient), "recipient")
     } else if node.readMachine({ $0.noticeChannel(named: recipient) }) == nil {
-      throw Refusal.notFound(.noticeChannel, name: recipient).clientFailure
+      guard !settings.mailDomain.isEmpty else {
+        var failure = Refusal.notFound(.noticeChannel, name: recipient).clientFailure
+        failure.message += "; to mail this name, run 'clusterctl notice setup --mail-domain DOMAIN'"
+        throw failure
+      }
+      let address = settings.address(of: recipient)
+      try NoticeService.refuse(DestinationCheck.problem(ofAddress: address), "recipient")
     }
     if let obstacle = obstacle(for: recipient) { throw NoticeService.undelivered(obstacle) }
     guard runningTests < NoticeService.maxTests else {
       throw Failure(
         .resourceExhausted, .quotaExceeded,
-        "\(runningTests) test notices are under way: wait for one to end", retryAfter: .seconds(1))
+        "\(runningTests) test notifications are under way: wait for one to end",
+        retryAfter: .seconds(1))
     }
-    var sample = NoticeContent(kind: .test, job: "test", time: node.wallClock)
-    let console = node.readMachine { $0.noticeSettings.consoleUrl } ?? ""
-    sample.link = console.isEmpty ? node.consoleURL : console
-    let message = NoticeMessage(
-      id: "test-\(RecordID(UInt64.random(in: 1...UInt64.max)).text)", notices: [sample]
-    )
+    let message = NoticeMessage.sample(
+      link: settings.consoleUrl.isEmpty ? node.consoleURL : settings.consoleUrl, at: node.wallClock)
     runningTests += 1
     transfers.send(to: recipient) {
       message
@@ -152,6 +175,7 @@ final class NoticeService {
 
   private static func undelivered(_ why: String) -> Failure {
     Failure(
-      .failedPrecondition, .noticeUndelivered, "the notice was not delivered: \(why.withoutNUL)")
+      .failedPrecondition, .noticeUndelivered,
+      "the notification was not delivered: \(why.withoutNUL)")
   }
 }

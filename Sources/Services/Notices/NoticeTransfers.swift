@@ -34,10 +34,31 @@ final class NoticeTransfers {
     } catch {
       return done(SendFailure(message: error.message))
     }
+    start(then: done) { [sender, now = node.wallClock] in
+      await sender.send(compose(), to: route.destination, policy: route.policy, now: now)
+    }
+  }
+
+  /// - Parameter done: gets nil if the receiver answered with success. It may be called at once.
+  func pingHeartbeat(of settings: NoticeSettings, then done: @escaping (SendFailure?) -> Void) {
+    let url: String
+    do throws(Failure) {
+      url = try node.line(ofSecret: settings.heartbeatUrlSecret) ?? settings.heartbeatUrl
+    } catch {
+      return done(SendFailure(message: error.message))
+    }
+    var policy = SendPolicy(settings)
+    // Like the mail server, it is a host that an admin has named in these settings.
+    policy.allowedHosts = ["*"]
+    start(then: done) { [sender, policy] in await sender.ping(url, policy: policy) }
+  }
+
+  private func start(
+    then done: @escaping (SendFailure?) -> Void, _ work: @escaping @Sendable () async -> SendOutcome
+  ) {
     lastID += 1
-    let task = Task { [sender, results, id = lastID, now = node.wallClock] in
-      let outcome = await sender.send(
-        compose(), to: route.destination, policy: route.policy, now: now)
+    let task = Task { [results, id = lastID] in
+      let outcome = await work()
       results.outcomes.withLock { $0.append((id, outcome)) }
     }
     running[lastID] = (task, done)

@@ -93,7 +93,7 @@ extension CommandKind {
       Spec("UpdateNoticeChannel", .admin, NoticeChannel.rules, .clusterWide)
     case .deleteNoticeChannel: Spec("DeleteNoticeChannel", .admin, nil, .clusterWide)
     case .discardNotices: Spec("DiscardNotices", .admin, DiscardNoticesResponse.rules, .clusterWide)
-    case .sealNotices, .settleNotices: Spec(proposedByNodes: [])
+    case .sealNotices, .settleNotices, .recordHeartbeat: Spec(proposedByNodes: [])
 
     case .putBundleChunk: Spec("UploadBundle", .operator, UploadBundleResponse.rules, .grows)
     case .applyModule: Spec("ApplyModule", .operator, ApplyModuleResponse.rules, .grows)

@@ -168,6 +168,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   /// `SealNoticesCommand` and `SettleNoticesCommand`, by the leader.
   case sealNotices = 255
   case settleNotices = 256
+  /// `RecordHeartbeatCommand`, by the leader, from machine version 10 on.
+  case recordHeartbeat = 257
 
   // Pools and holds.
   case createPool = 280

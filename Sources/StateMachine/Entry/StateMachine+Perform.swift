@@ -108,6 +108,8 @@ extension StateMachine {
     case .discardNotices: try discardNotices(command.request(), &output)
     case .sealNotices: sealNotices(try command.decode(SealNoticesCommand.init(_:)), &output)
     case .settleNotices: settleNotices(try command.decode(SettleNoticesCommand.init(_:)), &output)
+    case .recordHeartbeat:
+      recordHeartbeat(try command.decode(RecordHeartbeatCommand.init(_:)), &output)
 
     case .createSecret: try createSecret(command.request(), command, &output)
     case .updateSecret: try updateSecret(command.request(), &output)

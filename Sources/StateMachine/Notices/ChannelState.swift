@@ -7,10 +7,14 @@ struct ChannelState: StoredResource {
   static let kind = Refusal.ResourceKind.noticeChannel
   static let maxCount = 200
   private static let maxModules = 64
+  private static let maxHeaders = 16
+  private static let maxTemplateBytes = 16 << 10
   private static let fields = [
     "description", "addresses", "url", "url_secret", "format", "signing_secret", "all_jobs",
     "modules", "on",
   ]
+  /// From machine version 10 on.
+  private static let newerFields = ["headers", "header_secrets", "body_template", "separate"]
 
   var id = RecordID.none
   var message = NoticeChannel()
@@ -29,8 +33,10 @@ struct ChannelState: StoredResource {
   func encoded() -> Bytes { message.encoded() }
 
   /// An empty mask replaces all fields.
-  mutating func merge(_ new: NoticeChannel, mask: [String]) throws(Refusal) {
-    for path in mask.isEmpty ? ChannelState.fields : mask {
+  mutating func merge(_ new: NoticeChannel, mask: [String], at version: UInt32) throws(Refusal) {
+    let fields = ChannelState.fields + (version >= .health ? ChannelState.newerFields : [])
+    for path in mask.isEmpty ? fields : mask {
+      guard fields.contains(path) else { throw .notUpdatable(.noticeChannel, path: path) }
       switch path {
       case "description": message.description = new.description
       case "addresses": message.addresses = new.addresses
@@ -41,11 +47,16 @@ struct ChannelState: StoredResource {
       case "all_jobs": message.allJobs = new.allJobs
       case "modules": message.modules = new.modules
       case "on": message.on = new.on
-      default: throw .notUpdatable(.noticeChannel, path: path)
+      case "headers": message.headers = new.headers
+      case "header_secrets": message.headerSecrets = new.headerSecrets
+      case "body_template": message.bodyTemplate = new.bodyTemplate
+      case "separate": message.separate = new.separate
+      default: break
       }
     }
     try Bounds.check(text: message.description, "channel.description")
     try checkDestination()
+    try checkRequest()
     try NotifyCheck.check(
       list: message.modules, "channel.modules", maxCount: ChannelState.maxModules,
       Names.refuse(_:_:))
@@ -79,5 +90,50 @@ struct ChannelState: StoredResource {
     if isMail || message.format == .slack, !message.signingSecret.isEmpty {
       throw .meaningless("channel.signing_secret")
     }
+  }
+
+  /// `Services` checks the syntax of headers and of the template.
+  private func checkRequest() throws(Refusal) {
+    let count = message.headers.count + message.headerSecrets.count
+    guard count <= ChannelState.maxHeaders else {
+      throw .tooMany("channel.headers", count: count, most: ChannelState.maxHeaders)
+    }
+    var names = Set<Bytes>()
+    for header in message.headers + message.headerSecrets {
+      try Bounds.check(text: header.key, "channel.headers", 128)
+      try Bounds.check(text: header.value, "channel.headers", 1_024)
+      // Header names ignore case.
+      let name = header.key.utf8.map { (0x41...0x5A).contains($0) ? $0 | 0x20 : $0 }
+      guard names.insert(name).inserted else {
+        throw .givenTwice("channel.headers", name: header.key)
+      }
+    }
+    for header in message.headerSecrets {
+      if let refusal = Names.refuse(secret: header.value, "channel.header_secrets") {
+        throw refusal
+      }
+    }
+    try Bounds.check(
+      text: message.bodyTemplate, "channel.body_template", ChannelState.maxTemplateBytes)
+    if message.format == .slack, !message.bodyTemplate.isEmpty {
+      throw .exclusive("channel.body_template", other: "format")
+    }
+    let webhookFields = [
+      ("headers", !message.headers.isEmpty), ("header_secrets", !message.headerSecrets.isEmpty),
+      ("body_template", !message.bodyTemplate.isEmpty), ("separate", message.separate),
+    ]
+    for (field, isSet) in webhookFields where isSet && !message.addresses.isEmpty {
+      throw .exclusive("channel.\(field)", other: "addresses")
+    }
+  }
+}
+
+extension NoticeChannel {
+  /// Whether it gets one request for each notification. A digest has no single action for a pager.
+  var sendsSeparately: Bool { separate || bodyTemplate.utf8.contains("{{action}}".utf8) }
+
+  func uses(secret name: String) -> Bool {
+    urlSecret == name || signingSecret == name || headerSecrets.contains { $0.value == name }
+      || bodyTemplate.utf8.contains("{{secret:\(name)}}".utf8)
   }
 }

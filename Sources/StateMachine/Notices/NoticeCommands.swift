@@ -3,19 +3,49 @@ public import Units
 /// Makes a message of a recipient's waiting notices. It brings what apply cannot read, so that every try
 /// by every leader sends the same.
 public struct SealNoticesCommand: Hashable, Sendable {
+  /// Which part of an attempt's log a message has.
+  public enum LogPart: UInt8, CaseIterable, Sendable {
+    case end = 0
+    /// The last lines of an attempt that is still running.
+    case soFar = 1
+    /// The last lines that were stored, of a log whose end was dropped.
+    case beforeLimit = 2
+    /// The whole output, or its beginning and its end.
+    case output = 3
+  }
+
   public struct Detail: Hashable, Sendable {
     public var execution: String
     public var attempt: UInt32
     public var waitReason = ""
-    public var logEnd: Bytes = []
+    public var log: Bytes = []
+    public var logPart = LogPart.end
+  }
+
+  /// What a message says about a job's definition. The texts are masked.
+  public struct JobDetail: Hashable, Sendable {
+    /// The job's id.
+    public var job: String
+    public var command = ""
+    public var handler = ""
+    public var user = ""
+    public var description = ""
+    public var zone = ""
+    /// Whether the definition is newer than the one that ran.
+    public var isEdited = false
   }
 
   public static let maxDetails = 10
-  public static let maxLogBytes = 4_096
+  static let maxJobs = 20
 
   public var recipient: String
   public var consoleURL = ""
   public var details: [Detail] = []
+
+  // From machine version 10 on, as is `Detail.logPart`.
+  /// The number of the only notification to seal; 0 for a digest.
+  var single: UInt64 = 0
+  public var jobs: [JobDetail] = []
 
   init(recipient: String) { self.recipient = recipient }
 
@@ -29,7 +59,19 @@ public struct SealNoticesCommand: Hashable, Sendable {
       record.text(detail.execution)
       record.number(UInt64(detail.attempt))
       record.text(detail.waitReason)
-      record.blob(detail.logEnd)
+      record.blob(detail.log)
+    }
+    guard single != 0 || !jobs.isEmpty || details.contains(where: { $0.logPart != .end }) else {
+      return record.bytes
+    }
+    record.number(single)
+    for detail in details { record.byte(detail.logPart.rawValue) }
+    record.number(jobs.count)
+    for job in jobs {
+      for text in [job.job, job.command, job.handler, job.user, job.description, job.zone] {
+        record.text(text)
+      }
+      record.flag(job.isEdited)
     }
     return record.bytes
   }
@@ -42,7 +84,16 @@ public struct SealNoticesCommand: Hashable, Sendable {
     details = (0..<record.items()).map { _ in
       Detail(
         execution: record.text(), attempt: UInt32(clamping: record.number()),
-        waitReason: record.text(), logEnd: record.blob())
+        waitReason: record.text(), log: record.blob())
+    }
+    if !record.isAtEnd {
+      single = record.number()
+      for index in details.indices { details[index].logPart = record.value() }
+      jobs = (0..<record.items()).map { _ in
+        JobDetail(
+          job: record.text(), command: record.text(), handler: record.text(), user: record.text(),
+          description: record.text(), zone: record.text(), isEdited: record.flag())
+      }
     }
     if record.isDamaged { return nil }
   }
@@ -58,6 +109,10 @@ public struct SettleNoticesCommand: Hashable, Sendable {
   public var error: String?
   /// What the receiver asked for.
   public var retryAfter = Timeout.zero
+  /// Whether the receiver refused this message in particular, and might take another.
+  public var isRejected = false
+
+  var retryDelay: Timeout { max(.zero, min(retryAfter, .hours(1))) }
 
   public init(_ message: OutgoingNotices) {
     recipient = message.seal.recipient
@@ -74,6 +129,7 @@ public struct SettleNoticesCommand: Hashable, Sendable {
     record.span(retryAfter)
     record.flag(error != nil)
     if let error { record.text(error.prefix(bytes: 512)) }
+    if isRejected { record.flag(true) }
     return record.bytes
   }
 
@@ -85,6 +141,35 @@ public struct SettleNoticesCommand: Hashable, Sendable {
     tries = UInt32(clamping: record.number())
     retryAfter = record.span()
     if record.flag() { error = record.text() }
+    if !record.isAtEnd { isRejected = record.flag() }
+    if record.isDamaged { return nil }
+  }
+}
+
+/// Records how a request to the heartbeat URL ended.
+public struct RecordHeartbeatCommand: Hashable, Sendable {
+  /// The version of the settings that had the URL. The command is void once they have changed.
+  var settingsVersion: UInt64
+  /// Empty if the request succeeded.
+  var error: String
+
+  public init(settingsVersion: UInt64, error: String) {
+    (self.settingsVersion, self.error) = (settingsVersion, error.prefix(bytes: 512))
+  }
+
+  public func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    record.number(settingsVersion)
+    record.text(error)
+    return record.bytes
+  }
+
+  init?(_ bytes: ArraySlice<UInt8>) {
+    var record = RecordReader(Bytes(bytes))
+    guard record.byte() == 1 else { return nil }
+    settingsVersion = record.number()
+    error = record.text()
     if record.isDamaged { return nil }
   }
 }

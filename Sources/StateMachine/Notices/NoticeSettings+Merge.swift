@@ -1,4 +1,4 @@
-import Messages
+public import Messages
 import Units
 
 extension NoticeSettings {
@@ -6,12 +6,26 @@ extension NoticeSettings {
     "smtp_url", "sender", "smtp_user", "smtp_password_secret", "allowed_hosts", "console_url",
     "digest_window", "allow_plaintext", "trusted_certificates", "proxy", "timeout",
   ]
+  /// From machine version 10 on.
+  private static let newerFields = [
+    "mail_domain", "heartbeat_url", "heartbeat_url_secret", "heartbeat_interval",
+  ]
 
   var window: Timeout { digestWindow ?? .minutes(1) }
 
+  public var hasHeartbeat: Bool { !heartbeatUrl.isEmpty || !heartbeatUrlSecret.isEmpty }
+
+  /// The address of a recipient that is not a channel.
+  public func address(of recipient: String) -> String {
+    recipient.utf8.contains(UInt8(ascii: "@")) ? recipient : "\(recipient)@\(mailDomain)"
+  }
+
   /// An empty mask replaces all fields. `Services` checks the form of URLs and hosts.
-  mutating func merge(_ new: NoticeSettings, mask: [String]) throws(Refusal) {
-    for path in mask.isEmpty ? NoticeSettings.fields : mask {
+  mutating func merge(_ new: NoticeSettings, mask: [String], at version: UInt32) throws(Refusal) {
+    let fields = NoticeSettings.fields + (version >= .health ? NoticeSettings.newerFields : [])
+    let heartbeat = (heartbeatUrl, heartbeatUrlSecret)
+    for path in mask.isEmpty ? fields : mask {
+      guard fields.contains(path) else { throw .unknownMember("update_mask", allowed: fields) }
       switch path {
       case "smtp_url": smtpUrl = new.smtpUrl
       case "sender": sender = new.sender
@@ -24,8 +38,15 @@ extension NoticeSettings {
       case "trusted_certificates": trustedCertificates = new.trustedCertificates
       case "proxy": proxy = new.proxy
       case "timeout": timeout = new.timeout
-      default: throw .unknownMember("update_mask", allowed: NoticeSettings.fields)
+      case "mail_domain": mailDomain = new.mailDomain
+      case "heartbeat_url": heartbeatUrl = new.heartbeatUrl
+      case "heartbeat_url_secret": heartbeatUrlSecret = new.heartbeatUrlSecret
+      case "heartbeat_interval": heartbeatInterval = new.heartbeatInterval
+      default: break
       }
+    }
+    if heartbeat != (heartbeatUrl, heartbeatUrlSecret) {
+      (heartbeatSuccessTime, heartbeatError) = (nil, "")
     }
     try checkMail()
     try Bounds.check(text: consoleUrl, "settings.console_url", 512)
@@ -36,6 +57,16 @@ extension NoticeSettings {
     }
     try NotifyCheck.check(span: digestWindow, "settings.digest_window", max: .hours(24))
     try NotifyCheck.check(span: timeout, "settings.timeout", max: .minutes(5))
+    try checkHeartbeat()
+  }
+
+  private func checkHeartbeat() throws(Refusal) {
+    try Bounds.check(text: heartbeatUrl, "settings.heartbeat_url")
+    try NotifyCheck.check(secret: heartbeatUrlSecret, "settings.heartbeat_url_secret")
+    try NotifyCheck.check(span: heartbeatInterval, "settings.heartbeat_interval", max: .hours(24))
+    if !heartbeatUrl.isEmpty, !heartbeatUrlSecret.isEmpty {
+      throw .exclusive("settings.heartbeat_url_secret", other: "heartbeat_url")
+    }
   }
 
   private func checkMail() throws(Refusal) {
@@ -45,6 +76,11 @@ extension NoticeSettings {
     if sender.isEmpty {
       guard smtpUrl.isEmpty else { throw .required("settings.sender") }
     } else if let refusal = NotifyCheck.refuse(address: sender, "settings.sender") {
+      throw refusal
+    }
+    if !mailDomain.isEmpty,
+      let refusal = NotifyCheck.refuse(address: address(of: "root"), "settings.mail_domain")
+    {
       throw refusal
     }
     guard smtpUser.isEmpty == smtpPasswordSecret.isEmpty else {

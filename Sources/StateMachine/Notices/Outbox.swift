@@ -1,14 +1,21 @@
 import Messages
 import Units
 
-/// The undelivered notices of one recipient. One message at a time keeps them in order.
+/// The undelivered notifications of one recipient. Sending one message at a time keeps them in order.
 struct Outbox: Sendable {
   /// Waiting notices with the same key are folded into one.
   struct FoldKey: Hashable, Sendable {
     var job: String
     var kind: Int32
+    /// Set only for OUTPUT, because the output of one run does not replace that of another.
+    var run: String
 
-    init(_ notice: JobNotice) { (job, kind) = (notice.jobId, notice.kind.rawValue) }
+    init(_ notice: JobNotice) {
+      (job, kind) = (notice.jobId, notice.kind.rawValue)
+      run = notice.kind == .output ? "\(notice.execution) \(notice.host)" : ""
+    }
+
+    var isOutput: Bool { !run.isEmpty }
   }
 
   /// A storm has ended when no notice has come for this long.
@@ -29,24 +36,45 @@ struct Outbox: Sendable {
   var tries: UInt32 = 0
   var lastError = ""
   var nextTry = Instant.epoch
+  /// Whether the receiver has rejected the full message, so that it is now sent in short form.
+  var isShortened = false
 
   // These come from other records.
   var seal: SealNoticesCommand?
   var waiting: [FoldKey: UInt64] = [:]
   /// Ascending.
   var sending: [UInt64] = []
+  /// The notifications that were set aside. They delay nothing.
+  var rejected: [FoldKey: UInt64] = [:]
 
   init() {}
 
-  var count: Int { waiting.count + sending.count }
+  var count: Int { waiting.count + sending.count + rejected.count }
   var oldestArrival: Instant { sending.isEmpty ? firstArrival : messageSince }
 
-  /// When the leader has to seal or to send; nil if it is empty.
-  func due(window: Timeout) -> Instant? {
+  /// The waiting notifications that a digest may contain, oldest first. Each OUTPUT gets its own message.
+  var waitingAlerts: [UInt64] { waiting.filter { !$0.key.isOutput }.values.sorted() }
+
+  /// When the leader has to seal or to send; nil if there is nothing to send.
+  ///
+  /// - Parameter isSeparate: whether the recipient gets no digests.
+  func due(window: Timeout, isSeparate: Bool) -> Instant? {
     guard sending.isEmpty else { return nextTry }
     guard !waiting.isEmpty else { return nil }
+    if isSeparate || waiting.keys.contains(where: \.isOutput) { return firstArrival }
+    return digestTime(window: window)
+  }
+
+  /// When the waiting alerts have been gathered for long enough, and the pace allows another digest.
+  func digestTime(window: Timeout) -> Instant {
     let gathered = min(lastArrival + Outbox.quietTime, firstArrival + window)
     return max(gathered, rested - .microseconds(window.microseconds * (Outbox.burst - 1)))
+  }
+
+  /// Forgets the message under way.
+  mutating func clearMessage() {
+    (messageID, messageSince, tries, lastError, nextTry) = ("", .epoch, 0, "", .epoch)
+    (isShortened, seal, sending) = (false, nil, [])
   }
 
   func encoded() -> Bytes {
@@ -56,6 +84,7 @@ struct Outbox: Sendable {
     record.text(messageID)
     record.number(UInt64(tries))
     record.text(lastError)
+    if isShortened { record.flag(true) }
     return record.bytes
   }
 
@@ -67,6 +96,7 @@ struct Outbox: Sendable {
     messageID = record.text()
     tries = UInt32(clamping: record.number())
     lastError = record.text()
+    if !record.isAtEnd { isShortened = record.flag() }
     if record.isDamaged { return nil }
   }
 }

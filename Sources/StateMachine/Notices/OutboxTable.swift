@@ -6,6 +6,9 @@ import Units
 struct OutboxTable: Sendable {
   static let maxPerMessage = 1_000
   static let maxWaitingPerRecipient = 2_000
+  /// Beyond this, a job's newest OUTPUT notification is folded into the next.
+  static let maxOutputsPerJob = 100
+  static let maxRejectedPerRecipient = 1_000
   static let maxUndelivered = 20_000
   /// What a recipient may have even when others have used up `maxUndelivered`.
   static let minWaitingPerRecipient = 10
@@ -17,7 +20,7 @@ struct OutboxTable: Sendable {
   private(set) var notices: [UInt64: JobNotice] = [:]
   /// Recipients are ASCII, so their order is that of their bytes.
   private(set) var byRecipient: [String: Outbox] = [:]
-  /// The delivered and discarded notices, by their end.
+  /// The delivered, discarded and superseded notifications, by their end.
   private var ended = TimerHeap()
   private var lastSerial: UInt64 = 0
   private(set) var deliveredCount: UInt64 = 0
@@ -41,48 +44,64 @@ struct OutboxTable: Sendable {
       undeliveredCount < OutboxTable.maxUndelivered
       ? OutboxTable.maxWaitingPerRecipient : OutboxTable.minWaitingPerRecipient
     var notice = notice
-    if self[recipient].waiting.count >= capacity,
-      self[recipient].waiting[Outbox.FoldKey(notice)] == nil
-    {
-      notice = JobNotice(
-        kind: notice.kind, time: notice.time, count: notice.count, firstTime: notice.firstTime)
+    var older = self[recipient].waiting[Outbox.FoldKey(notice)]
+    if older == nil, notice.kind == .output {
+      older = takeOutput(toFoldInto: notice, of: recipient, capacity: capacity)
     }
+    // Output leaves a part of the capacity to alerts.
+    let limit = notice.kind == .output ? capacity * 3 / 4 : capacity
+    if older == nil, self[recipient].waiting.count >= limit { notice = notice.withoutJob }
     if self[recipient].waiting.isEmpty { self[recipient].firstArrival = time }
-    self[recipient].lastArrival = time
+    if notice.kind != .output { self[recipient].lastArrival = time }
     // The folded notice gets a new number, so that a job's last notice tells how it stands.
     lastSerial += 1
     let serial = lastSerial
-    if let older = self[recipient].waiting.updateValue(serial, forKey: Outbox.FoldKey(notice)),
-      let folded = remove(older, &output)
-    {
-      notice.count += folded.count
-      notice.firstTime = folded.firstTime
-    }
+    older = self[recipient].waiting.updateValue(serial, forKey: Outbox.FoldKey(notice)) ?? older
+    if let older, let folded = remove(older, &output) { notice.absorb(folded) }
     notices[serial] = notice
     update(serial, &output) {
       ($0.id, $0.recipient) = (RecordID(serial).text, recipient)
-      ($0.state, $0.messageId) = (.waiting, "")
+      $0.markWaiting()
     }
     write(recipient, &output)
   }
 
+  /// If the backlog is too long for one more output of this job, removes the job's newest from the
+  /// waiting notifications and returns its number.
+  private mutating func takeOutput(
+    toFoldInto notice: JobNotice, of recipient: String, capacity: Int
+  ) -> UInt64? {
+    let own = self[recipient].waiting.filter { $0.key.isOutput && $0.key.job == notice.jobId }
+    guard
+      own.count >= OutboxTable.maxOutputsPerJob || self[recipient].waiting.count >= capacity / 2,
+      let newest = own.max(by: { $0.value < $1.value })
+    else { return nil }
+    return self[recipient].waiting.removeValue(forKey: newest.key)
+  }
+
   /// Does nothing while a message is under way.
+  ///
+  /// - Parameter isSeparate: whether the recipient gets no digests.
   mutating func seal(
-    _ command: SealNoticesCommand, id: String, at time: Instant, window: Timeout,
+    _ command: SealNoticesCommand, id: String, at time: Instant, window: Timeout, isSeparate: Bool,
     _ output: inout ApplyOutput
   ) {
     var outbox = self[command.recipient]
-    guard outbox.sending.isEmpty, !outbox.waiting.isEmpty else { return }
-    for (key, serial) in outbox.waiting.sorted(by: { $0.value < $1.value })
-      .prefix(OutboxTable.maxPerMessage)
-    {
-      outbox.waiting[key] = nil
+    let isDigest = command.single == 0 && !isSeparate
+    // A single notification may have been folded into a newer one since the leader chose it.
+    let serials =
+      outbox.waiting.values.contains(command.single)
+      ? [command.single] : Array(outbox.waitingAlerts.prefix(isDigest ? Self.maxPerMessage : 1))
+    guard outbox.sending.isEmpty, !serials.isEmpty else { return }
+    for serial in serials {
+      guard let notice = notices[serial] else { continue }
+      outbox.waiting[Outbox.FoldKey(notice)] = nil
       outbox.sending.append(serial)
       update(serial, &output) { ($0.state, $0.messageId) = (.sending, id) }
     }
     (outbox.seal, outbox.messageID) = (command, id)
     (outbox.messageSince, outbox.nextTry) = (outbox.firstArrival, time)
-    outbox.rested = max(outbox.rested, time) + window
+    if isDigest { outbox.rested = max(outbox.rested, time) + window }
     self[command.recipient] = outbox
     output.put(OutboxTable.key(.noticeMessage, command.recipient), command.encoded())
     write(command.recipient, &output)
@@ -93,27 +112,67 @@ struct OutboxTable: Sendable {
     _ command: SettleNoticesCommand, at time: Instant, delay: Timeout, _ output: inout ApplyOutput
   ) {
     let recipient = command.recipient
-    guard byRecipient[recipient]?.messageID == command.messageID else { return }
+    guard let outbox = byRecipient[recipient], outbox.messageID == command.messageID else { return }
     if let error = command.error {
-      guard self[recipient].tries == command.tries else { return }
+      guard outbox.tries == command.tries else { return }
       failedTries += 1
-      self[recipient].tries &+= 1
-      self[recipient].lastError = error
-      self[recipient].nextTry = time + delay
-      return write(recipient, &output)
+      guard command.isRejected, outbox.isShortened else {
+        self[recipient].tries &+= 1
+        self[recipient].lastError = error
+        self[recipient].nextTry = time + (command.isRejected ? command.retryDelay : delay)
+        if command.isRejected { self[recipient].isShortened = true }
+        return write(recipient, &output)
+      }
+      for serial in outbox.sending { setAside(serial, tries: outbox.tries &+ 1, error, &output) }
+    } else {
+      for (key, serial) in superseded(in: outbox) {
+        self[recipient].rejected[key] = nil
+        end(serial, as: .superseded, tries: notices[serial]?.tries ?? 0, at: time, &output)
+      }
+      for serial in outbox.sending {
+        deliveredCount += notices[serial]?.count ?? 0
+        notices[serial]?.shortened = outbox.isShortened
+        if outbox.isShortened { notices[serial]?.lastError = outbox.lastError }
+        end(serial, as: .delivered, tries: outbox.tries &+ 1, at: time, &output)
+      }
     }
-    let outbox = self[recipient]
-    for serial in outbox.sending {
-      deliveredCount += notices[serial]?.count ?? 0
-      end(serial, as: .delivered, tries: outbox.tries &+ 1, at: time, &output)
-    }
-    var next = Outbox()
-    (next.firstArrival, next.lastArrival) = (outbox.firstArrival, outbox.lastArrival)
-    (next.rested, next.waiting) = (outbox.rested, outbox.waiting)
-    self[recipient] = next
+    self[recipient].clearMessage()
     output.delete(OutboxTable.key(.noticeMessage, recipient))
     write(recipient, &output)
     removeIdle(at: time, &output)
+  }
+
+  /// Keeps a rejected notification as undelivered, outside the line of those that wait.
+  private mutating func setAside(
+    _ serial: UInt64, tries: UInt32, _ error: String, _ output: inout ApplyOutput
+  ) {
+    guard var notice = notices[serial] else { return }
+    let recipient = notice.recipient
+    let capacity =
+      undeliveredCount < OutboxTable.maxUndelivered / 2
+      ? OutboxTable.maxRejectedPerRecipient : OutboxTable.minWaitingPerRecipient
+    if self[recipient].rejected.count >= capacity,
+      self[recipient].rejected[Outbox.FoldKey(notice)] == nil
+    {
+      notice = notice.withoutJob
+    }
+    (notice.state, notice.tries, notice.lastError) = (.rejected, tries, error)
+    notice.shortened = true
+    update(serial, &output) { $0 = notice }
+    let key = Outbox.FoldKey(notice)
+    self[recipient].rejected[key] = fold(serial, with: self[recipient].rejected[key], &output)
+  }
+
+  /// The rejected notifications that the message under way makes obsolete, oldest first.
+  private func superseded(in outbox: Outbox) -> [(key: Outbox.FoldKey, value: UInt64)] {
+    guard !outbox.rejected.isEmpty else { return [] }
+    let sending = Dictionary(grouping: outbox.sending) { notices[$0]?.jobId ?? "" }
+    return outbox.rejected.filter { key, serial in
+      guard !key.job.isEmpty, let old = notices[serial]?.kind else { return false }
+      return sending[key.job, default: []].contains {
+        $0 > serial && notices[$0]?.kind.supersedes(old) == true
+      }
+    }.sorted { $0.value < $1.value }
   }
 
   /// An empty outbox only remembers its pace, which counts for less than room for other recipients.
@@ -130,6 +189,18 @@ struct OutboxTable: Sendable {
     return serials.count
   }
 
+  /// Discards only the rejected notifications, and returns how many there were.
+  mutating func discardRejected(_ recipient: String, at time: Instant, _ output: inout ApplyOutput)
+    -> Int
+  {
+    let serials = self[recipient].rejected.values.sorted()
+    guard !serials.isEmpty else { return 0 }
+    self[recipient].rejected = [:]
+    for serial in serials { end(serial, as: .discarded, tries: 0, at: time, &output) }
+    removeIdle(at: time, &output)
+    return serials.count
+  }
+
   /// Gives what has waited under the name of a channel to its addresses.
   mutating func forward(
     _ channel: String, to addresses: [String], at time: Instant, _ output: inout ApplyOutput
@@ -141,12 +212,48 @@ struct OutboxTable: Sendable {
     }
   }
 
-  /// Ends a recipient's backoff and its pace, since what caused them may have changed.
+  /// Ends a recipient's backoff and its pace, and queues its rejected notifications again, since what
+  /// caused them may have changed.
   mutating func wake(_ recipient: String, at time: Instant, _ output: inout ApplyOutput) {
+    // A rejected alert must not arrive after the newer one that is already under way.
+    let outdated = Set(superseded(in: self[recipient]).map(\.value))
+    for (key, serial) in self[recipient].rejected.sorted(by: { $0.value < $1.value })
+    where !outdated.contains(serial) {
+      self[recipient].rejected[key] = nil
+      requeue(serial, at: time, &output)
+    }
     guard max(self[recipient].nextTry, self[recipient].rested) > time else { return }
     self[recipient].nextTry = time
     self[recipient].rested = time
     write(recipient, &output)
+  }
+
+  /// Breaks up a digest that is under way, for a channel that no longer takes digests.
+  mutating func unsealDigest(_ recipient: String, at time: Instant, _ output: inout ApplyOutput) {
+    let serials = self[recipient].sending
+    guard serials.count > 1 else { return }
+    self[recipient].clearMessage()
+    output.delete(OutboxTable.key(.noticeMessage, recipient))
+    for serial in serials { requeue(serial, at: time, &output) }
+  }
+
+  /// Lets a notification wait again under its old number, so that it stays in front of newer ones.
+  private mutating func requeue(_ serial: UInt64, at time: Instant, _ output: inout ApplyOutput) {
+    guard let notice = notices[serial] else { return }
+    let (recipient, key) = (notice.recipient, Outbox.FoldKey(notice))
+    if self[recipient].waiting.isEmpty { self[recipient].firstArrival = time }
+    update(serial, &output) { $0.markWaiting() }
+    self[recipient].waiting[key] = fold(serial, with: self[recipient].waiting[key], &output)
+    write(recipient, &output)
+  }
+
+  /// Folds the older of two notifications into the newer, and returns the number of the newer.
+  private mutating func fold(_ serial: UInt64, with other: UInt64?, _ output: inout ApplyOutput)
+    -> UInt64
+  {
+    guard let other, let older = remove(min(serial, other), &output) else { return serial }
+    update(max(serial, other), &output) { $0.absorb(older) }
+    return max(serial, other)
   }
 
   /// Removes an outbox, and returns its notices in order.
@@ -154,7 +261,7 @@ struct OutboxTable: Sendable {
     guard let outbox = byRecipient.removeValue(forKey: recipient) else { return [] }
     output.delete(OutboxTable.key(.outbox, recipient))
     if outbox.seal != nil { output.delete(OutboxTable.key(.noticeMessage, recipient)) }
-    return outbox.sending + outbox.waiting.values.sorted()
+    return (outbox.sending + outbox.waiting.values + outbox.rejected.values).sorted()
   }
 
   private mutating func end(
@@ -220,6 +327,7 @@ struct OutboxTable: Sendable {
       switch notice.state {
       case .waiting: self[notice.recipient].waiting[Outbox.FoldKey(notice)] = serial
       case .sending: self[notice.recipient].sending.append(serial)
+      case .rejected: self[notice.recipient].rejected[Outbox.FoldKey(notice)] = serial
       default: ended.insert(notice.endTime ?? .epoch, RecordID(serial), 0)
       }
     }
@@ -232,8 +340,39 @@ struct OutboxTable: Sendable {
       let hash = Hash128(of: outbox.encoded() + (outbox.seal?.encoded() ?? []))
       lines.append(
         "outbox \(recipient) \(hash) \(outbox.sending) \(outbox.waiting.values.sorted())")
+      if !outbox.rejected.isEmpty { lines.append("rejected \(outbox.rejected.values.sorted())") }
     }
     return lines
       + notices.keys.sorted().map { "notice \(Hash128(of: notices[$0]?.encoded() ?? []))" }
+  }
+}
+
+extension JobNotice {
+  /// What remains of a notification when the backlog is full.
+  fileprivate var withoutJob: JobNotice {
+    JobNotice(
+      id: id, kind: kind, time: time, count: count, firstTime: firstTime, recipient: recipient)
+  }
+
+  fileprivate mutating func markWaiting() {
+    (state, messageId, tries, lastError, shortened) = (.waiting, "", 0, "", false)
+  }
+
+  /// Makes this notification stand for an older one too.
+  fileprivate mutating func absorb(_ older: JobNotice) {
+    count += older.count
+    firstTime = older.firstTime
+    // It is no reminder to a recipient who has not received the first notification.
+    reminder = reminder && older.reminder
+  }
+}
+
+extension NotifyPolicy.Kind {
+  /// Whether a notification of this kind makes an earlier one about the same job obsolete. Output and
+  /// requests for approval concern a single run, so nothing replaces them.
+  fileprivate func supersedes(_ earlier: NotifyPolicy.Kind) -> Bool {
+    let pair = [self, earlier]
+    return !pair.contains(.output) && !pair.contains(.approvalWanted)
+      && (self == earlier || pair.contains(.recovered))
   }
 }

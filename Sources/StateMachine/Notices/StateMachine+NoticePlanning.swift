@@ -5,6 +5,8 @@ public import Units
 public struct OutgoingNotices: Hashable, Sendable {
   public var id: String
   public var tries: UInt32
+  /// Whether it has to leave out all text that comes from the job.
+  public var isShortened = false
   public var seal: SealNoticesCommand
   /// Oldest first.
   public var notices: [JobNotice]
@@ -15,8 +17,11 @@ public struct NoticeFigures: Sendable {
   public var undelivered = 0
   public var delivered: UInt64 = 0
   public var failedTries: UInt64 = 0
-  /// The recipients that cannot be reached, the one that has waited longest first.
+  /// The recipients that cannot be reached or have rejected a message, the one that has waited longest
+  /// first.
   public var blocked: [(recipient: String, since: Instant, reason: String)] = []
+  /// Why the last request to the heartbeat URL failed; empty if it did not.
+  public var heartbeatError = ""
 
   public init() {}
 }
@@ -33,22 +38,26 @@ extension StateMachine {
   public func noticeObstacle(for recipient: String) -> String? {
     if heldSince != nil { return "the cluster is held after a restore: clusterctl release" }
     if recipient == OutboxTable.otherRecipients {
-      return "\(OutboxTable.maxRecipients) other recipients had undelivered notices"
+      return "\(OutboxTable.maxRecipients) other recipients had undelivered notifications"
     }
     if !recipient.utf8.contains(UInt8(ascii: "@")) {
-      guard let channel = noticeState.channel(named: recipient) else {
-        return "there is no channel '\(recipient)': clusterctl notice channel create"
+      let channel = noticeState.channel(named: recipient)
+      if channel?.addresses.isEmpty == true { return nil }
+      if channel == nil, noticeState.settings.mailDomain.isEmpty {
+        return
+          "there is no channel '\(recipient)' and no mail domain: to mail \(recipient)@DOMAIN, run "
+          + "'clusterctl notice setup --mail-domain DOMAIN', or create the channel with "
+          + "'clusterctl notice channel create'"
       }
-      if channel.addresses.isEmpty { return nil }
     }
     return noticeState.settings.smtpUrl.isEmpty
-      ? "no mail server is set: clusterctl notice setup" : nil
+      ? "no mail server is set: run 'clusterctl notice setup --smtp URL --from ADDRESS'" : nil
   }
 
   func noticeWarnings(for definitions: [JobDefinition]) -> [String] {
     let recipients = definitions.flatMap { $0.policy.notify?.to ?? [] }
     return Set(recipients.compactMap(noticeObstacle(for:))).sorted().map {
-      "notices will wait, as \($0)"
+      "notifications will wait, because \($0)"
     }
   }
 
@@ -60,11 +69,11 @@ extension StateMachine {
       for: manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition))
   }
 
-  /// Those that have a message to seal or to send, the most overdue first. O(recipients).
+  /// Those that have a message to seal or to send, the most overdue first. O(waiting notifications).
   public func dueRecipients(at now: Instant) -> [String] {
     var found: [(Instant, String)] = []
     for (recipient, outbox) in noticeState.outboxes.byRecipient {
-      guard let due = outbox.due(window: noticeState.settings.window), due <= max(now, time),
+      guard let due = due(outbox, of: recipient), due <= max(now, time),
         noticeObstacle(for: recipient) == nil
       else { continue }
       found.append((due, recipient))
@@ -72,26 +81,75 @@ extension StateMachine {
     return found.sorted(by: <).map(\.1)
   }
 
-  /// The command for a recipient's next message, to which the leader adds the ends of the logs; nil if
-  /// one is under way.
-  public func planMessage(for recipient: String) -> SealNoticesCommand? {
+  func due(_ outbox: Outbox, of recipient: String) -> Instant? {
+    outbox.due(window: noticeState.settings.window, isSeparate: sendsSeparately(to: recipient))
+  }
+
+  /// The command for a recipient's next message, to which the leader adds the logs and the jobs'
+  /// definitions; nil if one is under way. Alerts that are due at `now` go before output.
+  public func planMessage(for recipient: String, at now: Instant = .distantFuture)
+    -> SealNoticesCommand?
+  {
     guard let outbox = noticeState.outboxes.byRecipient[recipient], outbox.sending.isEmpty else {
       return nil
     }
     var command = SealNoticesCommand(recipient: recipient)
     command.consoleURL = noticeState.settings.consoleUrl
-    for serial in outbox.waiting.values.sorted().prefix(OutboxTable.maxPerMessage)
-    where command.details.count < SealNoticesCommand.maxDetails {
-      guard let notice = noticeState.outboxes.notices[serial], notice.kind != .recovered,
+    var serials = Array(outbox.waitingAlerts.prefix(OutboxTable.maxPerMessage))
+    let oldestOutput = outbox.waiting.filter(\.key.isOutput).values.min()
+    if sendsSeparately(to: recipient) {
+      command.single = serials.first ?? oldestOutput ?? 0
+    } else if serials.isEmpty
+      || outbox.digestTime(window: noticeState.settings.window) > max(now, time)
+    {
+      command.single = oldestOutput ?? 0
+    }
+    if command.single != 0 { serials = [command.single] }
+    for notice in serials.lazy.compactMap({ noticeState.outboxes.notices[$0] }) {
+      if version >= .health, command.jobs.count < SealNoticesCommand.maxJobs, !notice.jobId.isEmpty,
+        !command.jobs.contains(where: { $0.job == notice.jobId })
+      {
+        command.jobs.append(SealNoticesCommand.JobDetail(job: notice.jobId))
+      }
+      guard command.details.count < SealNoticesCommand.maxDetails, notice.kind != .recovered,
         let id = RecordID(text: notice.execution)
       else { continue }
       var detail = SealNoticesCommand.Detail(execution: notice.execution, attempt: notice.attempt)
       if let slot = executions.slot(of: id), executions[slot].phase == .waiting {
         detail.waitReason = Rendering.waiting(self, slot).detail.prefix(bytes: 512)
       }
+      if carriesOutput(notice) { detail.logPart = .output }
       command.details.append(detail)
     }
     return command
+  }
+
+  /// Whether a notification is a mail with the run's whole output. A FAILED notification takes the place
+  /// of that run's OUTPUT notification, so it has the output if the recipient is subscribed to it.
+  private func carriesOutput(_ notice: JobNotice) -> Bool {
+    guard noticeState.channel(named: notice.recipient) == nil else { return false }
+    guard notice.kind == .failed, !notice.reminder, let job = jobs.slot(nameOrID: notice.jobId),
+      let policy = notifyPolicy(of: job)
+    else { return notice.kind == .output }
+    return noticeState.recipients(of: policy, module: notice.module) { $0.contains(.output) }
+      .contains(notice.recipient)
+  }
+
+  /// A job's definition for a message, with its zone and with the cluster's masking rules added to its
+  /// own. It is the version `number` if that is still kept, and otherwise the current one.
+  public func definitionForNotice(ofJob id: String, version number: UInt64?) -> Job? {
+    guard let slot = RecordID(text: id).flatMap(jobs.slot(of:)) else { return nil }
+    let state = jobs[job: slot]
+    let chosen = state.versions.first { jobs[version: $0].number == number } ?? state.current
+    var job = jobs[version: chosen].definition.message
+    job.version = jobs[version: chosen].number
+    job.masking = settings.masking(with: job.masking)
+    if let index = schedulePlace(of: slot, "default")
+      ?? state.schedules.first.flatMap(schedules.place(of:))
+    {
+      job.zone = schedules[index].zone
+    }
+    return job
   }
 
   public func outgoingNotices(for recipient: String) -> OutgoingNotices? {
@@ -99,20 +157,28 @@ extension StateMachine {
       noticeObstacle(for: recipient) == nil
     else { return nil }
     return OutgoingNotices(
-      id: outbox.messageID, tries: outbox.tries, seal: seal,
+      id: outbox.messageID, tries: outbox.tries, isShortened: outbox.isShortened, seal: seal,
       notices: outbox.sending.compactMap { noticeState.outboxes.notices[$0] })
   }
 
-  /// O(recipients).
+  /// O(recipients + rejected notifications).
   public var noticeFigures: NoticeFigures {
     var figures = NoticeFigures()
     figures.undelivered = noticeState.outboxes.undeliveredCount
     figures.delivered = noticeState.outboxes.deliveredCount
     figures.failedTries = noticeState.outboxes.failedTries
+    figures.heartbeatError = noticeState.settings.heartbeatError
     for (recipient, outbox) in noticeState.outboxes.byRecipient where outbox.count > 0 {
       let failure = outbox.tries > 0 ? outbox.lastError : nil
-      guard let reason = noticeObstacle(for: recipient) ?? failure else { continue }
-      figures.blocked.append((recipient, outbox.oldestArrival, reason))
+      let rejected = outbox.rejected.values.min().flatMap { noticeState.outboxes.notices[$0] }
+      let rejectedSince = rejected?.firstTime ?? .distantFuture
+      if outbox.count > outbox.rejected.count,
+        let reason = noticeObstacle(for: recipient) ?? failure
+      {
+        figures.blocked.append((recipient, min(outbox.oldestArrival, rejectedSince), reason))
+      } else if let rejected {
+        figures.blocked.append((recipient, rejectedSince, rejected.lastError))
+      }
     }
     figures.blocked.sort { ($0.since, $0.recipient) < ($1.since, $1.recipient) }
     return figures

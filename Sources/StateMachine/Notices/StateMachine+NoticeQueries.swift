@@ -21,7 +21,8 @@ extension StateMachine {
       ListNoticeChannelsResponse(channels: found.messages, nextPageToken: found.token).encoded())
   }
 
-  /// Everybody who writes jobs needs the names of the channels. The path of a URL is often a credential.
+  /// Everybody who writes jobs needs the names of the channels. The path of a URL is often a credential,
+  /// and a header or a template may contain one.
   private func view(of channel: NoticeChannel, for principal: String?) -> NoticeChannel {
     guard visibility(for: principal, as: .admin).isLimited else { return channel }
     let visibility = visibility(for: principal)
@@ -29,6 +30,8 @@ extension StateMachine {
     let parts = channel.url.split(maxSplits: 2) { "/?#".contains($0) }
     channel.url =
       parts.count < 2 ? "" : "\(parts[0])//\(parts[1].split(separator: "@").last ?? "")/…"
+    channel.headers = channel.headers.map { Label($0.key, "…") }
+    if !channel.bodyTemplate.isEmpty { channel.bodyTemplate = "…" }
     channel.modules = channel.modules.filter { visibility.shows(module: $0) }
     return channel
   }
@@ -58,12 +61,15 @@ extension StateMachine {
 
   private func view(ofNotice serial: UInt64) -> JobNotice {
     var notice = noticeState.outboxes.notices[serial] ?? JobNotice()
-    guard notice.endTime == nil, let outbox = noticeState.outboxes.byRecipient[notice.recipient]
+    guard notice.endTime == nil, notice.state != .rejected,
+      let outbox = noticeState.outboxes.byRecipient[notice.recipient]
     else { return notice }
     let obstacle = noticeObstacle(for: notice.recipient)
     notice.lastError = obstacle ?? outbox.lastError
-    if notice.state == .sending { notice.tries = outbox.tries }
-    if obstacle == nil { notice.nextTryTime = outbox.due(window: noticeState.settings.window) }
+    if notice.state == .sending {
+      (notice.tries, notice.shortened) = (outbox.tries, outbox.isShortened)
+    }
+    if obstacle == nil { notice.nextTryTime = due(outbox, of: notice.recipient) }
     return notice
   }
 }

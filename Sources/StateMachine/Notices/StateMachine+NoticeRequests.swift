@@ -11,7 +11,7 @@ extension StateMachine {
       throw .versionMismatch(
         .settings, name: "notices", has: merged.version, expected: request.expectedVersion)
     }
-    try merged.merge(given, mask: request.updateMask)
+    try merged.merge(given, mask: request.updateMask, at: version)
     guard !request.validateOnly else { return answer(output) { merged.encoded() } }
     if merged.encoded() != noticeState.settings.encoded() {
       merged.version += 1
@@ -34,7 +34,7 @@ extension StateMachine {
     var channel = ChannelState()
     channel.message = NoticeChannel(
       name: given.name, version: 1, createTime: time, updateTime: time, creator: command.principal)
-    try channel.merge(given, mask: [])
+    try channel.merge(given, mask: [], at: version)
     try noticeState.channels.checkNew(channel.name, maxCount: ChannelState.maxCount)
     if !request.validateOnly {
       channel.id = entry.nextID()
@@ -54,7 +54,7 @@ extension StateMachine {
       expecting: request.expectedVersion)
     let old = noticeState.channels[index]
     var channel = old
-    try channel.merge(given, mask: request.updateMask)
+    try channel.merge(given, mask: request.updateMask, at: version)
     if !request.validateOnly, channel.encoded() != old.encoded() {
       channel.message.version += 1
       channel.message.updateTime = time
@@ -83,6 +83,7 @@ extension StateMachine {
     from old: NoticeChannel, to new: NoticeChannel, _ output: inout ApplyOutput
   ) {
     if new.addresses.isEmpty {
+      if new.sendsSeparately { noticeState.outboxes.unsealDigest(new.name, at: time, &output) }
       noticeState.outboxes.wake(new.name, at: time, &output)
     } else {
       noticeState.outboxes.forward(new.name, to: new.addresses, at: time, &output)
@@ -106,7 +107,12 @@ extension StateMachine {
     guard !request.recipient.isEmpty else { throw .required("recipient") }
     // Strings compare by Unicode's tables, under which some other texts equal one in ASCII.
     let isASCII = request.recipient.utf8.allSatisfy { $0 < 0x80 }
-    let count = isASCII ? noticeState.outboxes.discard(request.recipient, at: time, &output) : 0
+    var count = 0
+    if isASCII, request.rejectedOnly, version >= .health {
+      count = noticeState.outboxes.discardRejected(request.recipient, at: time, &output)
+    } else if isASCII {
+      count = noticeState.outboxes.discard(request.recipient, at: time, &output)
+    }
     return answer(output) { DiscardNoticesResponse(discarded: UInt64(count)).encoded() }
   }
 
@@ -118,7 +124,9 @@ extension StateMachine {
     var generator = entry.generator()
     let id = "\(entry.nextID().text)-\(RecordID(generator.next()).text)"
     let window = noticeState.settings.window
-    noticeState.outboxes.seal(command, id: id, at: time, window: window, &output)
+    let isSeparate = sendsSeparately(to: command.recipient)
+    noticeState.outboxes.seal(
+      command, id: id, at: time, window: window, isSeparate: isSeparate, &output)
     return .success([])
   }
 
@@ -127,8 +135,28 @@ extension StateMachine {
   {
     var generator = entry.generator()
     let backoff = Backoff().delay(afterAttempt: Int(min(command.tries, 30)) + 1, &generator)
-    let delay = max(backoff, min(command.retryAfter, .hours(1)))
+    let delay = max(backoff, command.retryDelay)
+    var command = command
+    if version < .health { command.isRejected = false }
     noticeState.outboxes.settle(command, at: time, delay: delay, &output)
+    return .success([])
+  }
+
+  func sendsSeparately(to recipient: String) -> Bool {
+    noticeState.channel(named: recipient)?.sendsSeparately ?? false
+  }
+
+  // MARK: The heartbeat
+
+  /// The result is part of the settings, but does not change their version.
+  mutating func recordHeartbeat(_ command: RecordHeartbeatCommand, _ output: inout ApplyOutput)
+    -> CommandOutcome
+  {
+    guard noticeState.settings.hasHeartbeat, command.settingsVersion == noticeState.settings.version
+    else { return .success([]) }
+    noticeState.settings.heartbeatError = command.error
+    if command.error.isEmpty { noticeState.settings.heartbeatSuccessTime = time }
+    output.put(Keys.key(.noticeSettings), noticeState.settings.encoded())
     return .success([])
   }
 }

@@ -19,9 +19,10 @@ extension StateMachine {
   public func users(ofSecret text: String) -> [(user: String, isRefused: Bool)] {
     let name = secretName(text)
     var users: [(user: String, isRefused: Bool)] = []
-    if noticeState.settings.smtpPasswordSecret == name { users.append(("notice settings", false)) }
-    for channel in noticeState.channels.all
-    where channel.message.urlSecret == name || channel.message.signingSecret == name {
+    if [noticeSettings.smtpPasswordSecret, noticeSettings.heartbeatUrlSecret].contains(name) {
+      users.append(("notice settings", false))
+    }
+    for channel in noticeState.channels.all where channel.message.uses(secret: name) {
       users.append(("channel \(channel.name)", false))
     }
     for module in modules.modules {

@@ -7,8 +7,10 @@ extension NoticeChannel: EditableResource {
   static let nameHint = "Jobs name it among those whom they notify."
 
   var labels: [Label] { [] }
-  var deletion: HTML { "Its notices wait for a new channel of that name, until you discard them." }
-  var editing: HTML { "Its undelivered notices are tried again at once." }
+  var deletion: HTML {
+    "Its notifications wait for a new channel of that name, until you discard them."
+  }
+  var editing: HTML { "Its undelivered notifications are tried again at once." }
 
   static func rows(for stored: NoticeChannel?) -> [FormRow<NoticeChannel>] {
     typealias Row = FormRow<NoticeChannel>
@@ -27,6 +29,20 @@ extension NoticeChannel: EditableResource {
         usual: .json),
       .text("signing_secret", \.signingSecret, "signing-secret", "The secret that signs it"),
     ]
+    let request: [Row] = [
+      Row.labels("headers", \.headers, "header", "Headers", hint: "NAME=VALUE, one on each line.")
+        .repeated(clearedBy: "no-headers"),
+      Row.labels(
+        "header_secrets", \.headerSecrets, "header-secret", "Headers from secrets",
+        hint: "NAME=SECRET, one on each line, such as Authorization=ntfy/token."
+      ).repeated(clearedBy: "no-header-secrets"),
+      .text(
+        "body_template", \.bodyTemplate, "body", "Body template", .lines(8),
+        hint:
+          "JSON with placeholders such as {{summary}}, {{details}} and {{link}}. Templates for Teams, "
+          + "Discord, Google Chat, PagerDuty and ntfy are in /usr/share/carillon/templates."),
+      .flag("separate", \.separate, "separate", "Send one request for each notification"),
+    ]
     let scope: [Row] = [
       .flag("all_jobs", \.allJobs, "all-jobs", "All jobs"),
       Row.lines(
@@ -35,13 +51,14 @@ extension NoticeChannel: EditableResource {
       ).repeated(clearedBy: "no-modules"),
       Row.lines(
         "on", \.on, "on", "Only these kinds",
-        hint: "failed, recovered, ran-too-long, did-not-start, no-success or approval-wanted, "
-          + "one a line.",
+        hint: "failed, recovered, ran-too-long, did-not-start, worker-lost, no-success, "
+          + "approval-wanted or output, one on each line.",
         text: { $0.typedWord },
         parse: { NotifyPolicy.Kind(protoName: $0.trimmed.uppercased().replacing("-", with: "_")) }
       ).repeated(clearedBy: "all-kinds"),
     ]
-    return receiver + scope.under("Beside the jobs that name it")
+    return receiver + request.under("Headers and body")
+      + scope.under("Beside the jobs that name it")
   }
 
   static func find(_ visit: Visit) async throws -> NoticeChannel {

@@ -10,6 +10,9 @@ enum NoticeForms {
         "smtp_url", \.smtpUrl, "smtp", "Mail server",
         hint: "smtp://HOST:587 with STARTTLS, or smtps://HOST. Without one, mail waits."),
       .text("sender", \.sender, "from", "Mail comes from", hint: "Such as carillon@example.org."),
+      .text(
+        "mail_domain", \.mailDomain, "mail-domain", "Mail domain",
+        hint: "For recipients without one. With example.org, root becomes root@example.org."),
       .text("smtp_user", \.smtpUser, "smtp-user", "User at the mail server"),
       .text(
         "smtp_password_secret", \.smtpPasswordSecret, "smtp-password-secret",
@@ -32,13 +35,27 @@ enum NoticeForms {
         "trusted_certificates", \.trustedCertificates, "trust", "Further authorities to trust",
         .lines(4), hint: "Certificates in PEM."),
     ]
-    return usual + rare.under("Sending")
+    let heartbeat: [FormRow<NoticeSettings>] = [
+      .text(
+        "heartbeat_url", \.heartbeatUrl, "heartbeat-url", "Heartbeat URL",
+        hint:
+          "The cluster requests it for as long as it works, so that a monitor notices when it stops."
+      ),
+      .text(
+        "heartbeat_url_secret", \.heartbeatUrlSecret, "heartbeat-url-secret",
+        "Or the secret that has the heartbeat URL"),
+      .span(
+        "heartbeat_interval", \.heartbeatInterval, "heartbeat-interval", "Heartbeat interval",
+        hint: "The default is 1m."),
+    ]
+    return usual + heartbeat.under("Heartbeat") + rare.under("Sending")
   }
 
   static func settings(_ visit: Visit) async throws -> Form {
     let (stored, rows) = (try await storedSettings(visit), settingsRows)
-    var form = Form("Notice settings", rows.map { $0.field(stored) }, visit, back: .notices)
-    form.about = "After a change, undelivered notices are tried again at once."
+    var form = Form("Notification settings", rows.map { $0.field(stored) }, visit, back: .notices)
+    form.about =
+      "After a change, undelivered notifications are tried again at once.\(heartbeatStatus(stored))"
     form.version = stored.version
     form.command = command(changing: stored, form.values)
     return form.submits("Save") { values in
@@ -53,6 +70,14 @@ enum NoticeForms {
     }
   }
 
+  private static func heartbeatStatus(_ settings: NoticeSettings) -> HTML {
+    let failure: HTML = " The last heartbeat failed: \(settings.heartbeatError)."
+    let success: HTML = " Last delivered heartbeat: \(HTML.time(settings.heartbeatSuccessTime))."
+    return """
+      \(if: !settings.heartbeatError.isEmpty, failure)\(if: settings.heartbeatSuccessTime != nil, success)
+      """
+  }
+
   /// The command adds and removes hosts, and takes certificates from a file.
   static func command(changing stored: NoticeSettings, _ values: FormValues) -> Command {
     let (hosts, trust) = (values.list("allowed_hosts"), "trusted_certificates")
@@ -65,10 +90,10 @@ enum NoticeForms {
   }
 
   static func test(_ visit: Visit) async throws -> Form {
-    var form = Form("Send a test notice", [recipient], visit, back: .notices)
+    var form = Form("Send a test notification", [recipient], visit, back: .notices)
     form.about = "The leader sends a sample, and waits until the receiver has taken it."
     form.command = Command("notice test", form["recipient"])
-    return form.submits("Send", done: "The receiver has taken the test notice.") { values in
+    return form.submits("Send", done: "The receiver has taken the test notification.") { values in
       // Without a key, the call is never repeated on its way.
       let options = visit.node.options(
         isRead: false, within: try await storedSettings(visit).testTimeout)
@@ -78,15 +103,31 @@ enum NoticeForms {
     }
   }
 
+  static func retry(_ visit: Visit) async throws -> Form {
+    var form = Form("Send undelivered notifications again", [], visit, back: .notices)
+    form.about = "All undelivered notifications are tried again at once, including rejected ones."
+    form.command = Command("notice retry")
+    return form.submits("Send again", done: "The notifications are being sent again.") { _ in
+      try await visit.perform(
+        Methods.NoticeService.updateNoticeSettings, storedSettings(visit).retryRequest)
+    }
+  }
+
   static func discard(_ visit: Visit) async throws -> Form {
-    var form = Form("Discard undelivered notices", [recipient], visit, back: .notices)
-    (form.about, form.destroys) = ("They will never be sent. Later notices are not affected.", true)
-    form.command = Command("notice discard", form["recipient"])
+    let rejected = Field("rejected", "Only those that the receiver has rejected", .checkbox)
+    var form = Form(
+      "Discard undelivered notifications", [recipient, rejected], visit, back: .notices)
+    (form.about, form.destroys) = (
+      "They will never be sent. Later notifications are not affected.", true
+    )
+    let command = Command("notice discard", form["recipient"])
+    form.command = form.values.flag("rejected") ? command.flag("rejected") : command
     return form.submits("Discard") { values in
       let answer: DiscardNoticesResponse = try await visit.write(
         Methods.NoticeService.discardNotices,
-        DiscardNoticesRequest(recipient: values.text("recipient")))
-      return .done("\(answer.discarded.of("notice")) discarded.", at: .notices)
+        DiscardNoticesRequest(
+          recipient: values.text("recipient"), rejectedOnly: values.flag("rejected")))
+      return .done("\(answer.discarded.of("notification")) discarded.", at: .notices)
     }
   }
 

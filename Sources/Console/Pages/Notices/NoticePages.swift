@@ -2,7 +2,7 @@ import Client
 import Messages
 import Units
 
-/// `/notices`: who was told of what, and what could not be delivered?
+/// `/notices`: who was notified of what, and what could not be delivered?
 enum NoticePages {
   private static let undelivered = Link.notices.with("undelivered", "true")
 
@@ -18,7 +18,8 @@ enum NoticePages {
       """
     let nothing: HTML =
       request.undelivered
-      ? "Nothing waits to be delivered." : "There is no notice. A job's form says whom it notifies."
+      ? "Nothing waits to be delivered."
+      : "There are no notifications. A job's form says whom it notifies."
     return Page(
       "Notices", refresh: 2,
       [
@@ -35,7 +36,10 @@ enum NoticePages {
       ListNoticeChannelsRequest(pageSize: 200, pageToken: listing.pageToken))
     var table = Table(
       "channels",
-      ["Channel", "Form", .init("To", .wide), .init("Hears of", .minor), .init("About", .minor)])
+      [
+        "Channel", "Form", .init("To", .wide), .init("Subscribed to", .minor),
+        .init("About", .minor),
+      ])
     for one in listing.sorted(list.channels, more: list.nextPageToken, by: \.name) {
       table.add(
         one.name,
@@ -62,7 +66,11 @@ enum NoticePages {
     let details = HTML.facts([
       ("Form", .text(channel.formText)),
       ("To", channel.addresses.isEmpty ? .text(channel.receiverText) : addresses),
-      ("Signed with", .text(channel.signingSecret)), ("Hears of", .text(channel.scopeText)),
+      ("Signed with", .text(channel.signingSecret)), ("Subscribed to", .text(channel.scopeText)),
+      ("Headers", .labels(channel.headers)),
+      ("Headers from secrets", .labels(channel.headerSecrets)),
+      ("Digests", .text(channel.separate ? "no: one request for each notification" : "")),
+      ("Body template", channel.bodyTemplate.isEmpty ? "" : "<pre>\(channel.bodyTemplate)</pre>"),
       ("Kinds", .text(channel.on.map(\.typedWord).joined(separator: ", "))),
       ("Changed", .time(channel.updateTime)),
     ])
@@ -78,7 +86,7 @@ enum NoticePages {
           "\(HTML.link("Notice channel", .noticeChannels)) \(channel.name)",
           about: .excerpt(channel.description, bytes: 4_000), actions: buttons),
         .warnings(channel.warnings), obstacles(recent.notices, visit), .section("Details", details),
-        .section("Latest notices", recent.notices.isEmpty ? "" : table(recent.notices).html),
+        .section("Latest notifications", recent.notices.isEmpty ? "" : table(recent.notices).html),
       ])
   }
 
@@ -90,11 +98,13 @@ enum NoticePages {
         .init("Error", .wide), "To", "State",
       ])
     for notice in notices {
-      let kind = notice.kind == .unspecified ? "various" : notice.kind.typedWord
+      var kind = notice.kind == .unspecified ? "various" : notice.kind.typedWord
+      if notice.reminder { kind += " (reminder)" }
+      let isShort = notice.shortened && notice.state != .rejected
       let look: Badge.Look =
         switch notice.state {
         case .delivered: .done
-        case .discarded: .quiet
+        case .discarded, .superseded: .quiet
         default: notice.isHeldUp ? .warning : .waiting
         }
       table.add(
@@ -105,25 +115,31 @@ enum NoticePages {
           .text(notice.count > 1 ? "\(kind) ×\(notice.count)" : kind), .execution(notice.execution),
           .excerpt(notice.host, bytes: 60),
           .excerpt(notice.error.isEmpty ? notice.reason : notice.error),
-          recipient(notice.recipient), Badge.html(notice.state.word, look),
+          recipient(notice.recipient),
+          Badge.html(notice.state.word + (isShort ? " (short)" : ""), look),
         ])
     }
     return table
   }
 
-  /// One warning for each recipient that cannot be reached.
+  /// One warning for each recipient that cannot be reached or has rejected a message.
   private static func obstacles(_ notices: [JobNotice], _ visit: Visit) -> HTML {
     var seen = Set<String>()
     let held = notices.filter { $0.isHeldUp && seen.insert($0.recipient).inserted }
     return HTML(
       held.map { notice in
-        let discard = (.notices / "-" / "discard").with("recipient", notice.recipient)
+        var discard = (.notices / "-" / "discard").with("recipient", notice.recipient)
+        if notice.state == .rejected { discard = discard.with("rejected", "true") }
+        let buttons = [
+          button("Send again…", .notices / "-" / "retry", visit),
+          button("Discard…", discard, visit),
+        ]
         return HTML.callout(
           .warning,
           """
           Not delivered to \(notice.recipient): \(notice.lastError).\
           \(if: notice.nextTryTime != nil, " Next try: \(HTML.time(notice.nextTryTime))")
-          """, actions: button("Discard…", discard, visit))
+          """, actions: HTML(buttons, separator: " "))
       })
   }
 

@@ -7,18 +7,22 @@ extension NoticeChannel: NamedResource {
 
   static let help = ResourceHelp(
     noun: "notice channel", details: "receivers and warnings",
-    deletion: "its notices wait for a new channel of that name", exampleName: "ops",
+    deletion: "its notifications wait for a new channel of that name", exampleName: "ops",
     exampleFilter: "", exampleUpdates: ["--mail ana@example.org", "--all-jobs --on failed"])
 
   var lines: [String] {
     ["\(name)   version \(version)   id \(id)"] + FieldLine.all(["about": description])
-      + FieldValues(of: self).lines(of: Flags.type, except: ["name", "description"])
+      + FieldValues(of: self).lines(
+        of: Flags.type, except: ["name", "description", "body_template"])
+      + bodyTemplate.split(whereSeparator: \.isNewline).enumerated().map {
+        FieldLine.text($0 == 0 ? "template" : "", String($1))
+      }
       + warnings.map { "warning: \($0)" }
   }
 
   static func table(_ channels: [NoticeChannel], wide: Bool) -> Table {
     var table = Table(
-      [.init("CHANNEL"), .init("FORM"), .init("TO"), .init("HEARS OF"), .init("ABOUT")],
+      [.init("CHANNEL"), .init("FORM"), .init("TO"), .init("SUBSCRIBED TO"), .init("ABOUT")],
       width: wide ? nil : Terminal.width)
     for one in channels {
       table.add([one.name, one.formText, one.receiverText, one.scopeText, one.description])

@@ -23,21 +23,47 @@ enum NoticeChannelOptions: FlagTable {
     FlagRow("format", "format", "What the webhook gets (default: json)."),
     FlagRow(
       "signing_secret", "signing-secret", "The secret that signs the webhook.", valueName: "secret"),
-    FlagRow("all_jobs", "all-jobs", "Whether it hears of all jobs, not only those that name it."),
     FlagRow(
-      "modules", "module", "It hears of this module's jobs; may be repeated.", valueName: "name",
+      "headers", "header", "An HTTP header for the webhook; may be repeated.",
+      valueName: "name=value", clearFlag: "no-headers"),
+    FlagRow(
+      "header_secrets", "header-secret", "An HTTP header whose value is a secret; may be repeated.",
+      valueName: "name=secret", clearFlag: "no-header-secrets"),
+    FlagRow(
+      "body_template", "template",
+      "A supplied body template: \(SuppliedTemplates.names.joined(separator: ", ")).",
+      valueName: "name", completion: .list(SuppliedTemplates.names)
+    ) { try template(at: SuppliedTemplates.path(of: $0[0]), for: "--template") },
+    FlagRow(
+      "body_template", "body-file", "A file with your own body template.", valueName: "file",
+      completion: .file()
+    ) { try template(at: $0[0], for: "--body-file") },
+    FlagRow(
+      "body_template", "body", "A body template: JSON with placeholders such as {{summary}}.",
+      valueName: "json"),
+    FlagRow("separate", "separate", "Whether the webhook gets one request for each notification."),
+    FlagRow(
+      "all_jobs", "all-jobs", "Whether it is subscribed to all jobs, not only those that name it."),
+    FlagRow(
+      "modules", "module", "Subscribe it to this module's jobs; may be repeated.",
+      valueName: "name",
       clearFlag: "no-modules"),
     FlagRow(
       "on", "on", "With --all-jobs or --module: only this kind; may be repeated.",
       clearFlag: "all-kinds"),
     FlagRow("description", "description", "Who reads it."),
   ]
+
+  private static func template(at path: String, for flag: String) throws(Problem) -> FieldValues {
+    let bytes = try NoticeSettingsOptions.read(path, for: flag)
+    return ["body_template": .text(String(decoding: bytes, as: UTF8.self))]
+  }
 }
 
 /// Unlike `ResourceList` it has no filter, as the API has none for channels.
 struct NoticeChannelList: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List notice channels, with their receivers.",
+    commandName: "list", abstract: "List notification channels, with their receivers.",
     discussion: NoticeChannel.help.examples(["list", "list -o json"]), aliases: ["ls"])
 
   @OptionGroup var global: GlobalOptions
@@ -58,6 +84,7 @@ struct NoticeChannelCreate: ClusterCommand {
       "create ops --mail ana@example.org --mail bo@example.org --all-jobs",
       "create pager --url https://pager.example.org/in --signing-secret pager/key",
       "create chat --url-secret slack/url --format slack",
+      "create teams --url-secret teams/url --template teams",
     ]))
 
   @OptionGroup var global: GlobalOptions

@@ -5,16 +5,17 @@ internal import Units
 
 struct NoticeCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "notice", abstract: "Tell people of jobs in trouble, by mail, webhook or Slack.",
+    commandName: "notice", abstract: "Notify people about jobs, by mail or webhook.",
     subcommands: [
       NoticeList.self, NoticeSetup.self, NoticeChannelCommand.self, NoticeTest.self,
-      NoticeDiscard.self,
+      NoticeRetry.self, NoticeDiscard.self,
     ], defaultSubcommand: NoticeList.self, aliases: ["notices"])
 }
 
 struct NoticeList: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List notices, newest first, and say why any is undelivered.",
+    commandName: "list",
+    abstract: "List notifications, newest first, and say why any is undelivered.",
     discussion: """
       Examples:
         clusterctl notice list --undelivered
@@ -24,7 +25,7 @@ struct NoticeList: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Option(help: "Only those of this job.") var job = ""
   @Option(help: "Only those to this mail address or channel.") var to = ""
-  @Flag(help: "Only those that no receiver has taken yet.") var undelivered = false
+  @Flag(help: "Only those that are waiting, being sent or rejected.") var undelivered = false
   @Option(name: [.customShort("n"), .long], help: "The most to list.") var limit = 50
 
   func run(on cluster: Cluster) async throws {
@@ -49,12 +50,15 @@ struct NoticeList: ClusterCommand {
       ], width: wide ? nil : Terminal.width)
     let now = TimeText.now()
     for notice in notices {
-      let kind = notice.kind == .unspecified ? "various" : ChoiceText.name(notice.kind)
+      var kind = notice.kind == .unspecified ? "various" : ChoiceText.name(notice.kind)
+      if notice.reminder { kind += " (reminder)" }
       table.add([
         notice.time.map { TimeText.moment($0, now: now) } ?? "",
         notice.job.isEmpty ? "(various)" : notice.job,
         notice.count > 1 ? "\(kind) ×\(notice.count)" : kind, notice.recipient,
-        ChoiceText.name(notice.state), "\(notice.tries)", notice.host,
+        ChoiceText.name(notice.state)
+          + (notice.shortened && notice.state != .rejected ? " (short)" : ""),
+        "\(notice.tries)", notice.host,
         notice.error.isEmpty ? notice.reason : notice.error,
       ])
     }
@@ -82,30 +86,56 @@ struct NoticeTest: ClusterCommand {
       Methods.NoticeService.testNotice, TestNoticeRequest(recipient: recipient),
       timeout: cluster.limit ?? settings.testTimeout)
     Printer(format: cluster.output).object(answer, name: answer.messageId) {
-      ["test notice sent to \(recipient) (\(answer.messageId))"]
+      ["test notification sent to \(recipient) (\(answer.messageId))"]
+    }
+  }
+}
+
+struct NoticeRetry: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "retry",
+    abstract: "Send all undelivered notifications again now, including rejected ones.",
+    discussion: """
+      Examples:
+        clusterctl notice retry
+      """)
+
+  @OptionGroup var global: GlobalOptions
+
+  func run(on cluster: Cluster) async throws {
+    let settings: NoticeSettings = try await cluster.write(
+      Methods.NoticeService.updateNoticeSettings, NoticeSetup.stored(on: cluster).retryRequest)
+    Printer(format: cluster.output).object(settings, name: "settings") {
+      [
+        "undelivered notifications are being sent again; to check: clusterctl notice list --undelivered"
+      ]
     }
   }
 }
 
 struct NoticeDiscard: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "discard", abstract: "Give up the undelivered notices of one recipient.",
+    commandName: "discard", abstract: "Discard the undelivered notifications of one recipient.",
     discussion: """
       Examples:
         clusterctl notice discard opps@example.org
         clusterctl notice discard old-chat --yes
+        clusterctl notice discard ops@example.org --rejected
       """)
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
   @Argument(help: "A mail address, or a channel.") var recipient: String
+  @Flag(help: "Discard only those that the receiver has rejected.") var rejected = false
 
   func run(on cluster: Cluster) async throws {
-    try confirmation.ask("discard the undelivered notices to \(recipient)")
+    try confirmation.ask(
+      "discard the \(rejected ? "rejected" : "undelivered") notifications to \(recipient)")
     let answer: DiscardNoticesResponse = try await cluster.write(
-      Methods.NoticeService.discardNotices, DiscardNoticesRequest(recipient: recipient))
+      Methods.NoticeService.discardNotices,
+      DiscardNoticesRequest(recipient: recipient, rejectedOnly: rejected))
     Printer(format: cluster.output).object(answer, name: recipient) {
-      ["\(NumberText.count(answer.discarded, "notice")) to \(recipient) discarded"]
+      ["\(NumberText.count(answer.discarded, "notification")) to \(recipient) discarded"]
     }
   }
 }

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Client
 internal import Messages
 internal import Units
 
@@ -10,6 +11,9 @@ enum NoticeSettingsOptions: FlagTable {
       "smtp_url", "smtp", "The mail server: smtp://HOST[:PORT] with STARTTLS, or smtps://HOST.",
       valueName: "url"),
     FlagRow("sender", "from", "The address that mail comes from.", valueName: "address"),
+    FlagRow(
+      "mail_domain", "mail-domain", "The domain for recipients without one, such as root.",
+      valueName: "domain"),
     FlagRow("smtp_user", "smtp-user", "The user at the mail server.", valueName: "name"),
     FlagRow(
       "smtp_password_secret", "smtp-password-secret", "The secret that has the user's password.",
@@ -29,6 +33,14 @@ enum NoticeSettingsOptions: FlagTable {
       "digest_window", "digest-window",
       "In a storm, a recipient gets one message in this time (default: 1m)."),
     FlagRow("timeout", "send-timeout", "How long one try may take (default: 30s)."),
+    FlagRow(
+      "heartbeat_url", "heartbeat-url", "A URL that the cluster requests for as long as it works.",
+      valueName: "url"),
+    FlagRow(
+      "heartbeat_url_secret", "heartbeat-url-secret", "The secret that has the heartbeat URL.",
+      valueName: "secret"),
+    FlagRow(
+      "heartbeat_interval", "heartbeat-interval", "How often the heartbeat is sent (default: 1m)."),
   ]
 
   static func read(_ path: String, for flag: String) throws(Problem) -> Bytes {
@@ -43,7 +55,7 @@ enum NoticeSettingsOptions: FlagTable {
 struct NoticeSetup: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "setup",
-    abstract: "Show or change the mail server, and the hosts that webhooks may reach.",
+    abstract: "Show or change the mail server, the allowed hosts and the heartbeat.",
     discussion: """
       Settings that are not given stay. An empty value, as in --proxy '', removes one.
 
@@ -51,6 +63,8 @@ struct NoticeSetup: ClusterCommand {
         clusterctl notice setup --smtp smtp://localhost --from carillon@example.org
         clusterctl notice setup --smtp-user carillon --smtp-password-file password.txt
         clusterctl notice setup --allow hooks.slack.com
+        clusterctl notice setup --mail-domain example.org
+        clusterctl notice setup --heartbeat-url https://monitor.example.org/ping/carillon
       """, aliases: ["settings"])
 
   static let passwordSecret = "notices/smtp-password"
@@ -145,10 +159,11 @@ extension NoticeSettings {
   fileprivate var lines: [String] {
     let authorities = UInt64(trustedCertificates.ranges(of: "-----BEGIN").count)
     let server = smtpUrl + (allowPlaintext ? ", without TLS" : "")
-    return ["notice settings   version \(version)"]
+    return ["notification settings   version \(version)"]
       + FieldLine.all([
         "mail server": smtpUrl.isEmpty ? "none: mail waits" : server,
         "from": sender,
+        "mail domain": mailDomain,
         "login": smtpUser.isEmpty ? "" : "\(smtpUser), with the secret \(smtpPasswordSecret)",
         "webhooks to": allowedHosts.isEmpty ? "no host" : allowedHosts.joined(separator: ", "),
         "proxy": proxy,
@@ -156,6 +171,15 @@ extension NoticeSettings {
         "links to": consoleUrl.isEmpty ? "the leader's console" : consoleUrl,
         "digest": digestWindow.map { SpanText.exact($0) } ?? "",
         "timeout": timeout.map { SpanText.exact($0) } ?? "",
+        "heartbeat": heartbeatTarget.isEmpty
+          ? "" : "\(heartbeatTarget), every \(SpanText.exact(heartbeatInterval ?? .minutes(1)))",
+        "last beat": heartbeatTarget.isEmpty ? "" : heartbeatStatus,
       ])
+  }
+
+  private var heartbeatStatus: String {
+    let success = heartbeatSuccessTime.map { "delivered at \(TimeText.utc($0))" }
+    guard !heartbeatError.isEmpty else { return success ?? "not sent yet" }
+    return "failed: \(heartbeatError)" + (success.map { "; last \($0)" } ?? "")
   }
 }

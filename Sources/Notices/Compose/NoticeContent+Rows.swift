@@ -1,0 +1,29 @@
+internal import Units
+
+/// A notification as plain text, for mail and templates.
+extension NoticeContent {
+  private static let labelWidth = 13
+
+  /// Its line in a digest.
+  var listLine: String { "\(shownTime)  \(headline)\(error.isEmpty ? "" : ": \(shortError)")" }
+
+  /// A labelled row for each fact that it has, the most important first.
+  var rows: [String] {
+    func name(_ text: String) -> String { PlainText.line(text, maxBytes: Self.maxNameBytes) }
+    let facts = [
+      ("Job", name(job)), (isFailure ? "Error" : "Detail", shownError),
+      ("Status", PlainText.lines(status)), ("Next step", PlainText.lines(nextStep)),
+      ("Time", shownTime), ("Host", name(host)),
+      ("User", user.isEmpty && !command.isEmpty ? "(the worker's default)" : name(user)),
+      ("Description", shownDescription), ("Command", shownCommand), ("Handler", name(handler)),
+      ("Execution", name(execution)),
+    ]
+    return facts.filter { !$1.isEmpty }.map { Self.row($0, $1) }
+  }
+
+  /// The indentation keeps a job's output from passing for a row.
+  static func row(_ label: String, _ value: String) -> String {
+    "\(label):" + String(repeating: " ", count: labelWidth - label.count - 1)
+      + PlainText.continued(value, indent: labelWidth)
+  }
+}

@@ -1,0 +1,126 @@
+internal import GRPC
+internal import Masking
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// Adds to a planned message what apply cannot read or compute: logs, and the jobs' masked definitions.
+/// Whatever cannot be read, as after retention, is left out and does not hold the message back.
+final class NoticeDetails {
+  private static let maxCommandBytes = 2_048
+  private static let maxDescriptionBytes = 512
+
+  private let node: Node
+  private var command: SealNoticesCommand
+  /// By the name of the job, the version of its definition that ran.
+  private var versions: [String: UInt64] = [:]
+
+  init(_ plan: SealNoticesCommand, at node: Node) {
+    self.node = node
+    command = plan
+    if command.consoleURL.isEmpty { command.consoleURL = node.consoleURL }
+  }
+
+  func gather(from index: Int = 0, then done: @escaping (SealNoticesCommand) -> Void) {
+    guard index < command.details.count else { return describeJobs(then: done) }
+    let request = GetExecutionRequest(
+      execution: command.details[index].execution, omitPayload: true)
+    node.query(Query(.getExecution, request.encoded()), .stale, for: nil) { [self] answer in
+      if let execution = try? Execution(decoding: answer.result.get()) {
+        versions[execution.job] = execution.jobVersion
+      }
+      readLog(at: index) { [self] in gather(from: index + 1, then: done) }
+    }
+  }
+
+  // MARK: Logs
+
+  private func readLog(at index: Int, then done: @escaping () -> Void) {
+    let detail = command.details[index]
+    // The outputs in a digest share the limit.
+    let maxBytes =
+      LogExcerpt.maxOutputBytes / max(1, command.details.count { $0.logPart == .output })
+    func finish(_ excerpt: @escaping @Sendable () -> LogExcerpt) {
+      node.runInBackground(excerpt) { [self] excerpt in
+        command.details[index].log = excerpt.text
+        command.details[index].logPart = node.machineVersion >= .health ? excerpt.part : .end
+        done()
+      }
+    }
+    read(detail, tail: true) { [self] tail in
+      guard detail.logPart == .output else { return finish { LogExcerpt(endOf: tail.logPage) } }
+      read(detail, tail: false) { head in
+        finish {
+          LogExcerpt(
+            head: head.logPage, tail: tail.logPage, of: detail.execution, maxBytes: maxBytes)
+        }
+      }
+    }
+  }
+
+  private func read(
+    _ detail: SealNoticesCommand.Detail, tail: Bool, then done: @escaping (NodeAnswer) -> Void
+  ) {
+    // A page is a number of chunks, each of which has at least one line.
+    let request = ListLogsRequest(
+      execution: detail.execution, attempt: detail.attempt,
+      pageSize: detail.logPart == .output ? 1_000 : UInt32(LogExcerpt.maxEndLines), tail: tail)
+    node.query(Query(.listLogs, request.encoded()), .stale, for: nil) { done($0) }
+  }
+
+  // MARK: Definitions
+
+  private struct Definition: Sendable {
+    var detail: SealNoticesCommand.JobDetail
+    var job: Job
+    var secrets: [Bytes]
+  }
+
+  private func describeJobs(then done: @escaping (SealNoticesCommand) -> Void) {
+    let definitions = command.jobs.compactMap(definition(for:))
+    node.runInBackground {
+      definitions.map(NoticeDetails.masked)
+    } then: { [self] in
+      command.jobs = $0
+      done(command)
+    }
+  }
+
+  /// Nil if the job has been deleted.
+  private func definition(for planned: SealNoticesCommand.JobDetail) -> Definition? {
+    guard
+      let current = node.readMachine({ $0.definitionForNotice(ofJob: planned.job, version: nil) })
+    else { return nil }
+    let ran = versions[current.name]
+    let job =
+      node.readMachine { $0.definitionForNotice(ofJob: planned.job, version: ran) } ?? current
+    var detail = planned
+    detail.isEdited = ran != nil && ran != job.version
+    let secrets = job.secrets.compactMap { try? node.openSecret(named: $0.name) }
+    return Definition(detail: detail, job: job, secrets: secrets)
+  }
+
+  /// The default patterns apply even if the job has turned them off for its log, since a message leaves
+  /// the cluster. A text is masked before it is cut, so that the cut cannot hide a secret from the
+  /// masker.
+  private static func masked(_ definition: Definition) -> SealNoticesCommand.JobDetail {
+    let job = definition.job
+    let masker = Masker(secrets: definition.secrets, rules: job.masking?.rules ?? [])
+    func shown(_ text: String, maxBytes: Int) -> String {
+      let masked = masker.mask(text)
+      return masked.utf8.count <= maxBytes ? masked : masked.prefix(bytes: maxBytes) + "..."
+    }
+    var detail = definition.detail
+    detail.command = shown(job.command, maxBytes: maxCommandBytes)
+    detail.description = shown(job.description, maxBytes: maxDescriptionBytes)
+    (detail.handler, detail.user, detail.zone) = (job.handler, job.user, job.zone)
+    return detail
+  }
+}
+
+extension NodeAnswer {
+  fileprivate var logPage: ListLogsResponse {
+    (try? ListLogsResponse(decoding: result.get())) ?? ListLogsResponse()
+  }
+}

@@ -1,0 +1,174 @@
+import Messages
+import TestKit
+import Testing
+import Units
+
+@testable import StateMachine
+
+/// Messages that a receiver rejects, and notifications that get a message of their own.
+@Suite struct RejectedNoticeTests {
+  private static let pager = #"{"a": "{{action}}"}"#
+
+  private func reject(_ message: OutgoingNotices, _ node: inout SingleNode) {
+    var command = SettleNoticesCommand(message)
+    (command.error, command.isRejected) = ("554 no", true)
+    // The second is a repeat, which must not count as the rejection of the short form.
+    for _ in 0..<2 { node.propose(.settleNotices, command.encoded()) }
+  }
+
+  private func setAside(_ node: inout SingleNode) throws {
+    for isShortened in [false, true] {
+      let sealed = node.sealMessage()
+      let message = try #require(sealed)
+      #expect(message.isShortened == isShortened)
+      reject(message, &node)
+      try node.continueReloaded()
+    }
+  }
+
+  private func retry(_ node: inout SingleNode) {
+    node.send(
+      .updateNoticeSettings, UpdateNoticeSettingsRequest(settings: node.machine.noticeSettings))
+  }
+
+  private func states(_ node: SingleNode) -> [JobNotice.State] { node.listedNotices().map(\.state) }
+
+  @Test func aRejectedMessageStaysUndeliveredUntilItIsSuperseded() throws {
+    var node = SingleNode.notifying()
+    node.job("b", notify: NotifyPolicy(to: [SingleNode.ops]))
+    node.runOnce(succeeds: false)
+    try setAside(&node)
+    node.runOnce("b", succeeds: false)
+    node.idle(for: .minutes(5))
+    #expect(node.deliverMessages().flatMap(\.notices).map(\.job) == ["b"])
+    let undelivered = node.query(.listNotices, ListNoticesRequest(undelivered: true))
+      .message(ListNoticesResponse.self)?.notices
+    #expect(undelivered?.map(\.lastError) == ["554 no"])
+    let figures = node.machine.noticeFigures
+    #expect(figures.undelivered == 1 && figures.blocked.map(\.reason) == ["554 no"])
+
+    // A retry must not send the failure after the recovery that is under way.
+    node.runOnce(succeeds: true)
+    _ = node.sealMessage()
+    retry(&node)
+    #expect(node.deliverMessages().flatMap(\.notices).map(\.kind) == [.recovered])
+    #expect(states(node) == [.superseded, .delivered, .delivered])
+    #expect(node.machine.noticeFigures.undelivered == 0)
+    try node.continueReloaded()
+  }
+
+  @Test func aRetrySendsRejectedNotificationsInFullAndInOrder() throws {
+    var node = SingleNode.notifying()
+    node.runOnce(succeeds: false)
+    try setAside(&node)
+    node.runOnce(succeeds: true)
+    retry(&node)
+    try node.continueReloaded()
+    let message = node.sealMessage()
+    #expect(message?.isShortened == false && message?.notices.map(\.kind) == [.failed, .recovered])
+  }
+
+  @Test func discardingTheRejectedKeepsLaterNotifications() throws {
+    var node = SingleNode.notifying()
+    node.runOnce(succeeds: false)
+    try setAside(&node)
+    node.runOnce(succeeds: true)
+    node.send(.discardNotices, DiscardNoticesRequest(recipient: SingleNode.ops, rejectedOnly: true))
+    #expect(states(node) == [.discarded, .waiting])
+    try node.continueReloaded()
+  }
+
+  @Test func aDigestIsBrokenUpWhenItsChannelBecomesAPager() throws {
+    var node = SingleNode.notifying { $0.to = ["hook"] }
+    var channel = NoticeChannel(name: "hook", url: "https://h")
+    node.createChannel(channel)
+    for succeeds in [false, true] { node.runOnce(succeeds: succeeds) }
+    let sealed = node.sealMessage(for: "hook")
+    #expect(sealed?.notices.count == 2)
+    channel.bodyTemplate = Self.pager
+    node.send(.updateNoticeChannel, UpdateNoticeChannelRequest(channel: channel))
+    try node.continueReloaded()
+    for kind in [NotifyPolicy.Kind.failed, .recovered] {
+      #expect(node.deliverMessages().map { $0.notices.map(\.kind) } == [[kind]])
+    }
+  }
+
+  @Test func aNameWithoutAChannelWaitsForTheMailDomain() {
+    var node = SingleNode.notifying { $0.to = ["root"] }
+    node.runOnce(succeeds: false)
+    node.idle(for: .minutes(5))
+    #expect(node.deliverMessages().isEmpty)
+    #expect(node.listedNotices().first?.lastError.contains("--mail-domain") == true)
+    node.send(
+      .updateNoticeSettings,
+      UpdateNoticeSettingsRequest(
+        settings: NoticeSettings(mailDomain: "example.org"), updateMask: ["mail_domain"]))
+    #expect(node.deliverMessages().map(\.seal.recipient) == ["root"])
+  }
+
+  @Test func theResultOfAHeartbeatBelongsToItsURL() throws {
+    var node = SingleNode()
+    func set(_ url: String) {
+      node.send(
+        .updateNoticeSettings, UpdateNoticeSettingsRequest(settings: .init(heartbeatUrl: url)))
+    }
+    set("https://a")
+    let failure = RecordHeartbeatCommand(settingsVersion: 2, error: "404").encoded()
+    node.propose(.recordHeartbeat, failure)
+    try node.continueReloaded()
+    #expect(node.machine.noticeFigures.heartbeatError == "404")
+    set("https://b")
+    node.propose(.recordHeartbeat, failure)
+    #expect(node.machine.noticeFigures.heartbeatError == "")
+  }
+
+  /// One job's outputs are folded beyond 100, and those of many jobs leave capacity for alerts.
+  @Test(arguments: [(1, 150, 100), (2_100, 2_100, 1_501)])
+  func outputIsFoldedOnlyInALongBacklog(jobs: Int, runs: Int, kept: Int) {
+    var (table, output) = (OutboxTable(), ApplyOutput())
+    for run in 0..<runs {
+      let notice = JobNotice(kind: .output, count: 1, execution: "\(run)", jobId: "\(run % jobs)")
+      table.add(notice, for: "r", at: .epoch, &output)
+      output.removeAll()
+    }
+    #expect(table.undeliveredCount == kept)
+    #expect(table.notices.values.reduce(0) { $0 + Int($1.count) } == runs)
+    table.add(JobNotice(kind: .failed, count: 1, jobId: "late"), for: "r", at: .epoch, &output)
+    table.seal(
+      SealNoticesCommand(recipient: "r"), id: "m", at: .epoch, window: .minutes(1),
+      isSeparate: false, &output)
+    #expect(table.notices.values.filter { $0.state == .sending }.map(\.jobId) == ["late"])
+  }
+
+  /// Whatever is rejected, retried or reloaded, no notification is lost, and a pager never gets an older
+  /// state after a newer one.
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8))
+  func rejectionsLoseNothingAndKeepTheOrder(seed: UInt64) throws {
+    var random = SeededGenerator(seed: seed)
+    var node = SingleNode.notifying { $0.to = ["pager"] }
+    node.createChannel(NoticeChannel(name: "pager", url: "https://h", bodyTemplate: Self.pager))
+    var (changes, received) = (0, [JobNotice]())
+    for step in 0..<200 {
+      let choice = step < 180 ? random.below(8) : step == 181 ? 2 : 4
+      switch choice {
+      case 0, 1:
+        node.runOnce(succeeds: changes % 2 == 1)
+        changes += 1
+      case 2: retry(&node)
+      case 3: try node.continueReloaded()
+      default:
+        guard let message = node.sealMessage(for: "pager") else { continue }
+        guard choice == 4 else {
+          reject(message, &node)
+          continue
+        }
+        received += message.notices
+        node.settleMessage(message)
+      }
+    }
+    #expect(received.map(\.id) == received.map(\.id).sorted())
+    #expect(received.last?.kind == (changes % 2 == 1 ? .failed : .recovered))
+    #expect(node.listedNotices().reduce(0) { $0 + Int($1.count) } == changes)
+    #expect(node.machine.noticeFigures.undelivered == 0)
+  }
+}
