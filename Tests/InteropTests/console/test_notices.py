@@ -43,5 +43,7 @@ class Notices(ConsoleTest):
         self.site.post("/jobs", name="idle", handler="idle", notify=notify)
         self.open("/notices?undelivered=true")
         self.sees("no-success", "Not delivered to opps@example.org")
+        self.press("Send again…", "Send again")
+        self.is_told("being sent again")
         self.press("Discard…", "Discard")
-        self.is_told("1 notice discarded")
+        self.is_told("1 notification discarded")

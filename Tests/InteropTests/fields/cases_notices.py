@@ -3,7 +3,7 @@
 from .cases import CASES, STALE, Acts, Guards, Shown, Tested, method, pages, under, values
 
 URL = "http://127.0.0.1:9/hook"
-KINDS = "FAILED RECOVERED RAN_TOO_LONG DID_NOT_START NO_SUCCESS APPROVAL_WANTED"
+KINDS = "FAILED RECOVERED RAN_TOO_LONG DID_NOT_START NO_SUCCESS APPROVAL_WANTED OUTPUT WORKER_LOST"
 LOGIN = {"smtp_user": "u", "smtp_password_secret": "s"}
 
 
@@ -53,6 +53,10 @@ SETTINGS = {
     "trusted_certificates": Guards("no PEM"),
     "proxy": Guards("no URL"),
     "timeout": Shown("5s"),
+    "mail_domain": Guards("@example.org"),
+    "heartbeat_url": Guards("no URL"),
+    "heartbeat_url_secret": Shown("s"),
+    "heartbeat_interval": Shown("5s"),
 }
 CHANNEL = (
     {
@@ -62,6 +66,10 @@ CHANNEL = (
         "url": Acts(),
         "url_secret": Acts("s", given={"url": ""}),
         "signing_secret": Shown("s"),
+        "headers": Shown({"A": "b"}),
+        "header_secrets": Shown({"A": "s"}),
+        "body_template": Guards("no JSON"),
+        "separate": Shown(True),
         "all_jobs": Shown(True),
         "modules": Shown(["m"]),
     }
@@ -72,6 +80,7 @@ TROUBLES = "StateMachineTests/TroubleTests.swift:"
 NOTIFY = {
     "to": Acts(["no-channel"]),
     "longer_than": Tested(TROUBLES + "restartDoesNotRepeatAnOverrun"),
+    "remind_every": Shown("3600s"),
     "start_within": Tested("InteropTests/notices/test_delivery.py:test_the_other_kinds"),
     "success_within": Tested(TROUBLES + "editsDoNotPutOffNoSuccess"),
 } | values("on", Shown(given={"longer_than": "3600s", "success_within": "3600s"}), KINDS)
@@ -119,7 +128,7 @@ method(
     | {"job": Acts("none"), "recipient": Acts(lambda w: w.name), "undelivered": Acts(True)},
     reads=True,
 )
-method("DiscardNotices", waiting, {"recipient": Acts()})
+method("DiscardNotices", waiting, {"recipient": Acts(), "rejected_only": Acts(True)})
 method(
     "TestNotice",
     lambda w: {},

@@ -47,10 +47,12 @@ class Mail:
 
 
 class MailServer:
-    """`refusals` has replies by address. It never answers the command in `hangs_at`."""
+    """`refusals` has replies by address. It never answers the command in `hangs_at`, and rejects
+    each mail that contains the text `rejects`."""
 
     def __init__(self, password=None, **options):
         self.mails, self.logins, self.refusals, self.hangs_at = [], [], {}, None
+        self.rejects, self.rejected = None, []
         self.port, self.password = free_port(), password
         if password:
             options |= {"authenticator": self.authenticate, "auth_require_tls": False}
@@ -80,7 +82,11 @@ class MailServer:
 
     async def handle_DATA(self, server, session, envelope):
         await self.pause("DATA")
-        self.mails.append(Mail(envelope, bool(server.transport.get_extra_info("ssl_object"))))
+        mail = Mail(envelope, bool(server.transport.get_extra_info("ssl_object")))
+        if self.rejects and self.rejects in mail.subject + mail.text:
+            self.rejected.append(mail)
+            return "554 5.7.1 rejected for its content"
+        self.mails.append(mail)
         return "250 OK"
 
     async def handle_QUIT(self, server, session, envelope):
@@ -94,6 +100,7 @@ class Request:
     headers: Message
     body: bytes
     status: int | None
+    method: str
 
     @property
     def json(self):
@@ -108,7 +115,9 @@ class HookHandler(BaseHTTPRequestHandler):
     def do_POST(self):
         server, status = self.server, self.server.status
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        server.requests.append(Request(self.path, self.headers, body, status))
+        if server.max_bytes is not None and len(body) > server.max_bytes:
+            status = 413
+        server.requests.append(Request(self.path, self.headers, body, status, self.command))
         if status is None:
             server.stopped.wait()
             return
@@ -133,7 +142,7 @@ class HookServer(ThreadingHTTPServer):
     def __init__(self, status=200, tls=None):
         super().__init__(("127.0.0.1", 0), HookHandler)
         self.status, self.headers, self.body = status, {}, []
-        self.requests, self.stopped = [], threading.Event()
+        self.requests, self.stopped, self.max_bytes = [], threading.Event(), None
         self.port = self.server_address[1]
         self.url = f"http://127.0.0.1:{self.port}/in/T0PSECRET"
         if tls:

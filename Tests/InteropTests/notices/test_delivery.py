@@ -23,16 +23,20 @@ class Delivery(NoticeCase):
         script.chmod(0o755)
         self.ctl(
             f"job create backup --command '{script} --full' --schedule '0 2 * * *' "
+            "--zone Asia/Kolkata --description 'The nightly dump' "
             "--on host=db1 --notify ops@example.org"
         )
         self.ctl("job update backup --retries 0")
         execution = self.execute("backup")
         self.delivered("job=backup")
         (mail,) = self.mail.mails
-        self.assertEqual(mail.subject, "[carillon] backup failed on db1")
+        self.assertEqual(mail.subject, f"[carillon] backup failed on db1: {script} --full")
         self.assertEqual((mail.recipients, mail.headers["Bcc"]), (["ops@example.org"], None))
         self.assertEqual(mail.headers["Auto-Submitted"], "auto-generated")
-        self.assertRegex(mail.text, r"Error: .*\b3\b")
+        self.assertRegex(mail.text, r"Error: +exit code 3\n")
+        self.assertRegex(mail.text, r"Time: .* \+05:30 \(Asia/Kolkata\)\n")
+        self.assertRegex(mail.text, f"Next step: .*clusterctl execution logs {execution}")
+        self.assertRegex(mail.text, r"Description: The nightly dump\n")
         for text in ["mode --full", "password=", "\n    .\n", "Größe", "0" * 1199 + "7"]:
             self.assertIn(text, mail.text)
         self.assertNotIn("hunter2", mail.text)
@@ -58,9 +62,9 @@ class Delivery(NoticeCase):
         notices = {one["job"]: one for request in server.requests for one in request.notices}
         for job, kind, host, words in [
             ("stuck", "failed", "db1", "timeout"),
-            ("long", "ran_too_long", "db1", "after 1s"),
+            ("long", "ran_too_long", "db1", "more than 1s"),
             ("late", "did_not_start", "", "db9"),
-            ("stale", "no_success", "", "every 1s"),
+            ("stale", "no_success", "", "more than 1s"),
         ]:
             self.assertEqual((notices[job]["kind"], notices[job]["host"]), (kind, host))
             self.assertIn(words, notices[job]["error"])
@@ -79,7 +83,7 @@ class Delivery(NoticeCase):
         self.delivered("recipient=storm@example.org", 25)
         self.delivered("recipient=chat", 25)
         (mail,), (request,) = self.mail.mails, slack.requests
-        self.assertEqual(mail.subject, "[carillon] 25 notices: 25 failed")
+        self.assertEqual(mail.subject, "[carillon] 25 notifications: 25 failed")
         self.assertEqual(set(re.findall(r"storm-\d+", mail.text)), set(jobs))
         self.assertIn(mail.subject, request.json["text"])
 
@@ -104,7 +108,7 @@ class Delivery(NoticeCase):
         self.assertIn("status 503", logs)
         self.assertNotIn("T0PSECRET", said + logs)
 
-        self.ctl("notice discard opps@example.org --yes", "1 notice")
+        self.ctl("notice discard opps@example.org --yes", "1 notification")
         del self.mail.refusals["grey@example.org"]
         for server in servers.values():
             server.status = 200

@@ -148,5 +148,11 @@ class Webhooks(NoticeCase):
         self.assertEqual(statuses, [401, 204, 204])
         self.ctl("secret set pager/key", given="another key")
         self.refused("notice test pager", "status 401")
+        # The library also decodes a secret that lacks the prefix.
+        self.ctl("secret set pager/key", given=secret.removeprefix("whsec_"))
+        self.ctl(f"notice channel update pager --url {server.url}")
+        self.ctl("notice test pager")
+        last = server.requests[-1]
+        Webhook(secret.removeprefix("whsec_")).verify(last.body, dict(last.headers))
         receiver.kill()
-        self.assertEqual(receiver.stdout.read(), "Test notice\n" * 2)
+        self.assertEqual(receiver.stdout.read(), "Test notification\n" * 2)

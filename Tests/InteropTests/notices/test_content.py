@@ -1,0 +1,99 @@
+"""What messages say, and what happens when a receiver rejects one."""
+
+import re
+
+from nodes import eventually
+from notice_case import NoticeCase
+
+
+class Content(NoticeCase):
+    def states(self, query):
+        return sorted((one["job"], one["state"]) for one in self.notices(query))
+
+    def test_a_rejected_message_blocks_no_later_one(self):
+        hook, to = self.hook("small"), "picky@example.org"
+        self.mail.rejects, hook.max_bytes = "spam", 2000
+        self.run_job(
+            "crawl", "printf '%03000d\\n' 7; echo spam >&2; exit 2", f"--notify {to},small"
+        )
+        self.delivered("job=crawl", 2)
+        self.assertTrue(all(one["shortened"] for one in self.notices("job=crawl")))
+        (full,), (short,) = self.mail.rejected, self.mail.mails
+        self.assertRegex(full.text, r"Error: +exit code 2: spam\n")
+        self.assertRegex(short.text, r"(?s)exit code 2\n.*rejected.*clusterctl execution logs")
+        self.assertNotEqual(full.headers["Message-ID"], short.headers["Message-ID"])
+        self.assertEqual([request.status for request in hook.requests], [413, 200])
+
+        # The short form still has the job's name.
+        self.run_job("spam", "exit 1", f"--notify {to}")
+        eventually("it is set aside", lambda: self.states("job=spam") == [("spam", "REJECTED")])
+        self.run_job("later", "exit 1", f"--notify {to}")
+        self.delivered("job=later")
+        self.assertEqual(self.states(f"recipient={to}&undelivered=true"), [("spam", "REJECTED")])
+        self.assertEqual(len(self.mail.rejected), 3)
+        self.ctl("notice list --undelivered", "554 5.7.1")
+        self.mail.rejects = None
+        self.ctl("notice retry")
+        self.delivered("job=spam")
+
+    def test_skipped_runs_are_explained_and_repeated(self):
+        self.ctl(
+            "job create hung --command 'sleep 600' --schedule '* * * * * *' "
+            "--notify hung@example.org --notify-remind-every 1s"
+        )
+        self.addCleanup(self.ctl, "notice discard hung@example.org --yes")
+        self.addCleanup(self.ctl, "job delete hung --yes --live cancel")
+        eventually("a reminder", lambda: len(self.mail.mails) > 1, 60)
+        first, second = self.mail.mails[:2]
+        self.assertRegex(first.subject, r"^\[carillon\] hung did not start.*: sleep 600$")
+        self.assertRegex(first.text, r"Detail: .*skipped because an earlier run had not finished")
+        self.assertRegex(first.text, r"Next step: .*clusterctl execution cancel")
+        self.assertIn("Reminder: hung did not start", second.subject)
+
+    def test_root_gets_a_domain_and_no_secret(self):
+        self.ctl("secret set dump/key", given="opensesame")
+        self.ctl(
+            "job create dump --command 'PGPASSWORD=hunter2 false opensesame pin-1234' "
+            r"--secret dump/key --mask 'pin-\d+' --no-mask-defaults --notify root",
+            "--mail-domain",
+        )
+        self.execute("dump")
+        eventually("it waits", lambda: self.notices("job=dump"))
+        self.assertIn("--mail-domain", self.notices("job=dump")[0]["lastError"])
+        self.refused("notice setup --mail-domain @example.org", "invalid mail domain")
+        self.ctl("notice setup --mail-domain example.org")
+        self.delivered("job=dump")
+        (mail,) = self.mail.mails
+        self.assertEqual(mail.recipients, ["root@example.org"])
+        self.assertEqual(
+            mail.subject, "[carillon] dump failed on db1: PGPASSWORD=*** false *** ***"
+        )
+        self.assertNotRegex(mail.text, "hunter2|opensesame|1234\\b")
+        self.assertRegex(mail.text, r"User: +\S")
+
+    def test_each_output_is_mailed_whole_or_says_what_is_left_out(self):
+        flags = "--notify out@example.org --notify-on output"
+        # Without a mail server, all of them wait together.
+        self.ctl("notice setup --smtp ''")
+        runs = [self.run_job("chatty", "seq 5000", flags), self.execute("chatty")]
+        self.run_job("flood", "seq 100000", flags)
+        self.run_job("broken", "seq 300; exit 2", flags)
+        self.execute("broken")
+        eventually("five wait", lambda: len(self.notices("recipient=out@example.org")) == 5, 60)
+        self.ctl(f"notice setup --smtp smtp://127.0.0.1:{self.mail.port}")
+        self.delivered("recipient=out@example.org", 5)
+
+        def output(text):
+            (mail,) = [one for one in self.mail.mails if text in one.text]
+            return [line.strip() for line in mail.text.split("The output:\n\n")[1].splitlines()]
+
+        for run in runs:
+            self.assertEqual(output(run), [str(number) for number in range(1, 5001)])
+        for headline in ["broken failed on", "broken failed and wrote output on"]:
+            self.assertEqual(len(output(headline)), 300)
+        lines = output("flood wrote output on db1")
+        (gap,) = [line for line in lines if not line.isdigit()]
+        self.assertEqual((lines[0], lines[-1]), ("1", "100000"))
+        shown = sum(len(line) + 1 for line in lines if line.isdigit())
+        written = sum(len(str(number)) + 1 for number in range(1, 100001))
+        self.assertEqual(shown + int(re.match(r"\[(\d+) bytes are left out", gap)[1]), written)
