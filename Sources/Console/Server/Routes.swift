@@ -86,6 +86,7 @@ enum Routes {
     ("consumers/*/pause", .form(ConsumerForms.pause)),
     ("consumers/*/resume", .form(ConsumerForms.resume)),
     ("consumers/*/seek", .form(ConsumerForms.seek)),
+    ("consumers/*/skip", .form(ConsumerForms.skip)),
     ("consumers/*/requeue", .form(ConsumerForms.requeue)),
     ("consumers/*/discard", .form(ConsumerForms.discard)),
     ("notices", .page(NoticePages.list)),

@@ -10,8 +10,15 @@ struct ConsumerDefinition: Sendable {
 
   static let maxInFlight: UInt32 = 10_000
   static let maxSpan = Timeout.hours(24)
+  static let defaultLaggingAfter = Timeout.minutes(10)
+  static let maxLaggingAfter = Timeout.hours(24 * 366)
 
   var isPaused: Bool { message.pause != nil }
+
+  /// The default is not stored, because consumers of earlier machine versions do not have it.
+  var laggingAfter: Timeout {
+    message.laggingAfter.flatMap { $0 > .zero ? $0 : nil } ?? ConsumerDefinition.defaultLaggingAfter
+  }
 
   var backoff: Backoff {
     var backoff = Backoff()
@@ -47,6 +54,8 @@ struct ConsumerDefinition: Sendable {
     ] {
       _ = try Bounds.check(span: span, "consumer.\(field)", ConsumerDefinition.maxSpan)
     }
+    _ = try Bounds.check(
+      span: given.laggingAfter, "consumer.lagging_after", ConsumerDefinition.maxLaggingAfter)
     try AttemptCheck.check(
       given.backoff?.multiplierPermille ?? 0, in: AttemptCheck.multipliers,
       "consumer.backoff.multiplier_permille")
@@ -99,12 +108,14 @@ struct ConsumerDefinition: Sendable {
   ]
 
   /// Copies the fields that the mask names, or all that users can set.
-  static func merge(_ new: Consumer, into old: Consumer, mask: [String]) throws(Refusal) -> Consumer
+  static func merge(_ new: Consumer, into old: Consumer, mask: [String], version: UInt32)
+    throws(Refusal) -> Consumer
   {
+    let writable = writableFields + (version >= .health ? ["lagging_after"] : [])
     var merged = old
     var (filter, backoff) = (old.filter ?? EventFilter(), old.backoff ?? RetryPolicy())
     let (newFilter, newBackoff) = (new.filter ?? EventFilter(), new.backoff ?? RetryPolicy())
-    for path in mask.isEmpty ? writableFields : mask {
+    for path in mask.isEmpty ? writable : mask {
       switch path {
       case "mode": merged.mode = new.mode
       case "filter": filter = newFilter
@@ -127,6 +138,7 @@ struct ConsumerDefinition: Sendable {
       case "coalesce": merged.coalesce = new.coalesce
       case "reenter": merged.reenter = new.reenter
       case "labels": merged.labels = new.labels
+      case "lagging_after" where version >= .health: merged.laggingAfter = new.laggingAfter
       default: throw .notUpdatable(.consumer, path: path)
       }
     }

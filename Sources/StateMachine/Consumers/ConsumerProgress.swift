@@ -21,6 +21,8 @@ struct ConsumerProgress: Hashable, Sendable {
   var lost: UInt64 = 0
   /// What the next client is told.
   var gap = ConsumerGap()
+  /// When the latest delivery began. It is recorded from machine version 10 on.
+  var lastDelivery: Instant?
 
   init() {}
 
@@ -66,6 +68,7 @@ struct ConsumerProgress: Hashable, Sendable {
     }
     record.time(backlogTime)
     gap.write(to: &record)
+    if let lastDelivery { record.time(lastDelivery) }
     return record.bytes
   }
 
@@ -78,6 +81,7 @@ struct ConsumerProgress: Hashable, Sendable {
     (coalesced, lost) = (record.number(), record.number())
     backlogTime = record.time()
     gap = ConsumerGap(from: &record)
+    if !record.isAtEnd { lastDelivery = record.time() }
     if record.isDamaged { return nil }
   }
 }

@@ -82,9 +82,11 @@ struct ConsumerState: StoredResource {
     output.delete(key(of: item))
   }
 
+  /// - Parameter time: nil under machine versions that do not record it.
   mutating func beginDelivery(
-    of item: inout PendingEvent, at index: LogIndex, _ output: inout ApplyOutput
+    of item: inout PendingEvent, at index: LogIndex, time: Instant?, _ output: inout ApplyOutput
   ) {
+    progress.lastDelivery = time
     if item.deliveries > 0 { progress.redeliveries += 1 }
     item.deliveries = min(item.deliveries, .max - 1) + 1
     item.phase = .inFlight

@@ -1,7 +1,7 @@
 import Messages
 public import Units
 
-/// What metrics say about a consumer.
+/// What metrics and alerts say about a consumer.
 public struct ConsumerFigures: Hashable, Sendable {
   public var name = ""
   public var lag: UInt64 = 0
@@ -13,8 +13,18 @@ public struct ConsumerFigures: Hashable, Sendable {
   public var isPaused = false
   public var oldestPending: Instant?
   public var cutTime: Instant?
+  public var lastDelivery: Instant?
+  /// The job that handles its events; empty if clients fetch them.
+  public var job = ""
+  public var laggingAfter = ConsumerDefinition.defaultLaggingAfter
 
   public init() {}
+
+  /// Lagging goes by age, because a count says nothing without the consumer's rate. A pause is somebody's
+  /// decision, and raises no alert.
+  public func isLagging(at now: Instant) -> Bool {
+    !isPaused && oldestPending.map { now - $0 > laggingAfter } == true
+  }
 }
 
 extension Rendering {
@@ -34,6 +44,7 @@ extension Rendering {
     message.redeliveries = figures.redeliveries
     message.coalesced = state.progress.coalesced
     message.lost = figures.lost
+    message.lastDeliveryTime = figures.lastDelivery
     message.waiting = machine.waiting(state)?.rawValue ?? ""
     return message
   }
@@ -65,6 +76,9 @@ extension StateMachine {
     figures.redeliveries = progress.redeliveries
     figures.lost = progress.lost
     figures.isPaused = consumer.definition.isPaused
+    figures.lastDelivery = progress.lastDelivery
+    figures.job = consumer.definition.message.job
+    figures.laggingAfter = consumer.definition.laggingAfter
     // Replayed events are old by their nature, and would raise an alarm at once.
     figures.oldestPending =
       window.inOrder.first.flatMap { window[$0]?.event.time }
@@ -92,11 +106,14 @@ extension StateMachine {
   }
 
   /// Also counts the events since the leader's last count.
-  func getConsumer(_ request: GetConsumerRequest, _ visibility: Visibility) -> QueryStep {
+  func getConsumer(_ request: GetConsumerRequest, _ visibility: Visibility, now: Instant)
+    -> QueryStep
+  {
     guard let index = shownConsumer(request.consumer, visibility) else {
       return .refused(.notFound(.consumer, name: request.consumer))
     }
     let counted = Rendering.consumer(self, consumers[index])
+    let countedFigures = figures(of: consumers[index])
     let age = eventAge(of: consumers[index].definition.matcher)
     let scan = EventScan(
       consumers[index].progress.counted..<events.next, maxMatches: .max, maxBytes: .max,
@@ -108,11 +125,15 @@ extension StateMachine {
       if message.oldestPendingTime == nil, let oldest = scan.matches.first?.time {
         (message.oldestPendingTime, message.cutTime) = (oldest, age.map { oldest + $0 })
       }
+      var figures = countedFigures
+      figures.oldestPending = message.oldestPendingTime
+      message.lagging = figures.isLagging(at: now)
       return .answer(message.encoded())
     }
   }
 
-  func listConsumers(_ request: ListConsumersRequest, _ visibility: Visibility) throws(Failure)
+  func listConsumers(_ request: ListConsumersRequest, _ visibility: Visibility, now: Instant)
+    throws(Failure)
     -> QueryStep
   {
     let page = try Page(
@@ -120,12 +141,16 @@ extension StateMachine {
       fields: [
         "name", .init("mode", .oneOf(["STRICT", "KEYED", "FREE"])), "job", .init("paused", .flag),
         .init("lag", .number), .init("dead_letters", .number), .init("lost", .number), "creator",
-        .init("create_time", .time), "labels.",
+        .init("lagging", .flag), .init("create_time", .time), "labels.",
       ])
     let selected = page.select(
       consumers.resources.all, key: { $0.id.rawValue },
       isShown: { visibility.shows(name: $0.name) },
-      { Rendering.consumer(self, $0) },
+      { consumer in
+        var message = Rendering.consumer(self, consumer)
+        message.lagging = figures(of: consumer).isLagging(at: now)
+        return message
+      },
       { consumer, field in
         switch field {
         case "name": .text(consumer.name)
@@ -133,6 +158,7 @@ extension StateMachine {
         case "job": .text(consumer.definition.message.job)
         case "paused": .flag(consumer.definition.isPaused)
         case "lag": .number(consumer.lag)
+        case "lagging": .flag(figures(of: consumer).isLagging(at: now))
         case "dead_letters": .number(UInt64(consumer.deadLetters.count))
         case "lost": .number(consumer.progress.lost)
         case "creator": .text(consumer.definition.message.creator)

@@ -10,7 +10,8 @@ extension StateMachine {
     if let refusal = Names.refuse(given.name, "consumer.name") { throw refusal }
     var message = Consumer(name: given.name, version: 1)
     (message.createTime, message.updateTime, message.creator) = (time, time, command.principal)
-    let definition = try define(ConsumerDefinition.merge(given, into: message, mask: []))
+    let definition = try define(
+      ConsumerDefinition.merge(given, into: message, mask: [], version: version))
     var start = events.next
     switch given.start {
     case .startOffset(0), nil: break
@@ -35,7 +36,8 @@ extension StateMachine {
     let index = try consumers.resources.find(
       given.reference, field: "consumer.name", expecting: request.expectedVersion)
     let old = consumers[index].definition
-    let merged = try ConsumerDefinition.merge(given, into: old.message, mask: request.updateMask)
+    let merged = try ConsumerDefinition.merge(
+      given, into: old.message, mask: request.updateMask, version: version)
     if request.updateMask.isEmpty, given.start != nil {
       throw .notUpdatable(.consumer, path: "start")
     }

@@ -110,9 +110,10 @@ extension StateMachine {
       return getEventType(try GetEventTypeRequest(decoding: query.body), visibility)
     case .listEventTypes:
       return try listEventTypes(ListEventTypesRequest(decoding: query.body), visibility)
-    case .getConsumer: return getConsumer(try GetConsumerRequest(decoding: query.body), visibility)
+    case .getConsumer:
+      return getConsumer(try GetConsumerRequest(decoding: query.body), visibility, now: now)
     case .listConsumers:
-      return try listConsumers(ListConsumersRequest(decoding: query.body), visibility)
+      return try listConsumers(ListConsumersRequest(decoding: query.body), visibility, now: now)
     case .listDeadEvents:
       return try listDeadEvents(ListDeadLettersRequest(decoding: query.body), visibility)
     case .deliveryPlan: return planDelivery(try FetchRequest(decoding: query.body))

@@ -100,6 +100,7 @@ FORMS = [
     ("consumer-pause", "/consumers/cmdb/pause", "clusterctl consumer pause cmdb"),
     ("consumer-resume", "/consumers/billing/resume", "clusterctl consumer resume billing"),
     ("consumer-seek", "/consumers/cmdb/seek", "2 events behind"),
+    ("consumer-skip", "/consumers/cmdb/skip", "clusterctl consumer seek cmdb --to-end"),
     ("consumer-requeue", "/consumers/cmdb/requeue", "1 dead letter"),
     ("consumer-discard", "/consumers/cmdb/discard", "1 dead letter"),
     ("notice-settings", "/notices/-/settings", "clusterctl notice setup"),

@@ -161,6 +161,10 @@ def shown(w, _):
     return w.api("GetConsumer", consumer=w.name)
 
 
+def is_lagging(w):
+    return w.api("GetConsumer", consumer=w.name).get("lagging")
+
+
 STATE, DELIVERED = seeing(state), of_new_events(state)
 REJECTED, RETURNS = of_new_events(after_a_rejection), of_new_events(returns_at_once)
 GROWING = {"backoff": {"delay": "0.001s"}, "max_deliveries": 99, "mode": "STRICT"}
@@ -190,6 +194,7 @@ CONSUMER = NARROWING | {
     **values("backoff.on_lost", Guards(), "REPEAT FAIL"),
     "description": Shown("what for", then=shown),
     "labels": Shown(LABELS.value, then=shown),
+    "lagging_after": Acts("0.000001s", then=of_new_events(is_lagging)),
     "coalesce": Acts(True),
     "reenter": Acts(1, {"job": lambda w: w.job}, seeing(runs_in_a_circle)),
 }

@@ -83,6 +83,9 @@ extension Consumer: EditableResource {
     .number(
       "backoff.jitter_percent", \.backoff.orEmpty.jitterPercent, "retry-jitter", "Jitter in percent"
     ),
+    .span(
+      "lagging_after", \.laggingAfter, "lagging-after", "Lagging after",
+      hint: "The overview lists the consumer once a pending event is older. The default is 10m."),
     .flag("coalesce", \.coalesce, "coalesce", "Deliver only the newest waiting event of a key"),
     .number(
       "reenter", \.reenter, "reenter", "Returns of a chain",

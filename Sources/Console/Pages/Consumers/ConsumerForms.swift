@@ -30,11 +30,8 @@ enum ConsumerForms {
 
   static func seek(_ visit: Visit) async throws -> Form {
     let consumer = try await Consumer.find(visit)
-    let newest: ListEventsResponse? = try await visit.readIfServed(
-      Methods.EventService.listEvents, ListEventsRequest(pageSize: 1, omitPayloads: true))
-    let end = newest.map { " \($0.lastOffset + 1) skips all of them." } ?? ""
     let fields = [
-      Field("offset", "Continue at offset", .number, hint: "1 is the oldest stored event." + end),
+      Field("offset", "Continue at offset", .number, hint: "1 is the oldest stored event."),
       Field("time", "Or at the time", .moment),
     ]
     var form = form("Move", fields, visit)
@@ -54,6 +51,33 @@ enum ConsumerForms {
       default: throw Failure.field("offset", .fieldInvalid, "give either an offset or a time")
       }
       try await visit.perform(Methods.ConsumerService.seekConsumer, request)
+    }
+  }
+
+  /// The form carries the offset that it was shown with. So it skips no event that came later, and a form
+  /// that is sent twice is recognized as a repeat.
+  static func skip(_ visit: Visit) async throws -> Form {
+    let consumer = try await Consumer.find(visit)
+    let newest: ListEventsResponse = try await visit.read(
+      Methods.EventService.listEvents, ListEventsRequest(pageSize: 1, omitPayloads: true))
+    let end = Field.hidden("offset", String(newest.lastOffset + 1))
+    var form = Form(
+      "Skip the events of the consumer \(consumer.name)", [end], visit, back: consumer.link)
+    form.about = """
+      The consumer is \(consumer.lag.of("event")) behind. Pending events are not delivered, and it \
+      continues with the next event that is published. Its dead letters stay.
+      """
+    (form.destroys, form.version) = (true, consumer.version)
+    form.command = Command("consumer seek", consumer.name).flag("to-end", if: true)
+    return form.submits("Skip them", done: "The events of \(consumer.name) are skipped.") {
+      values in
+      guard let offset = try values.number("offset") as UInt64? else {
+        throw Failure.field("offset", .fieldInvalid, "the offset is missing: reload the form")
+      }
+      try await visit.perform(
+        Methods.ConsumerService.seekConsumer,
+        SeekConsumerRequest(
+          consumer: consumer.name, to: .offset(offset), expectedVersion: values.version))
     }
   }
 

@@ -50,11 +50,13 @@ enum ConsumerPages {
     let actions = [
       consumer.pause == nil ? pauseButton(consumer, visit) : "",
       visit.over(name: consumer.name).button("Seek…", consumer.link / "seek"),
+      consumer.lag > 0 && !consumer.lagging ? skipButton(consumer.name, visit) : "",
       visit.over(name: consumer.name).button(
         "Replay…", Link.replay.with("consumer", consumer.name)),
     ]
     let figures = HTML.facts([
       ("Lag", lag(consumer)), ("Oldest", .span(consumer.oldestPendingTime.map { visit.now - $0 })),
+      (consumer.job.isEmpty ? "Last event fetched" : "Last run enqueued", lastDelivery(consumer)),
       ("In flight", .text(consumer.inFlight.grouped)),
       ("Acknowledged", .text(consumer.acknowledged.grouped)),
       ("Delivered again", .text(consumer.redeliveries.grouped)),
@@ -68,7 +70,8 @@ enum ConsumerPages {
           "\(HTML.link("Consumer", .consumers)) \(consumer.name)",
           about: .excerpt(consumer.description, bytes: 4_000),
           actions: actions + consumer.editButtons(visit)),
-        standstill(consumer, visit), .callout(.warning, losses(consumer)),
+        lagWarning(consumer, visit), standstill(consumer, visit),
+        .callout(.warning, losses(consumer)),
         #"<div class="figures">\#(figures)</div>"#, try await deadLetters(consumer, visit),
         .section("Details", details(consumer)),
       ])
@@ -180,7 +183,7 @@ enum ConsumerPages {
       ("Most deliveries", limit(consumer.maxDeliveries)),
       ("Acknowledge within", consumer.job.isEmpty ? .span(consumer.acknowledgeTimeout) : nil),
       ("After a rejection", waits), ("Returns of a chain", limit(consumer.reenter)),
-      ("Labels", .labels(consumer.labels)),
+      ("Lagging after", .span(consumer.laggingAfter)), ("Labels", .labels(consumer.labels)),
       ("Created", .author(of: Pause(author: consumer.creator, startTime: consumer.createTime))),
     ])
   }
@@ -191,7 +194,26 @@ enum ConsumerPages {
       return .callout(.paused, "\(badge(consumer)) \(about)", actions: pauseButton(consumer, visit))
     }
     guard !consumer.waiting.isEmpty else { return "" }
-    return .callout(.waiting, "\(badge(consumer)) \(reasons[consumer.waiting] ?? "")")
+    return .callout(
+      .waiting, "\(Badge.html(consumer.waiting, .waiting)) \(reasons[consumer.waiting] ?? "")")
+  }
+
+  private static func lagWarning(_ consumer: Consumer, _ visit: Visit) -> HTML {
+    guard consumer.lagging else { return "" }
+    let age = HTML.span(consumer.oldestPendingTime.map { visit.now - $0 })
+    return .callout(
+      .warning, "\(badge(consumer)) Its oldest event has not been handled for \(age).",
+      actions: skipButton(consumer.name, visit))
+  }
+
+  static func skipButton(_ name: String, _ visit: Visit) -> HTML {
+    visit.over(name: name).button("Skip to the end…", .consumer(name) / "skip")
+  }
+
+  /// Earlier releases did not record the time, so a missing time does not always mean "never".
+  private static func lastDelivery(_ consumer: Consumer) -> HTML {
+    if let time = consumer.lastDeliveryTime { return .time(time) }
+    return consumer.deliveredOffset == 0 && consumer.acknowledged == 0 ? .muted("never") : ""
   }
 
   private static func losses(_ consumer: Consumer) -> HTML {
@@ -201,6 +223,7 @@ enum ConsumerPages {
 
   private static func badge(_ consumer: Consumer) -> HTML {
     if consumer.pause != nil { return Badge.html(state: "PAUSED") }
+    if consumer.lagging { return Badge.html("LAGGING", .warning) }
     return consumer.waiting.isEmpty
       ? Badge.html(state: "ACTIVE") : Badge.html(consumer.waiting, .waiting)
   }

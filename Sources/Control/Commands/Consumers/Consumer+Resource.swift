@@ -23,7 +23,7 @@ extension Consumer: NamedResource {
       + FieldLine.all([
         "about": description, "events": EventText.selection(filter), "state": state,
         "lag": "\(lagText), \(NumberText.grouped(UInt64(inFlight))) in flight",
-        "oldest": moment(oldestPendingTime),
+        "oldest": moment(oldestPendingTime), "delivered": moment(lastDeliveryTime),
         "position":
           "done up to #\(acknowledgedOffset)"
           + (deliveredOffset > acknowledgedOffset ? ", delivered up to #\(deliveredOffset)" : ""),
@@ -38,6 +38,7 @@ extension Consumer: NamedResource {
   private var lagText: String { NumberText.grouped(lag) + (counting ? "+" : "") }
 
   var state: String {
+    if lagging { return waiting.isEmpty ? "lagging" : "lagging, \(waiting)" }
     guard let pause else { return waiting.isEmpty ? "active" : waiting }
     let end = pause.untilTime.map { " until \(TimeText.moment($0, now: TimeText.now()))" } ?? ""
     let author = pause.author.isEmpty ? "" : " by \(pause.author)"

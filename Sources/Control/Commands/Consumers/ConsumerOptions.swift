@@ -34,6 +34,9 @@ enum ConsumerOptions: FlagTable {
     FlagRow(
       "coalesce", "coalesce", "Whether only the newest waiting event of a key is delivered."),
     FlagRow("reenter", "reenter", "With --job: how often one chain of events may come back to it."),
+    FlagRow(
+      "lagging_after", "lagging-after",
+      "It is reported as lagging once a pending event is older than this (default: 10m)."),
     FlagRow("description", "description", "What it is for."),
     FlagRow("labels", "label", "A label of the consumer; may be repeated.", clearFlag: "no-labels"),
   ]
