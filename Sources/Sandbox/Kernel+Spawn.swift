@@ -45,7 +45,7 @@ extension Kernel {
         // The child may not be able to die yet, so nothing waits for it.
         kill(start.child, SIGKILL)
         close(start.descriptor)
-        throw Failure(what: "a process did not start within \(timeout); does a file system hang?")
+        throw Failure(what: "\(SupervisorReport.startTimeout) \(timeout); does a file system hang?")
       case .pending:
         var set = [pollfd(fd: start.descriptor, events: Int16(POLLIN), revents: 0)]
         poll(&set, milliseconds: 1_000)

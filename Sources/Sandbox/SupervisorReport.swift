@@ -16,6 +16,8 @@ public enum SupervisorReport: Hashable, Sendable {
   /// The attempt and all its descendants have ended, and all its output was reported.
   case ended(HandlerExit)
 
+  /// How `ready` says that the trial of a protection timed out.
+  public static let startTimeout = "a process did not start within"
   /// How `ready` names the directories that handlers should not see, in one list or the other.
   public static let hiddenFiles = "the node's files hidden"
   /// How `ready` begins to name the memory limit, in one list or the other.

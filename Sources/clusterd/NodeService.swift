@@ -130,7 +130,10 @@ struct NodeService: Service {
     }
     do {
       return try await RunningWorker.start(
-        options, addresses: [node.address], client: client, logger: logger)
+        options, addresses: [node.address], client: client, logger: logger,
+        onTrialReport: { report in
+          node.onLoop { $0.trial = WorkerTrial(failure: report.failure, timedOut: report.timedOut) }
+        })
     } catch {
       await node.stop()
       if error is WorkerOptions.Conflict { throw error }

@@ -34,7 +34,7 @@ final class RunningWorker: Sendable {
   /// - Throws: if the worker's directory cannot be used or the supervisor cannot be started.
   static func start(
     _ options: WorkerOptions, addresses: [Address], client: ClientOptions, logger: Logger,
-    awaitsTrial: Bool = false
+    awaitsTrial: Bool = false, onTrialReport: (@Sendable (TrialReport) -> Void)? = nil
   ) async throws -> RunningWorker {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let pool = NIOThreadPool(numberOfThreads: 1)
@@ -53,6 +53,7 @@ final class RunningWorker: Sendable {
           options: options, channel: channel, eventLoop: loop, pool: pool,
           unpacker: BundleReader.unpack, logger: logger)
         worker.onFinish = { finished.succeed() }
+        worker.onTrialReport = onTrialReport
         if awaitsTrial { worker.onTrial = { trial.completeWith($0) } } else { trial.succeed() }
         try worker.start()
         return NIOLoopBound(worker, eventLoop: loop)

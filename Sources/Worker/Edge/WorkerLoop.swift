@@ -47,6 +47,8 @@ public final class WorkerLoop {
   /// Called once, on the loop, with the result of the first trial attempt. After a failure the worker
   /// takes no work, and repeats the trial until it succeeds.
   public var onTrial: ((Result<Void, any Error>) -> Void)?
+  /// Called on the loop after every trial attempt.
+  public var onTrialReport: ((TrialReport) -> Void)?
 
   /// - Throws: if the options contradict each other, or if `options.directory` cannot be created or
   ///   cleared. Blocks on the disk, once.
@@ -224,6 +226,7 @@ public final class WorkerLoop {
   }
 
   private func trialEnded(_ result: Result<Void, any Error>, _ ready: SupervisorReport) {
+    onTrialReport?(TrialReport(result, ready))
     if let report = onTrial.take() {
       report(result)
       // The caller reports this failure.
