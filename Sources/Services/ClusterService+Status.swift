@@ -214,6 +214,9 @@ extension ClusterService {
       status.warnings.append("\(status.node) cannot connect to \(name(of: member.id)): \(why)")
     }
     if let warning = node.keyWarning { status.warnings.append(warning) }
+    if let failure = node.trial.failure {
+      status.warnings.append("the worker of \(status.node) takes no jobs: \(failure.withoutNUL)")
+    }
     if let warning = node.adminWarning { status.warnings.append(warning) }
     if node.hasPendingWork {
       for worker in node.idleWorkers {

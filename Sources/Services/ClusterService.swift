@@ -15,7 +15,15 @@ struct ClusterService {
     node.serve(into: &router, Method.getStatus, .local) { call in
       do throws(Failure) {
         let request = try GetStatusRequest(decoding: call.request)
-        gather(request.local, for: call) { call.respond($0.encoded(), at: node.appliedPosition) }
+        gather(request.local, for: call) { status in
+          var status = status
+          if request.alerts {
+            let (now, principal) = (node.wallClock, call.requester.principal.name)
+            node.readMachine { $0.alerts(at: now, for: principal, omitJobs: request.omitJobs) }?
+              .fill(&status, omitJobs: request.omitJobs)
+          }
+          call.respond(status.encoded(), at: node.appliedPosition)
+        }
       } catch {
         call.fail(error, at: node.appliedPosition)
       }

@@ -28,9 +28,9 @@ import Testing
         "✓  cluster  quorum  is good",
         "✓  n1               lag, clock",
         "✗  n2       clock   is bad",
-        "                    mend: do this",
+        "                    fix: do this",
         "!  n3       doctor  its release cannot check its own machine",
-        "                    mend: upgrade it",
+        "                    fix: upgrade it",
         "5 checks: 1 bad, 1 warning",
       ])
   }
@@ -39,6 +39,15 @@ import Testing
     var report = DoctorReport()
     report.addQuorumIfMissing(ClusterStatus(node: "n1"))
     #expect(report.findings(of: []).map(\.verdict) == [.bad])
+  }
+
+  @Test(arguments: [(["version"], "1 warning"), (["version", "jobs"], "all good")])
+  func jobsThatNoNodeChecksAreNotAllGood(_ checks: [String], _ summary: String) throws {
+    var report = DoctorReport()
+    try report.add(.success(checks.map { finding("", $0, .good) }), of: "n1")
+    report.addJobsIfMissing()
+    #expect(
+      DoctorReport.lines(report.findings(of: []), all: false).last?.hasSuffix(summary) == true)
   }
 
   @Test func lackOfPermissionIsNoFinding() {

@@ -77,6 +77,13 @@ import Units
       ])
   }
 
+  @Test func trialsOfTheNodesOwnWorker() {
+    expect(["n1/trial bad"], saying: "no shell") { $0.trial.failure = "no shell" }
+    expect(["n1/trial warning"], saying: "sandbox (hung)") {
+      $0.trial.timedOut = ["sandbox (hung)"]
+    }
+  }
+
   @Test func quorum() {
     expect(["/quorum warning", "n3/member bad"], saying: "bring back n3") {
       $0.members[2].report = nil

@@ -4,13 +4,13 @@ import GRPC
 import Messages
 import NetworkTestKit
 import NodeTestKit
-import StateMachine
 import Telemetry
 import TestKit
 import Testing
 import Units
 
 @testable import Node
+@testable import StateMachine
 
 /// The metrics of real nodes.
 @Suite struct MetricsTests {
@@ -102,6 +102,19 @@ import Units
       let events = Array(repeating: EventDraft(name: "a.b"), count: count)
       try await send(Methods.EventService.publishEvents, PublishEventsRequest(events: events))
       try await eventually("the lag is counted") { await page(0)["consumer_lag"] == Double(count) }
+    }
+
+    func leaveAHostAway() async throws {
+      try await eventually("the machine version has hosts") {
+        await page(0)["machine_version "] ?? 0 >= 10
+      }
+      var hello = Hello(name: "w", queues: ["other"], capacity: 1, host: "db1")
+      hello.capabilities = Capabilities(bootId: "boot")
+      let opened: OpenSessionResponse = try await services.ask(
+        0, Methods.WorkerService.openSession, OpenSessionRequest(hello: hello))
+      try await send(
+        Methods.WorkerService.closeSession,
+        CloseSessionRequest(session: opened.welcome?.session ?? ""))
     }
 
     func waitUntilApplied() async throws {
@@ -249,6 +262,7 @@ import Units
       var figures = ConsumerFigures()
       (figures.name, figures.lost, figures.isPaused) = ("c\(number)", UInt64(number), number == 2)
       figures.oldestPending = Instant(seconds: number)
+      figures.laggingAfter = .seconds(number == 3 ? 60 : 1)
       figures.cutTime = Instant(seconds: 6 * number)
       return figures
     }
@@ -262,6 +276,21 @@ import Units
     #expect(values("lost_events") == [1, nil, 9])
     #expect(values("oldest_age_seconds") == [9, nil, 7])
     #expect(values("time_to_cut_seconds") == [0, nil, 2])
+    #expect(values("lagging") == [1, nil, 1])
+  }
+
+  @Test func unhealthyJobsBeyondTheLimitShareASeries() {
+    var report = AlertReport()
+    report.jobs.unhealthy = ["a", "b", "c"].map {
+      HealthReport.UnhealthyJob(name: $0, health: JobHealth(state: .stuck, reason: .noWorker))
+    }
+    var text = MetricsText()
+    AlertMetrics(report: report, maxNamed: 1).write(to: &text)
+    #expect(
+      Page(text.bytes).series("job_unhealthy") == [
+        #"carillon_job_unhealthy{job_name="a",state="stuck",reason="no_worker"} 1"#,
+        #"carillon_job_unhealthy{job_name="(other)",state="stuck",reason="no_worker"} 2"#,
+      ])
   }
 
   @Test func callThatIsAnsweredInOneTurnTakesTime() async throws {
@@ -285,6 +314,7 @@ import Units
     try await cluster.create("a")
     try await cluster.enqueue("a")
     try await cluster.leaveEventsPending(1)
+    try await cluster.leaveAHostAway()
     try await cluster.send(
       Methods.QueueService.createPool, CreatePoolRequest(pool: Pool(name: "db", units: 1)))
     try await eventually("the disk is measured") { await cluster.page(0)["disk_free"] != nil }

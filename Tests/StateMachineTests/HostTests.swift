@@ -21,7 +21,7 @@ import Units
     #expect(
       node.listedHosts() == ["a AWAY DISCONNECTED", "b AWAY LOST", "c AWAY SILENT", "d ONLINE"])
     #expect(node.listedHosts(where: "state = ONLINE") == ["d ONLINE"])
-    #expect(node.machine.absentHostCount == 3)
+    #expect(node.machine.absentHosts.count == 3)
     let host = try #require(node.query(.getHost, GetHostRequest(host: "a")).message(Host.self))
     #expect(host.awayTime == left && host.workers == ["on-a"] && host.expireTime == nil)
 

@@ -214,6 +214,37 @@ groups:
             fail after all their retries
           runbook: docs/alarms.md#carillonexecutionsfail
 
+      # The cluster decides a job's health. A pause is somebody's decision, and raises no alarm.
+      - alert: CarillonJobUnhealthy
+        expr: |
+          max by (job, job_name, state) (last_over_time(carillon_job_unhealthy{reason!="paused"}[2m])) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: the job {{ $labels.job_name }} is {{ $labels.state }}"
+          runbook: docs/alarms.md#carillonjobunhealthy
+
+      - alert: CarillonHostAway
+        expr: |
+          max by (job, host) (last_over_time(carillon_host_away_seconds[2m]))
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.host }} has been away for {{ $value | humanizeDuration }}"
+          runbook: docs/alarms.md#carillonhostaway
+
+      - alert: CarillonTokenExpires
+        expr: |
+          max by (job) (last_over_time(carillon_expiring_tokens[2m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: tokens that expire soon or have just expired: {{ $value }}"
+          runbook: docs/alarms.md#carillontokenexpires
+
       - alert: CarillonIdempotencyKeysFill
         expr: |
           max by (job) (last_over_time(carillon_idempotency_keys[2m]))
@@ -248,11 +279,11 @@ groups:
 
   - name: carillon-consumers
     rules:
-      # By age, since a count says nothing without the consumer's rate. A pause is somebody's decision.
+      # The cluster decides which consumers are lagging. The age is only the value for the summary.
       - alert: CarillonConsumerLags
         expr: |
-          max by (job, consumer) (last_over_time(carillon_consumer_oldest_age_seconds[2m])) > 10 * 60
-          unless max by (job, consumer) (last_over_time(carillon_consumer_paused[2m])) == 1
+          max by (job, consumer) (last_over_time(carillon_consumer_oldest_age_seconds[2m]))
+          and max by (job, consumer) (last_over_time(carillon_consumer_lagging[2m])) > 0
         for: 5m
         labels:
           severity: warning

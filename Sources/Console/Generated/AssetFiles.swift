@@ -995,13 +995,15 @@ export function reasonToHold(change) {
 ("jobs.css", ###"""
 /* The overview's tiles */
 .tiles {
-  display: grid; grid-template-columns: repeat(auto-fit, minmax(104px, 1fr)); gap: 8px; margin: 12px 0;
+  display: grid; grid-template-columns: repeat(auto-fit, minmax(96px, 1fr)); gap: 8px; margin: 12px 0;
 }
 .tiles a { display: grid; color: var(--muted); font-size: 12px; text-decoration: none }
 .tiles a:hover { border-color: var(--edge) }
 .tiles b { color: var(--tone, var(--text)); font-size: 24px; line-height: 32px; font-weight: 600 }
 .tiles :is(.failed, .warning) { box-shadow: inset 0 3px var(--tone) }
 #attention .wide :is(a, .muted) { white-space: nowrap }
+.next-step:empty { display: none }
+.callout .next-step { margin-top: 4px; color: inherit }
 
 /* The jobs list has two wide columns: the job, and when it runs. */
 #jobs td.wide:has(.hint) > a:first-child { font-weight: 600 }

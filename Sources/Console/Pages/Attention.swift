@@ -5,26 +5,31 @@ import Units
 struct Attention {
   /// The parameter `only`.
   enum Group: String, CaseIterable {
-    case failing, stuck
-    /// It has dead letters, and is neither failing nor stuck.
+    case failing, overdue, stuck, stale
+    /// The job is healthy, and has dead letters.
     case recovered
 
-    var title: String {
-      self == .failing ? "Failing" : self == .stuck ? "Stuck" : "Succeeded since"
-    }
-    var maxInDigest: UInt32 { self == .failing ? 8 : 3 }
+    var title: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
+    var maxInDigest: Int { self == .failing ? 8 : 3 }
 
     var request: SummarizeJobsRequest {
       switch self {
       case .failing: SummarizeJobsRequest(orderBy: "failing_since desc", only: "FAILING")
-      case .stuck: SummarizeJobsRequest(only: "STUCK")
-      // Stuck jobs are in this answer too, at its end.
-      case .recovered:
-        SummarizeJobsRequest(
-          filter: "failing = false", orderBy: "urgency desc", only: "NEEDS_ATTENTION")
+      // Unhealthy jobs are in this answer too, at its end.
+      case .recovered: SummarizeJobsRequest(orderBy: "urgency desc", only: "NEEDS_ATTENTION")
+      default: SummarizeJobsRequest(only: rawValue.uppercased())
       }
     }
+
+    func total(in summary: SummarizeJobsResponse) -> UInt64 {
+      guard self == .recovered else { return summary.count(rawValue.uppercased()) }
+      let all = summary.count("NEEDS_ATTENTION")
+      return all - min(all, summary.count("UNHEALTHY"))
+    }
   }
+
+  /// Up to this many jobs are all listed. Beyond it, the digest has the first few of each group.
+  private static let maxInFull = 20
 
   private let visit: Visit
   private let chosen: Group?
@@ -40,25 +45,34 @@ struct Attention {
 
   init(_ visit: Visit) async throws {
     (self.visit, chosen) = (visit, Group(rawValue: visit.input["only"]))
-    for group in Group.allCases where group == .failing || summary.count("NEEDS_ATTENTION") > 0 {
-      var request = group.request
-      (request.module, request.pageSize) = (visit.module, group.maxInDigest)
-      if group == chosen {
-        (request.pageSize, request.skip) = (Listing.pageSize, SummaryPager(visit).skip)
+    var listed = Set<String>()
+    for group in Group.allCases {
+      // Each call passes over all jobs, so the first one's counts decide which others are needed.
+      let isShown = chosen == nil || chosen == group
+      var jobs: [JobSummary] = []
+      if group == .failing || isShown && group.total(in: summary) > 0 {
+        let list = try await read(group)
+        if group == .failing { summary = list }
+        jobs = list.jobs.filter { group != .recovered || $0.health?.isUnhealthy != true }
       }
-      var list: SummarizeJobsResponse = try await visit.read(
-        Methods.JobService.summarizeJobs, request)
-      if group == .failing { summary = list }
-      if group == .recovered {
-        list.jobs.removeAll { $0.stuck != nil }
-        list.total -= min(list.total, list.count("STUCK"))
+      if chosen == nil, summary.count("NEEDS_ATTENTION") > Attention.maxInFull {
+        jobs = Array(jobs.prefix(group.maxInDigest))
       }
-      sizes.append((group, list.jobs.count, list.total))
-      for job in list.jobs where chosen == nil || chosen == group {
-        table.add(
-          "\(group.rawValue) \(job.name)", try await group == .stuck ? stuck(job) : failed(job))
+      sizes.append((group, jobs.count, group.total(in: summary)))
+      // A job with several problems is in several groups, and gets one row.
+      for job in jobs where isShown && listed.insert(job.name).inserted {
+        table.add("\(group.rawValue) \(job.name)", try await row(job))
       }
     }
+  }
+
+  private func read(_ group: Group) async throws -> SummarizeJobsResponse {
+    var request = group.request
+    (request.module, request.pageSize) = (visit.module, UInt32(Attention.maxInFull))
+    if group == chosen {
+      (request.pageSize, request.skip) = (Listing.pageSize, SummaryPager(visit).skip)
+    }
+    return try await visit.read(Methods.JobService.summarizeJobs, request)
   }
 
   var html: HTML {
@@ -82,8 +96,25 @@ struct Attention {
     ])
   }
 
+  private func row(_ job: JobSummary) async throws -> [HTML] {
+    guard let health = job.health, health.isUnhealthy, health.state != .failing else {
+      return try await failed(job)
+    }
+    let execution = try await visit.executionIfStored(health.execution)
+    let details = HTML.line(
+      job.failingSince == nil ? nil : Badge.html("FAILING", .failed),
+      job.waiting > 1 ? job.liveCounts : nil,
+      job.deadLetterLink)
+    return [
+      health.badge, .link(job.name, execution.map { .execution($0.id) } ?? job.link),
+      health.explanation(details), bars(job), .time(health.sinceTime),
+      health.actions(job, execution, visit),
+    ]
+  }
+
+  /// The row of a job that is failing, or has dead letters.
   private func failed(_ job: JobSummary) async throws -> [HTML] {
-    let (rights, isFailing) = (job.rights(visit), job.failingSince != nil)
+    let (rights, failing) = (job.rights(visit), job.health?.state == .failing ? job.health : nil)
     let last = try await visit.executionIfStored(job.lastFailure?.execution)
     var dead = last?.deadLetter == true ? last : nil
     if dead == nil, job.deadLetters > 0 {
@@ -98,28 +129,18 @@ struct Attention {
       actions =
         rights.button("Requeue…", one ?? all("requeue")) + rights.button("Discard…", all("discard"))
     }
-    let shown = isFailing ? last : dead
-    let hasSucceeded = !isFailing && job.lastSuccess != nil
+    let shown = failing == nil ? dead : last
+    let hasSucceeded = failing == nil && job.lastSuccess != nil
+    let details = HTML.line(
+      hasSucceeded ? Badge.html("has succeeded since", .done) : nil,
+      job.disabled ? Badge.html(state: "DISABLED") : nil,
+      failing == nil ? shown?.why : failing?.details(of: shown),
+      job.deadLetters == 1 && shown?.deadLetter == true ? nil : job.deadLetterLink)
     return [
-      isFailing ? Badge.html("FAILING", .failed) : Badge.html("DEAD LETTER", .quiet),
+      failing?.badge ?? Badge.html("DEAD LETTER", .quiet),
       .link(job.name, shown.map { .execution($0.id) } ?? job.link),
-      .line(
-        hasSucceeded ? Badge.html("has succeeded since", .done) : nil,
-        job.disabled ? Badge.html(state: "DISABLED") : nil, shown?.why,
-        job.failuresInARow > max(1, job.deadLetters)
-          ? .muted("\(job.failuresInARow.grouped) in a row") : nil,
-        job.deadLetters == 1 && shown?.deadLetter == true ? nil : job.deadLetterLink),
-      bars(job), .time(job.failingSince ?? shown?.endTime), actions,
-    ]
-  }
-
-  private func stuck(_ job: JobSummary) async throws -> [HTML] {
-    // Only a single execution's answer says why it waits.
-    let next = try await visit.executionIfStored(job.stuck?.id) ?? job.stuck ?? Execution()
-    return [
-      Badge.html("STUCK", .warning), .link(job.name, .execution(next.id)),
-      .line(next.why, job.waiting > 1 ? job.liveCounts : nil, job.deadLetterLink), bars(job),
-      .time(next.dueTime), WayOut.button(next, visit),
+      failing?.explanation(details) ?? details, bars(job),
+      .time(job.failingSince ?? shown?.endTime), actions,
     ]
   }
 
@@ -129,9 +150,9 @@ struct Attention {
 }
 
 extension Visit {
-  /// Nil if retention or a person has removed it.
+  /// Nil if there is no id, or if retention or a person has removed the execution.
   func executionIfStored(_ id: String?) async throws -> Execution? {
-    guard let id else { return nil }
+    guard let id, !id.isEmpty else { return nil }
     return try await readIfServed(
       Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true))
   }

@@ -1,59 +1,106 @@
+import Gateway
 import Messages
 import Units
 
 /// `/`: what needs a person. What is well stays quiet.
 enum OverviewPage {
+  /// Loads the parts of the page, so that one which fails does not hide the others.
+  private struct Parts {
+    private(set) var failures = HTML()
+
+    mutating func load<Value>(_ name: String, _ make: () async throws -> Value) async throws
+      -> Value?
+    {
+      do {
+        return try await make()
+      } catch let problem as HTTPProblem where problem.failure.code != .unauthenticated {
+        failures += .callout(
+          .warning, "<p><b>\(name) could not be loaded.</b></p>\(HTML.failure(problem.failure))")
+        return nil
+      }
+    }
+  }
+
   static func render(_ visit: Visit) async throws -> Page {
     let status = try await visit.status()
-    let attention = try await Attention(visit)
-    let summary = attention.summary
-    let jobs = Int(clamping: summary.count("NEEDS_ATTENTION"))
+    var parts = Parts()
+    let attention = try await parts.load("The health of jobs") { try await Attention(visit) }
+    let alerts = try await parts.load("The alerts") { try await ClusterAlerts(visit) }
+    let troubled =
+      try await parts.load("The consumers") { try await ConsumerPages.troubled(visit) } ?? []
+    let approvals =
+      try await parts.load("The approvals") { try await ApprovalPages.waiting(visit) } ?? nil
+    let summary = attention?.summary ?? SummarizeJobsResponse()
     let down = status.members.filter { !$0.up && $0.role != .announced }.map { member in
       HTML.callout(
         .failed, "<b>\(member.name)</b> does not answer at \(HTML.code(member.address)).",
         actions: visit.button("Cluster", .cluster, for: .viewer))
     }
+    // A loss cannot be fixed, so it is shown, and does not call for a person for ever.
+    let withDeadLetters = troubled.count { $0.deadLetters > 0 && (alerts == nil || !$0.lagging) }
+    func count(_ kind: Alert.Kind) -> UInt64 { alerts?.count(of: kind) ?? 0 }
+    let needy = sentence(about: [
+      (summary.count("NEEDS_ATTENTION"), "job"), (count(.absentHost), "host"),
+      (count(.unreachableRecipient), "unreachable recipient"),
+      (count(.laggingConsumer) + UInt64(withDeadLetters), "consumer"),
+      (count(.expiringToken), "token"),
+    ])
     let isClusterWell =
       down.isEmpty && status.warnings.isEmpty && !status.held && !status.leader.isEmpty
-    let troubled = try await ConsumerPages.troubled(visit)
-    // A loss cannot be mended, so it is shown, and does not call for a person for ever.
-    let consumers = troubled.count { $0.deadLetters > 0 }
-    let needy = [(jobs, "job"), (consumers, "consumer")].filter { $0.0 > 0 }.map { $0.of($1) }
-    let approvals = try await ApprovalPages.waiting(visit)
-    let calm =
-      approvals?.executions.isEmpty == false
-      ? "Approval is wanted"
-      : visit.module.isEmpty ? "Nothing needs you" : "Nothing in \(visit.module) needs you"
-    let verdict =
-      !needy.isEmpty && !status.leader.isEmpty
-      ? "\(needy.joined(separator: " and ")) need\(jobs + consumers == 1 ? "s" : "") you"
-      : !isClusterWell
-        ? "The cluster needs you" : calm
+    let verdict: String
+    if let needy, !status.leader.isEmpty {
+      verdict = needy
+    } else if !isClusterWell || visit.node.isStale {
+      verdict = "The cluster needs you"
+    } else if approvals?.executions.isEmpty == false {
+      verdict = "Approval is wanted"
+    } else if !parts.failures.isEmpty || summary.note != nil {
+      verdict = "Not everything could be checked"
+    } else {
+      verdict = visit.module.isEmpty ? "Nothing needs you" : "Nothing in \(visit.module) needs you"
+    }
+    // Minutes are counted for the cluster and for each job, but not for a set of jobs.
+    let isWhole = visit.module.isEmpty && visit.overCluster.may(.viewer)
+    let recent = try await parts.load("The recent activity") {
+      try await activity(running: summary.count("RUNNING"), isWhole: isWhole, visit)
+    }
+    // The statistics read every job and its days.
+    let refresh = min(Page.slowRefresh, 1 + Int(clamping: summary.count("JOBS") / 200))
+    return Page(
+      verdict, refresh: summary.note == nil ? refresh : Page.slowRefresh,
+      [
+        .heading(.text(verdict), actions: [FreezePages.button(visit)]),
+        HTML(down), .warnings(status.warnings), parts.failures, summary.cutWarning,
+        attention == nil ? "" : tiles(summary, isWhole ? status : nil),
+        ApprovalPages.section(approvals, visit), alerts?.html ?? "", attention?.html ?? "",
+        ConsumerPages.attention(troubled, visit), welcome(status, visit), recent ?? "",
+      ])
+  }
+
+  /// `2 jobs, 1 host and 1 consumer need you`; nil if all counts are zero.
+  private static func sentence(about needy: [(count: UInt64, noun: String)]) -> String? {
+    let named = needy.filter { $0.count > 0 }.map { $0.count.of($0.noun) }
+    guard let last = named.last else { return nil }
+    let list = named.count == 1 ? last : "\(named.dropLast().joined(separator: ", ")) and \(last)"
+    return "\(list) need\(needy.reduce(0) { $0 + $1.count } == 1 ? "s" : "") you"
+  }
+
+  private static func activity(running: UInt64, isWhole: Bool, _ visit: Visit) async throws -> HTML
+  {
     let operations: ListOperationsResponse? = try await visit.readIfServed(
       Methods.OperationService.listOperations,
       ListOperationsRequest(pageSize: 5, filter: "state = RUNNING"))
     let underWay = OperationPages.table(operations?.operations ?? [])
     let days: ListJobDaysResponse = try await visit.read(
       Methods.JobService.listJobDays, ListJobDaysRequest(module: visit.module))
-    // Minutes are counted for the cluster and for each job, but not for a set of jobs.
-    let isWhole = visit.module.isEmpty && visit.overCluster.may(.viewer)
-    // The figures read every job and its days.
-    let refresh = min(Page.slowRefresh, 1 + Int(clamping: summary.count("JOBS") / 200))
-    return Page(
-      verdict, refresh: summary.note == nil ? refresh : Page.slowRefresh,
-      [
-        .heading(.text(verdict), actions: [FreezePages.button(visit)]),
-        HTML(down),
-        .warnings(status.warnings), summary.cutWarning, tiles(summary, isWhole ? status : nil),
-        ApprovalPages.section(approvals, visit), attention.html,
-        ConsumerPages.attention(troubled, visit), welcome(status, visit),
-        try await OutcomeChart.section(days, scope: "", minutesOf: isWhole ? "" : nil, visit),
-        .columns(try await next(visit), try await longest(of: summary.count("RUNNING"), visit)),
-        .section(
-          "Operations under way",
-          aside: operations?.nextPageToken.isEmpty == false ? .link("All", .operations) : "",
-          underWay.isEmpty ? "" : underWay.html),
-      ])
+    return HTML([
+      try await OutcomeChart.section(days, scope: "", minutesOf: isWhole ? "" : nil, visit),
+      .columns(try await next(visit), try await longest(of: running, visit)),
+      .section(
+        "Operations under way",
+        aside: operations?.nextPageToken.isEmpty == false ? .link("All", .operations) : "",
+        underWay.isEmpty ? "" : underWay.html),
+    ])
   }
 
   /// - Parameter status: nil if the page is about a part of the jobs.
@@ -65,7 +112,9 @@ enum OverviewPage {
     var tiles = [
       tile("Jobs", count("JOBS"), .jobs),
       tile("Failing", count("FAILING"), Link.jobs.with("only", "failing"), look: "failed"),
+      tile("Overdue", count("OVERDUE"), Link.jobs.with("only", "overdue"), look: "warning"),
       tile("Stuck", count("STUCK"), Link.jobs.with("only", "stuck"), look: "warning"),
+      tile("Stale", count("STALE"), Link.jobs.with("only", "stale"), look: "warning"),
       tile("Running", count("RUNNING"), .executions(where: "state = RUNNING")),
       tile("Waiting", count("WAITING"), .executions(where: FilterText.waiting)),
       // The cluster's count has those of deleted jobs too.

@@ -6,11 +6,12 @@ internal import Units
 
 struct DoctorCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "doctor", abstract: "Check every node, and say what to mend.",
+    commandName: "doctor", abstract: "Check the nodes and the jobs, and say what to fix.",
     discussion: """
       Looks at the quorum, versions, control groups, and each node's clock, lag, sync latency, disk
-      space, file limit, certificate and time zone data. It needs no leader. Exit status: 0 nothing is
-      bad, though there may be warnings; 1 something is bad; 2 no node answers.
+      space, file limit, certificate and time zone data. It warns of unhealthy jobs, absent hosts,
+      undelivered notifications, lagging consumers and expiring tokens. It needs no leader. Exit status:
+      0 nothing is bad, though there may be warnings; 1 something is bad; 2 no node answers.
 
       Examples:
         clusterctl doctor
@@ -51,6 +52,7 @@ struct DoctorCommand: ClusterCommand {
         of: member.name)
     }
     report.addQuorumIfMissing(roster.status)
+    report.addJobsIfMissing()
     let findings = report.findings(of: chosen.map(\.name))
     switch cluster.output {
     case .table, .wide:

@@ -96,7 +96,7 @@ enum JobText {
     let zones = zones(of: jobs, schedules)
     var titles = ["JOB", "MODULE", "HANDLER", "SCHEDULE"] + (zones.isEmpty ? [] : ["ZONE"])
     titles += ["NEXT", "LAST", "STATE"]
-    titles += (wide ? ["QUEUE", "ID"] : []) + ["SUCCESS", "FAILURE", "USUALLY"]
+    titles += (wide ? ["QUEUE", "ID"] : []) + ["HEALTH", "SUCCESS", "FAILURE", "USUALLY"]
     titles += hasNotes ? ["DISABLED"] : []
     var table = Table(titles.map { .init($0) }, width: Terminal.width)
     for job in jobs {
@@ -109,6 +109,7 @@ enum JobText {
           ? ExecutionText.state(job.lastState) : "disabled",
       ]
       if wide { cells += [job.queue, job.id] }
+      cells.append(HealthText.state(job.health))
       cells += [moment(job.lastSuccess?.endTime), moment(job.lastFailure?.endTime)]
       cells.append(job.usualDuration.map(TimeText.span) ?? "–")
       if hasNotes { cells.append(whyDisabled(job)) }
@@ -184,6 +185,7 @@ enum JobText {
       lines += rows.enumerated().map { FieldLine.text($0 == 0 ? key : "", String($1)) }
     }
     add("about", job.description)
+    lines += HealthText.lines(job.health)
     if job.isCommand || !job.steps.isEmpty {
       add("command", block: job.command)
       add("steps", block: job.steps.map(\.text).joined(separator: "\n"))

@@ -4,8 +4,11 @@ internal import Units
 
 struct StatusCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "status", abstract: "Show the leader, the members and the queues.",
+    commandName: "status", abstract: "Show the leader, the members, the queues and the alerts.",
     discussion: """
+      Alerts are unhealthy jobs, absent hosts, undelivered notifications, lagging consumers and expiring
+      tokens. They do not change the exit status.
+
       Examples:
         clusterctl status
         clusterctl status -o json
@@ -15,7 +18,7 @@ struct StatusCommand: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let status = try await cluster.read(
-      Methods.ClusterService.getStatus, GetStatusRequest(), as: ClusterStatus.self)
+      Methods.ClusterService.getStatus, GetStatusRequest(alerts: true), as: ClusterStatus.self)
     Printer(format: cluster.output).object(
       status,
       name: status.leader.isEmpty ? "no leader" : "leader \(status.leader), term \(status.term)"
@@ -65,6 +68,7 @@ enum StatusText {
     }
     lines.append(last)
     if let line = CertificateText.firstToEnd(in: status) { lines.append(line) }
+    lines += HealthText.lines(status)
     for warning in status.warnings { lines.append("warning: \(warning)") }
     return lines
   }

@@ -35,6 +35,19 @@ struct DoctorReport {
         remedy: isLed ? "" : "bring back a majority of the voters"))
   }
 
+  /// Nodes before release 0.4.0 check their cluster without its jobs, which must not pass for "all good".
+  mutating func addJobsIfMissing() {
+    guard all.contains(where: { $0.check == "version" }),
+      !all.contains(where: { $0.check == "jobs" })
+    else { return }
+    add(
+      DiagnoseResponse(
+        check: "jobs", verdict: .warning,
+        finding: "the nodes' release does not check jobs, hosts, consumers or tokens",
+        remedy: "upgrade the nodes; until then, 'clusterctl job list --failing' lists failing jobs")
+    )
+  }
+
   func isDown(_ node: String) -> Bool {
     all.contains { $0.node == node && $0.check == "member" && $0.verdict == .bad }
   }
@@ -70,7 +83,7 @@ struct DoctorReport {
       for finding in own where !short.contains(finding) {
         let mark = finding.verdict == .good ? "✓" : finding.verdict == .warning ? "!" : "✗"
         rows.append([mark, name, finding.check, finding.finding])
-        if !finding.remedy.isEmpty { rows.append(["", "", "", "mend: \(finding.remedy)"]) }
+        if !finding.remedy.isEmpty { rows.append(["", "", "", "fix: \(finding.remedy)"]) }
       }
     }
     var table = Table([.init(" "), .init("NODE"), .init("CHECK"), .init("FINDING")])

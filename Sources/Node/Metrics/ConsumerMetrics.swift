@@ -7,12 +7,15 @@ import Units
 struct ConsumerMetrics {
   private let count: Int
   private var series: [ConsumerFigures]
+  /// Those that share the last series.
+  private let others: ArraySlice<ConsumerFigures>
 
   /// - Parameter consumers: the oldest first.
   init(_ consumers: [ConsumerFigures], maxNamed: Int = 200) {
     count = consumers.count
     series = Array(consumers.prefix(maxNamed))
-    if count > maxNamed { series.append(ConsumerMetrics.sum(of: consumers[maxNamed...])) }
+    others = consumers.dropFirst(maxNamed)
+    if !others.isEmpty { series.append(ConsumerMetrics.sum(of: others)) }
   }
 
   /// Has the worst of the times. A paused consumer's age is left out, since it must raise no alarm.
@@ -40,6 +43,12 @@ struct ConsumerMetrics {
     }
     for consumer in series {
       text.add(Family.consumerPaused, [consumer.name], flag: consumer.isPaused)
+    }
+    for consumer in series {
+      // Each consumer has a limit of its own, so the sum cannot be judged as one.
+      let members = consumer.name == JobOutcomes.other ? others : [consumer]
+      text.add(
+        Family.consumerLagging, [consumer.name], count: members.count { $0.isLagging(at: now) })
     }
     for consumer in series {
       let age = now - (consumer.oldestPending ?? now)

@@ -95,6 +95,24 @@ enum Family {
     "carillon_held", .gauge, "1 while the cluster is held after a restore.")
   static let freezes = MetricFamily("carillon_freezes", .gauge, "Freezes in force.")
 
+  // MARK: Health
+
+  static let jobsByHealth = MetricFamily(
+    "carillon_jobs_by_health", .gauge, labels: ["state"],
+    "Jobs in a state of health. Each job is counted by its most urgent problem.")
+  static let jobUnhealthy = MetricFamily(
+    "carillon_job_unhealthy", .gauge, labels: ["job_name", "state", "reason"],
+    "1 while a job is unhealthy; absent while it is healthy.")
+  static let absentHosts = MetricFamily("carillon_absent_hosts", .gauge, "Hosts that are away.")
+  static let hostAway = MetricFamily(
+    "carillon_host_away_seconds", .gauge, labels: ["host"],
+    "Time since a host went away; absent while it is online.")
+  static let expiringTokens = MetricFamily(
+    "carillon_expiring_tokens", .gauge, "Access tokens that expire soon, or have just expired.")
+  static let tokenExpiry = MetricFamily(
+    "carillon_token_expiry_timestamp_seconds", .gauge,
+    "When the first of the expiring tokens expires; 0 if there is none.")
+
   // MARK: Events
 
   static let delayedEvents = MetricFamily(
@@ -118,6 +136,9 @@ enum Family {
     "Events that wait to be requeued or discarded.")
   static let consumerPaused = MetricFamily(
     "carillon_consumer_paused", .gauge, labels: ["consumer"], "1 while a consumer is paused.")
+  static let consumerLagging = MetricFamily(
+    "carillon_consumer_lagging", .gauge, labels: ["consumer"],
+    "1 while a consumer's oldest pending event is older than its limit, unless it is paused.")
   static let consumerAcknowledged = MetricFamily(
     "carillon_consumer_acknowledged_events", .gauge, labels: ["consumer"],
     "Events acknowledged since the consumer was created.")

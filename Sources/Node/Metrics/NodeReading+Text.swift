@@ -12,6 +12,7 @@ extension NodeReading {
       writeTotals(work, to: &text)
       writeQueues(work.queues, to: &text)
       writePools(work, to: &text)
+      AlertMetrics(report: alerts).write(to: &text)
       text.add(Family.delayedEvents, count: delayedEvents)
       ConsumerMetrics(consumers).write(to: &text, at: clock)
       writeNotices(to: &text)

@@ -19,6 +19,7 @@ struct NodeReading: Sendable {
   /// The rest only at the leader.
   var work: WorkFigures?
   var consumers: [ConsumerFigures] = []
+  var alerts = AlertReport()
   var delayedEvents = 0
   var notices = NoticeFigures()
   var lastSuccesses: [(job: String, time: Instant)] = []
@@ -46,6 +47,7 @@ extension Node {
     guard isLeading, end == nil, let replicaBox else { return reading }
     reading.work = replicaBox.read { $0.machine.workFigures() }
     reading.consumers = replicaBox.read { $0.machine.consumerFigures() }
+    reading.alerts = replicaBox.read { [clock = reading.clock] in $0.machine.alerts(at: clock) }
     reading.delayedEvents = replicaBox.read { $0.machine.delayedEventCount }
     reading.notices = replicaBox.read { $0.machine.noticeFigures }
     reading.lastSuccesses = replicaBox.read { $0.machine.lastSuccesses(maxCount: 10_000) }

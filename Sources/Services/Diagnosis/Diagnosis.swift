@@ -72,6 +72,8 @@ struct Diagnosis {
     facts.zones = node.zones?.release
     facts.keys = node.readMachine { $0.keyUsage }
     facts.notices = node.readMachine { $0.noticeFigures } ?? NoticeFigures()
+    facts.alerts = node.readMachine { [now = facts.now] in $0.alerts(at: now) }
+    facts.trial = node.trial
     facts.workers =
       node.readMachine { machine in
         machine.allSessions.map { Facts.Worker(name: $0.name, isolation: $0.isolation) }

@@ -70,6 +70,9 @@ struct Facts {
   var secretKeys: SecretKeys?
   var keyWarning: String?
   var notices = NoticeFigures()
+  /// Nil while the node belongs to no cluster.
+  var alerts: AlertReport?
+  var trial = WorkerTrial()
   /// Those of the leader's status.
   var leaderWarnings: [String] = []
   var certificate = Certificate()

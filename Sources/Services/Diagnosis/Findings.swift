@@ -13,7 +13,8 @@ struct Findings {
       quorum.of(cluster, "quorum"), version?.of("", "version"), groups?.of("", "cgroups"),
       keys?.of("", "keys"), secretKeys?.of("", "secrets"),
       SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
-      notices?.of("", "notices"), isolation?.of("", "isolation"),
+      isolation?.of("", "isolation"), jobs?.of("", "jobs"), hosts?.of("", "hosts"),
+      notices?.of("", "notices"), consumers?.of("", "consumers"), tokens?.of("", "tokens"),
     ]
     for member in facts.members {
       found += [
@@ -25,6 +26,7 @@ struct Findings {
     found += [
       sync.of(name, "sync"), space?.of(name, "disk"), files?.of(name, "files"),
       certificate.of(name, "certificate"), zones?.of(name, "zones"), keyFile?.of(name, "keyfile"),
+      trial?.of(name, "trial"),
     ]
     return found.compactMap { $0 }
   }

@@ -12,8 +12,12 @@ private struct HostEntry {
 extension StateMachine {
   fileprivate static let maxNamesPerHost = 100
 
-  /// The number of hosts that ListHosts shows as AWAY. O(hosts + sessions).
-  public var absentHostCount: Int { hostEntries().values.count { !isOnline($0) } }
+  /// The hosts that ListHosts shows as AWAY, in no order. O(hosts + sessions).
+  var absentHosts: [AlertReport.AbsentHost] {
+    hostEntries().values.compactMap { host in
+      awayTime(of: host).map { AlertReport.AbsentHost(name: host.name, since: $0) }
+    }
+  }
 
   private func hostEntries() -> [UInt64: HostEntry] {
     var entries = hosts.records.compactMapValues { record in

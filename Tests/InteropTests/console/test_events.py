@@ -81,6 +81,23 @@ class Events(ConsoleTest):
         self.open("/")
         expect(self.heading).to_have_text("Nothing needs you")
 
+    def test_a_lagging_consumer_is_on_the_overview_until_it_is_skipped_to_the_end(self):
+        self.site.consumer("fans", "fan.*")
+        self.open("/consumers/fans/edit")
+        self.unfold("Deliveries and waits")
+        self.fill({"Lagging after": "1ms"})
+        self.press("Save")
+        self.site.publish("fan.stopped", 3)
+        self.open("/consumers/fans")
+        self.sees("LAGGING", "Last event fetched", "never")
+        self.open("/")
+        self.sees("3 events", within=self.row("fans", "#alerts"))
+        self.press("Skip to the end…", within=self.row("fans", "#alerts"))
+        later = self.site.publish("fan.stopped", 1)
+        self.press("Skip them")
+        self.assertEqual([d["event"]["offset"] for d in self.site.fetch("fans")], later)
+        self.site.ctl("consumer", "delete", "fans", "--yes")
+
     def test_replay_counts_and_leads_to_its_operation(self):
         self.site.publish("vm.created", 3)
         self.open("/modules/datacenter")

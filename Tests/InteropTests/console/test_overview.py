@@ -35,7 +35,7 @@ class Overview(EstateTest):
         since = self.row(job["name"], "#attention").locator("time").get_attribute("datetime")
         self.assertEqual(since[:19], job["failingSince"][:19])
         self.assertLess(since[:19], job["lastFailure"]["endTime"][:19])
-        self.press(f"Succeeded since {len(site.recovered)}")
+        self.press(f"Recovered {len(site.recovered)}")
         self.assertEqual(self.keys("#attention"), [f"recovered {job}" for job in site.recovered])
         expect(self.row("has succeeded since")).to_have_count(len(site.recovered))
 

@@ -309,6 +309,11 @@ for name, fields, test in [
         "StateMachineTests/SettingsHistoryTests.swift:pagesHaveTheNewestVersions",
     ),
     ("GetStatus", "local", CLUSTER),
+    (
+        "GetStatus",
+        "alerts omit_jobs",
+        "InteropTests/rest/test_alerts.py:test_the_api_gives_alerts_on_request",
+    ),
     ("UpdateZones", "force", CLUSTER),
     (
         "SaveSnapshot",

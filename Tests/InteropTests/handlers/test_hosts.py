@@ -187,5 +187,8 @@ class Programs(Host):
         self.cluster.start()
         execution = self.submit("true")
         self.assertIsNone(self.features())
+        self.assertRegex(self.cluster.ctl("doctor", statuses=[1]), cause)
+        self.assertRegex(self.cluster.ctl("status"), cause)
         shell.chmod(0o755)
         self.assertEqual(self.ended(execution)["state"], "COMPLETED")
+        self.assertNotRegex(self.cluster.ctl("doctor", statuses=[0, 1]), cause)

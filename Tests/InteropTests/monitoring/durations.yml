@@ -228,20 +228,43 @@ tests:
         expr: *firing
         exp_samples: [{labels: '{alertname="CarillonIdempotencyKeysFill", job="carillon-a"}', value: 1}]
 
-  - name: a consumer that stands across a change of leader, one that is paused, and one that keeps its distance
+  - name: a consumer that lags across a change of leader, and one whose old events are within its limit
     interval: 1m
     input_series:
       - {series: 'carillon_consumer_oldest_age_seconds{consumer="stands", instance="n1"}', values: 600+60x3 stale}
       - {series: 'carillon_consumer_oldest_age_seconds{consumer="stands", instance="n2"}', values: _x5 900+60x3}
-      - {series: 'carillon_consumer_paused{consumer="stands", instance="n1"}', values: 0x3 stale}
-      - {series: 'carillon_consumer_oldest_age_seconds{consumer="paused", instance="n1"}', values: 900+60x8}
-      - {series: 'carillon_consumer_paused{consumer="paused", instance="n1"}', values: 1x8}
-      - {series: 'carillon_consumer_oldest_age_seconds{consumer="busy", instance="n1"}', values: 600x8}
+      - {series: 'carillon_consumer_lagging{consumer="stands", instance="n1"}', values: 0 1x2 stale}
+      - {series: 'carillon_consumer_lagging{consumer="stands", instance="n2"}', values: _x5 1x3}
+      - {series: 'carillon_consumer_oldest_age_seconds{consumer="nightly", instance="n1"}', values: 900+60x8}
+      - {series: 'carillon_consumer_lagging{consumer="nightly", instance="n1"}', values: 0x8}
     promql_expr_test:
       - {eval_time: 5m30s, expr: *firing}
       - eval_time: 6m
         expr: *firing
         exp_samples: [{labels: '{alertname="CarillonConsumerLags", consumer="stands"}', value: 1}]
+
+  - name: a job that stays overdue for changing reasons, one that recovers, and one that is paused
+    interval: 1m
+    input_series:
+      - {series: 'carillon_job_unhealthy{job_name="a", state="overdue", reason="runs_skipped"}', values: 1x4 stale}
+      - {series: 'carillon_job_unhealthy{job_name="a", state="overdue", reason="running_too_long"}', values: _x5 1x6}
+      - {series: 'carillon_job_unhealthy{job_name="b", state="failing", reason="last_run_failed"}', values: 1x5 stale}
+      - {series: 'carillon_job_unhealthy{job_name="c", state="stuck", reason="paused"}', values: 1x11}
+    promql_expr_test:
+      - {eval_time: 9m30s, expr: *firing}
+      - eval_time: 10m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonJobUnhealthy", job_name="a", state="overdue"}', value: 1}]
+
+  - name: a host that stays away, and one that reboots
+    interval: 1m
+    input_series:
+      - {series: 'carillon_host_away_seconds{host="dead"}', values: 0+60x11}
+      - {series: 'carillon_host_away_seconds{host="rebooting"}', values: 0+60x6 stale}
+    promql_expr_test:
+      - eval_time: 10m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonHostAway", host="dead"}', value: 1}]
 
   - name: a pause does not hide that half of an event's retention is over
     interval: 1m

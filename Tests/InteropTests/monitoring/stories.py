@@ -1,4 +1,4 @@
-"""One healthy cluster, and five with real faults. They run at the same time."""
+"""One healthy cluster, and six with real faults. They run at the same time."""
 
 from clusters import MIB, Story
 from nodes import BIN
@@ -155,6 +155,7 @@ class Work(Story):
         "CarillonExecutionsFail",
         "CarillonDeadLetters",
         "CarillonIdempotencyKeysFill",
+        "CarillonJobUnhealthy",
         "CarillonNoWorker",
         "CarillonWorkWaits",
     )
@@ -181,6 +182,8 @@ class Work(Story):
         self.mend_by_page("CarillonCertificateEnds")
         self.fires("CarillonNoWorker", queue="nightly")
         self.fires("CarillonWorkWaits", queue="default")
+        self.fires("CarillonJobUnhealthy", job_name="report", state="failing")
+        self.fires("CarillonJobUnhealthy", job_name="short", state="stuck")
         self.fires("CarillonDeadLetters")
         self.fires("CarillonIdempotencyKeysFill")
         n1.api.ok("PUT", "/settings?updateMask=idempotencyKeys", {"idempotencyKeys": 1000})
@@ -206,7 +209,7 @@ class Consumers(Story):
     )
 
     def furnish(self):
-        self.ctl("consumer", "create", "cmdb", "--events", "vm.*")
+        self.ctl("consumer", "create", "cmdb", "--events", "vm.*", "--lagging-after", "20s")
         for _ in range(2):
             self.ctl("event", "publish", "vm.created")
         reject = "clusterctl consumer reject cmdb --final"
@@ -225,6 +228,7 @@ class Consumers(Story):
         self.fires("CarillonConsumerLags", consumer="cmdb")
         self.fires("CarillonConsumerDeadLetters", consumer="cmdb")
         self.fires("CarillonNoticesUndelivered")
+        self.fires("CarillonJobUnhealthy", job_name="unheard", state="stale")
         self.mend_by_page("CarillonNoticesUndelivered")
         self.mend_by_page("CarillonConsumerDeadLetters")
         self.ctl("consumer", "follow", "cmdb", "-n", "2")
@@ -234,4 +238,23 @@ class Consumers(Story):
         self.nodes[0].api.ok("POST", "/events", {"name": "cpu.measured"})
 
 
-FAULTY = [Quorum, Members, Disk, Work, Consumers]
+class Fleet(Story):
+    """A host's worker is killed, and a token has two days left."""
+
+    size = 1
+    alarms = ("CarillonHostAway", "CarillonTokenExpires")
+
+    def furnish(self):
+        self.cluster.add_worker("w1", "--label", "host=db1").kill()
+        self.ctl("access", "enable")
+        self.ctl("access", "grant", "ci", "publisher", "--days", "2")
+
+    def story(self):
+        self.fires("CarillonTokenExpires")
+        self.ctl("access", "rotate", "ci", "--days", "90")
+        self.fires("CarillonHostAway", host="db1")
+        self.mend_by_page("CarillonHostAway")
+        self.ends(*self.alarms)
+
+
+FAULTY = [Quorum, Members, Disk, Work, Consumers, Fleet]

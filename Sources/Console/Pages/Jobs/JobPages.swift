@@ -43,7 +43,7 @@ enum JobPages {
       job.name,
       [
         .heading(.text(job.name), about: about, actions: actions),
-        try await troubles(job, summary, visit), .warnings(job.warnings), health(job, summary),
+        try await alerts(job, summary, visit), .warnings(job.warnings), statistics(job, summary),
         FlowSections.steps(of: job),
         .columns(
           DurationCharts.runs(summary.runs, stored: stored.map(\.id)),
@@ -64,24 +64,34 @@ enum JobPages {
       ])
   }
 
-  private static func troubles(_ job: Job, _ summary: JobSummary, _ visit: Visit) async throws
-    -> HTML
+  private static func alerts(_ job: Job, _ summary: JobSummary, _ visit: Visit) async throws -> HTML
   {
     var callouts = HTML()
     if !job.isEnabled {
       callouts += .callout(
         .paused, "\(Badge.html(state: "DISABLED")) \(HTML.author(of: job.disabled))",
         actions: visit.over(job).post("Enable", job.link / "enable"))
-    } else if let next = try await visit.executionIfStored(summary.stuck?.id) {
-      callouts += .callout(
-        .warning, .line("<b>Stuck since \(HTML.time(next.dueTime))</b>", next.why),
-        actions: WayOut.button(next, visit))
     }
-    guard let since = summary.failingSince else { return callouts }
+    guard let health = job.health, health.isUnhealthy else { return callouts }
+    let execution = try await visit.executionIfStored(health.execution)
+    // The heading already has Run, and the callout above has Enable.
+    let hasActions = job.isEnabled && execution?.state.hasEnded == false
+    callouts += .callout(
+      health.look,
+      .line(
+        headline(health.state, since: health.sinceTime),
+        health.explanation(
+          .line(health.details(of: execution), execution.map { .execution($0.id) }))),
+      actions: hasActions ? health.actions(summary, execution, visit) : "")
+    // The health names only the most urgent problem.
+    guard health.state != .failing, let since = summary.failingSince else { return callouts }
     let last = try await visit.executionIfStored(job.lastFailure?.execution)
-    let times: HTML = summary.failuresInARow > 1 ? "\(summary.failuresInARow.grouped) in a row" : ""
-    return callouts
-      + .callout(.failed, .line("<b>Failing since \(HTML.time(since))</b>", times, last?.why))
+    return callouts + .callout(.failed, .line(headline(.failing, since: since), last?.why))
+  }
+
+  private static func headline(_ state: JobHealth.State, since: Instant?) -> HTML {
+    let name = state.word.prefix(1) + state.word.dropFirst().lowercased()
+    return "<b>\(String(name))\(if: since != nil, " since \(HTML.time(since))")</b>"
   }
 
   private static func schedules(_ job: Job, _ summary: JobSummary, _ visit: Visit) async throws
@@ -103,10 +113,11 @@ enum JobPages {
       SchedulesPage.table(list.schedules, visit.over(job)).html(ifEmpty: otherwise))
   }
 
-  private static func health(_ job: Job, _ summary: JobSummary) -> HTML {
+  private static func statistics(_ job: Job, _ summary: JobSummary) -> HTML {
     let dead = HTML.count(summary.deadLetters, .executions(where: summary.deadLetterFilter))
     let facts = HTML.facts([
-      ("Last outcome", outcome(job)), ("Last success", ended(job.lastSuccess)),
+      ("Health", job.health?.badge), ("Last outcome", outcome(job)),
+      ("Last success", ended(job.lastSuccess)),
       ("Last failure", ended(job.lastFailure)),
       ("Next run", .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped)),
       ("Usually takes", .span(job.usualDuration)), ("Live", summary.liveCounts),

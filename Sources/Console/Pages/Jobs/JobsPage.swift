@@ -1,14 +1,15 @@
 import Messages
 import Units
 
-/// `/jobs`: which are failing, when each runs, and how its last runs went.
+/// `/jobs`: which are unhealthy, when each runs, and how its last runs went.
 enum JobsPage {
   private static let filterFields = [
     "name", "module", "queue", "handler", "command", "user", "owner", "enabled", "failing",
     "last_state", "create_time", "labels",
   ]
   private static let views = [
-    ("", "All"), ("failing", "Failing"), ("stuck", "Stuck"), ("disabled", "Disabled"),
+    ("", "All"), ("failing", "Failing"), ("overdue", "Overdue"), ("stuck", "Stuck"),
+    ("stale", "Stale"), ("disabled", "Disabled"),
   ]
 
   static func render(_ visit: Visit) async throws -> Page {
@@ -81,12 +82,17 @@ enum JobsPage {
     return table
   }
 
-  /// Its name and troubles, above its description or the reason why it is disabled.
+  /// The job's name and health, above the reason why it is disabled or unhealthy, or its description.
   private static func title(_ job: JobSummary, _ visit: Visit) async throws -> HTML {
     var (parts, about) = ([HTML.link(job.name, job.link)], HTML.excerpt(job.description))
-    if job.failingSince != nil { parts.append(Badge.html("FAILING", .failed)) }
-    if let stuck = job.stuck {
-      parts.append(.link(markup: Badge.html("STUCK", .warning), .execution(stuck.id)))
+    if let health = job.health, health.isUnhealthy {
+      parts.append(
+        health.execution.isEmpty
+          ? health.badge : .link(markup: health.badge, .execution(health.execution)))
+      if health.state != .failing {
+        if job.failingSince != nil { parts.append(Badge.html("FAILING", .failed)) }
+        about = .excerpt(health.message, bytes: 200)
+      }
     }
     if job.disabled {
       parts.append(Badge.html(state: "DISABLED"))

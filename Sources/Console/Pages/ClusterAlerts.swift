@@ -1,0 +1,80 @@
+import Messages
+import Units
+
+/// The overview's table of what needs a person besides jobs: hosts, notifications, consumers and tokens.
+struct ClusterAlerts {
+  private struct Kind {
+    let kind: Alert.Kind
+    let state: String
+    let noun: String
+    /// The page that lists all of them.
+    let list: Link
+  }
+
+  private static var kinds: [Kind] {
+    [
+      Kind(kind: .absentHost, state: "AWAY", noun: "host", list: .hosts),
+      Kind(
+        kind: .unreachableRecipient, state: "UNDELIVERED", noun: "unreachable recipient",
+        list: .notices),
+      Kind(
+        kind: .laggingConsumer, state: "LAGGING", noun: "consumer",
+        list: Link.consumers.with("filter", "lagging = true")),
+      Kind(kind: .expiringToken, state: "EXPIRING", noun: "token", list: .access),
+    ]
+  }
+
+  private let visit: Visit
+  private let status: ClusterStatus
+
+  init(_ visit: Visit) async throws {
+    self.visit = visit
+    status = try await visit.read(
+      Methods.ClusterService.getStatus, GetStatusRequest(local: true, alerts: true, omitJobs: true))
+  }
+
+  func count(of kind: Alert.Kind) -> UInt64 {
+    status.alertCounts.first { $0.name == kind.word }?.count ?? 0
+  }
+
+  var html: HTML {
+    var table = Table(
+      "alerts", ["State", "What", .init("Why", .wide), .init("Since", .named), .actions])
+    var rest: [HTML] = []
+    for kind in ClusterAlerts.kinds {
+      let alerts = status.alerts.filter { $0.kind == kind.kind }
+      for (index, alert) in alerts.enumerated() {
+        let isToken = alert.kind == .expiringToken
+        table.add(
+          // A principal may have several tokens.
+          "\(kind.state.lowercased()) \(alert.subject)\(isToken ? " \(index)" : "")",
+          [
+            Badge.html(kind.state, .warning), .link(alert.subject, page(of: alert) ?? kind.list),
+            .explanation(.excerpt(alert.message, bytes: 400), nextStep: alert.nextStep),
+            isToken ? "" : .time(alert.time),
+            action(for: alert),
+          ])
+      }
+      let more = Int(clamping: count(of: kind.kind)) - alerts.count
+      if more > 0 { rest.append(.link(more.of("more \(kind.noun)"), kind.list)) }
+    }
+    guard !table.isEmpty else { return "" }
+    return table.html + #"<p class="pager" id="more-alerts">\#(HTML(rest, separator: " "))</p>"#
+  }
+
+  private func page(of alert: Alert) -> Link? {
+    switch alert.kind {
+    case .absentHost: .host(alert.subject)
+    case .laggingConsumer: .consumer(alert.subject)
+    default: nil
+    }
+  }
+
+  private func action(for alert: Alert) -> HTML {
+    switch alert.kind {
+    case .absentHost: visit.overCluster.button("Forget…", .host(alert.subject) / "forget")
+    case .laggingConsumer: ConsumerPages.skipButton(alert.subject, visit)
+    default: ""
+    }
+  }
+}

@@ -1,0 +1,75 @@
+internal import Messages
+internal import Units
+
+/// The health of jobs and the cluster's other alerts, as the node has decided and worded them.
+enum HealthText {
+  private static let maxRows = 5
+  /// The kinds besides jobs, with the words for one of them.
+  private static let kinds: [(kind: Alert.Kind, state: String, noun: String)] = [
+    (.absentHost, "away", "absent host"),
+    (.unreachableRecipient, "undelivered", "unreachable recipient"),
+    (.laggingConsumer, "lagging", "lagging consumer"),
+    (.expiringToken, "expiring", "expiring token"),
+  ]
+
+  /// A dash if the node's release does not report the health.
+  static func state(_ health: JobHealth?) -> String {
+    health.flatMap { $0.state == .unspecified ? nil : $0.state.protoName }?.lowercased() ?? "–"
+  }
+
+  /// For `job get`.
+  static func lines(_ health: JobHealth?) -> [String] {
+    guard let health else { return [] }
+    let reason = health.message.isEmpty ? "" : ": \(oneLine(health.message))"
+    return FieldLine.all(["health": state(health) + reason, "next step": oneLine(health.nextStep)])
+  }
+
+  /// For `status`: a line with the counts, and the first alerts of each kind.
+  static func lines(_ status: ClusterStatus) -> [String] {
+    guard !status.alertCounts.isEmpty else {
+      // A node that belongs to no cluster has nothing to report.
+      return status.machineVersion == 0
+        ? [] : ["ALERTS  unknown: \(status.node) runs an older release, which does not report them"]
+    }
+    func count(_ name: String?) -> UInt64 {
+      status.alertCounts.first { $0.name == name }?.count ?? 0
+    }
+    let states = ["FAILING", "OVERDUE", "STUCK", "STALE"].filter { count($0) > 0 }
+      .map { "\(NumberText.grouped(count($0))) \($0.lowercased())" }.joined(separator: ", ")
+    var (totals, rows) = ([String](), [String]())
+    for (kind, word, noun) in [(.unhealthyJob, "", "unhealthy job")] + kinds {
+      let total = count(kind.protoName)
+      guard total > 0 else { continue }
+      totals.append(NumberText.count(total, noun) + (kind == .unhealthyJob ? " (\(states))" : ""))
+      let shown = status.alerts.filter { $0.kind == kind }.prefix(maxRows)
+      for alert in shown {
+        let state = kind == .unhealthyJob ? state(alert.health) : word
+        rows.append(row(state, "\(alert.subject): \(alert.message)"))
+        if !alert.nextStep.isEmpty { rows.append(row("", alert.nextStep)) }
+      }
+      guard total > shown.count else { continue }
+      let rest = NumberText.count(total - UInt64(shown.count), "more \(noun)")
+      rows.append(row("", "and \(rest): \(listCommand(of: kind))"))
+    }
+    return ["ALERTS  \(totals.isEmpty ? "none" : totals.joined(separator: ", "))"] + rows
+  }
+
+  private static func listCommand(of kind: Alert.Kind) -> String {
+    switch kind {
+    case .absentHost: "clusterctl host list"
+    case .unreachableRecipient: "clusterctl notice list --undelivered"
+    case .laggingConsumer: "clusterctl consumer list --filter 'lagging = true'"
+    case .expiringToken: "clusterctl access tokens"
+    default: "clusterctl job list"
+    }
+  }
+
+  private static func row(_ state: String, _ text: String) -> String {
+    "  " + state + String(repeating: " ", count: max(1, 13 - state.count)) + oneLine(text)
+  }
+
+  /// A message may quote a job's error or a mail server's reply.
+  private static func oneLine(_ text: String) -> String {
+    LogText.printable(text.split(whereSeparator: \.isNewline).joined(separator: " "))
+  }
+}

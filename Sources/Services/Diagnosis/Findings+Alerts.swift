@@ -1,0 +1,70 @@
+internal import Messages
+internal import Node
+internal import StateMachine
+
+/// The cluster's alerts. They are warnings, because scripts take exit status 1 for a fault of the nodes.
+extension Findings {
+  var jobs: Finding? {
+    guard let report = facts.alerts else { return nil }
+    // A pause is somebody's decision. Such jobs are the least urgent, so they come last.
+    let paused = report.jobs.unhealthy.filter { $0.health.reason == .paused }.map(\.name)
+    let unhealthy = report.jobs.unhealthy.filter { $0.health.reason != .paused }
+    let mention = paused.isEmpty ? "" : "; paused, with runs waiting: \(Findings.list(paused))"
+    guard let first = unhealthy.first else {
+      let count = report.jobs.healthy
+      return .good("\(count) healthy \(count == 1 ? "job" : "jobs")\(mention)")
+    }
+    func state(_ job: HealthReport.UnhealthyJob) -> String {
+      job.health.state.protoName?.lowercased() ?? "unhealthy"
+    }
+    return warning(
+      "the job '\(first.name)' is \(state(first)): \(first.health.message)", first.health.nextStep,
+      others: unhealthy.dropFirst().map { "\($0.name) (\(state($0)))" }, "Also unhealthy")
+  }
+
+  var hosts: Finding? {
+    warning(about: .absentHost, facts.alerts?.hosts.map(\.name), "Also away")
+  }
+
+  var consumers: Finding? {
+    warning(about: .laggingConsumer, facts.alerts?.consumers.map(\.name), "Also lagging")
+  }
+
+  var tokens: Finding? {
+    warning(about: .expiringToken, facts.alerts?.tokens.map(\.principal), "Also expiring")
+  }
+
+  /// Nil if the node has no worker of its own, or if all trials of that worker went well.
+  var trial: Finding? {
+    if let failure = facts.trial.failure {
+      return .bad(
+        "its worker takes no jobs: \(failure)",
+        "fix the cause, and the worker starts within five seconds; or restart the node with --workers 0"
+      )
+    }
+    guard !facts.trial.timedOut.isEmpty else { return nil }
+    return .warning(
+      "a trial timed out, so its worker runs jobs without this protection: "
+        + facts.trial.timedOut.joined(separator: "; "),
+      "look for a file system that hangs or an overloaded machine, then restart the node "
+        + "to repeat the trial"
+    )
+  }
+
+  private func warning(about kind: Alert.Kind, _ subjects: [String]?, _ label: String) -> Finding? {
+    guard let first = facts.alerts?.alerts(of: kind).first, let subjects else { return nil }
+    return warning(
+      "\(first.subject): \(first.message)", first.nextStep, others: Array(subjects.dropFirst()),
+      label)
+  }
+
+  /// A check has one finding, so it explains the first alert and names the others.
+  private func warning(_ text: String, _ nextStep: String, others: [String], _ label: String)
+    -> Finding
+  {
+    guard !others.isEmpty else { return .warning(text, nextStep) }
+    return .warning(
+      "\(text) \(label): \(Findings.list(others)).",
+      "\(nextStep) For the others, see 'clusterctl status'.")
+  }
+}

@@ -1,0 +1,110 @@
+internal import Messages
+internal import StateMachine
+internal import Units
+
+/// The alerts as the API gives them, each with what is wrong and what to do.
+extension AlertReport {
+  func count(of kind: Alert.Kind) -> Int {
+    switch kind {
+    case .unhealthyJob: jobs.unhealthy.count
+    case .absentHost: hosts.count
+    case .unreachableRecipient: recipients.count
+    case .laggingConsumer: consumers.count
+    case .expiringToken: tokens.count
+    case .unspecified, .unrecognized: 0
+    }
+  }
+
+  /// The first few of a kind.
+  func alerts(of kind: Alert.Kind) -> [Alert] {
+    let limit = AlertReport.maxDetailed
+    return switch kind {
+    case .unhealthyJob: jobs.unhealthy.prefix(limit).map(alert(about:))
+    case .absentHost: hosts.prefix(limit).map(alert(about:))
+    case .unreachableRecipient: recipients.prefix(limit).map(alert(about:))
+    case .laggingConsumer: consumers.prefix(limit).map(alert(about:))
+    case .expiringToken: tokens.prefix(limit).map(alert(about:))
+    case .unspecified, .unrecognized: []
+    }
+  }
+
+  func fill(_ status: inout ClusterStatus, omitJobs: Bool) {
+    let others: [Alert.Kind] = [
+      .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken,
+    ]
+    let kinds = omitJobs ? others : [.unhealthyJob] + others
+    let states: [JobHealth.State] = omitJobs ? [] : [.failing, .overdue, .stuck, .stale]
+    let counts =
+      kinds.map { ($0.protoName, count(of: $0)) } + states.map { ($0.protoName, jobs.count($0)) }
+    status.alerts = kinds.flatMap(alerts(of:))
+    status.alertCounts = counts.map { Count(name: $0 ?? "", count: UInt64($1)) }
+  }
+
+  private func alert(about job: HealthReport.UnhealthyJob) -> Alert {
+    Alert(
+      kind: .unhealthyJob, subject: job.name, message: job.health.message,
+      nextStep: job.health.nextStep, time: job.health.sinceTime, health: job.health)
+  }
+
+  private func alert(about host: AbsentHost) -> Alert {
+    Alert(
+      kind: .absentHost, subject: host.name,
+      message: "The host has been away for \(AlertReport.text(now - host.since)).",
+      nextStep: "Start the host or its worker. If it is gone for good, remove it with "
+        + "'clusterctl host forget \(AlertReport.argument(host.name))'.", time: host.since)
+  }
+
+  private func alert(about recipient: UnreachableRecipient) -> Alert {
+    let reason = recipient.reason.withoutNUL
+    return Alert(
+      kind: .unreachableRecipient, subject: recipient.name,
+      message:
+        "Notifications are not being delivered: \(reason)\(reason.hasSuffix(".") ? "" : ".")",
+      nextStep:
+        "Fix the mail server or the channel. If the recipient is wrong, drop its notifications "
+        + "with 'clusterctl notice discard \(AlertReport.argument(recipient.name))'.",
+      time: recipient.since)
+  }
+
+  private func alert(about consumer: ConsumerFigures) -> Alert {
+    let age = AlertReport.text(now - (consumer.oldestPending ?? now))
+    let behind = consumer.lag == 1 ? "1 event" : "\(consumer.lag) events"
+    let check =
+      consumer.job.isEmpty ? "Check the program that reads it" : "Check its job '\(consumer.job)'"
+    return Alert(
+      kind: .laggingConsumer, subject: consumer.name,
+      message: "The consumer is \(behind) behind, and the oldest has waited for \(age).",
+      nextStep: "\(check), or skip the events with 'clusterctl consumer seek \(consumer.name) "
+        + "--to-end'. If such a delay is normal, raise its --lagging-after.",
+      time: consumer.oldestPending)
+  }
+
+  private func alert(about token: ExpiringToken) -> Alert {
+    let when =
+      token.end > now
+      ? "expires in \(AlertReport.text(token.end - now))"
+      : "expired \(AlertReport.text(now - token.end)) ago"
+    let replace = token.isRenewable ? "Start its worker, which renews it, or replace" : "Replace"
+    return Alert(
+      kind: .expiringToken, subject: token.principal, message: "The token \(token.id) \(when).",
+      nextStep:
+        "\(replace) it with 'clusterctl access rotate \(token.id)'. If nobody uses it, revoke "
+        + "it with 'clusterctl access revoke --id \(token.id)'.", time: token.end)
+  }
+
+  /// Workers choose the names of their hosts, so a name that a shell would interpret is not put into a
+  /// command that people copy.
+  private static func argument(_ name: String) -> String {
+    let isPlain = name.allSatisfy {
+      $0.isASCII && ($0.isLetter || $0.isNumber || "._-@+".contains($0))
+    }
+    return isPlain && !name.hasPrefix("-") ? name : "NAME"
+  }
+
+  /// Rounds down to two units at most: `42s`, `3h20m`, `1d23h`.
+  private static func text(_ duration: Timeout) -> String {
+    let unit: Timeout =
+      duration < .minutes(1) ? .seconds(1) : duration < .hours(24) ? .minutes(1) : .hours(1)
+    return (unit * max(0, duration.microseconds / unit.microseconds)).exactText
+  }
+}

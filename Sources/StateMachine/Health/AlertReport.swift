@@ -1,0 +1,130 @@
+import Messages
+public import Units
+
+/// Everything that needs a person. The overview, `status`, `doctor` and the metrics all read it.
+public struct AlertReport: Sendable {
+  public struct AbsentHost: Sendable {
+    public var name: String
+    public var since: Instant
+  }
+
+  public struct UnreachableRecipient: Sendable {
+    public var name: String
+    public var since: Instant
+    public var reason: String
+  }
+
+  public struct ExpiringToken: Sendable {
+    public var id: String
+    public var principal: String
+    public var end: Instant
+    /// A worker that connects with it would renew it.
+    public var isRenewable: Bool
+  }
+
+  /// How many alerts of each kind are shown with their details.
+  public static let maxDetailed = 10
+
+  public var now = Instant.epoch
+  /// The first `maxDetailed` of them have their wording.
+  public var jobs = HealthReport()
+  /// The one that went away last comes first.
+  public var hosts: [AbsentHost] = []
+  /// In the other lists, the one that has waited longest or expires first comes first.
+  public var recipients: [UnreachableRecipient] = []
+  public var consumers: [ConsumerFigures] = []
+  public var tokens: [ExpiringToken] = []
+
+  public init() {}
+}
+
+extension StateMachine {
+  /// O(jobs + hosts + consumers + tokens).
+  ///
+  /// - Parameter principal: who asks; nil for the node itself. It gets only what it may see.
+  public func alerts(at now: Instant, for principal: String? = nil, omitJobs: Bool = false)
+    -> AlertReport
+  {
+    let visibility = visibility(for: principal)
+    var report = AlertReport()
+    report.now = max(now, time)
+    if !omitJobs { report.jobs = wordedHealth(at: report.now, visibility) }
+    report.hosts = absentHosts.sorted { ($1.since, $0.name) < ($0.since, $1.name) }
+    report.recipients = unreachableRecipients(visibility)
+    report.consumers = consumerFigures()
+      .filter { $0.isLagging(at: report.now) && visibility.shows(name: $0.name) }
+      .sorted { ($0.oldestPending ?? .epoch, $0.name) < ($1.oldestPending ?? .epoch, $1.name) }
+    if access.isOn, !self.visibility(for: principal, as: .admin).isLimited {
+      report.tokens = expiringTokens(at: report.now)
+    }
+    return report
+  }
+
+  private func wordedHealth(at now: Instant, _ visibility: Visibility) -> HealthReport {
+    var report = health(at: now)
+    if visibility.isLimited {
+      report.unhealthy.removeAll { !shows(job: $0.name, to: visibility) }
+      report.healthy =
+        jobs.order.count { isListed($0, in: "", visibility) } - report.unhealthy.count
+    }
+    var reader = HealthReader(at: now)
+    for index in report.unhealthy.indices.prefix(AlertReport.maxDetailed) {
+      guard let slot = jobs.slot(nameOrID: report.unhealthy[index].name) else { continue }
+      report.unhealthy[index].health = Rendering.health(
+        self, of: slot, reader.problems(of: slot, in: self).first, visibility)
+    }
+    return report
+  }
+
+  /// Notifications that only wait for their digest are no alert.
+  private func unreachableRecipients(_ visibility: Visibility) -> [AlertReport.UnreachableRecipient]
+  {
+    var blocked = noticeFigures.blocked
+    if visibility.isLimited, !blocked.isEmpty {
+      let visible = noticeState.outboxes.notices.values.lazy.filter {
+        $0.endTime == nil && visibility.shows(job: RecordID(text: $0.jobId) ?? .none)
+      }
+      let recipients = Set(visible.map(\.recipient))
+      blocked.removeAll { !recipients.contains($0.recipient) }
+    }
+    return blocked.map {
+      AlertReport.UnreachableRecipient(name: $0.recipient, since: $0.since, reason: $0.reason)
+    }
+  }
+
+  private func expiringTokens(at now: Instant) -> [AlertReport.ExpiringToken] {
+    let due = access.tokens.filter { $0.expiresSoon(at: now, isBeingRenewed: false) }
+    guard !due.isEmpty else { return [] }
+    let connected = Set(sessions.sessions.map(\.principal))
+    return due.sorted { ($0.end, $0.id) < ($1.end, $1.id) }.compactMap { token in
+      let isRenewable = version >= .health && access.isRenewable(token, at: now)
+      let isBeingRenewed = isRenewable && connected.contains(token.principal)
+      guard token.expiresSoon(at: now, isBeingRenewed: isBeingRenewed) else { return nil }
+      return AlertReport.ExpiringToken(
+        id: token.id.text, principal: token.principal, end: token.end, isRenewable: isRenewable)
+    }
+  }
+}
+
+extension TokenRecord {
+  private static let day = Timeout.hours(24)
+  /// The shortest warning lasts over a weekend.
+  private static let warningBounds = (day * 3)...(day * 14)
+  /// An alert that ended with the token would go away just when its user is locked out.
+  private static let alertAfterExpiry = day * 7
+
+  /// Sign-ins and other tokens for a day or less are meant to expire, and never count.
+  ///
+  /// - Parameter isBeingRenewed: whether a worker of its principal is connected. Renewal comes long
+  ///   before the last quarter of the lifetime, so the worker does not use a token that gets there.
+  func expiresSoon(at now: Instant, isBeingRenewed: Bool) -> Bool {
+    guard signIn == nil, end != .distantFuture, lifetime > TokenRecord.day,
+      now - end <= TokenRecord.alertAfterExpiry
+    else { return false }
+    let (bounds, quarter) = (
+      TokenRecord.warningBounds, Timeout.microseconds(lifetime.microseconds / 4)
+    )
+    return end - now
+      <= min(bounds.upperBound, isBeingRenewed ? quarter : max(quarter, bounds.lowerBound))
+  }
+}
