@@ -92,8 +92,9 @@ struct CredentialScanner: Sendable {
     default: return nil
     }
     guard bytes.has(word, before: space) else { return nil }
-    if word == Self.flag { return try opening(from: space, endsAt: "", text) }
-    let found = try opening(from: space, endsAt: "',", text)
+    let found = try opening(from: space, endsAt: word == Self.flag ? "" : "',", text)
+    if try isMessage(found, after: space - word.count..<space, text) { return nil }
+    if word == Self.flag { return found }
     let header = bytes.start(before: space - word.count, limit: 8) { !$0.isAlphanumeric }
     if bytes.has(Self.authorization, before: header) { return found }
     guard word == Self.bearer else { return nil }
@@ -119,6 +120,7 @@ struct CredentialScanner: Sendable {
     if isQuoted, case .bare = found.value, try text.byte(at: found.start).isOne(of: "{[") {
       return nil
     }
+    if isColon, try isMessage(found, after: start..<end, text) { return nil }
     guard name == .token || name == .secret && isColon && !isQuoted else { return found }
     return try isToken(at: found.start, text) ? found : nil
   }
@@ -132,6 +134,13 @@ struct CredentialScanner: Sendable {
     if first.isQuote { return (start + 1, .quoted(first)) }
     if first == .backslash, try text.byte(at: start + 1) == .quote { return (start + 2, .nested) }
     return (start, .bare(endsAt: endsAt))
+  }
+
+  private func isMessage(
+    _ found: (start: Int, value: Value), after name: Range<Int>, _ text: MarkedText
+  ) throws(Undecided) -> Bool {
+    guard case .bare = found.value else { return false }
+    return try MessageWords.beginMessage(at: found.start, after: name, text)
   }
 
   /// Short words and plain numbers are no credentials.

@@ -9,13 +9,14 @@ public struct MaskedStream: Sendable {
   /// The most input that waits for what follows it.
   public static let maxHeldBytes = RuleScanner.window
   /// How far a scanner may look back.
-  private static let context = 256
+  private static let context = 512
 
   private let masker: Masker
   private var text = MarkedText()
   private var released = 0
   private var secretPosition = 0
   private var credentials = CredentialScanner()
+  private var commands = CommandLineScanner()
   private var keys = PrivateKeyScanner()
   private var rules = RuleScanner()
   /// Of the marker that the output ends with.
@@ -45,8 +46,9 @@ public struct MaskedStream: Sendable {
     var end = secretPosition
     if masker.usesDefaults {
       credentials.scan(&text)
+      commands.scan(&text)
       keys.scan(&text)
-      end = min(end, credentials.position, keys.position)
+      end = min(end, credentials.position, commands.position, keys.position)
     }
     if !masker.rules.isEmpty {
       rules.scan(&text, masker.rules)
@@ -98,6 +100,7 @@ public struct MaskedStream: Sendable {
     released -= count
     secretPosition -= count
     credentials.position -= count
+    commands.position -= count
     keys.position -= count
     rules.position -= count
   }

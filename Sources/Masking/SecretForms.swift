@@ -56,10 +56,7 @@ enum SecretForms {
         for isASCII in [false, true] { forms.insert(json(text, escaping: extra, isASCII: isASCII)) }
       }
     }
-    // As a shell's trace has it.
-    let parts = value.split(separator: .apostrophe, omittingEmptySubsequences: false)
-    forms.insert(Bytes(parts.joined(separator: #"'\''"#.utf8)))
-    return forms
+    return forms.union(ShellForms.all(of: value))
   }
 
   /// At each of the three offsets in a longer text, without the digits that depend on its neighbours, and

@@ -24,6 +24,26 @@ import Units
     "CARILLON_TOKEN=18446744073709551615", "Unexpected token: }", "secret: not found",
     "password_length=12",
     "/etc/passwd: Permission denied", #"{"password": {"min": 8}}"#, "token::parse_all",
+    "Access denied for user 'a'@'b' (using password: NO)", "(using password: YES) when connecting",
+    "passwd: password updated successfully", "htpasswd: cannot create file",
+    "chpasswd: (user ada) pam_chauthtok() failed", "Password: su: Authentication failure",
+    "Enter password: ERROR 1045 (28000)", "Enter password: mysqldump: Got error",
+    "cannot get token: connection refused", #"secret "db-password": not found"#,
+    "the --password option needs a value", "Bearer authentication failed",
+    "password: «password»", "password: «swordfish» for ada", "password: «no1» is set",
+    "password: «yes.please»", "passwd: «swordfish»", "db_passwd: «swordfish» for ada",
+    "wrong password: «swordfish:» try again", "password=«invalid» x", "password: '«wrong»'",
+    "+ mysqldump -uroot -p«Winter77» shop", "/usr/bin/mariadb-dump '-p«a b»' -P3306",
+    "Command '['mysql', '-h', 'db', '-p«it's»']' returned 1", "mysql -p shop",
+    #"sh -c "mysql -p«Winter77»""#, #"mysql -p'«a'\''b»' x"#, "find /var/lib/mysql -print",
+    "mysqldump shop | ssh -p2222 vault", #"mysql -p"$DB_PW" -p${pw}"#, "mysql -p«$ecret»",
+    "sshpass -p «Winter77» ssh -p 22 a", "sshpass -v -p'«a b»' scp", "sshpass -e ssh -p 22 a",
+    "curl -u bob:«Win:ter» https://a/", "curl -H 'A: b; c' -fsSu 'bob:«a b»' x",
+    "curl --user=bob:«Winter77»", "curl -u bob https://a:8443/", "curl --user-agent a:bcd",
+    #"["curl","-u","bob:«Winter77»"]"#, "docker run -u 1000:1000 -p 80:80 a",
+    "docker login -u a -p «Winter77» b", "redis-cli -a «Winter77» save", "mongodump -p --gzip",
+    "smbclient //a/b -U bob%«Winter77»", "lftp -u bob,«Winter77» a", "unzip -P «Winter77» a.zip",
+    "openssl enc -pass pass:«Winter77» -in a", "mysql\nmkdir -pv a",
     "-----BEGIN EC PRIVATE KEY-----\n«Proc: 4»\n\n«\(data)»\r\n«AQ==»\n-----END EC PRIVATE KEY-----",
     #"{"k":"-----BEGIN PRIVATE KEY-----«\n\#(data)\n»-----END PRIVATE KEY-----\n"}"#,
     "-----BEGIN CERTIFICATE-----\n\(data)\n-----END CERTIFICATE-----",
@@ -55,6 +75,11 @@ import Units
   ])
   func badRules(rule: String, words: String) {
     #expect(MaskingRules.problem(of: rule)?.contains(words) == true)
+  }
+
+  @Test func aCommandContinuesAfterABackslash() {
+    let sample = Sample("curl -s \\\n  -u bob:«Winter77» a\nid -u bob:x")
+    #expect(Masker().mask(sample.text) { 1 } == sample.masked)
   }
 
   @Test(arguments: [4_090, 8_185, 8_190])

@@ -24,6 +24,17 @@ import Units
   private static let masker = Masker(
     values: ["s3 c/r\"é'&t\n", "abcde", "defgh", "first line\ntwo\nlast line", "password", "xyz"])
 
+  /// The texts are what bash 5.2 and dash 0.5 print.
+  @Test(arguments: [
+    (#"a$b"c\d`e"#, #"declare -x A="«a\$b\"c\\d\`e»""#), ("#a b,c#~=~", ##"«\#a\ b\,c#~=\~»"##),
+    ("it''s", #"export A='«it'"''"'s»'"#), ("its'", #"export A='«its'"'»""#),
+    ("a'b\tcé", #"$'«a\'b\tcé»'"#), ("a'b\tcé", #"$'«a\'b\tc\303\251»'"#),
+  ])
+  func valuesThatAShellHasQuotedAreFound(value: String, marked: String) {
+    let sample = Sample(marked)
+    #expect(Masker(values: [value]).mask(sample.text) { 1 } == sample.masked)
+  }
+
   @Test func endedLinesDoNotWaitAndACutHidesTheBeginningOfAValue() {
     var stream = MaskedStream(Self.masker)
     for line in ["abc\n", String(repeating: "0a", count: 32) + "\n", "password:\n"] {

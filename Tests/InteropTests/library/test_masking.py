@@ -2,6 +2,7 @@ import base64
 import json
 import random
 import re
+import subprocess
 import time
 import unittest
 from urllib.parse import quote_plus
@@ -42,6 +43,17 @@ class Masking(unittest.TestCase):
         for prefix in "", "u:", "abc:":
             self.assertLess(len(hide(base64.encodebytes((prefix + secret).encode()).decode())), 20)
         self.assertEqual(hide("it is " + secret[:9], is_cut=True), "it is ***")
+
+    def test_secrets_that_a_shell_has_quoted(self):
+        script = 'export -p | grep " A="; set | grep ^A=; printf "%q" "$A"; set -x; : "$A"'
+        for secret in 'a$b"c\\d`garden', "#a b,c#~=~garden", "'it''s garden'", "a'b\tcé garden":
+            for shell, locale in ("bash", "C"), ("bash", "C.UTF-8"), ("dash", "C"):
+                variables = {"A": secret, "LC_ALL": locale, "PATH": "/usr/bin:/bin"}
+                done = subprocess.run(
+                    [shell, "-c", script], env=variables, capture_output=True, text=True
+                )
+                self.assertIn("garden", done.stdout)
+                self.assertNotIn("garden", masker(secret).text(done.stdout + done.stderr))
 
     def test_json_stays_valid(self):
         data = masker("4711", "0815", '{"a": [1]}').json(

@@ -9,7 +9,7 @@ from typing import Any
 
 from .. import api
 from .._values import encode
-from . import patterns, rules, secrets
+from . import commands, patterns, rules, secrets
 
 _LINE = re.compile(r"[^\r\n]+")
 
@@ -31,7 +31,7 @@ class Masker:
         for line in _LINE.finditer(text):
             found = rules.find(self._policy.rules, line[0])
             if uses_defaults:
-                found += [*patterns.find(line[0]), *keys.find(line[0])]
+                found += [*patterns.find(line[0]), *commands.find(line[0]), *keys.find(line[0])]
             hidden += [(line.start() + start, line.start() + end) for start, end in found]
         return _hide(text, hidden)
 

@@ -19,6 +19,24 @@ _URL = re.compile(r'://[^\s/":]{0,4096}:([^\s/"]{0,4096})@')
 _KEY = re.compile(r"-----BEGIN[^-]{0,32}PRIVATE KEY(?: BLOCK)?-----", re.IGNORECASE)
 _KEY_DATA = re.compile(r"[\w+/-]{40}")
 
+# Words that are a whole message, as in MySQL's "(using password: NO)".
+_ANSWERS = """
+yes no true false null nil none ok empty unset undefined missing required invalid incorrect wrong
+expired revoked denied rejected failed unauthorized forbidden unchanged changed updated
+"""
+# Words that begin a message. By itself, such a word may well be a password.
+_OPENERS = """
+a an the is was has must may can cannot can't could couldn't does not too at for to in of and or
+access argument authentication authorization bad command connection context device error exit
+failure fatal field file illegal inappropriate input insufficient internal interrupted key malformed
+network operation option parameter password passwords permission please read request resource
+server signature sorry timed timeout token unable unexpected unknown unsupported user value warning
+"""
+_MESSAGE_WORD = re.compile(
+    r"""[ \t]{0,32}(?P<bracket>\(?)(?P<word>[A-Za-z_][A-Za-z_']{0,23})(?P<marks>[.,:;)\]}"]{0,4})"""
+    r"(?:(?P<more> \S)|\s|$)"
+)
+
 
 def find(line: str) -> Iterator[tuple[int, int]]:
     yield from (url.span(1) for url in _URL.finditer(line))
@@ -28,6 +46,8 @@ def find(line: str) -> Iterator[tuple[int, int]]:
     while found := _BEGINNING.search(line, position):
         if found["name"]:
             value = _assigned(line, found)
+        elif _is_message(line, found.end()):
+            value = None
         else:
             ends = "'," if found["header"] or found["bearer"] else ""
             value = _value(line, found.end(), ends, bool(found["bearer"]))
@@ -44,12 +64,36 @@ def _assigned(line: str, found: re.Match[str]) -> tuple[int, int] | None:
     is_empty = not is_colon and not found["gap"] and after[:1].isspace()
     if is_path or is_empty or (is_quoted and after.lstrip().startswith(("{", "["))):
         return None
+    if is_colon and _is_message(
+        line, found.end(), line[max(0, found.start() - 64) : found.end("name")]
+    ):
+        return None
     ends = ",}" if is_quoted else "&" if before in ("?", "&") else ""
     return _value(
         line,
         found.end(),
         ends,
         name == "token" or (name == "secret" and is_colon and not is_quoted),
+    )
+
+
+def _is_message(line: str, position: int, before: str = "") -> bool:
+    """Whether an error message, and not a value, follows the name with which `before` ends."""
+    found = _MESSAGE_WORD.match(line, position)
+    # passwd, chpasswd and htpasswd are programs, which put their name before each message.
+    is_program = bool(re.search(r"(?<![\w-])[a-z0-9]*passwd$", before))
+    if not found or (found["bracket"] and not is_program):
+        return False
+    word = found["word"].lower()
+    # A prompt has no line end, so the next message follows it: "Password: su: Authentication failure".
+    is_prompt = bool(re.search(r"(?:(?i:enter password)|(?<![\w-])Password)$", before))
+    return word in _ANSWERS.split() or (
+        bool(found["more"])
+        and (
+            word in _OPENERS.split()
+            or (is_program and "_" not in word)
+            or (is_prompt and found["marks"].startswith(":"))
+        )
     )
 
 

@@ -15,6 +15,7 @@ from .patterns import PASSWORD_NAME
 
 MIN_BYTES = 4
 _KEPT_IN_URLS = ("", "/", "!*'()", "*", "$&+,;=", "!*'();/?:@&=+$,#")
+_CONTROL_LETTERS = dict(zip("\a\b\t\n\v\f\r\x1b", "abtnvfrE"))
 _WRAP = re.compile(r"[\r\n](?<=[\w+/-]{60}[\r\n])\s*")
 
 
@@ -72,7 +73,7 @@ def _places(all_forms: set[str], text: str) -> Iterator[tuple[int, int]]:
 
 def _escaped(value: bytes) -> Iterator[str]:
     text = value.decode(errors="replace")
-    yield from (text, text.replace("'", "'\\''"), text.replace("'", "'\"'\"'"))
+    yield from (text, text.replace("'", "'\"'\"'"), *_quoted_by_shells(text))
     # `repr` escapes an apostrophe only beside a double quote.
     yield from (
         repr(text)[1:-1],
@@ -86,6 +87,22 @@ def _escaped(value: bytes) -> Iterator[str]:
         string = json.dumps(text, ensure_ascii=is_ascii)[1:-1]
         yield from (string, string.replace("/", "\\/"))
         yield re.sub("[<>&]", lambda sign: f"\\u{ord(sign[0]):04x}", string)
+
+
+def _quoted_by_shells(text: str) -> Iterator[str]:
+    """In traces, in lists of variables and by `printf %q`, without the quotes around the value."""
+    yield text.replace("'", "'\\''")
+    yield re.sub("'+", lambda run: f"'\"{run[0]}\"'", text)[: -2 if text.endswith("'") else None]
+    yield re.sub(r'["$\\`]', r"\\\g<0>", text)
+    yield re.sub(r"""[ !"$&'()*,;<>?\[\\\]^`{|}]|^#|(?<![^:=])~""", r"\\\g<0>", text)
+    # Bash uses $'…' for a value with characters that its locale cannot print.
+    for unprintable in r"[\0-\x1f\x7f]", r"[^ -~]":
+        yield re.sub(unprintable, _bash_escape, re.sub(r"['\\]", r"\\\g<0>", text))
+
+
+def _bash_escape(found: re.Match[str]) -> str:
+    letter = _CONTROL_LETTERS.get(found[0])
+    return f"\\{letter}" if letter else "".join(f"\\{byte:03o}" for byte in found[0].encode())
 
 
 def _base64(value: bytes) -> Iterator[str]:
