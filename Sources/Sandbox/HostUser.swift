@@ -22,15 +22,19 @@ public struct HostUser: Hashable, Sendable {
     self.shell = shell
   }
 
-  /// Nil if there is none. It may wait for a directory service.
+  /// Looks up a name or, if no account has that name, a numeric user ID. Returns nil if there is no
+  /// such account. It may wait for a directory service.
   public static func named(_ name: String) -> HostUser? {
-    name.utf8.contains(0) ? nil : find(name)
+    guard !name.utf8.contains(0) else { return nil }
+    if let user = find(name) { return user }
+    guard let id = UInt32(name), String(id) == name else { return nil }
+    return find(nil, id: id)
   }
 
   /// The user of this process; nil if it has no account, as in some containers.
   public static var current: HostUser? { find(nil) }
 
-  private static func find(_ name: String?) -> HostUser? {
+  private static func find(_ name: String?, id: UInt32 = geteuid()) -> HostUser? {
     // The entry's texts point into this buffer, and are copied before it is freed.
     let size = 65_536
     let buffer = UnsafeMutablePointer<CChar>.allocate(capacity: size)
@@ -40,7 +44,7 @@ public struct HostUser: Hashable, Sendable {
     if let name {
       _ = unsafe getpwnam_r(name, &entry, buffer, size, &found)
     } else {
-      _ = unsafe getpwuid_r(geteuid(), &entry, buffer, size, &found)
+      _ = unsafe getpwuid_r(id, &entry, buffer, size, &found)
     }
     guard unsafe found != nil else { return nil }
     var count = NGROUPS_MAX

@@ -27,7 +27,7 @@ final class CapabilityWatch {
     probe = RuntimeProbe(path: options.path)
     runsCommands = options.rules.runsCommands
     self.eventLoop = eventLoop
-    own.users = options.rules.allowedUsers
+    own.users = options.rules.declaredUsers
     (own.bootId, own.bootTime) =
       options.bootID.map { ($0, HostFiles.wallClock()) } ?? CapabilityWatch.boot()
   }

@@ -32,6 +32,8 @@ public struct WorkerRules: Sendable {
       throw .init(
         description: "\(names.count) users are named: at most \(maxUsers), or '*' for all")
     }
+    // An ID stands for the name of its account.
+    let names = names.map { UInt32($0) == nil ? $0 : HostUser.named($0)?.name ?? $0 }
     let others = Set(names).filter { $0 != HostUser.current?.name }.sorted()
     for name in others where name != "*" && HostUser.named(name) == nil {
       throw .init(description: "this host has no user '\(name)'")
@@ -51,6 +53,15 @@ public struct WorkerRules: Sendable {
       users.isEmpty || users.contains(own) || users.contains("*")
     else { return users }
     return [own] + users.filter { $0 != own }
+  }
+
+  /// The allowed users by name and then by ID, because a job may name either and the cluster compares
+  /// text. May wait for a directory service.
+  var declaredUsers: [String] {
+    let names = allowedUsers
+    if names.contains("*") { return names }
+    let ids = Set(names.compactMap { HostUser.named($0)?.id }).sorted().map(String.init)
+    return Array((names + ids.filter { !names.contains($0) }).prefix(Self.maxUsers + 1))
   }
 
   public static func roots(_ paths: [String]) throws(WorkerOptions.Conflict) -> [String] {
@@ -115,7 +126,11 @@ public struct WorkerRules: Sendable {
   func user(of launch: Launch) throws(HandlerProgram.Refusal) -> HostUser? {
     if launch.user.isEmpty, users.isEmpty || users.contains("*") { return nil }
     let allowed = allowedUsers
-    let name = launch.user.isEmpty ? allowed[0] : launch.user
+    var name = launch.user.isEmpty ? allowed[0] : launch.user
+    if let id = UInt32(name) {
+      // Several accounts can share an ID, so the allowed ones come first.
+      name = allowed.first { HostUser.named($0)?.id == id } ?? HostUser.named(name)?.name ?? name
+    }
     guard allowed.contains(name) || allowed.contains("*") else {
       throw .init(
         description: "this worker may not become the user '\(name)': see its --worker-users")

@@ -55,6 +55,18 @@ import Units
     #expect(try rules.user(of: Launch()) == nil)
   }
 
+  @Test func aUserCanBeNamedByItsID() throws {
+    let daemon = try #require(HostUser.named("daemon"))
+    let other = try #require(HostUser.named("bin"))
+    var rules = WorkerRules()
+    rules.users = ["daemon"]
+    #expect(rules.declaredUsers == ["daemon", "\(daemon.id)"])
+    #expect(try rules.user(of: Launch(user: "\(daemon.id)")) == daemon)
+    for user in ["\(other.id)", "0", "4294967295"] {
+      #expect(throws: HandlerProgram.Refusal.self) { try rules.user(of: Launch(user: user)) }
+    }
+  }
+
   @Test func theWorkerChecksLeasesAgainstItsOwnRules() {
     var options = WorkerOptions(name: "w1", directory: "/none")
     options.rules.runsCommands = false
