@@ -1,169 +1,240 @@
-/// The commands of a service (systemd.service(5)) as a script for /bin/sh.
+import Messages
+import Units
+
+/// A service (systemd.service(5)) as a script for /bin/sh, and the fields of the job that runs it.
+///
+/// A service that only runs commands one after another becomes a simple script, often of one line. Any
+/// other service gets `ShellFunction.runner`, which supervises each command.
 struct ServiceScript {
-  private static let conditions = [
-    "ConditionPathExists": "-e", "ConditionPathIsDirectory": "-d", "ConditionFileNotEmpty": "-s",
-    "ConditionFileIsExecutable": "-x", "ConditionPathIsSymbolicLink": "-L",
-  ]
+  static let path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+  /// The longest `kill_grace` of a job.
+  private static let maxGraceSeconds: Int64 = 3_600
 
-  /// The shell's `.` would run what such a file has after a blank or a `$`.
-  private static let environmentReader = #"""
-    read_environment() {
-      while read -r _line || [ -n "$_line" ]; do
-        _name=${_line%%=*} _value=${_line#*=}
-        _name=${_name%"${_name##*[![:space:]]}"} _value=${_value#"${_value%%[![:space:]]*}"}
-        _value=${_value%"${_value##*[![:space:]]}"}
-        case $_name in '' | "$_line" | [0-9]* | *[!A-Za-z0-9_]*) continue ;; esac
-        case $_value in
-          *\\* | \"*\"?* | \'*\'?*) ;;
-          \"*\" | \'*\') _value=${_value#?}; export "$_name=${_value%?}"; continue ;;
-          '' | [!\"\']*) export "$_name=$_value"; continue ;;
-        esac
-        echo "$1: write $_name on one line, without backslashes or inner quotes" >&2
-        exit 78
-      done <"$1"
-    }
-    """#
-
+  var unit: UnitFile
   let specifiers: Specifiers
-  /// Whether the prefix `+` would change nothing.
-  let runsAsManager: Bool
-  var variables: [String: String] = [:]
-  var lines: [String] = []
-  private(set) var notes: [String] = []
-  private var wrapper: [String] = []
-  private var splitsVariables = false
+  /// The user of `systemctl --user`; nil for a unit of the system.
+  let owner: String?
+  let commands: [ServiceCommand]
+  var notes: [String] = []
 
-  init(specifiers: Specifiers, runsAsManager: Bool) {
-    (self.specifiers, self.runsAsManager) = (specifiers, runsAsManager)
+  /// The user of the commands.
+  var user = ""
+  /// If it is set, the job runs as root, and these words make a command run as `user`.
+  var userSwitch: String?
+  /// The job's variables.
+  var variables = ["PATH": Self.path]
+  /// The variables that the script sets.
+  var exported: Set<String> = []
+  var environmentFiles: [String] = []
+  /// The lines before the first command.
+  var preparation: [String] = []
+  var functions: Set<ShellFunction> = []
+  /// The directory in which the job starts, which is empty for the user's home.
+  var directory = "/"
+  /// A command that changes the directory, where the job cannot start in it.
+  var directoryChange: (command: String, isOptional: Bool)?
+  var runtimeDirectories: [String] = []
+  var redirections: [String] = []
+  var wrapper: [String] = []
+
+  private let restarts: Bool
+  private let accepted: ExitStatuses
+  private let type: String
+  private let waitsForBackground: Bool
+  private let keepsBackground: Bool
+  private let signal: String
+  /// `TimeoutStopSec=`, if the unit sets it.
+  private let stopSeconds: Int64?
+
+  /// - Parameter restarts: whether the job has retries.
+  init(_ service: UnitFile, owner: String?, restarts: Bool) throws {
+    var unit = service
+    (self.owner, self.restarts) = (owner, restarts)
+    specifiers = Specifiers(unit.name, owner: owner)
+    commands = try ServiceCommand.all(of: &unit, specifiers)
+    accepted = try ExitStatuses("SuccessExitStatus", of: &unit)
+    type = unit.value("Type") ?? "simple"
+    waitsForBackground = unit.value("ExitType") == "cgroup" || type == "forking"
+    keepsBackground = ["process", "none"].contains(unit.value("KillMode")) && !waitsForBackground
+    signal = ExitStatuses.signalName(unit.value("KillSignal") ?? "TERM")
+    stopSeconds = try unit.value("TimeoutStopSec", "TimeoutSec").map {
+      try UnitValue.seconds($0).flatMap { $0 > 0 ? $0 : nil } ?? Self.maxGraceSeconds
+    }
+    self.unit = unit
   }
 
-  var text: String {
-    ((lines.count > 1 || splitsVariables ? ["set -ef"] : []) + lines).joined(separator: "\n")
+  mutating func read(timer: inout UnitFile, bootDelay: Int64) throws {
+    // `systemctl --user` needs this to find the service manager, also for the dependencies.
+    if owner != nil {
+      export("XDG_RUNTIME_DIR", try specifiers.expand("%t").shellWord)
+      export("DBUS_SESSION_BUS_ADDRESS", #""unix:path=$XDG_RUNTIME_DIR/bus""#)
+    }
+    try readRedirections()
+    try readUser()
+    if bootDelay > 0 {
+      let origin =
+        restarts ? "$CARILLON_ORIGIN$CARILLON_ATTEMPT\" != BOOT1" : "$CARILLON_ORIGIN\" != BOOT"
+      preparation.append("[ \"\(origin) ] || sleep \(bootDelay)")
+    }
+    let start = preparation.count
+    try addConditions(of: &timer)
+    try addDependencies()
+    var service = unit
+    try addConditions(of: &service)
+    unit = service
+    try addDirectories()
+    try readWorkingDirectory(mayBeMissing: preparation.count > start)
+    try readEnvironment()
+    try readPriorities()
+    try checkLifecycle()
   }
 
-  mutating func addConditions(of unit: inout UnitFile) throws {
-    var alternatives: [String] = []
-    for (key, value) in unit.list(of: Array(Self.conditions.keys)) {
-      let marks = value.prefix { "|! ".contains($0) }
-      let path = try specifiers.expand(String(value[marks.endIndex...])).shellWord
-      let test = "[ \(marks.contains("!") ? "! " : "")\(Self.conditions[key] ?? "") \(path) ]"
-      if marks.contains("|") {
-        alternatives.append(test)
-      } else {
-        lines.append("\(test) || exit 0")
-      }
-    }
-    if !alternatives.isEmpty { lines.append((alternatives + ["exit 0"]).joined(separator: " || ")) }
-  }
-
-  mutating func addEnvironment(of unit: inout UnitFile) throws {
-    var all: [String: HostText] = [:]
-    for word in try unit.list("Environment").flatMap(UnitValue.words) {
-      guard let (name, value) = word.text.cut(at: "="), name.isVariableName else {
-        notes.append("as in systemd, a word of Environment= that is not NAME=value is ignored")
-        continue
-      }
-      all[name] = try specifiers.expand(value)
-    }
-    for (name, value) in all.sorted(by: { $0.key < $1.key }) {
-      variables[name] = value.literal
-      if value.literal == nil { lines.append("export \(name)=\(value.shellWord)") }
-    }
-    let files = unit.list("EnvironmentFile")
-    guard !files.isEmpty else { return }
-    lines.append(Self.environmentReader)
-    for file in files {
-      guard !file.contains(where: "*?[".contains) else {
-        throw Unimportable("EnvironmentFile= has a wildcard; name each file")
-      }
-      let path = try specifiers.expand(String(file.drop { $0 == "-" })).shellWord
-      lines.append((file.hasPrefix("-") ? "[ ! -e \(path) ] || " : "") + "read_environment \(path)")
-    }
-    if !runsAsManager {
-      notes.append("EnvironmentFile= is read as the job's user, and not as root")
-    }
-  }
-
-  /// Returns the directory in which the job starts, which is empty for the user's home.
-  mutating func addDirectory(_ value: String) throws -> String {
-    let name = String(value.drop { $0 == "-" })
-    if name == "~" { return "" }
-    let path = try specifiers.expand(name)
-    if let literal = path.literal, name == value { return literal }
-    lines.append("cd \(path.shellWord)" + (name == value ? "" : " 2>/dev/null || true"))
-    return "/"
-  }
-
-  mutating func addCommands(of unit: inout UnitFile) throws {
-    if let mask = unit.value("UMask") { lines.append("umask \(mask.shellWord)") }
-    if let level = unit.value("Nice") { wrapper += ["nice", "-n", level.shellWord] }
-    let disk = [("-c", "IOSchedulingClass"), ("-n", "IOSchedulingPriority")].flatMap { flag, key in
-      unit.value(key).map { [flag, $0.shellWord] } ?? []
-    }
-    if !disk.isEmpty { wrapper += ["ionice", "-t"] + disk }
-    let cleanup = try commands("ExecStopPost", &unit)
-    if !cleanup.isEmpty { lines.append("trap \(cleanup.joined(separator: "; ").shellWord) EXIT") }
-    let statuses = unit.list("SuccessExitStatus").flatMap(\.words)
-    for name in statuses where name.number == nil {
-      notes.append("SuccessExitStatus= \(name.cited) is left out; write its number")
-    }
-    let accepted = statuses.filter { $0.number != nil }.joined(separator: "|")
-    let main = try commands(
-      "ExecStart", &unit, or: accepted.isEmpty ? nil : "case $? in \(accepted)) ;; *) exit ;; esac")
-    guard !main.isEmpty else { throw Unimportable("\(unit.name.full) has no ExecStart=") }
-    let tests = try commands("ExecCondition", &unit, or: "exit $(($? == 255))")
-    let before = try commands("ExecStartPre", &unit)
-    let after = try commands("ExecStartPost", &unit) + commands("ExecStop", &unit)
-    lines += tests + before + main + after
-  }
-
-  /// - Parameter fallback: what runs if a command fails.
-  private mutating func commands(
-    _ key: String, _ unit: inout UnitFile, or fallback: String? = nil
-  ) throws -> [String] {
-    do {
-      return try unit.list(key).flatMap { try UnitValue.words($0).split { $0.raw == ";" } }.map {
-        words in
-        try command(words.map { $0.raw == "\\;" ? ";" : $0.text }, or: fallback)
-      }
-    } catch let error as Unimportable {
-      throw Unimportable("\(key)= of \(unit.name.full): \(error.reason)")
+  func apply(to job: inout Job) {
+    job.user = userSwitch == nil ? user : "root"
+    job.directory = directory
+    job.environment = variables.sorted(by: <).map { Label($0.key, $0.value) }
+    (job.waitForBackground, job.keepBackground) = (waitsForBackground, keepsBackground)
+    if isSupervised {
+      job.command = supervisedText
+      job.timeouts?.killGrace = .seconds((stopLimit + 5) * stopSteps)
+    } else {
+      job.command = simpleText
+      job.successExitCodes = accepted.codes
     }
   }
 
-  private mutating func command(_ words: [String], or fallback: String?) throws -> String {
-    let marks = words[0].prefix { "-@:+!|".contains($0) }
-    let program = try specifiers.expand(String(words[0][marks.endIndex...]))
-    guard program.literal != "", !marks.contains("|") else {
-      throw Unimportable("it names no program")
+  /// Whether the job sees the host's files as the service manager did.
+  var runsAsManager: Bool { userSwitch != nil || user == owner ?? "root" }
+
+  /// Returns a command that fails the run.
+  mutating func failure(_ message: String) -> String {
+    functions.insert(restarts ? .failWithoutRetry : .fail)
+    return "_fail \(message.shellWord)"
+  }
+
+  mutating func use(_ used: [ShellFunction]) {
+    functions.formUnion(used + (used.isEmpty ? [] : [restarts ? .failWithoutRetry : .fail]))
+  }
+
+  private mutating func checkLifecycle() throws(Unimportable) {
+    guard has("ExecStart") else { throw Unimportable("\(unit.name.full) has no ExecStart=") }
+    guard ["oneshot", "simple", "exec", "idle", "forking"].contains(type) else {
+      throw unit.refusal("Type", "a job cannot supervise a service of the type \(type.cited)")
     }
-    guard runsAsManager || !marks.contains("+") && marks.count(where: { $0 == "!" }) != 1 else {
-      throw Unimportable("the prefixes + and ! run a command as root, and a job has one user")
+    guard ["TERM", "INT", "HUP", "QUIT", "KILL", "USR1", "USR2"].contains(signal) else {
+      throw unit.refusal("KillSignal", "the signal \(signal.cited) is not supported")
     }
-    var result = wrapper
-    if marks.contains("@") {
-      result += ["bash", "-c", #"exec -a "$1" "$0" "${@:2}""#.shellWord]
-    } else if wrapper.isEmpty, program.literal?.contains("/") == false {
-      // The shell has its own echo, test and kill.
-      result.append("env")
+    if has("ExecStartPost"), type != "oneshot", type != "forking" {
+      throw unit.refusal(
+        "ExecStartPost",
+        "systemd runs it at the same time as ExecStart=; set Type=oneshot to run it afterwards")
     }
-    result.append(program.shellWord)
-    for word in words.dropFirst() {
-      let name = String(word.dropFirst())
-      if marks.contains(":") || !word.hasPrefix("$") || name.hasPrefix("{") || name.hasPrefix("$") {
-        result.append(try specifiers.expand(word, variables: !marks.contains(":")).shellWord)
-      } else if !name.isVariableName {
-        notes.append(
-          "as in systemd, \(word.cited) is no variable and gives no argument; write ${NAME}")
-      } else if let value = variables[name], value.unicodeScalars.contains(where: \.isQuote) {
-        // Systemd respects quotes within the value, and the shell does not.
-        result += try UnitValue.words(value).map(\.text.shellWord)
-      } else {
-        splitsVariables = true
-        result.append(word)
-      }
+    let cleanup = commands.first(where: \.isStop)?.setting
+    if waitsForBackground,
+      let key = cleanup ?? runtimeDirectories.first.map({ _ in "RuntimeDirectory" })
+    {
+      throw unit.refusal(
+        key, "a job cannot clean up after background processes; run the program in the foreground")
     }
-    if let fallback = marks.contains("-") ? "true" : fallback { result += ["||", fallback] }
-    return result.joined(separator: " ")
+    let paths = commands.map(\.text) + variables.values + [unit.peek("WorkingDirectory") ?? ""]
+    if let value = unit.peek("PrivateTmp"), UnitValue.boolean(value) != false,
+      paths.contains(where: Self.namesTemporaryDirectory)
+    {
+      throw unit.refusal(
+        "PrivateTmp", "the service names /tmp or /var/tmp, which in a job are those of the host")
+    }
+    let isTimed = unit.peek("TimeoutStartSec") ?? unit.peek("TimeoutSec")
+    if type == "oneshot", isTimed != nil, commands.count(where: { !$0.isStop }) > 1 {
+      notes.append("TimeoutStartSec= limits all commands together, and not each of them")
+    }
+  }
+
+  private static func namesTemporaryDirectory(_ text: String) -> Bool {
+    text.split { !$0.isLetter && !$0.isNumber && !"/%._".contains($0) }.contains { path in
+      ["/tmp", "/var/tmp", "%T", "%V"].contains { path == $0 || path.hasPrefix($0 + "/") }
+    }
+  }
+
+  private func has(_ setting: String) -> Bool { commands.contains { $0.setting == setting } }
+
+  // MARK: The text
+
+  private var isSupervised: Bool {
+    let isAlone = commands.count == 1 && preparation.isEmpty && directoryChange == nil
+    // The programs of the script itself must not depend on the service's PATH.
+    let needsOwnPath =
+      (variables["PATH"] != Self.path || exported.contains("PATH"))
+      && (!preparation.isEmpty || !wrapper.isEmpty || commands.contains(where: \.hasBareProgram))
+    let needsRunner = commands.contains {
+      $0.isStop || $0.setting == "ExecCondition" || $0.setsName || !$0.splitVariables.isEmpty
+    }
+    // The job's own success codes would also apply to a failure of the script, and cannot make it go on.
+    let judgesStatuses = accepted.hasSignals || !accepted.codes.isEmpty && !isAlone
+    return needsRunner || needsOwnPath || judgesStatuses || userSwitch != nil
+      || !(environmentFiles + runtimeDirectories + redirections).isEmpty
+      || directoryChange?.isOptional == true || stopSeconds != nil || signal != "TERM"
+  }
+
+  /// After SIGTERM, the running command and each command of the cleanup may take `stopLimit` seconds.
+  private var stopSteps: Int64 { min(Int64(commands.count(where: \.isStop)) + 1, 100) }
+  private var stopLimit: Int64 { min(stopSeconds ?? 90, Self.maxGraceSeconds / stopSteps - 5) }
+
+  private var simpleText: String {
+    let lines =
+      (directoryChange.map { [$0.command] } ?? []) + commands.map { $0.line(after: wrapper) }
+    let body = preparation + (lines.count > 1 ? ["set -e"] : []) + lines
+    return functions.isEmpty ? body.joined(separator: "\n") : script(body, [], functions)
+  }
+
+  private var supervisedText: String {
+    func chain(_ settings: String...) -> [String] {
+      commands.filter { settings.contains($0.setting) }.map(\.call)
+    }
+    func joined(_ calls: [String]) -> [String] {
+      calls.isEmpty ? [] : [calls.joined(separator: " &&\n    ")]
+    }
+    let start = chain("ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost")
+    let body =
+      ["_path=$PATH PATH=\(Self.path)"] + preparation + ["trap _interrupt TERM"]
+      + joined(start + ["_stop"]) + ["_finish"]
+    var cleanup = joined(chain("ExecStopPost")) + runtimeDirectories.map { "rm -rf \($0)" }
+    if !cleanup.isEmpty, !keepsBackground { cleanup.insert("_terminate", at: 0) }
+    let change = directoryChange.map {
+      $0.command + ($0.isOptional ? " 2>/dev/null; " : " || exit 200; ")
+    }
+    let shell = ["/bin/sh", "-c", ((change ?? "") + #"eval "$_code""#).shellWord]
+    let launch =
+      (wrapper.isEmpty ? [] : [#"set -- "$@" "# + wrapper.joined(separator: " ")])
+      + (userSwitch.map { [#"case $_prefix in *+*) ;; *) set -- "$@" \#($0) ;; esac"#] } ?? [])
+      + [
+        "export _code",
+        ([#"exec "$@""#] + shell + ["</dev/null"] + redirections).joined(separator: " "),
+      ]
+    let settings = [
+      "_result=success _exit=0 _signal=\(signal) _stop_seconds=\(stopLimit)",
+      // Systemd uses ExecStop= to stop a running command, unless the service is still starting.
+      "_stoppable=\(type == "oneshot" ? "none" : "ExecStart")",
+      "_accepted=" + accepted.codes.map { "\($0)" }.joined(separator: " ").shellWord,
+      "_files=" + environmentFiles.joined(separator: "'\n'"),
+    ]
+    let definitions = [
+      Self.function("_stop", ["trap '' TERM"] + joined(chain("ExecStop"))),
+      Self.function("_stop_post", cleanup.isEmpty ? [":"] : cleanup),
+      Self.function("_launch", launch),
+    ]
+    return script(body, definitions + settings, functions.union([.runner]))
+  }
+
+  /// The service's own lines come first, since they are what a reader looks for.
+  private func script(_ body: [String], _ definitions: [String], _ used: Set<ShellFunction>)
+    -> String
+  {
+    let library = ShellFunction.allCases.filter(used.contains).map(\.text)
+    return ([Self.function("_service", body)] + definitions + library + ["_service"])
+      .joined(separator: "\n")
+  }
+
+  private static func function(_ name: String, _ lines: [String]) -> String {
+    (["\(name)() {"] + lines.map { "  " + $0 } + ["}"]).joined(separator: "\n")
   }
 }

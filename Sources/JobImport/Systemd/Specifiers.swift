@@ -64,6 +64,15 @@ struct Specifiers {
     if owner == nil { (values["S"], values["L"]) = (.literal("/var/lib"), .literal("/var/log")) }
   }
 
+  /// Expands a path that has to be absolute.
+  func path(_ text: String) throws(Unimportable) -> HostText {
+    let path = try expand(text)
+    guard path.literal?.hasPrefix("/") != false else {
+      throw Unimportable("\(text.cited) is not an absolute path")
+    }
+    return path
+  }
+
   /// - Parameter variables: whether `${NAME}` and `$$` count too, as in a command's arguments.
   func expand(_ text: String, variables: Bool = false) throws(Unimportable) -> HostText {
     var (result, rest) = (HostText(), text.unicodeScalars[...])

@@ -25,9 +25,6 @@ extension Import {
 /// Makes one job of a timer (systemd.timer(5)) and its service.
 private struct TimerReader {
   private static let maxTriggers = 32
-  private static let path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-  /// Leaving these out changes nothing about a run.
-  private static let harmless = ["[Unit] Documentation", "AccuracySec", "RemainAfterElapse"]
 
   var job: Job
   private(set) var schedules: [Schedule] = []
@@ -62,12 +59,7 @@ private struct TimerReader {
     try readTriggers()
     try readProcess()
     try readLimits()
-    for unit in [timer, service] {
-      let keys = unit.unread.filter { !Self.harmless.contains($0) }.map { $0 + "=" }
-      if keys.isEmpty { continue }
-      notes.append(
-        "the job runs without these settings of \(unit.name.full): \(keys.joined(separator: ", "))")
-    }
+    notes += try [timer, service].compactMap(UnitSettings.warning)
   }
 
   private mutating func readTriggers() throws {
@@ -135,40 +127,21 @@ private struct TimerReader {
   }
 
   private mutating func readProcess() throws {
-    let specifiers = Specifiers(service.name, owner: owner)
-    guard service.value("RootDirectory") == nil, service.value("RootImage") == nil else {
-      throw Unimportable(
-        "without its RootDirectory= or RootImage= it would work on the host's files")
-    }
-    let user = try service.value("User").map(specifiers.literal)
-    guard user != nil || !service.flag("DynamicUser") else {
-      throw Unimportable("without its DynamicUser= it would run as root; give it a User=")
-    }
-    job.user = user ?? owner ?? "root"
     let descriptions = [service.value("Description"), timer.value("Description")].compactMap { $0 }
+    let specifiers = Specifiers(service.name, owner: owner)
     job.description = descriptions.first.map { (try? specifiers.literal($0)) ?? $0 } ?? ""
-    var script = ServiceScript(specifiers: specifiers, runsAsManager: job.user == owner ?? "root")
-    script.variables["PATH"] = Self.path
-    if let bootDelay, bootDelay > 0 {
-      script.lines.append("[ \"$CARILLON_ORIGIN\" != BOOT ] || sleep \(bootDelay)")
-    }
-    try script.addConditions(of: &timer)
-    try script.addConditions(of: &service)
-    try script.addEnvironment(of: &service)
-    job.directory = try script.addDirectory(
-      service.value("WorkingDirectory") ?? (owner == nil ? "/" : "~"))
-    try script.addCommands(of: &service)
-    job.command = script.text
-    job.environment = script.variables.sorted(by: <).map { Label($0.key, $0.value) }
-    notes += script.notes
+    let restart = try RestartPolicy(of: &service)
+    restart?.apply(to: &job)
+    var script = try ServiceScript(service, owner: owner, restarts: restart != nil)
+    try script.read(timer: &timer, bootDelay: bootDelay ?? 0)
+    script.apply(to: &job)
+    service = script.unit
+    notes += script.notes + (restart?.notes ?? [])
   }
 
   private mutating func readLimits() throws {
-    let type = service.value("Type")
-    job.waitForBackground =
-      ["process", "none"].contains(service.value("KillMode")) || type == "forking"
     let timeout =
-      type == "oneshot"
+      service.value("Type") == "oneshot"
       ? service.value("TimeoutStartSec", "TimeoutSec") : service.value("RuntimeMaxSec")
     let attempt = try Self.span(timeout).map { $0 + .seconds(bootDelay ?? 0) }
     job.timeouts?.attempt = attempt

@@ -42,12 +42,13 @@ struct UnitName {
   }
 }
 
-/// The settings of a unit and its drop-ins (systemd.syntax(7)). Reading a setting removes it, so that
-/// those which are left can be named.
+/// The settings of a unit and its drop-ins (systemd.syntax(7)). It remembers which settings have been
+/// read, so that the others can be named.
 struct UnitFile {
   let name: UnitName
   private var settings: [String: [(order: Int, value: String)]] = [:]
   private var count = 0
+  private var read: Set<String> = []
 
   init(_ unit: String, in folders: UnitFolders) throws {
     name = UnitName(unit)
@@ -73,11 +74,24 @@ struct UnitFile {
     for (_, path) in dropIns.sorted(by: <) { try add(folders.contents(path) ?? [], path: path) }
   }
 
-  var unread: [String] { settings.filter { $0.value.last?.value != "" }.keys.sorted() }
+  /// A key that is in the wrong section begins with that section, as in `[Unit] User`.
+  var unread: [(key: String, value: String)] {
+    settings.keys.filter { !read.contains($0) }.sorted().compactMap { key in
+      peek(key).map { (key, $0) }
+    }
+  }
+
+  /// Returns the values without counting the setting as read.
+  func peekAll(_ key: String) -> [String] {
+    (settings[key] ?? []).map(\.value).reversed().prefix { !$0.isEmpty }.reversed()
+  }
+
+  func peek(_ key: String) -> String? { peekAll(key).last }
 
   /// The values of keys that form one list, which an empty value of any of them clears.
   mutating func list(of keys: [String]) -> [(key: String, value: String)] {
-    let all = keys.flatMap { key in (settings.removeValue(forKey: key) ?? []).map { (key, $0) } }
+    read.formUnion(keys)
+    let all = keys.flatMap { key in (settings[key] ?? []).map { (key, $0) } }
       .sorted { $0.1.order < $1.1.order }.map { (key: $0.0, value: $0.1.value) }
     return all.reversed().prefix { !$0.value.isEmpty }.reversed()
   }
@@ -85,8 +99,11 @@ struct UnitFile {
   mutating func list(_ key: String) -> [String] { list(of: [key]).map(\.value) }
   mutating func value(_ keys: String...) -> String? { list(of: keys).last?.value }
 
-  mutating func flag(_ key: String) -> Bool {
-    ["1", "yes", "y", "true", "t", "on"].contains(value(key)?.lowercased())
+  mutating func flag(_ key: String) -> Bool { value(key).flatMap(UnitValue.boolean) == true }
+
+  /// The error for a setting that a job cannot reproduce.
+  func refusal(_ key: String, _ reason: String) -> Unimportable {
+    Unimportable("\(key)= of \(name.full): \(reason)")
   }
 
   private mutating func add(_ bytes: Bytes, path: String) throws(Unimportable) {
@@ -106,9 +123,8 @@ struct UnitFile {
         guard section != "[Install]", !section.hasPrefix("[X-"), !key.hasPrefix("X-") else {
           continue
         }
-        // Systemd ignores a setting in the wrong section, so such a one stays unread.
-        let isGeneral = ["Description", "Condition"].contains(where: key.hasPrefix)
-        let isInPlace = isGeneral ? section == "[Unit]" : section.lowercased() == "[\(name.kind)]"
+        // Systemd ignores a setting in the wrong section, so it stays unread.
+        let isInPlace = UnitSettings.belongs(key.trimmed, in: section, ofKind: name.kind)
         count += 1
         settings[(isInPlace ? "" : section + " ") + key.trimmed, default: []].append(
           (count, value.trimmed))

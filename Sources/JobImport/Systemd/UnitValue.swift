@@ -28,6 +28,16 @@ enum UnitValue {
     return (microseconds + 999_999) / 1_000_000
   }
 
+  static func boolean(_ text: String) -> Bool? {
+    if ["1", "yes", "y", "true", "t", "on"].contains(text.lowercased()) { return true }
+    return ["0", "no", "n", "false", "f", "off"].contains(text.lowercased()) ? false : nil
+  }
+
+  /// `0750`
+  static func isMode(_ text: String) -> Bool {
+    text.number != nil && UInt16(text, radix: 8).map { $0 <= 0o7777 } == true
+  }
+
   /// `512M`, or a count; 0 for `infinity`.
   static func size(_ text: String) -> Int64? { text == "infinity" ? 0 : sum(text, sizeUnits) }
 

@@ -1,0 +1,108 @@
+/// The variables of a service's processes (systemd.exec(5)).
+extension ServiceScript {
+  private static let ofWorker: Set = ["HOME", "USER", "LOGNAME", "LANG"]
+  private static let ofStopCommands: Set = ["SERVICE_RESULT", "EXIT_CODE", "EXIT_STATUS"]
+  /// Variables that come from systemd or from a user's session. A job has only those that it exports.
+  private static let ofSystemd = ofStopCommands.union(
+    """
+    RUNTIME_DIRECTORY STATE_DIRECTORY CACHE_DIRECTORY LOGS_DIRECTORY CONFIGURATION_DIRECTORY \
+    CREDENTIALS_DIRECTORY MAINPID MAINPIDFDID MANAGERPID MANAGERPIDFDID PIDFILE LISTEN_FDS LISTEN_PID \
+    LISTEN_FDNAMES NOTIFY_SOCKET WATCHDOG_PID WATCHDOG_USEC SYSTEMD_EXEC_PID LOG_NAMESPACE \
+    JOURNAL_STREAM MONITOR_SERVICE_RESULT MONITOR_EXIT_CODE MONITOR_EXIT_STATUS MONITOR_INVOCATION_ID \
+    MONITOR_UNIT TRIGGER_UNIT TRIGGER_PATH TRIGGER_TIMER_REALTIME_USEC TRIGGER_TIMER_MONOTONIC_USEC \
+    REMOTE_ADDR REMOTE_PORT FDSTORE DEBUG_INVOCATION MEMORY_PRESSURE_WATCH MEMORY_PRESSURE_WRITE \
+    XDG_RUNTIME_DIR XDG_SEAT XDG_VTNR DBUS_SESSION_BUS_ADDRESS
+    """.words)
+
+  /// - Parameter word: a word of the shell.
+  mutating func export(_ name: String, _ word: String) {
+    exported.insert(name)
+    // The script keeps the standard PATH for itself, and passes `_path` to the commands.
+    preparation.append(name == "PATH" ? "_path=\(word)" : "export \(name)=\(word)")
+  }
+
+  mutating func readEnvironment() throws {
+    var all: [String: HostText] = [:]
+    for word in try unit.list("Environment").flatMap(UnitValue.words) {
+      guard let (name, value) = word.text.cut(at: "="), name.isVariableName else {
+        notes.append("as in systemd, a word of Environment= that is not NAME=value is ignored")
+        continue
+      }
+      all[name] = try specifiers.expand(value)
+    }
+    for (name, word) in try providedVariables() where all[name] == nil { export(name, word) }
+    for (name, value) in all.sorted(by: { $0.key < $1.key }) {
+      variables[name] = exported.contains(name) ? nil : value.literal
+      if variables[name] == nil { export(name, value.shellWord) }
+    }
+    try readEnvironmentFiles()
+    for command in commands { try checkVariables(of: command) }
+  }
+
+  /// The variables of systemd that the script can provide, as words of the shell.
+  private mutating func providedVariables() throws -> [(String, String)] {
+    var all: [(String, String)] = []
+    if userSwitch != nil {
+      all += [("USER", 1), ("LOGNAME", 1), ("HOME", 6)].map { ($0, "\"$(_field \($1))\"") }
+    }
+    if let file = unit.value("PIDFile") {
+      let isAbsolute = file.hasPrefix("/") || file.hasPrefix("%")
+      all.append(("PIDFILE", try specifiers.expand(isAbsolute ? file : "%t/" + file).shellWord))
+    }
+    let mentioned = Set(commands.flatMap(\.mentionedVariables))
+    // Programs take INVOCATION_ID as a sign that their output goes to the journal.
+    let onDemand = [
+      ("INVOCATION_ID", #""$(tr -d - </proc/sys/kernel/random/uuid)""#),
+      ("SHELL", "\"$(getent passwd -- \(user.shellWord) | cut -d: -f7)\""),
+    ]
+    return all + onDemand.filter { mentioned.contains($0.0) }
+  }
+
+  private mutating func readEnvironmentFiles() throws {
+    for file in unit.list("EnvironmentFile") {
+      guard !file.contains(where: "*?[".contains) else {
+        throw unit.refusal("EnvironmentFile", "wildcards are not supported; name each file")
+      }
+      let path = try specifiers.path(String(file.drop { $0 == "-" })).shellWord
+      environmentFiles.append((file.hasPrefix("-") ? "-" : "") + path)
+      if file.hasPrefix("-") { requireAccess("-Ld \(path)") }
+    }
+    if !environmentFiles.isEmpty, !runsAsManager {
+      notes.append(
+        "EnvironmentFile= is read as the job's user, and the run fails if \(user) may not read it; "
+          + "with ExecStartPre=+/bin/true, the job starts as root and reads it as root")
+    }
+  }
+
+  /// Makes sure that no command runs with an empty variable to which systemd gave a value.
+  private mutating func checkVariables(of command: ServiceCommand) throws(Unimportable) {
+    let known = exported.union(variables.keys.filter { !$0.hasPrefix("CARILLON_") })
+      .union(Self.ofWorker).union(command.isStop ? Self.ofStopCommands : [])
+    if let name = command.mentionedVariables.intersection(Self.ofSystemd).subtracting(known).min() {
+      throw unit.refusal(
+        command.setting, "it uses $\(name), which the job would not have; set it with Environment=")
+    }
+    for name in command.splitVariables where !name.isVariableName {
+      notes.append(
+        "as in systemd, \(("$" + name).cited) is not a variable and gives no argument; write ${NAME}"
+      )
+    }
+    if let name = command.replacedVariables.first(where: { !$0.isVariableName }) {
+      throw unit.refusal(
+        command.setting,
+        "systemd replaces \("${\(name)}".cited) with nothing; write $$ for a dollar sign")
+    }
+    // Only the host knows what the files set.
+    guard environmentFiles.isEmpty else { return }
+    // The value may have come from the service manager's environment, or may come from a job's secret.
+    for name in Set(command.replacedVariables).subtracting(known).sorted() {
+      let advice = "set it with Environment=, or give the job a variable or secret of that name"
+      notes.append("\(command.setting)= uses ${\(name)}, so the run fails until you \(advice)")
+      preparation.append("[ \"${\(name)+set}\" ] || " + failure("\(name) is not set: \(advice)"))
+      exported.insert(name)
+    }
+    for name in command.splitVariables where name.isVariableName && !known.contains(name) {
+      notes.append("the unit does not set $\(name), so \(command.setting)= gets no argument for it")
+    }
+  }
+}

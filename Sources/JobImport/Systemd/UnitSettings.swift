@@ -1,0 +1,200 @@
+/// Classifies the settings of systemd.unit(5), systemd.timer(5), systemd.service(5), systemd.exec(5),
+/// systemd.kill(5) and systemd.resource-control(5). A setting that is in no list is refused.
+enum UnitSettings {
+  private enum Treatment {
+    /// The import reads it. Where it does not, the setting has no effect on a run, and gets a warning.
+    case reproduced
+    /// It changes nothing about a run.
+    case silent
+    /// It only orders, restricts, tunes or logs a run, so the job runs without it after a warning.
+    case ignored
+    /// It changes what runs, unless it is switched off.
+    case refused(String)
+  }
+
+  private static let ofUnits = table([
+    (.silent, "Documentation SourcePath"),
+    (.reproduced, "Description Requires Requisite BindsTo Wants Conflicts RequiresMountsFor"),
+    (.reproduced, UnitCondition.keys.joined(separator: " ")),
+    (.reproduced, "StartLimitIntervalSec"),
+    (
+      .ignored,
+      """
+      After Before PartOf DefaultDependencies WantsMountsFor PropagatesReloadTo ReloadPropagatedFrom
+      StopPropagatedFrom StopWhenUnneeded RefuseManualStart RefuseManualStop AllowIsolate IgnoreOnIsolate
+      OnSuccessJobMode OnFailureJobMode JobTimeoutSec JobRunningTimeoutSec JobTimeoutRebootArgument
+      FailureActionExitStatus SuccessActionExitStatus CollectMode SurviveFinalKillSignal
+      """
+    ),
+    (
+      .refused("a job cannot start a unit when it fails; use --notify or ExecStopPost= instead"),
+      "OnFailure"
+    ),
+    (
+      .refused("a job cannot start a unit when it succeeds; use ExecStartPost= instead"),
+      "OnSuccess"
+    ),
+    (.refused("a job cannot control other units"), "Upholds PropagatesStopTo JoinsNamespaceOf"),
+    (.refused("a job cannot restart or stop its host"), "SuccessAction JobTimeoutAction"),
+  ])
+
+  /// These may be in `[Unit]` or in `[Service]`.
+  private static let ofBoth = table([
+    (.reproduced, "StartLimitInterval StartLimitBurst"), (.ignored, "RebootArgument"),
+    (.refused("a job cannot restart or stop its host"), "FailureAction StartLimitAction"),
+  ])
+
+  private static let ofTimers = table([
+    (.silent, "AccuracySec RemainAfterElapse"),
+    (
+      .reproduced,
+      """
+      OnCalendar OnActiveSec OnBootSec OnStartupSec OnUnitActiveSec OnUnitInactiveSec Persistent
+      RandomizedDelaySec FixedRandomDelay Unit
+      """
+    ),
+    (.ignored, "WakeSystem DeferReactivation RandomizedOffsetSec"),
+    (.refused("a job has no such trigger"), "OnClockChange OnTimezoneChange"),
+  ])
+
+  private static let ofServices = table([
+    (
+      .reproduced,
+      """
+      Type ExitType ExecCondition ExecStartPre ExecStart ExecStartPost ExecStop ExecStopPost
+      SuccessExitStatus Restart RestartSec RestartPreventExitStatus TimeoutSec TimeoutStartSec
+      TimeoutStopSec RuntimeMaxSec KillMode KillSignal PIDFile User Group SupplementaryGroups
+      PermissionsStartOnly WorkingDirectory Environment EnvironmentFile UMask Nice IOSchedulingClass
+      IOSchedulingPriority StandardInput StandardOutput StandardError RuntimeDirectory StateDirectory
+      CacheDirectory LogsDirectory ConfigurationDirectory RuntimeDirectoryMode StateDirectoryMode
+      CacheDirectoryMode LogsDirectoryMode ConfigurationDirectoryMode RuntimeDirectoryPreserve
+      MemoryMax MemoryLimit TasksMax CPUQuota LimitCPU LimitFSIZE LimitNOFILE
+      """
+    ),
+    // Systemd's sandbox.
+    (
+      .ignored,
+      """
+      DynamicUser RemoveIPC SecureBits CapabilityBoundingSet NoNewPrivileges KeyringMode ProtectProc
+      ProcSubset SystemCallFilter SystemCallArchitectures SystemCallErrorNumber SystemCallLog
+      MemoryDenyWriteExecute RestrictNamespaces RestrictRealtime RestrictSUIDSGID RestrictFileSystems
+      RestrictAddressFamilies RestrictNetworkInterfaces LockPersonality ReadWritePaths ReadOnlyPaths
+      InaccessiblePaths ReadWriteDirectories ReadOnlyDirectories InaccessibleDirectories ExecPaths
+      NoExecPaths PrivateTmp PrivateDevices PrivateNetwork PrivateUsers PrivateMounts PrivateIPC
+      PrivatePIDs ProtectKernelTunables ProtectKernelModules ProtectKernelLogs ProtectClock
+      ProtectControlGroups ProtectSystem ProtectHome ProtectHostname MountFlags MountAPIVFS
+      SELinuxContext AppArmorProfile SmackProcessLabel DeviceAllow DevicePolicy IPAddressAllow
+      IPAddressDeny IPIngressFilterPath IPEgressFilterPath BPFProgram SocketBindAllow SocketBindDeny
+      """
+    ),
+    // Priorities, accounting and limits.
+    (
+      .ignored,
+      """
+      OOMPolicy OOMScoreAdjust CoredumpFilter CoredumpReceive CPUSchedulingPolicy CPUSchedulingPriority
+      CPUSchedulingResetOnFork CPUAffinity NUMAPolicy NUMAMask TimerSlackNSec LimitDATA LimitSTACK
+      LimitCORE LimitRSS LimitAS LimitNPROC LimitMEMLOCK LimitLOCKS LimitSIGPENDING LimitMSGQUEUE
+      LimitNICE LimitRTPRIO LimitRTTIME Slice AllowedCPUs StartupAllowedCPUs AllowedMemoryNodes
+      StartupAllowedMemoryNodes CPUAccounting CPUWeight StartupCPUWeight CPUShares StartupCPUShares
+      CPUQuotaPeriodSec MemoryAccounting MemoryMin DefaultMemoryMin DefaultMemoryLow MemoryLow
+      MemoryHigh MemorySwapMax MemoryZSwapMax MemoryZSwapWriteback MemoryKSM MemoryPressureWatch
+      MemoryPressureThresholdSec IOAccounting IOWeight StartupIOWeight IODeviceWeight
+      IOReadBandwidthMax IOWriteBandwidthMax IOReadIOPSMax IOWriteIOPSMax IODeviceLatencyTargetSec
+      BlockIOAccounting BlockIOWeight StartupBlockIOWeight BlockIODeviceWeight BlockIOReadBandwidth
+      BlockIOWriteBandwidth TasksAccounting DisableControllers IPAccounting ManagedOOMSwap
+      ManagedOOMMemoryPressure ManagedOOMMemoryPressureLimit ManagedOOMPreference
+      """
+    ),
+    // Logging, and settings that matter only together with a refused one or to a daemon.
+    (
+      .ignored,
+      """
+      SyslogIdentifier SyslogFacility SyslogLevel SyslogLevelPrefix LogLevelMax LogRateLimitIntervalSec
+      LogRateLimitBurst LogExtraFields LogFilterPatterns LogNamespace UtmpIdentifier UtmpMode TTYPath
+      TTYReset TTYVHangup TTYVTDisallocate TTYRows TTYColumns ExecReload ReloadSignal GuessMainPID
+      NonBlocking NotifyAccess FileDescriptorStoreMax FileDescriptorStorePreserve TimeoutAbortSec
+      TimeoutCleanSec TimeoutStartFailureMode TimeoutStopFailureMode RuntimeRandomizedExtraSec
+      RestartKillSignal FinalKillSignal WatchdogSignal SendSIGKILL SendSIGHUP IgnoreSIGPIPE RestartMode
+      RootDirectoryStartOnly RootImageOptions RootHash RootHashSignature RootVerity SetLoginEnvironment
+      """
+    ),
+    (
+      .refused("without it, the commands would work on the host's files"),
+      """
+      RootDirectory RootImage ExtensionDirectories ExtensionImages MountImages BindPaths
+      BindReadOnlyPaths TemporaryFileSystem
+      """
+    ),
+    (.refused("a job cannot join a namespace"), "NetworkNamespacePath IPCNamespacePath"),
+    (
+      .refused("only systemd provides credentials; give the job a secret instead"),
+      "LoadCredential LoadCredentialEncrypted SetCredential SetCredentialEncrypted ImportCredential"
+    ),
+    (
+      .refused("a job has only the variables of Environment= and EnvironmentFile="),
+      "PassEnvironment UnsetEnvironment PAMName"
+    ),
+    (.refused("name each program by its absolute path instead"), "ExecSearchPath"),
+    (
+      .refused("a job cannot give this to its commands"),
+      """
+      AmbientCapabilities Personality Delegate Sockets OpenFile StandardInputText StandardInputData
+      USBFunctionDescriptors USBFunctionStrings
+      """
+    ),
+    (.refused("only systemd can supervise the service in this way"), "WatchdogSec BusName"),
+    (.refused("systemd would start the service only once; remove it"), "RemainAfterExit"),
+    (
+      .refused("only Restart=on-failure with a fixed RestartSec= is supported"),
+      "RestartForceExitStatus RestartSteps RestartMaxDelaySec"
+    ),
+  ])
+
+  private static func table(_ rows: [(Treatment, String)]) -> [String: Treatment] {
+    Dictionary(
+      uniqueKeysWithValues: rows.flatMap { treatment, keys in
+        keys.parts("\n").flatMap(\.words).map { ($0, treatment) }
+      })
+  }
+
+  private static func treatment(of key: String) -> Treatment? {
+    ofUnits[key] ?? ofBoth[key] ?? ofTimers[key] ?? ofServices[key]
+  }
+
+  /// Whether systemd reads `key` in that section. An unknown key may belong to a newer systemd.
+  static func belongs(_ key: String, in section: String, ofKind kind: String) -> Bool {
+    let isUnknown = treatment(of: key) == nil
+    if section == "[Unit]" { return isUnknown || ofUnits[key] != nil || ofBoth[key] != nil }
+    guard section.lowercased() == "[\(kind)]" else { return false }
+    return isUnknown || (kind == "timer" ? ofTimers[key] : ofServices[key] ?? ofBoth[key]) != nil
+  }
+
+  /// Returns a warning that names the unread settings, or nil if there are none.
+  ///
+  /// - Throws: if one of them changes what runs.
+  static func warning(of unit: UnitFile) throws(Unimportable) -> String? {
+    var (ignored, refusals) = ([String](), [String]())
+    for (key, value) in unit.unread {
+      let isMisplaced = key.hasPrefix("[") || key.hasPrefix(" ")
+      switch isMisplaced ? .ignored : treatment(of: key) {
+      case .silent: break
+      case .reproduced, .ignored: ignored.append(key + "=")
+      case .refused(let reason):
+        if value == "none" || UnitValue.boolean(value) == false { continue }
+        // In a timer's [Unit], a setting is about the timer and not about the runs.
+        if unit.name.kind == "timer", ofTimers[key] == nil {
+          ignored.append(key + "=")
+        } else {
+          refusals.append(unit.refusal(key, reason).reason)
+        }
+      case nil:
+        refusals.append(
+          unit.refusal(String(key.prefix(60)), "unknown setting; correct or remove it").reason)
+      }
+    }
+    guard refusals.isEmpty else { throw Unimportable(refusals.prefix(10).joined(separator: ". ")) }
+    guard !ignored.isEmpty else { return nil }
+    return
+      "the job runs without these settings of \(unit.name.full): \(ignored.joined(separator: ", "))"
+  }
+}
