@@ -3,7 +3,8 @@ import Messages
 import Testing
 import Units
 
-/// Calendars are compared with systemd's, and scripts are run, in `InteropTests/handlers/test_timers.py`.
+/// Calendars are compared with systemd's, in `InteropTests/handlers/test_timers.py`, and scripts are run in
+/// `test_services.py`.
 struct TimerTests {
   @Test func dropInsAndTemplates() throws {
     let result = try Import(
@@ -36,13 +37,77 @@ struct TimerTests {
     ("Unit=b.service", "", "--unit-path"), ("OnBootSec=soon", "", "no time span"),
     ("", "ExecStart=", "no ExecStart"), ("", "ExecStart=/a 'b", "quote"),
     ("", "ExecStart=/a %Z", "%Z"),
-    ("", "User=ada\nExecStartPre=+/a", "one user"), ("", "DynamicUser=yes", "as root"),
+    ("", "DynamicUser=yes", "as root"),
     ("", "RootDirectory=/a", "host's files"), ("", "what", "line 3"),
   ])
   func refusals(_ timer: String, _ service: String, _ reason: String) throws {
     let result = try Import(
       timer: "OnCalendar=daily\n" + timer, service: "ExecStart=/a\n" + service)
     #expect(result.jobs.isEmpty && result.says(reason), "\(result.warnings)")
+  }
+
+  @Test(
+    arguments: [
+      "BindPaths=/a:/b", "LoadCredential=a:/b", "PassEnvironment=A", "NetworkNamespacePath=/a",
+      "AmbientCapabilities=CAP_NET_RAW", "RemainAfterExit=yes", "WatchdogSec=5", "Type=notify",
+      "Restart=always", "ExecStartPost=/b", "StandardOutput=tty", "StandardInput=socket", "Usr=ada",
+      "KillSignal=SIGWINCH", "SuccessExitStatus=256", "UMask=8", "RuntimeDirectory=.",
+      "RuntimeDirectory=a/../..", "StateDirectory=/a", "CacheDirectory=a:b", "EnvironmentFile=/a*",
+      "ExecStart=/a ${CACHE_DIRECTORY}/", "ExecStart=sh -c 'a $$CREDENTIALS_DIRECTORY/b'",
+      "ExecStartPre=/a $EXIT_STATUS", "ExecStop=kill $MAINPID", "ExecStart=/a ${b%.c}",
+      "ExecStart=|a", "ExecStopPost=/b\nType=forking", "PrivateTmp=yes\nExecStart=rm -r /tmp/a",
+      "[Unit]OnFailure=b.service", "[Unit]FailureAction=reboot", "[Unit]ConditionMemory=>1G",
+      "[Unit]AssertSecurity=selinux", "[Unit]ConditionNew=1", "[Unit]Conflicts=b.service",
+      "[Unit]Wants=b.service", "[Unit]ConditionPathExists=a", "[Unit]ConditionCapability=CAP_NEW",
+    ] as [String])
+  func aSettingThatCannotBeReproducedIsRefusedByName(line: String) throws {
+    let setting = line.split(separator: "]").last ?? ""
+    let result = try Import(
+      service: "ExecStart=/a\n" + (line.hasPrefix("[") ? "[Unit]\n" : "") + setting)
+    let name = setting.prefix { $0 != "=" }
+    #expect(result.says("not imported: \(name)= of a.service"), "\(result.warnings)")
+    #expect(result.jobs.isEmpty)
+  }
+
+  @Test(
+    arguments: [
+      "RemainAfterExit=no", "BindPaths=/a\nBindPaths=", "[Unit]\nFailureAction=none",
+      "[Unit]\nConditionMemory=>1G\nConditionPathExists=", "[Unit]\nWants=network-online.target",
+      "[Unit]\nRequires=a.timer\nConflicts=shutdown.target", "X-Note=a", "User=0\nGroup=root",
+    ] as [String])
+  func aSettingThatIsOffChangesNothing(lines: String) throws {
+    let result = try Import(service: "ExecStart=/a\n" + lines)
+    #expect(result.all.map { [$0.command, $0.user] } == [["/a", "root"]], "\(result.warnings)")
+  }
+
+  @Test func aPrivilegedCommandMakesTheJobStartAsRoot() throws {
+    for (prefix, user) in [("+", "root"), ("!", "root"), ("!!", "ada"), ("-:", "ada")] {
+      let result = try Import(service: "User=ada\nExecStartPre=\(prefix)/a\nExecStart=/b")
+      #expect(result.all.map(\.user) == [user])
+      #expect(result.says("may run jobs as root") == (user == "root"))
+    }
+  }
+
+  @Test func exitStatusesAndKillModeBecomeFieldsOfTheJob() throws {
+    let service = "ExecStart=/a\nSuccessExitStatus=0 TEMPFAIL 1\nKillMode=process"
+    let job = try #require(try Import(service: service).all.first)
+    #expect(job.command == "/a" && job.successExitCodes == [1, 75])
+    #expect(job.keepBackground && !job.waitForBackground)
+    // A failed assertion exits with 1, which must not count as success.
+    let guarded = try Import(service: service + "\n[Unit]\nAssertPathExists=/b")
+    #expect(guarded.all.map(\.successExitCodes) == [[]])
+  }
+
+  @Test(
+    arguments: [
+      ("StartLimitBurst=3\nStartLimitIntervalSec=1h", 2), ("StartLimitIntervalSec=infinity", 4),
+      ("", 100), ("StartLimitIntervalSec=0", 100), ("StartLimitBurst=0", 100),
+    ] as [(String, UInt32)])
+  func restartsBecomeRetriesUpToTheStartLimit(limit: String, retries: UInt32) throws {
+    let service = "ExecStart=/a\nRestart=on-failure\nRestartSec=10min\nRestartPreventExitStatus=2"
+    let retry = try #require(try Import(service: service + "\n[Unit]\n" + limit).all.first?.retry)
+    #expect(retry.retries == retries && retry.backoff == .fixed && retry.delay == .minutes(10))
+    #expect(retry.finalExitCodes == [2])
   }
 
   @Test(arguments: 1...4 as ClosedRange<UInt64>)

@@ -46,6 +46,7 @@ struct RestartPolicy {
     job.retry?.retries = UInt32(retries)
     job.retry?.backoff = .fixed
     job.retry?.delay = .seconds(max(delay, 1))
+    job.retry?.maxDelay = .seconds(max(delay, 1))
     job.retry?.finalExitCodes = finalCodes
   }
 }

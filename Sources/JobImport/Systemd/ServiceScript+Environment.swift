@@ -17,8 +17,13 @@ extension ServiceScript {
   /// - Parameter word: a word of the shell.
   mutating func export(_ name: String, _ word: String) {
     exported.insert(name)
-    // The script keeps the standard PATH for itself, and passes `_path` to the commands.
-    preparation.append(name == "PATH" ? "_path=\(word)" : "export \(name)=\(word)")
+    preparation.append(
+      "export \(name == "PATH" || isUnsafeForRoot(name) ? "_unit_" : "")\(name)=\(word)")
+  }
+
+  /// Whether the variable could make the script's own programs load a file of the service's user.
+  private func isUnsafeForRoot(_ name: String) -> Bool {
+    userSwitch != nil && (name.hasPrefix("LD_") || ["GCONV_PATH", "BASH_ENV"].contains(name))
   }
 
   mutating func readEnvironment() throws {
@@ -32,8 +37,11 @@ extension ServiceScript {
     }
     for (name, word) in try providedVariables() where all[name] == nil { export(name, word) }
     for (name, value) in all.sorted(by: { $0.key < $1.key }) {
-      variables[name] = exported.contains(name) ? nil : value.literal
-      if variables[name] == nil { export(name, value.shellWord) }
+      if let literal = value.literal, !exported.contains(name), !isUnsafeForRoot(name) {
+        variables[name] = literal
+      } else {
+        export(name, value.shellWord)
+      }
     }
     try readEnvironmentFiles()
     for command in commands { try checkVariables(of: command) }

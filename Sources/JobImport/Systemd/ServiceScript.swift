@@ -195,7 +195,7 @@ struct ServiceScript {
     }
     let start = chain("ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost")
     let body =
-      ["_path=$PATH PATH=\(Self.path)"] + preparation + ["trap _interrupt TERM"]
+      ["export _unit_PATH=\"$PATH\" PATH=\(Self.path)"] + preparation + ["trap _interrupt TERM"]
       + joined(start + ["_stop"]) + ["_finish"]
     var cleanup = joined(chain("ExecStopPost")) + runtimeDirectories.map { "rm -rf \($0)" }
     if !cleanup.isEmpty, !keepsBackground { cleanup.insert("_terminate", at: 0) }

@@ -114,7 +114,7 @@ enum ShellFunction: CaseIterable {
       case $_setting in ExecStop*)
         export SERVICE_RESULT="$_result" EXIT_CODE="${_main_code:-killed}" EXIT_STATUS="${_main_status:-TERM}" ;;
       esac
-      _code=$(_files=$_files _path=$_path awk "$_expander" "$_program" "$@") || { _failed resources 78; return 1; }
+      _code=$(_files=$_files awk "$_expander" "$_program" "$@") || { _failed resources 78; return 1; }
       set -- setsid env --default-signal=INT,QUIT,TERM
       case $_setting in
         ExecStop*) (_launch "$@" timeout -k 5 "$_stop_seconds"); _status=$? ;;
@@ -172,7 +172,8 @@ enum ShellFunction: CaseIterable {
   /// An awk program that reads the files in `$_files` by the rules of `EnvironmentFile=`, replaces the
   /// variables in its arguments, and prints shell code that starts the command. The shell's own rules
   /// would run parts of such a file, and would ignore the quotes in a value. Only the command's process
-  /// evaluates the code, so no variable of a file affects a program that runs as root.
+  /// evaluates the code, so no variable of a file affects a program that runs as root. For the same
+  /// reason, the script holds some variables back as `_unit_NAME`.
   private static let expanderText = #"""
     _expander='
     function quote(text) { gsub(q, q "\"" q "\"" q, text); return q text q }
@@ -225,7 +226,8 @@ enum ShellFunction: CaseIterable {
       return " " quote(all word)
     }
     BEGIN {
-      q = "\047"; set["PATH"] = ENVIRON["_path"]
+      q = "\047"
+      for (name in ENVIRON) if (name ~ /^_unit_/) { set[substr(name, 7)] = ENVIRON[name]; held = held " " name }
       count = split(ENVIRON["_files"], files, "\n")
       for (n = 1; n <= count; n++) {
         file = files[n]; optional = sub(/^-/, "", file); text = ""
@@ -243,7 +245,7 @@ enum ShellFunction: CaseIterable {
       }
       code = code "exec " (reserved ? "/usr/bin/env" reserved " " : "") quote(ARGV[1])
       for (n = 2; n < ARGC; n++) code = code expand(ARGV[n])
-      print "unset _code\n" code
+      print "unset _code" held "\n" code
     }'
     """#
 }
