@@ -72,6 +72,20 @@ extension ImportField<Job> {
 
   private static let limits: [Self] = [
     Self("timeouts.attempt", \.timeouts.filled.attempt, .usual) { span($0) },
+    Self("timeouts.kill_grace", \.timeouts.filled.killGrace, .usual) { span($0) },
+    // One field, because the cluster fills in the waits of a job that has no retries.
+    Self(
+      path: "retry", absence: .usual,
+      text: { job in
+        guard let retry = job.retry, let count = retry.retries, count > 0 else { return "" }
+        let codes = retry.finalExitCodes.map { ", not after exit code \($0)" }.joined()
+        return "\(count) retries after \(span(retry.delay))\(codes)"
+      },
+      copy: { from, to in
+        var retry = from.retry ?? RetryPolicy()
+        if let old = to.retry { (retry.onLost, retry.lostLimit) = (old.onLost, old.lostLimit) }
+        to.retry = retry
+      }),
     Self("resources.memory_bytes", \.resources.filled.memoryBytes, .usual) { number($0) },
     Self("resources.cpu_time", \.resources.filled.cpuTime, .usual) { span($0) },
     Self("resources.cpu_permille", \.resources.filled.cpuPermille, .usual) { number($0) },

@@ -38,6 +38,11 @@ public enum ImportManifest {
       "to": list(job.notify?.to.map(JSON.string) ?? []),
       "on": list(job.mailsOutput ? [.string("output")] : []),
     ])
+    let retry = object([
+      "onLost": text("fail"), "backoff": text(job.retry?.backoff == .fixed ? "fixed" : nil),
+      "delay": span(job.retry?.delay), "maxDelay": span(job.retry?.maxDelay),
+      "finalExitCodes": list(job.retry?.finalExitCodes.compactMap { number($0) } ?? []),
+    ])
     return object([
       "name": text(job.name), "description": text(job.description), "enabled": .bool(false),
       "command": text(job.command), "shell": text(job.shell), "input": text(job.input),
@@ -45,7 +50,8 @@ public enum ImportManifest {
       "schedule": text(one.schedules.isEmpty ? job.schedule : nil), "timezone": text(job.zone),
       "schedules": list(one.schedules.compactMap(schedule)), "atBoot": flag(job.atBoot),
       "placement": placement, "queue": text(job.queue), "notify": notify,
-      "retry": object(["onLost": text("fail")]), "timeout": span(job.timeouts?.attempt),
+      "retries": number(job.retry?.retries ?? 0), "retry": retry,
+      "timeout": span(job.timeouts?.attempt), "killGrace": span(job.timeouts?.killGrace),
       "startWithin": span(job.timeouts?.startWithin),
       "withoutContact": span(job.timeouts?.withoutContact),
       "waitForBackground": flag(job.waitForBackground), "keepBackground": flag(job.keepBackground),
