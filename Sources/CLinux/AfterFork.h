@@ -11,6 +11,10 @@ int carillon_write_text(const char *path, const char *text);
 // Closes this descriptor and all higher ones. Returns 0, or -1 with errno.
 int carillon_close_from(int first);
 
+// Turns a released keeper into a drain (see `carillon_release`). Its descriptor 0 is the report's pipe,
+// and 1 and 2 are the streams.
+_Noreturn void carillon_drain(const char *title);
+
 // The following return 0 or a descriptor, or -1 with errno; then the process can only end.
 
 // Maps these ids to themselves in the user namespace that the process has just entered.

@@ -157,6 +157,7 @@ static void exec_program(const carillon_spawn_t *request, int channel, pid_t par
   }
   if (spawn->adjusts_oom) carillon_write_text("/proc/self/oom_score_adj", "500");
   confine(&spawn->confinement, channel);
+  if (spawn->confinement.user_namespace > 0) close(spawn->confinement.user_namespace);
   // A change of rights clears the signal for the parent's end.
   if (spawn->dies_with_parent) die_with(parent);
   if (spawn->resets_umask) umask(022);
@@ -248,10 +249,21 @@ static pid_t fork_sandbox(int channel) {
   return 0;
 }
 
+// Closes the inherited pipes that the keeper does not need: readers wait until every copy is closed.
+static void arrange_keeper_descriptors(const carillon_spawn_t *spawn) {
+  const struct carillon_release *release = &spawn->release;
+  int kept[] = {spawn->report, release->output, release->error, release->user_namespace};
+  int count = !release->title ? 1 : CARILLON_HELD_NAMESPACE + (release->user_namespace >= 0);
+  for (int i = 0; i < count; i++) {
+    if (dup2(kept[i], i) < 0) _exit(127);
+  }
+  if (carillon_close_from(count) != 0) _exit(127);
+}
+
 // Runs the keeper: the parent of one handler, and of the processes that the handler leaves. It
-// stays until it is killed, so everything below it belongs to the attempt, whatever a program does
-// to its session, name and environment. Like `exec_program`, it makes only calls that are safe in a
-// signal handler.
+// stays until it is killed or released, so everything below it belongs to the attempt, whatever a
+// program does to its session, name and environment. Like `exec_program`, it makes only calls that are
+// safe in a signal handler.
 static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervisor) {
   if (!spawn->confinement.is_sandbox) watch_supervisor(supervisor);
   prctl(PR_SET_NAME, "carillon-keeper");
@@ -260,8 +272,11 @@ static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervi
   pid_t handler = fork();
   if (handler == 0) exec_program(spawn, channel, own);
   if (handler < 0) fail(channel, CARILLON_STAGE_FORK);
-  // Closes all inherited pipes: their readers wait until every copy is closed.
-  if (dup2(spawn->report, 0) < 0 || carillon_close_from(1) != 0) _exit(127);
+  arrange_keeper_descriptors(spawn);
+  sigset_t release;
+  sigemptyset(&release);
+  sigaddset(&release, SIGUSR2);
+  sigprocmask(SIG_BLOCK, &release, NULL);
 
   while (1) {
     siginfo_t ended;
@@ -296,7 +311,12 @@ static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervi
     break;
   }
   // It reaps no more, so the supervisor can still read what each remaining process has used.
-  while (1) pause();
+  while (1) {
+    siginfo_t sender;
+    if (sigwaitinfo(&release, &sender) != SIGUSR2 || !spawn->release.title) continue;
+    // Only with SI_USER does the kernel vouch for the sender's pid.
+    if (sender.si_code == SI_USER && sender.si_pid == supervisor) carillon_drain(spawn->release.title);
+  }
 }
 
 pid_t carillon_spawn(const carillon_spawn_t *spawn, int32_t progress) {

@@ -8,12 +8,15 @@
 #include <linux/openat2.h>
 #include <net/if.h>
 #include <sched.h>
+#include <signal.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 // Flags of mount_setattr(2), open_tree(2) and move_mount(2), which older C libraries lack.
@@ -64,7 +67,29 @@ int carillon_enter_namespaces(const struct carillon_confinement *confinement) {
   uint32_t user = geteuid(), group = getegid();
   // In a user namespace, root would lose its rights over the host.
   if (user == 0) return unshare(CLONE_NEWNS);
+  if (confinement->user_namespace > 0) {
+    return setns(confinement->user_namespace, CLONE_NEWUSER) != 0 ? -1 : unshare(CLONE_NEWNS);
+  }
   return unshare(CLONE_NEWUSER | CLONE_NEWNS) != 0 ? -1 : carillon_map_user(user, group);
+}
+
+int32_t carillon_make_user_namespace(void) {
+  uint32_t user = geteuid(), group = getegid();
+  pid_t child = fork();
+  if (child < 0) return -1;
+  if (child == 0) {
+    prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
+    if (unshare(CLONE_NEWUSER) == 0 && carillon_map_user(user, group) == 0) raise(SIGSTOP);
+    _exit(1);
+  }
+  int status;
+  if (waitpid(child, &status, WUNTRACED) != child || !WIFSTOPPED(status)) return -1;
+  char path[32] = "/proc/";
+  memcpy(append_number(path + strlen(path), (uint32_t)child), "/ns/user", sizeof "/ns/user");
+  int namespace = open(path, O_RDONLY | O_CLOEXEC);
+  kill(child, SIGKILL);
+  waitpid(child, NULL, 0);
+  return namespace;
 }
 
 static int restrict_mount(int at, const char *path, unsigned flags, uint64_t attributes) {

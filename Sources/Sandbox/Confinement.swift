@@ -27,6 +27,7 @@ struct Confinement {
   var plan: (() throws(Kernel.Failure) -> Plan)?
   var sandbox: SandboxPolicy?
   var user: HostUser?
+  var userNamespace: Int32?
   var hidesProcesses = false
   var forbidsPrivileges = false
 }

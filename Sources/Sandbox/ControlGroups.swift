@@ -193,6 +193,7 @@ struct ControlGroups {
   /// Removes the supervisor's own groups.
   mutating func removeAll() {
     for path in pendingRemoval { _ = Kernel.removeDirectory(path) }
+    removeBackgroundLeaf()
     for hierarchy in hierarchies { _ = Kernel.removeDirectory(hierarchy.path) }
     hierarchies = []
   }

@@ -39,6 +39,9 @@ public struct HandlerStart: Hashable, Sendable {
   public var secretFiles: [String: Bytes] = [:]
   /// Whether the attempt lasts until its last process has ended. The exit code stays the handler's.
   public var waitsForBackground = false
+  /// Whether the processes that the handler leaves keep running if it ends by itself. As under cron,
+  /// such a handler has no descriptors 3 and 4, which its daemons would inherit.
+  public var keepsBackground = false
   /// A command gets cron's umask. Outside a sandbox it may run setuid programs where the supervisor
   /// can still kill them, and under a root worker it may inspect the other processes of its user.
   public var isCommand = false
@@ -49,6 +52,9 @@ public struct HandlerStart: Hashable, Sendable {
       return "the program to start is not an absolute path"
     }
     if let user, !Kernel.isRoot { return "only a worker that runs as root can become \(user.name)" }
+    if keepsBackground, waitsForBackground || sandbox != nil {
+      return "keepBackground cannot be combined with waitForBackground or a sandbox"
+    }
     if !descriptors.keys.allSatisfy(HandlerStart.extraDescriptors.contains) {
       return "a handler's own descriptors are 5 to 9"
     }
@@ -113,6 +119,9 @@ public struct HandlerLimits: Hashable, Sendable {
   /// Standard output and standard error together. Output above the limit is read, counted and
   /// dropped.
   public var output: ByteCount = .mebibytes(16)
+  /// How many of the last bytes of each output stream are held back above the limit, instead of being
+  /// dropped. They are reported when the attempt has ended.
+  public var outputTail: ByteCount = .zero
   /// The most output that is reported before the worker confirms it with
   /// `SupervisorCommand.outputConsumed`. At this limit the supervisor reads no more, and the
   /// handler's writes block.

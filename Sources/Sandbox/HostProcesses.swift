@@ -44,8 +44,11 @@ public enum HostProcesses {
       ProcessIdentity(pid: $0.pid, start: $0.start) == worker || sessions.contains($0.session)
         || isOtherSupervisor($0, of: directory)
     }
+    if let found { return found.pid }
     // The orphans come last, because a process only counts as one after its supervisor has ended.
-    return found?.pid ?? OrphanedProcesses.found(SupervisorID(directory: directory)).first
+    let own = SupervisorID(directory: directory)
+    let background = BackgroundProcesses(supervisor: own, workerDirectory: directory)
+    return OrphanedProcesses.found(own, background.orphanedMarkers).first
   }
 
   /// Whether the process is a supervisor of the directory that this process has not started.

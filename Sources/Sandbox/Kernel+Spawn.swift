@@ -24,7 +24,17 @@ extension Kernel {
     var report: Int32 = -1
     var waitsForAll = false
     var resetsUmask = false
+    /// Lets the keeper outlive the attempt.
+    var release: Release?
     var confinement = Confinement()
+  }
+
+  /// `carillon_release` explains the members.
+  struct Release {
+    var title: String
+    var output: Int32
+    var error: Int32
+    var userNamespace: Int32?
   }
 
   /// Starts a process and waits until it runs its program. Returns the new child of this process,
@@ -75,6 +85,11 @@ extension Kernel {
     unsafe spawn.report = request.report
     unsafe spawn.waits_for_all = request.waitsForAll
     unsafe spawn.resets_umask = request.resetsUmask
+    if let release = request.release {
+      unsafe spawn.release = carillon_release(
+        title: memory.text(release.title), output: release.output, error: release.error,
+        user_namespace: release.userNamespace ?? -1)
+    }
     unsafe spawn.confinement = copy(request.confinement, into: memory)
     if let plan = request.confinement.plan {
       unsafe memory.plan = plan
@@ -125,7 +140,8 @@ extension Kernel {
     let groups = from.user?.groups ?? []
     return unsafe carillon_confinement(
       steps: nil, step_count: 0, is_sandbox: from.sandbox != nil,
-      has_network: from.sandbox?.hasNetwork ?? true, hides_processes: from.hidesProcesses,
+      has_network: from.sandbox?.hasNetwork ?? true, user_namespace: from.userNamespace ?? 0,
+      hides_processes: from.hidesProcesses,
       forbids_privileges: from.forbidsPrivileges, changes_user: from.user != nil,
       user: from.user?.id ?? 0, group: from.user?.group ?? 0, groups: memory.array(groups),
       group_count: Int32(groups.count))

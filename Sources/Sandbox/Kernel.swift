@@ -125,6 +125,12 @@ enum Kernel {
     return bytes
   }
 
+  /// Opens a file for reading. Returns nil if that fails.
+  static func open(_ path: String) -> Int32? {
+    let descriptor = unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC)
+    return descriptor >= 0 ? descriptor : nil
+  }
+
   /// Writes into an existing file in one call. 0, or an errno.
   static func put(_ text: String, into path: String) -> Int32 {
     let descriptor = unsafe Glibc.open(path, O_WRONLY | O_CLOEXEC)

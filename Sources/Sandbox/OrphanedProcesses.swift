@@ -5,27 +5,30 @@ import Units
 /// supervisor kills everything below it. If the keeper was killed too, its handler dies with it,
 /// but the processes that the handler started do not. The next supervisor of the same worker finds
 /// them by control group and by the marker in their environment. Before it starts anything, it
-/// kills them and waits for the keepers.
+/// kills them and waits for the keepers. It leaves alone what an ended attempt has kept running.
 enum OrphanedProcesses {
   /// Kills everything that dead supervisors of this owner left. Returns the number of processes.
-  static func kill(of supervisor: SupervisorID) -> Int {
+  static func kill(of supervisor: SupervisorID, _ background: BackgroundProcesses) -> Int {
     var killed = 0
+    let unreleased = background.orphanedMarkers
     // A dying process may have just forked, so this repeats until none is found. The limit is for
     // processes that the kernel cannot kill (in a call to a broken file system). The next start
     // tries them again.
     for _ in 0..<50 {
-      let found = self.found(supervisor)
+      let found = self.found(supervisor, unreleased)
       if found.isEmpty { break }
       for pid in found { Kernel.kill(pid, SIGSTOP) }
       for pid in found { Kernel.kill(pid, SIGKILL) }
       killed += found.count
       _ = usleep(2_000)
     }
+    background.forget(unreleased)
     removeGroups(supervisor)
     return killed
   }
 
-  static func found(_ supervisor: SupervisorID) -> [Int32] {
+  /// - Parameter unreleased: from `BackgroundProcesses.orphanedMarkers`.
+  static func found(_ supervisor: SupervisorID, _ unreleased: Set<String>) -> [Int32] {
     var found: Set<Int32> = []
     for group in groups(supervisor) {
       for attempt in Kernel.names(in: group) where UInt64(attempt) != nil {
@@ -40,14 +43,23 @@ enum OrphanedProcesses {
         found.formUnion(below.isEmpty ? [pid] : below)
         continue
       }
-      guard let marker = ProcessTable.variable(SupervisorID.variable, of: pid),
-        isDead(marker, supervisor)
-      else { continue }
+      guard hasOrphanedMarker(pid, supervisor, unreleased) else { continue }
       // A child process that lost the marker is still below one that has it.
       found.formUnion(ProcessTable.tree(from: pid).map(\.pid))
     }
     found.remove(supervisor.pid)
     return found.filter { ProcessTable.entry($0)?.isAlive ?? false }.sorted()
+  }
+
+  private static func hasOrphanedMarker(
+    _ pid: Int32, _ supervisor: SupervisorID, _ unreleased: Set<String>
+  ) -> Bool {
+    if let marker = ProcessTable.variable(SupervisorID.variable, of: pid) {
+      return isDead(marker, supervisor)
+    }
+    return !unreleased.isEmpty
+      && ProcessTable.variable(BackgroundProcesses.variable, of: pid).map(unreleased.contains)
+        == true
   }
 
   private static func isOrphanedKeeper(_ pid: Int32, _ supervisor: SupervisorID) -> Bool {

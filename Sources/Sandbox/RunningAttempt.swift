@@ -12,7 +12,7 @@ struct RunningAttempt {
     case killed
     /// The handler itself has ended, and its other processes may still end by themselves.
     case finishing(Finishing)
-    /// The handler itself has ended. The processes that it left are being killed.
+    /// The handler itself has ended. The processes that it left are being killed or released.
     case cleaningUp
   }
 
@@ -23,6 +23,8 @@ struct RunningAttempt {
     var descriptor: Int32
     var kept: UInt64 = 0
     var dropped: UInt64 = 0
+    /// Set once output has come above the limit, if the attempt keeps its end.
+    var tail: OutputTail?
   }
 
   /// Follows the disk space of its scratch directory.
@@ -60,6 +62,14 @@ struct RunningAttempt {
   var unconsumed: UInt64 = 0
   var end: carillon_end?
   var survivors: Set<Int32> = []
+  /// When its keeper was released, and with which processes.
+  var releasedAt: Monotonic?
+  var kept = ProcessList()
+  /// When to report that it only waits for background processes; nil while the handler runs.
+  var waitingNoticeAt: Monotonic?
+  /// The number of reads that went into the tails of its channels, and when that was last reported.
+  var tailReads: UInt64 = 0
+  var tailReportedAt = Monotonic.zero
   var endedAt = Monotonic.zero
   /// Whether it ran when every process of this service was asked to end.
   var wasAskedToEnd = false
@@ -86,6 +96,9 @@ struct RunningAttempt {
   /// ended as if it had been asked, its end is held back for this time, until the supervisor is
   /// asked too.
   static let terminationWindow = Timeout.milliseconds(250)
+  /// Replaces `HandlerLimits.finishing` if the processes are kept, because that only decides about
+  /// their last lines.
+  static let finishingBeforeRelease = Timeout.milliseconds(250)
 
   init(
     start: HandlerStart, process: ProcessStart, keeperReport: Int32, channels: [Channel],
@@ -120,7 +133,10 @@ struct RunningAttempt {
     endedAt = now
     let quietTime = start.limits.finishing
     switch phase {
-    case .running: phase = .finishing(Finishing(quietTime: quietTime, deadline: deadline, now: now))
+    case .running:
+      let time =
+        start.keepsBackground ? min(quietTime, RunningAttempt.finishingBeforeRelease) : quietTime
+      phase = .finishing(Finishing(quietTime: time, deadline: deadline, now: now))
     case .stopping(let killAt):
       phase = .finishing(Finishing(quietTime: quietTime, deadline: killAt, now: now))
     case .finishing, .killed, .cleaningUp: beginCleanUp()
@@ -187,4 +203,6 @@ extension RunningAttempt {
 extension RunningAttempt.Channel {
   /// Whether the stream is part of the log.
   var isOutput: Bool { stream == .output || stream == .error }
+
+  var position: (stream: HandlerStream, offset: UInt64, isOutput: Bool) { (stream, kept, isOutput) }
 }

@@ -31,7 +31,7 @@ public enum SupervisorCommand: Hashable, Sendable {
         limits.cpuSeconds, limits.memory.rawValue, limits.openFiles, limits.fileSize.rawValue,
         limits.processes, limits.output.rawValue, limits.unconsumedOutput.rawValue,
         limits.endsAtOutputLimit ? 1 : 0, limits.result.rawValue, limits.events.rawValue,
-        limits.cpuPermille, limits.scratch.rawValue,
+        limits.cpuPermille, limits.scratch.rawValue, limits.outputTail.rawValue,
       ] { writer.integer(value) }
       writer.integer(limits.finishing.microseconds)
       writer.integer(start.deadline.nanoseconds)
@@ -100,6 +100,7 @@ extension HandlerStart {
     limits.events = ByteCount(try reader.integer(UInt64.self))
     limits.cpuPermille = try reader.integer(UInt64.self)
     limits.scratch = ByteCount(try reader.integer(UInt64.self))
+    limits.outputTail = ByteCount(try reader.integer(UInt64.self))
     limits.finishing = Timeout(microseconds: try reader.integer(Int64.self))
     self.init(
       attempt: attempt, arguments: arguments, environment: environment, directory: directory,
@@ -113,6 +114,7 @@ extension HandlerStart {
   fileprivate func writeAccess(to writer: inout FrameWriter) {
     writer.texts(readable)
     writer.flag(waitsForBackground)
+    writer.flag(keepsBackground)
     writer.flag(isCommand)
     writer.flag(directoryIsHome)
     writer.text(programRole)
@@ -144,6 +146,7 @@ extension HandlerStart {
   private mutating func readAccess(from reader: inout FrameReader) throws(FrameError) {
     readable = try reader.texts()
     waitsForBackground = try reader.flag()
+    keepsBackground = try reader.flag()
     isCommand = try reader.flag()
     directoryIsHome = try reader.flag()
     programRole = try reader.text()

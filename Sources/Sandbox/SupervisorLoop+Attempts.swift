@@ -26,6 +26,10 @@ extension SupervisorLoop {
     do {
       childDescriptors.append(try Kernel.memoryFile(start.payload))
       for stream in HandlerStream.allCases {
+        if start.keepsBackground, stream == .result || stream == .events {
+          childDescriptors.append(-1)
+          continue
+        }
         let pipe = try Kernel.pipe()
         childDescriptors.append(pipe.write)
         channels.append(RunningAttempt.Channel(stream: stream, descriptor: pipe.read))
@@ -40,7 +44,8 @@ extension SupervisorLoop {
         arguments: start.arguments, environment: start.environment, directory: start.directory,
         directoryIsOptional: start.directoryIsHome, programRole: start.programRole,
         descriptors: childDescriptors)
-      spawn.environment.append("\(SupervisorID.variable)=\(identity.marker(start.attempt))")
+      let variable = start.keepsBackground ? BackgroundProcesses.variable : SupervisorID.variable
+      spawn.environment.append("\(variable)=\(identity.marker(start.attempt))")
       spawn.groups = try groups.make(start.attempt, start.limits)
       spawn.limits = limits(start.limits)
       spawn.diesWithParent = true
@@ -55,6 +60,7 @@ extension SupervisorLoop {
         start.limits.scratch == .zero
         ? nil : HostFiles.diskSpace(start.scratchDirectory).rawValue + 65_536
       spawn.confinement = try isolation.prepare(start, killsAnyUser: Kernel.isRoot || groups.kills)
+      if start.keepsBackground { try prepareToKeep(&spawn, start, channels) }
       let pipe = try Kernel.pipe()
       childDescriptors.append(pipe.write)
       keeperReport = pipe.read
@@ -79,6 +85,7 @@ extension SupervisorLoop {
       Kernel.close(keeperReport)
       for channel in channels { Kernel.close(channel.descriptor) }
       groups.remove(start.attempt)
+      if start.keepsBackground { background.end(start.attempt) }
       refuse(error.description)
     }
   }
@@ -159,23 +166,71 @@ extension SupervisorLoop {
 
   private mutating func keep(_ bytes: Bytes, _ place: Int, _ number: Int) {
     let limits = attempts[place].start.limits
-    let channel = attempts[place].channels[number]
-    let room = attempts[place].room(for: channel)
+    // A copy of the whole channel would make each append copy its tail.
+    let (stream, offset, isOutput) = attempts[place].channels[number].position
+    let room = attempts[place].room(for: attempts[place].channels[number])
     let kept = Int(min(UInt64(bytes.count), room))
     if kept > 0 {
       report(
         .output(
-          attempt: attempts[place].start.attempt, stream: channel.stream, offset: channel.kept,
+          attempt: attempts[place].start.attempt, stream: stream, offset: offset,
           at: Kernel.wall(), bytes: Bytes(bytes.prefix(kept))))
     }
     attempts[place].channels[number].kept += UInt64(kept)
-    if channel.isOutput { attempts[place].unconsumed += UInt64(kept) }
-    attempts[place].channels[number].dropped += UInt64(bytes.count - kept)
+    if isOutput { attempts[place].unconsumed += UInt64(kept) }
+    if kept < bytes.count, isOutput, limits.outputTail != .zero {
+      addToTail(bytes[kept...], place, number)
+    } else {
+      attempts[place].channels[number].dropped += UInt64(bytes.count - kept)
+    }
     if case .finishing(var finishing) = attempts[place].phase {
       finishing.noteOutput(Kernel.now())
       attempts[place].phase = .finishing(finishing)
     }
-    if kept < bytes.count, limits.endsAtOutputLimit, channel.isOutput { kill(place, .output) }
+    if kept < bytes.count, limits.endsAtOutputLimit, isOutput { kill(place, .output) }
+  }
+
+  private mutating func addToTail(_ bytes: ArraySlice<UInt8>, _ place: Int, _ number: Int) {
+    var tail =
+      attempts[place].channels[number].tail.take()
+      ?? OutputTail(capacity: Int(attempts[place].start.limits.outputTail.rawValue))
+    attempts[place].tailReads += 1
+    tail.append(bytes, order: attempts[place].tailReads, at: Kernel.wall())
+    attempts[place].channels[number].tail = tail
+    // The worker ends an attempt that shows no activity.
+    let now = Kernel.now()
+    guard now >= attempts[place].tailReportedAt + RunningAttempt.samplingInterval else { return }
+    attempts[place].tailReportedAt = now
+    let channel = attempts[place].channels[number]
+    report(
+      .output(
+        attempt: attempts[place].start.attempt, stream: channel.stream, offset: channel.kept,
+        at: Kernel.wall(), bytes: []))
+  }
+
+  /// Reports the ends of the output streams, in the order in which they were read.
+  mutating func reportTails(of attempt: RunningAttempt) {
+    var reports: [(order: UInt64, report: SupervisorReport)] = []
+    for channel in attempt.channels {
+      guard let tail = channel.tail else { continue }
+      let (number, stream, pieces) = (attempt.start.attempt, channel.stream, tail.pieces)
+      if tail.skipped > 0, let first = pieces.first {
+        reports.append(
+          (first.order, .skipped(attempt: number, stream: stream, bytes: tail.skipped)))
+      }
+      var offset = channel.kept
+      for piece in pieces {
+        let bytes = Bytes(piece.bytes)
+        reports.append(
+          (
+            piece.order,
+            .output(attempt: number, stream: stream, offset: offset, at: piece.time, bytes: bytes)
+          ))
+        offset += UInt64(bytes.count)
+      }
+    }
+    // The sort is stable, so a gap stays in front of its first piece.
+    for one in reports.sorted(by: { $0.order < $1.order }) { report(one.report) }
   }
 
   // MARK: Ends
@@ -210,6 +265,7 @@ extension SupervisorLoop {
     case .stopping: break
     case .finishing, .cleaningUp:
       // The handler has ended in time, so only a limit changes the outcome.
+      guard attempts[place].releasedAt == nil else { return }
       if reason != .leaseLost { attempts[place].reason = attempts[place].reason ?? reason }
       if attempts[place].phase != .cleaningUp { attempts[place].beginCleanUp() }
       return
@@ -259,21 +315,24 @@ extension SupervisorLoop {
   /// The live processes that must be gone before the attempt ends.
   ///
   /// Each attempt's keeper adopts all orphans below it, so everything that the attempt started is
-  /// in the tree below the keeper. A process directly below the supervisor that is neither a keeper
-  /// nor a measurement has lost its keeper, and belongs to no attempt.
+  /// in the tree below the keeper. Any other process below the supervisor that is neither a
+  /// measurement nor a drain has lost its keeper, and belongs to no attempt.
   private func remainingProcesses(_ place: Int) -> Set<Int32> {
     var found = Set(
       groups.members(attempts[place].start.attempt).filter {
         ProcessTable.entry($0)?.isAlive ?? false
       })
     found.formUnion(processes(of: place).map(\.pid))
-    for child in ProcessTable.children(of: identity.pid)
-    where !attempts.contains(where: { $0.keeper == child }) && !measurements.contains(child)
-      && !abandoned.contains(child)
-    {
-      found.formUnion(ProcessTable.tree(from: child).map(\.pid))
-    }
+    for child in unknownChildren { found.formUnion(ProcessTable.tree(from: child).map(\.pid)) }
     return found
+  }
+
+  /// The processes that this one has adopted.
+  var unknownChildren: [Int32] {
+    ProcessTable.children(of: identity.pid).filter { child in
+      !attempts.contains { $0.keeper == child } && !measurements.contains(child)
+        && !abandoned.contains(child) && !background.drains.contains(child)
+    }
   }
 
   /// Kills the processes that the handler left. True once none is found.

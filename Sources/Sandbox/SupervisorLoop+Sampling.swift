@@ -19,6 +19,7 @@ extension SupervisorLoop {
     if countsProcesses, tree.reduce(0, { $0 + $1.threads }) > limits.processes {
       return kill(place, .processes)
     }
+    noteWaiting(place, tree, now)
     let sample = MemorySample(of: tree)
     let step = attempts[place].memory.sampled(sample, now: now)
     // An attempt that is only watched for its peak is sampled less often as it gets older.

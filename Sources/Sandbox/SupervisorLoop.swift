@@ -6,8 +6,8 @@ import Units
 /// and kills. All it knows about leases is when they end.
 ///
 /// It is separate from the worker so that no delay in the worker, such as a lock, a long call or
-/// the release of much memory, can keep an attempt alive beyond its lease. It ends, with everything
-/// that it started, when the worker's end of the pipe closes.
+/// the release of much memory, can keep an attempt alive beyond its lease. It ends, with all running
+/// attempts, when the worker's end of the pipe closes.
 struct SupervisorLoop {
   /// If more bytes than this wait for the worker, the supervisor does not read the handlers'
   /// streams, and the handlers block in their writes.
@@ -25,6 +25,7 @@ struct SupervisorLoop {
   private let signals: Int32
   private let timer: Int32
   var groups: ControlGroups
+  var background: BackgroundProcesses
   var attempts: [RunningAttempt] = []
   /// The children that measure memory or disk space, until they are reaped.
   var measurements: Set<Int32> = []
@@ -40,12 +41,13 @@ struct SupervisorLoop {
   private var closing = false
 
   init(
-    commands: Int32, reports: Int32, identity: SupervisorID, controlGroups: Bool,
-    isolation: HostIsolation
+    commands: Int32, reports: Int32, identity: SupervisorID, background: BackgroundProcesses,
+    controlGroups: Bool, isolation: HostIsolation
   ) {
     self.commands = commands
     self.reports = reports
     self.identity = identity
+    self.background = background
     self.isolation = isolation
     signals = Kernel.signalDescriptor()
     timer = Kernel.timerDescriptor()
@@ -188,11 +190,19 @@ struct SupervisorLoop {
 
   /// Reaps keepers that were killed, measurements, and processes that lost their keeper.
   private mutating func reap() {
+    var hasLostDrain = false
     while let pid = Kernel.reap() {
       if let place = attempts.firstIndex(where: { $0.keeper == pid }) { attempts[place].keeper = 0 }
       measurements.remove(pid)
       abandoned.remove(pid)
+      if background.reaped(pid) { hasLostDrain = true }
     }
+    guard hasLostDrain else { return }
+    // A drain that was killed leaves its processes here. Those of a killed keeper look the same.
+    if attempts.allSatisfy({ ProcessTable.entry($0.keeper)?.isAlive ?? false }) {
+      background.add(drains: unknownChildren)
+    }
+    groups.removeBackgroundLeaf()
   }
 
   private mutating func readEnds() {
@@ -255,7 +265,8 @@ struct SupervisorLoop {
     let now = Kernel.now()
     for place in attempts.indices.reversed()
     where attempts[place].phase == .cleaningUp && now >= attempts[place].sampleAt {
-      guard killRemaining(place) || abandonStuckProcesses(place, now) else {
+      let keeps = keepsProcesses(place)
+      guard keeps || killRemaining(place) || abandonStuckProcesses(place, now) else {
         // Most processes die at once. One that is stuck must not keep this process busy.
         let isSlow = now - (attempts[place].killedAt ?? now) > .milliseconds(250)
         attempts[place].sampleAt =
@@ -272,12 +283,19 @@ struct SupervisorLoop {
         attempts[place].sampleAt = windowEnd
         continue
       }
-      // All writers are dead, so the pipes receive no more data. The limit of reads is four times
-      // the largest capacity of a pipe, in case another attempt has inherited one.
-      for channel in attempts[place].channels where channel.descriptor >= 0 {
+      // The reads are limited, because a process that is kept, or another attempt that has inherited
+      // the pipe, may still write. A pipe holds at most 16 chunks unless root has enlarged it.
+      for descriptor in attempts[place].channels.map(\.descriptor) where descriptor >= 0 {
         var reads = 0
-        while reads < 64, readChannel(channel.descriptor, isLast: true) { reads += 1 }
-        close(channel.descriptor)
+        while reads < (keeps ? 16 : 64), readChannel(descriptor, isLast: true) { reads += 1 }
+        if attempts[place].channels.contains(where: { $0.descriptor == descriptor }) {
+          close(descriptor)
+        }
+      }
+      // The last output may have exceeded a limit. The processes are then killed in the next turn.
+      if keeps, !keepsProcesses(place) || !releaseProcesses(place, now) {
+        attempts[place].sampleAt = now + RunningAttempt.cleanUpInterval
+        continue
       }
       let attempt = attempts.remove(at: place)
       conclude(attempt, now)
@@ -293,6 +311,7 @@ struct SupervisorLoop {
     if let refusal = attempt.refusal {
       return report(.refused(attempt: attempt.start.attempt, message: refusal))
     }
+    reportTails(of: attempt)
     let end = attempt.end
     let memoryKills = groups.memoryKills(attempt.start.attempt)
     report(
@@ -305,10 +324,10 @@ struct SupervisorLoop {
           peakMemory: peakMemory(of: attempt, wasKilledByGroup: memoryKills > 0),
           droppedOutput: dropped([.output, .error]), droppedResult: dropped([.result]),
           droppedEvents: dropped([.events]),
-          survivorsKilled: UInt32(clamping: attempt.survivors.count))))
+          survivorsKilled: UInt32(clamping: attempt.survivors.count), kept: attempt.kept)))
   }
 
-  /// Ends the keeper of an attempt that has no live processes.
+  /// Frees what an ended attempt holds, and ends its keeper unless that has become a drain.
   private mutating func release(_ attempt: RunningAttempt) {
     Kernel.close(attempt.keeperReport)
     if let starting = attempt.starting { Kernel.close(starting.descriptor) }
@@ -317,7 +336,8 @@ struct SupervisorLoop {
       Kernel.close(measurement.answer)
       if measurements.contains(measurement.pid) { Kernel.kill(measurement.pid, SIGKILL) }
     }
-    if attempt.keeper > 0 {
+    if attempt.start.keepsBackground { background.end(attempt.start.attempt) }
+    if attempt.keeper > 0, attempt.releasedAt == nil {
       Kernel.kill(attempt.keeper, SIGKILL)
       // This takes no time, because the keeper only waits for the signal. But the keeper of a
       // sandbox cannot end before its stuck processes do.

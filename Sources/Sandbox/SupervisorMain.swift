@@ -26,16 +26,18 @@ public enum SupervisorMain {
   /// ask for it. Otherwise returns nil at once.
   ///
   /// It reads commands from standard input and writes reports to standard output. It ends when the
-  /// input ends, and no process that it started outlives it.
+  /// input ends, and only the background processes that ended attempts have kept outlive it.
   public static func run(_ arguments: [String]) -> Int32? {
     guard arguments.count >= 2, arguments[1] == argument else { return nil }
     guard arguments.count >= 3, let options = Options(arguments.dropFirst(3)) else { return 64 }
     let identity = SupervisorID(directory: arguments[2])
     guard Kernel.becomeSupervisor() == 0 else { return 71 }
-    _ = OrphanedProcesses.kill(of: identity)
+    let background = BackgroundProcesses(supervisor: identity, workerDirectory: arguments[2])
+    _ = OrphanedProcesses.kill(of: identity, background)
     SharedMemorySecrets.removeOrphans(of: identity)
     var loop = SupervisorLoop(
-      commands: 0, reports: 1, identity: identity, controlGroups: options.controlGroups,
+      commands: 0, reports: 1, identity: identity, background: background,
+      controlGroups: options.controlGroups,
       isolation: HostIsolation(
         HiddenPaths(options.hidden, worker: arguments[2]), isolates: options.isolates))
     loop.run()

@@ -12,8 +12,14 @@ public enum SupervisorReport: Hashable, Sendable {
   /// A line for the attempt's log about how it was started or ended.
   case warning(attempt: UInt64, message: String)
   /// Bytes of a stream. `offset` is the position of the first one among all bytes that were kept.
+  /// Without bytes, it says that the handler still writes to its `HandlerLimits.outputTail`.
   case output(attempt: UInt64, stream: HandlerStream, offset: UInt64, at: Instant, bytes: Bytes)
-  /// The attempt and all its descendants have ended, and all its output was reported.
+  /// This many bytes of a stream were dropped. Its `HandlerLimits.outputTail` follows.
+  case skipped(attempt: UInt64, stream: HandlerStream, bytes: UInt64)
+  /// The handler has ended, and the attempt only waits for these processes.
+  case waiting(attempt: UInt64, processes: ProcessList)
+  /// The attempt has ended, and all its output was reported. So have all its descendants, except
+  /// those that it keeps.
   case ended(HandlerExit)
 
   /// How `ready` says that the trial of a protection timed out.
@@ -55,6 +61,15 @@ public enum SupervisorReport: Hashable, Sendable {
       writer.integer(offset)
       writer.integer(time.microseconds)
       writer.bytes(bytes)
+    case .skipped(let attempt, let stream, let bytes):
+      writer.begin(7)
+      writer.integer(attempt)
+      writer.integer(stream.rawValue)
+      writer.integer(bytes)
+    case .waiting(let attempt, let processes):
+      writer.begin(8)
+      writer.integer(attempt)
+      processes.write(to: &writer)
     case .ended(let end):
       writer.begin(5)
       writer.integer(end.attempt)
@@ -68,6 +83,7 @@ public enum SupervisorReport: Hashable, Sendable {
       writer.integer(end.droppedResult)
       writer.integer(end.droppedEvents)
       writer.integer(end.survivorsKilled)
+      end.kept.write(to: &writer)
     }
     return writer.finished
   }
@@ -85,11 +101,9 @@ public enum SupervisorReport: Hashable, Sendable {
     case 3: self = .refused(attempt: try reader.integer(UInt64.self), message: try reader.text())
     case 4:
       let attempt = try reader.integer(UInt64.self)
-      guard let stream = HandlerStream(rawValue: try reader.integer(UInt8.self)) else {
-        throw FrameError()
-      }
       self = .output(
-        attempt: attempt, stream: stream, offset: try reader.integer(UInt64.self),
+        attempt: attempt, stream: try HandlerStream(&reader),
+        offset: try reader.integer(UInt64.self),
         at: Instant(microseconds: try reader.integer(Int64.self)), bytes: try reader.bytes())
     case 5:
       let attempt = try reader.integer(UInt64.self)
@@ -106,11 +120,26 @@ public enum SupervisorReport: Hashable, Sendable {
           droppedOutput: try reader.integer(UInt64.self),
           droppedResult: try reader.integer(UInt64.self),
           droppedEvents: try reader.integer(UInt64.self),
-          survivorsKilled: try reader.integer(UInt32.self)))
+          survivorsKilled: try reader.integer(UInt32.self), kept: try ProcessList(&reader)))
     case 6: self = .warning(attempt: try reader.integer(UInt64.self), message: try reader.text())
+    case 7:
+      self = .skipped(
+        attempt: try reader.integer(UInt64.self), stream: try HandlerStream(&reader),
+        bytes: try reader.integer(UInt64.self))
+    case 8:
+      self = .waiting(attempt: try reader.integer(UInt64.self), processes: try ProcessList(&reader))
     default: throw FrameError()
     }
     try reader.end()
+  }
+}
+
+extension HandlerStream {
+  fileprivate init(_ reader: inout FrameReader) throws(FrameError) {
+    guard let stream = HandlerStream(rawValue: try reader.integer(UInt8.self)) else {
+      throw FrameError()
+    }
+    self = stream
   }
 }
 
@@ -136,6 +165,8 @@ public struct HandlerExit: Hashable, Sendable {
   public var droppedEvents: UInt64
   /// The number of processes that were killed after the handler itself had ended.
   public var survivorsKilled: UInt32
+  /// The processes that keep running (`HandlerStart.keepsBackground`).
+  public var kept: ProcessList
 
   /// Whether the kernel ended it because it exceeded the limit of a file's size.
   public var exceededFileSize: Bool { signal == SIGXFSZ }
@@ -143,7 +174,8 @@ public struct HandlerExit: Hashable, Sendable {
   public init(
     attempt: UInt64, reason: HandlerEndReason, exitCode: Int32, signal: Int32, cpu: Timeout = .zero,
     wall: Timeout = .zero, peakMemory: ByteCount = .zero, droppedOutput: UInt64 = 0,
-    droppedResult: UInt64 = 0, droppedEvents: UInt64 = 0, survivorsKilled: UInt32 = 0
+    droppedResult: UInt64 = 0, droppedEvents: UInt64 = 0, survivorsKilled: UInt32 = 0,
+    kept: ProcessList = ProcessList()
   ) {
     self.attempt = attempt
     self.reason = reason
@@ -156,5 +188,6 @@ public struct HandlerExit: Hashable, Sendable {
     self.droppedResult = droppedResult
     self.droppedEvents = droppedEvents
     self.survivorsKilled = survivorsKilled
+    self.kept = kept
   }
 }

@@ -18,6 +18,9 @@ JOBS = {
     "allocate": ("--memory 16MiB", "dd if=/dev/zero bs=48M count=1 | sleep 60"),
     "fork": ("--processes 5", "for n in 1 2 3 4 5 6 7 8; do sleep 60 & done; wait"),
 }
+# Starts a daemon that writes to the job's output, unless it sees the one that an earlier run started.
+WATCHDOG = r"""[ -s daemon ] && readlink /proc/$(cat daemon)/exe && exit
+setsid sh -c 'while echo more; do sleep 1; done' & echo $! >daemon"""
 
 
 @functools.cache
@@ -60,6 +63,28 @@ class HostTest(unittest.TestCase):
             self.assertIn("more processes than allowed", fork["error"])
         else:
             self.assertIn("Cannot fork", cluster().ctl(f"execution logs {fork['id']}"))
+
+    def assert_daemon_outlives(self, sh, host: str, home: str, group: str, restarts) -> None:
+        """A watchdog's daemon survives each of the `restarts`, and leaves nothing behind at its end."""
+        job, groups = f"watchdog-{host}", f"/sys/fs/cgroup{group}"
+        cluster().ctl(f"job create {job} --keep-background --memory 64MiB", "--command", WATCHDOG)
+        self.complete(job, host)
+        daemon = sh(f"cat {home}/daemon").strip()
+        self.addCleanup(sh, f"rm {home}/daemon")
+        self.assertRegex(sh(f"cat /proc/{daemon}/cgroup"), rf"^0::{group}/carillon-background-\d+$")
+        show = "cat /sys/fs/cgroup$(cut -d: -f3 /proc/self/cgroup)/memory.max >&3"
+        cluster().ctl(f"job create limit-{host} --memory 64MiB", "--command", show)
+        for restart in restarts:
+            restart()
+            self.complete(job, host)
+            self.assertEqual(sh(f"cat {home}/daemon").strip(), daemon)
+            self.assertEqual(self.complete(f"limit-{host}", host)["result"], 64 << 20)
+        self.assertEqual(
+            sh(f"ls -d {groups}/carillon.*/ {groups}/carillon.*/*/ 2>&-", None).count("\n"), 1
+        )
+        sh(f"kill {daemon}")
+        processes = f"cat {groups}/carillon-background-*/cgroup.procs 2>&-"
+        until("the daemon's drain has ended", lambda: not sh(processes, None), PATIENCE)
 
     def assert_crontab_line_runs(self, machine, host: str) -> None:
         """Imports a crontab of the user ann, and waits until its schedule has run the line."""

@@ -29,6 +29,17 @@ class AloneInItsGroup(HostTest):
         group.start_worker("user-alone", "ann")
         self.assert_kernel_limits(group, "user-alone", "ann")
 
+    def test_a_daemon_outlives_the_worker(self):
+        def restart():
+            group.sh(
+                f"kill {group.pid}; while grep -q . {group.path}/{LEAF}/cgroup.procs; do sleep 1; done"
+            )
+            group.start_worker("keeps", "ann", leaf=LEAF)
+
+        group = Group(self, "keeps", delegated=True)
+        group.start_worker("keeps", "ann")
+        self.assert_daemon_outlives(group.sh, "keeps", "/home/ann", "/keeps", [restart])
+
     def test_root_in_a_group_that_release_0_3_0_left_threaded(self):
         group = Group(self, "threaded")
         group.sh(f"cd {group.path}; echo +pids +cpu >cgroup.subtree_control; mkdir carillon.0.1.1")

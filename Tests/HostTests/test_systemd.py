@@ -45,6 +45,23 @@ class Services(HostTest):
         cluster().ctl(f"worker drain {crashed}")
         self.assert_limits_hold("db1", "ann", GROUP)
 
+    def assert_daemon_outlives_the_service(self, host: str, flags: str, home: str) -> None:
+        def crash():
+            (crashed,) = cluster().sessions(host)
+            self.new_session(host, f"kill -KILL {self.show('MainPID')}")
+            # The node would give jobs to the dead worker until its session expires.
+            cluster().ctl(f"worker drain {crashed}", status=None)
+
+        self.new_session(host, cluster().join_command(host, flags))
+        restarts = [lambda: self.new_session(host, f"systemctl restart {UNIT}"), crash]
+        self.assert_daemon_outlives(self.sh, host, home, GROUP, restarts)
+
+    def test_a_daemon_outlives_the_service_of_a_plain_user(self):
+        self.assert_daemon_outlives_the_service("web2", "--service", "/var/lib/carillon-worker")
+
+    def test_a_daemon_outlives_the_service_of_root(self):
+        self.assert_daemon_outlives_the_service("db2", "--service --user ann", "/home/ann")
+
     def test_root_samples_in_a_service_that_is_not_delegated(self):
         self.addCleanup(self.sh, "systemctl stop plain")
         command = cluster().join_command("plain")

@@ -55,6 +55,29 @@ class OneMachine(unittest.TestCase):
         execution = json.loads(self.machine.sh(get))
         self.assertEqual((execution["state"], execution["attempt"]), ("COMPLETED", 1))
 
+    def test_a_stop_kills_attempts_but_not_the_daemons_that_jobs_keep(self):
+        sh, home = self.machine.sh, "/var/lib/carillon-home"
+        self.addCleanup(sh, "carillon-start")
+        create = "clusterctl job create --keep-background --on-lost fail"
+        sh(
+            f"""{create} keeps --command 'setsid sleep 900 & echo $! >daemon'
+            {create} runs --command 'setsid sleep 900 & echo $! >helper; wait'
+            clusterctl execution run keeps --wait --timeout 60s; clusterctl execution run runs"""
+        )
+        until("it runs", lambda: sh(f"cat {home}/helper 2>/dev/null", None))
+        main = self.machine.show("MainPID")
+        supervisor = sh(f"cat /proc/{main}/task/*/children").strip()
+        # The supervisor gets no chance to clean up.
+        sh(f"kill -STOP {supervisor}; kill -KILL {main}; systemctl stop carillon")
+        commands = f"cat /proc/{{{supervisor},$(<{home}/helper)}}/cmdline 2>/dev/null"
+        self.assertEqual(sh(commands, None), "")
+        sh("carillon-start; systemctl restart carillon")
+        sh(
+            f"""clusterctl job create after --command 'kill $(cat daemon)' --timeout 60s
+            grep sleep /proc/$(<{home}/daemon)/cmdline
+            clusterctl execution run after --wait --timeout 60s"""
+        )
+
     def test_a_worker_of_its_own(self):
         self.addCleanup(self.machine.sh, "systemctl disable --now carillon-worker")
         self.machine.sh(manual("A worker of its own")[0])

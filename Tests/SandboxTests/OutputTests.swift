@@ -67,6 +67,18 @@ import Units
     #expect(end.droppedOutput == 5_000_000 - 51_200)
     #expect(fixture.size(end.attempt) == 51_200)
   }
+
+  @Test func tailOfEachStreamFollowsTheLimit() throws {
+    let fixture = try SupervisorFixture()
+    let end = try fixture.run("seq 100000; echo error >&2; seq 100000") {
+      ($0.limits.output, $0.limits.outputTail) = (ByteCount(4), ByteCount(13))
+    }
+    #expect(fixture.text(end.attempt, .output) == "1\n2\n99999\n100000\n")
+    #expect(fixture.text(end.attempt, .error) == "error\n" && end.droppedOutput == 0)
+    #expect(
+      fixture.reports.contains(
+        .skipped(attempt: end.attempt, stream: .output, bytes: 2 * 588_895 - 17)))
+  }
 }
 
 extension SupervisorFixture {

@@ -80,12 +80,34 @@ import Units
     (#""input":"a\u0000""#, "input"), (#""environment":{"":"1"}"#, "environment"),
     (#""handler":"a.sh""#, "command"), (#""writablePaths":[1]"#, "writablePaths/0"),
     (#""secrets":[{"name":"a","file":"F","descriptor":5}]"#, "secrets/0/descriptor"),
+    (#""keepBackground":true,"waitForBackground":true"#, "keepBackground"),
     (#""notify":{"on":["never"]}"#, "notify/on"), (#""placement":{"required":"("}"#, "placement"),
   ])
   func mistakeOfAManifestIsReportedOnce(keys: String, place: String) {
     let found = ManifestCheck(manifest(#""command":"x","# + keys)).refusals.map(
       ManifestCheck.pointer)
     #expect(found == ["/capabilities/jobs/handlers/0/" + place])
+  }
+
+  @Test func contradictionsAreRefusedAlsoInAnUpdate() throws {
+    var node = SingleNode()
+    let job = try deploy(#""command":"x","keepBackground":true,"successExitCodes":[24]"#, &node)
+    #expect(job.launch == Launch(command: "x", keepBackground: true, successExitCodes: [24]))
+    let cases: [(Job, path: String, field: String)] = [
+      (Job(waitForBackground: true), "wait_for_background", "keep_background"),
+      (Job(isolation: .sandbox), "isolation", "keep_background"),
+      (Job(handler: "a.sh"), "handler", "keep_background"),
+      (
+        Job(retry: RetryPolicy(finalExitCodes: [24])), "retry.final_exit_codes",
+        "success_exit_codes"
+      ),
+      (Job(successExitCodes: [0]), "success_exit_codes", "success_exit_codes"),
+    ]
+    for (var change, path, field) in cases {
+      change.name = "a"
+      let outcome = node.send(.updateJob, UpdateJobRequest(job: change, updateMask: [path]))
+      #expect(outcome.failure?.violations.first?.field == "job." + field)
+    }
   }
 
   @Test func badValuesAreRefusedByTheirField() {

@@ -19,4 +19,28 @@ import Testing
     #expect(text.hasPrefix(line))
     #expect(hint.map { text.contains($0) } ?? (text == line))
   }
+
+  /// Each line has the hint in a sandbox, and the one outside.
+  @Test(
+    arguments: [
+      ("touch: cannot touch '/srv/a': Read-only file system", "--writable", nil),
+      ("curl: (6) Could not resolve host: example.org", "--network", nil),
+      ("cat: /tmp/a.pid: No such file or directory", "its own /tmp", nil),
+      ("cat: /srv/a: No such file or directory", nil, nil),
+      ("mount: /mnt: Operation not permitted", "sandbox", nil),
+      ("ls: cannot open directory '/data': Permission denied", "hides /data", "hides /data"),
+      ("cat: /database/a: No such file or directory", nil, nil),
+      ("cat: /data/scratch/1/a: No such file or directory", nil, nil),
+      ("readlink: /proc/7/exe: Permission denied", "sandbox", "inspecting other processes"),
+    ] as [(String, String?, String?)])
+  func errorMentionsTheIsolation(_ line: String, _ inside: String?, _ outside: String?) throws {
+    let ended = HandlerExit(attempt: 1, reason: .exited, exitCode: 1, signal: 0)
+    for (sandbox, hint) in [(SandboxPolicy(), inside), (nil, outside)] {
+      let surroundings = HostHint.Surroundings(
+        sandbox: sandbox, usesUserNamespace: true, hiddenPaths: ["/data"],
+        ownPaths: ["/data/scratch/1"])
+      let text = try #require(HostHint.explain(line, ended, in: surroundings))
+      #expect(hint.map { text.contains($0) } ?? (text == line), "\(text)")
+    }
+  }
 }

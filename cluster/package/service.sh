@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# What the installers, carillon-start and carillon-join share about the services.
+# What the installers, carillon-start, carillon-join and the units share about the services.
 
 config=/etc/carillon/clusterd.json
 apparmor_profile=/etc/apparmor.d/carillon
@@ -22,6 +22,38 @@ check_node() (
   eval "set -- $variables /usr/bin/clusterd check --config $config \"\$@\""
   setpriv --reuid=carillon --regid=carillon --groups="$groups" env -i "$@" >/dev/null
 )
+
+# end_attempts: runs after a service's main process has ended. It kills what is left in the service's
+# control group, except the background processes that ended attempts have kept.
+end_attempts() {
+  group=$(sed -n 's/^0:://p' /proc/self/cgroup)
+  # systemd runs this in a subgroup if the service's group is delegated, as it must be.
+  case $group in */.control) ;; *) return 0 ;; esac
+  top=/sys/fs/cgroup
+  [ -e $top/cgroup.procs ] || top=$top/unified
+  group=$top${group%/.control}
+  # A process that is stuck in the kernel must not hold up the stop.
+  for _ in $(seq 50); do
+    for own in "$group"/carillon-main "$group"/carillon.*; do
+      [ ! -e "$own/cgroup.kill" ] || echo 1 >"$own/cgroup.kill"
+    done
+    pids=$(cat "$group"/carillon-main/cgroup.procs "$group"/carillon.*/*/cgroup.procs 2>/dev/null)
+    # Without cgroup.kill (Linux 5.14), background processes may have stayed in the service's own group.
+    [ ! -e "$group/cgroup.kill" ] || pids="$pids $(cat "$group/cgroup.procs")"
+    # shellcheck disable=SC2086 # one argument for each process
+    set -- $pids
+    [ $# -gt 0 ] || break
+    kill -KILL "$@" 2>/dev/null
+    sleep 0.1
+  done
+  # Background processes keep the group in existence, and systemd can start the next main process in it
+  # only if it passes no controllers on.
+  for own in "$group"/carillon.* "$group"; do
+    [ -e "$own/cgroup.subtree_control" ] || continue
+    controllers=$(sed -E 's/[^ ]+/-&/g' "$own/cgroup.subtree_control")
+    [ -z "$controllers" ] || echo "$controllers" >"$own/cgroup.subtree_control"
+  done
+}
 
 # last_words UNIT SINCE: the end of what the unit's program has logged since this second of the epoch.
 last_words() {

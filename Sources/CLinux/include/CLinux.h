@@ -67,6 +67,9 @@ struct carillon_confinement {
   int32_t step_count;
   bool is_sandbox;  // needs a keeper, which becomes the first process of a PID namespace
   bool has_network;
+  // If not 0: the number, among the new process's `descriptors`, of a user namespace that it joins
+  // instead of making its own. The program does not inherit that descriptor.
+  int32_t user_namespace;
   bool hides_processes;  // for root: it cannot look into processes that are not its own
   bool forbids_privileges;
   bool changes_user;
@@ -77,6 +80,18 @@ struct carillon_confinement {
 };
 
 enum { CARILLON_DESCRIPTORS = 10 };
+
+// What a keeper needs to outlive its attempt. After its report, SIGUSR2 from its parent releases it:
+// it stops watching the parent, takes `title` as its command line and closes the report's pipe. It then
+// reaps its children and discards their output, and exits when neither is left.
+struct carillon_release {
+  const char *title;       // NULL: the keeper cannot be released
+  int32_t output;          // the reading ends of the process's streams, which do not block
+  int32_t error;
+  int32_t user_namespace;  // stays open as CARILLON_HELD_NAMESPACE; -1: none
+};
+
+enum { CARILLON_HELD_NAMESPACE = 3 };
 
 // The process to start. All pointers are only read during the call.
 typedef struct carillon_spawn_t {
@@ -95,6 +110,7 @@ typedef struct carillon_spawn_t {
   int32_t report;            // the writing end of a pipe for a keeper (see below); -1: no keeper
   bool waits_for_all;        // the keeper reports once all processes have ended
   bool resets_umask;         // to 022
+  struct carillon_release release;
   struct carillon_confinement confinement;
   // If set, the new process calls this first, to complete its own copy of this struct. The function
   // may wait for any file system without delaying the caller, which must have only one thread.
@@ -136,6 +152,10 @@ struct carillon_start_record {
 // With a report, the child is a keeper, which starts the process. The keeper adopts all processes
 // that the program leaves, and kills them if the caller dies.
 pid_t carillon_spawn(const carillon_spawn_t *spawn, int32_t progress);
+
+// Makes a user namespace that maps only the caller's user and group. Returns a close-on-exec
+// descriptor for it, or -1. Only for a process with one thread.
+int32_t carillon_make_user_namespace(void);
 
 // Makes the calling thread of a root process access files as this user and group, or as root again
 // with 0 and 0. A file server that squashes root lets such a thread reach the user's files.

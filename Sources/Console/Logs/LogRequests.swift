@@ -129,7 +129,7 @@ enum LogRequests {
       while true {
         var text = ByteBuffer()
         for line in page.lines {
-          if line.droppedBytes > 0 {
+          if line.followsUnexplainedGap {
             text.writeString("[\(line.droppedBytes) bytes were dropped]\n")
           }
           text.writeString(line.text)

@@ -20,7 +20,7 @@ enum LogText {
       line.stream == .stderr
       ? #" class="stderr""# : line.stream == .system ? #" class="system""# : ""
     let gap: HTML =
-      line.droppedBytes == 0 ? "" : remark("\(line.droppedBytes.of("byte")) were dropped here")
+      !line.followsUnexplainedGap ? "" : remark("\(line.droppedBytes.of("byte")) were dropped here")
     return """
       \(gap)<span id="a\(line.attempt):\(line.offset)"\(look)><time>\(clock(line.time))</time>\
       \(coloured(line.text))\n</span>
@@ -95,5 +95,12 @@ enum LogText {
       let inner: HTML = isBold ? "<b>\(text)</b>" : .text(text)
       return colour.map { #"<span class="c\#($0)">\#(inner)</span>"# } ?? inner
     }
+  }
+}
+
+extension LogLine {
+  /// Whether output is missing before this line, and the line is not the worker's own message about that.
+  var followsUnexplainedGap: Bool {
+    droppedBytes > 0 && !(stream == .system && text.hasPrefix("\(droppedBytes) bytes of output"))
   }
 }

@@ -46,12 +46,14 @@ extension JobOptions {
   static let notices: [FlagRow] = [
     FlagRow(
       "notify.to", "notify",
-      "A mail address or a channel that hears of its trouble; may be repeated.",
+      "A mail address or a channel that is notified when the job is unhealthy; may be repeated.",
       valueName: "recipient", clearFlag: "no-notify"),
     FlagRow(
-      "notify.on", "notify-on", "Which notices are sent (default: all).", clearFlag: "no-notify-on"),
+      "notify.on", "notify-on", "Which notifications are sent (default: all but output).",
+      clearFlag: "no-notify-on"),
     FlagRow(
-      "notify.longer_than", "notify-longer-than", "Notify if an attempt runs longer than this."),
+      "notify.longer_than", "notify-longer-than",
+      "Notify if an attempt runs longer than this (default: far longer than usual)."),
     FlagRow(
       "notify.start_within", "notify-start-within",
       "Notify if an execution waits longer than this (default: 15m)."),

@@ -7,8 +7,9 @@ enum JobOptions: FlagTable {
   static let type = StatedJob.type
 
   static let rows = [
-    general, process, PlacementFlags.rows, FlowFlags.ofJob, LimitFlags.ofJob, RequestFlags.ofJob,
-    notices,
+    general, process, ending, PlacementFlags.rows, FlowFlags.ofJob, LimitFlags.ofJob,
+    RequestFlags.ofJob,
+    notices, reminders,
     AttemptFlags.ofJob,
     protection, limits,
     retention,

@@ -5,9 +5,13 @@ internal import Units
 enum AttemptText {
   static func details(_ attempt: Attempt) -> [String] {
     func size(_ bytes: UInt64) -> String? { bytes == 0 ? nil : ByteCount(bytes).description }
+    // A completed attempt has no error that would show its exit code.
+    let successCode =
+      attempt.outcome == .completed && attempt.exitCode != 0 ? attempt.exitCode : nil
     let facts: KeyValuePairs<String, String?> = [
       "host": attempt.host.isEmpty ? nil : attempt.host,
       "reason": attempt.reason.isEmpty ? nil : attempt.reason,
+      "exit code": successCode.map(String.init),
       "signal": attempt.signal == 0 ? nil : "\(attempt.signal)",
       "handler version": attempt.handlerVersion.isEmpty ? nil : attempt.handlerVersion,
       "ran": attempt.handlerDuration.map(TimeText.span), "CPU": attempt.cpuTime.map(TimeText.span),

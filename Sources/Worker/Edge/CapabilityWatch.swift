@@ -17,6 +17,7 @@ final class CapabilityWatch {
   /// What the cluster has, or was sent last.
   private var latest: Capabilities?
   private let runsCommands: Bool
+  private let demandsSandbox: Bool
   private let eventLoop: any EventLoop
   private var onProbed: (() -> Void)?
   /// Called with the host's capabilities if the cluster knows others.
@@ -26,6 +27,7 @@ final class CapabilityWatch {
   init(_ options: WorkerOptions, eventLoop: any EventLoop) {
     probe = RuntimeProbe(path: options.path)
     runsCommands = options.rules.runsCommands
+    demandsSandbox = options.rules.isolation == .sandbox
     self.eventLoop = eventLoop
     own.users = options.rules.declaredUsers
     (own.bootId, own.bootTime) =
@@ -49,8 +51,9 @@ final class CapabilityWatch {
   /// Takes the features of a new supervisor. Calls `completion` when the runtimes are known too, or after
   /// a second.
   func prepare(_ ofHost: Set<WorkerFeature>, completion: @escaping () -> Void) {
-    var features = ofHost.union([.launch, .secrets, .masking])
+    var features = ofHost.union([.launch, .secrets, .masking, .successExitCodes])
     if runsCommands { features.insert(.commands) }
+    if runsCommands, !demandsSandbox { features.insert(.keepBackground) }
     own.features = WorkerFeature.allCases.filter(features.contains).map(\.rawValue)
     onProbed = completion
     eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in

@@ -75,6 +75,7 @@ struct HandlerPlan: Sendable {
     start.user = try options.rules.user(of: launch)
     start.sandbox = try options.rules.sandbox(of: lease)
     (start.isCommand, start.waitsForBackground) = (isCommand, launch.waitForBackground)
+    start.keepsBackground = launch.keepBackground
     start.readable = [bundle, compiled].compactMap(\.self)
     if bundle == nil, !isCommand, let handlers = options.handlers,
       start.sandbox != nil || handlers.isPath(within: options.directory)
@@ -104,7 +105,9 @@ struct HandlerPlan: Sendable {
     try deliverSecrets(to: &start, &variables, in: scratch, allAsFiles: isFunction)
     start.environment = variables.map { "\($0)=\($1)" }.sorted()
     let isBlind = usesUserNamespace && start.sandbox == nil
-    return (start, program.warning ?? (isBlind ? HostHint.blindTool(in: launch.command) : nil))
+    let blindTool =
+      isBlind ? HostHint.blindTool(in: launch.command, keepsBackground: launch.keepBackground) : nil
+    return (start, program.warning ?? blindTool)
   }
 
   private func arguments(of program: HandlerProgram, _ compiled: String?, in scratch: String) throws
@@ -132,6 +135,8 @@ struct HandlerPlan: Sendable {
     (variables["USER"], variables["LOGNAME"]) = (user?.name, user?.name)
     if isCommand {
       (variables["HOME"], variables["SHELL"]) = (user?.home ?? "/", shell)
+      // Otherwise every command of LVM complains about the descriptors 3 and 4.
+      if !launch.keepBackground { variables["LVM_SUPPRESS_FD_WARNINGS"] = "1" }
     } else {
       (variables["HOME"], variables["TZ"]) = (start.directory, "UTC")
     }
@@ -161,8 +166,10 @@ struct HandlerPlan: Sendable {
     set("CARILLON_PAYLOAD", scratch + "/payload")
     set("CARILLON_CONTENT_TYPE", lease.contentType)
     set("CARILLON_CONFIG", scratch + "/config")
-    set("CARILLON_RESULT_FD", "3")
-    set("CARILLON_EVENTS_FD", "4")
+    if !launch.keepBackground {
+      set("CARILLON_RESULT_FD", "3")
+      set("CARILLON_EVENTS_FD", "4")
+    }
     set("CARILLON_DEADLINE", lease.deadlineTime)
     set("CARILLON_TIMEOUT_MS", String(grant.timeout.milliseconds))
     set("CARILLON_SCHEDULE", lease.schedule.isEmpty ? lease.due?.schedule ?? "" : lease.schedule)
@@ -202,7 +209,11 @@ struct HandlerPlan: Sendable {
     limits.output = grant.logLimit
     // Without contact nothing is consumed, and a handler that has written this much is blocked.
     limits.unconsumedOutput = grant.withoutContact > .zero ? .mebibytes(4) : .kibibytes(64)
-    limits.endsAtOutputLimit = lease.logs?.overflow == .fail
+    limits.endsAtOutputLimit = grant.failsAtLogLimit
+    if !grant.failsAtLogLimit {
+      limits.outputTail = ByteCount(
+        AttemptLog.tailBytes(of: grant.logLimit) + UInt64(AttemptLog.maskingContext))
+    }
     if isCommand { (limits.fileSize, limits.processes, limits.openFiles) = (.zero, 0, 0) }
     guard let wanted = lease.resources else { return limits }
     limits.cpuPermille = UInt64(wanted.cpuPermille)

@@ -36,8 +36,7 @@ public struct LocalAttempt {
     plan = HandlerPlan(
       lease: lease, grant: grant, bundle: folder, options: options, deadline: deadline,
       secrets: secrets)
-    attempt = WorkerState.Attempt(
-      grant: grant, phase: .running, start: now, deadline: deadline, lastActivity: now)
+    attempt = WorkerState.Attempt(grant: grant, phase: .running, now: now)
     attempt.mask(with: Masker(secrets.values, lease.masking))
   }
 
@@ -66,6 +65,7 @@ public struct LocalAttempt {
       var (start, warning) = try plan.prepare(program, in: scratch)
       if let warning { warn(warning) }
       start.limits.unconsumedOutput = .zero
+      attempt.surroundings = HostHint.Surroundings(start, hiddenPaths: [])
       try supervisor.send(.lease(until: start.deadline + start.grace + .seconds(60)))
       try supervisor.send(.start(start))
       return try follow(supervisor, isCancelled, show)
@@ -105,7 +105,11 @@ public struct LocalAttempt {
         attempt.receive(bytes, on: stream, at: time, now: BootClock.now)
       case .ended(let exit):
         attempt.close(exit, at: HostFiles.wallClock(), now: BootClock.now)
+        attempt.log.finish(now: BootClock.now)
         return exit
+      case .skipped(_, let stream, let bytes): attempt.skip(bytes, on: stream)
+      case .waiting(_, let processes):
+        attempt.noteWaiting(for: processes, at: HostFiles.wallClock(), now: BootClock.now)
       case .refused(_, let message): throw HandlerProgram.Refusal(description: message)
       case nil where HostFiles.reap(child: supervisor.pid):
         throw HandlerProgram.Refusal(description: "the handler's supervisor was killed")
@@ -118,6 +122,7 @@ public struct LocalAttempt {
 
   private mutating func flush(_ show: (Update) -> Void) {
     attempt.log.showRedrawn(now: BootClock.now)
+    attempt.log.announceTail(now: BootClock.now)
     while attempt.log.oldest != nil {
       for line in attempt.log.dequeue(limit: 1 << 20).lines {
         show(.line(line.message(attempt: 1)))

@@ -33,14 +33,16 @@ extension EndReport {
   var message: WorkRequest.Message {
     let report = AttemptReport(
       duration: usage.wall, cpuTime: usage.cpu, peakMemoryBytes: usage.peakMemory.rawValue,
-      unenforced: usage.unenforced, logBytes: usage.logBytes, logDroppedBytes: usage.logDropped)
+      unenforced: usage.unenforced, logBytes: usage.logBytes, logDroppedBytes: usage.logDropped,
+      noOutput: usage.hasNoOutput)
     let drafts = events.map {
       EventDraft(name: $0.name, payload: $0.payload, key: $0.key, notBeforeTime: $0.notBefore)
     }
     guard let failure else {
       return .complete(
         Complete(
-          execution: execution, token: token, result: result, events: drafts, report: report))
+          execution: execution, token: token, result: result, events: drafts, report: report,
+          exitCode: exitCode))
     }
     var fail = Fail(
       execution: execution, token: token, error: failure.error.withoutNUL,
@@ -154,7 +156,10 @@ extension Grant {
     withoutContact = max(.zero, lease.withoutContact ?? .zero)
     progressTimeout = lease.progressTimeout ?? .zero
     if let logs = lease.logs, logs.limitBytes > 0 { logLimit = ByteCount(logs.limitBytes) }
-    let isCommand = lease.launch?.command.isEmpty == false
+    failsAtLogLimit = lease.logs?.overflow == .fail
+    isCommand = lease.launch?.command.isEmpty == false
+    keepsBackground = lease.launch?.keepBackground ?? false
+    successExitCodes = lease.launch?.successExitCodes ?? []
     let limits = lease.resources ?? ResourceLimits()
     isStrict = limits.strict
     memoryLimit = ByteCount(limits.memoryBytes)

@@ -330,6 +330,10 @@ public final class WorkerLoop {
 
   // MARK: Starting
 
+  private var hidesFiles: Bool {
+    hello.isolation.contains { $0.hasPrefix(SupervisorReport.hiddenFiles) }
+  }
+
   private func start(_ grant: Grant, _ deadline: Monotonic) {
     guard let lease = leases[grant.token], let scratch else {
       return feed(
@@ -339,8 +343,7 @@ public final class WorkerLoop {
       lease: traces.forHandler(lease), grant: grant,
       bundle: grant.bundle.isEmpty ? nil : bundles.directory(of: grant.bundle),
       options: options, deadline: deadline, shortPaths: shortPaths)
-    plan.usesUserNamespace =
-      !HostFiles.isRoot && hello.isolation.contains { $0.hasPrefix(SupervisorReport.hiddenFiles) }
+    plan.usesUserNamespace = !HostFiles.isRoot && hidesFiles
     preparing[grant.token] = false
     requests.resolve(lease, session: state.session, until: deadline) { [weak self] result in
       switch result {
@@ -427,7 +430,10 @@ public final class WorkerLoop {
   private func prepared(_ token: UInt64, _ result: Result<HandlerStart, any Error>) {
     let isUnwanted = preparing.removeValue(forKey: token) ?? true
     switch result {
-    case .success(let start) where !isUnwanted: supervisor.send(.start(start))
+    case .success(let start) where !isUnwanted:
+      supervisor.send(.start(start))
+      let hidden = hidesFiles || start.sandbox != nil ? options.hidden + [options.directory] : []
+      feed(.surroundings(token: token, HostHint.Surroundings(start, hiddenPaths: hidden)))
     case .success:
       // The directory may have been created after the token was cleared.
       clear(token)

@@ -49,7 +49,8 @@ package final class InProcessAttempt: Sendable {
     self.lease = lease
     self.secrets = secrets
     self.onWrite = onWrite
-    maxLogBytes = grant.logLimit.rawValue
+    // `AttemptLog` keeps the beginning and the end of a longer log.
+    maxLogBytes = grant.failsAtLogLimit ? grant.logLimit.rawValue : .max
     maxUnsentLogBytes = grant.withoutContact > .zero ? 4 << 20 : 256 << 10
   }
 

@@ -18,28 +18,45 @@ extension WorkerState.Attempt {
     }
   }
 
+  mutating func skip(_ bytes: UInt64, on stream: HandlerStream) {
+    log.skip(stream == .error ? .error : .output, bytes: bytes)
+  }
+
+  private var subject: String { grant.isCommand ? "the command" : "the handler" }
+
+  mutating func noteWaiting(for processes: ProcessList, at wall: Instant, now: Monotonic) {
+    let hint = grant.isCommand ? " (with keepBackground instead, it would end now)" : ""
+    log.addSystemLine(
+      "\(subject) has exited, and the attempt waits for its background processes: \(processes)\(hint)",
+      at: wall, now: now)
+  }
+
   /// Reads the rest of what the handler wrote.
   mutating func close(_ ended: HandlerExit, at wall: Instant, now: Monotonic) {
-    log.close(
-      now: now, isCut: ended.droppedOutput > 0 || ended.reason != .exited || ended.signal != 0)
-    logLosses(ended, now, wall)
+    let isWhole =
+      ended.droppedOutput == 0 && ended.reason == .exited && ended.signal == 0 && ended.kept.isEmpty
+    log.close(now: now, isCut: !isWhole)
+    if ended.droppedOutput > 0 { log.cut(ended.droppedOutput) }
+    logBackgroundProcesses(ended, now, wall)
     handlerReport.close(droppedResult: ended.droppedResult, droppedLines: ended.droppedEvents)
     // The reported error may have another cause, so the log always has this one.
     if let problem = handlerReport.problem { log.addSystemLine(problem, at: wall, now: now) }
   }
 
-  /// Notes in the log which processes were killed and how much output was left out.
-  private mutating func logLosses(_ ended: HandlerExit, _ now: Monotonic, _ wall: Instant) {
+  /// Notes in the log what became of the processes that the handler left.
+  private mutating func logBackgroundProcesses(
+    _ ended: HandlerExit, _ now: Monotonic, _ wall: Instant
+  ) {
     let killed = ended.survivorsKilled
     if killed > 0, ended.reason == .exited {
       let what = killed == 1 ? "1 process that was" : "\(killed) processes that were"
       let were = killed == 1 ? "was" : "were"
       log.addSystemLine("\(what) left running \(were) killed", at: wall, now: now)
     }
-    if ended.droppedOutput > 0 {
+    if !ended.kept.isEmpty {
       log.addSystemLine(
-        "\(ended.droppedOutput) bytes of output are over the limit and left out",
-        dropped: ended.droppedOutput, at: wall, now: now)
+        "background processes keep running, and their further output is discarded: \(ended.kept)",
+        at: wall, now: now)
     }
   }
 
@@ -48,7 +65,7 @@ extension WorkerState.Attempt {
     var failure = EndReport.Failure(outcome: .failed, error: "")
     failure.exitCode = ended.signal == 0 ? ended.exitCode : nil
     failure.signal = ended.signal
-    let lastLine = HostHint.explain(handlerReport.error ?? log.lastError, ended)
+    let lastLine = HostHint.explain(handlerReport.error ?? log.lastError, ended, in: surroundings)
     func fail(_ outcome: Outcome, _ error: String, _ reason: String) -> EndReport.Failure {
       failure.outcome = outcome
       failure.error = error
@@ -72,12 +89,12 @@ extension WorkerState.Attempt {
         failure.retryRequest = nil
       }
       if ended.signal != 0 {
-        return fail(
-          .failed, withProblem(lastLine ?? "the handler was ended by signal \(ended.signal)"), "")
+        let cause = grant.isCommand ? "killed" : "the handler was ended"
+        return fail(.failed, withProblem(lastLine ?? "\(cause) by signal \(ended.signal)"), "")
       }
-      if ended.exitCode != 0 {
-        return fail(
-          .failed, withProblem(lastLine ?? "the handler exited with \(ended.exitCode)"), "")
+      if ended.exitCode != 0, !grant.successExitCodes.contains(ended.exitCode) {
+        let cause = grant.isCommand ? "exit code" : "the handler exited with"
+        return fail(.failed, withProblem(lastLine ?? "\(cause) \(ended.exitCode)"), "")
       }
       if let unfinished = handlerReport.unfinished {
         return fail(.failed, withProblem(unfinished), "HANDLER_OUTPUT")

@@ -2,19 +2,43 @@ import Masking
 import Sandbox
 import Units
 
-/// An attempt's output as lines that wait to be sent. It discards nothing. Its size is bounded,
-/// because the supervisor reads the handler's streams only as far ahead as
-/// `HandlerLimits.unconsumedOutput` allows.
+/// An attempt's output as lines that wait to be sent. Its size is bounded, because the supervisor reads
+/// the handler's streams only as far ahead as `HandlerLimits.unconsumedOutput` allows.
+///
+/// Up to its limit it discards nothing. A longer log keeps its beginning and its end. The cut is made in
+/// the masked lines, so it cannot expose a part of a secret.
 struct AttemptLog: Sendable {
   /// Longer lines are split into pieces of this many bytes.
   static let longestLine = 16 << 10
   /// A line that is redrawn again and again, like a progress bar, is sent as it is after this time.
   static let redrawing = Timeout.seconds(1)
 
+  /// After a gap, this much of a stream is masked but not shown, so that the masker knows whether the
+  /// rest begins inside a secret or a private key.
+  static let maskingContext = 64 << 10
+  /// A log whose newest lines have been held back for this long says so, for those who follow it.
+  static let tailNoticeDelay = Timeout.seconds(2)
+  /// The room that is set aside for the line about a gap.
+  private static let maxGapLineBytes: UInt64 = 112
+
+  private let limit: UInt64
+  /// The part of the limit that is reserved for the end of the log.
+  private let tailBytes: UInt64
+  private let keepsEnd: Bool
+  /// Set once the beginning of the log is full.
+  private var tail: LogTail?
+  /// When `announceTail` has something to add.
+  private(set) var tailNoticeAt: Monotonic?
+  /// How much of its `maskingContext` each stream still has to pass.
+  private var pendingContext: [OutputLine.Stream: Int] = [:]
+  private var isClosed = false
+  /// Whether the handler has written anything.
+  private(set) var hasOutput = false
+
   /// Set before the first output. Offsets and sizes count the masked bytes.
   var masker = Masker()
   private var masked: [OutputLine.Stream: MaskedStream] = [:]
-  /// Bytes of output that masking has taken out since `takeRemovedBytes`.
+  /// Bytes of output that masking has taken out, or the tail has taken, since `takeRemovedBytes`.
   private var removedBytes: UInt64 = 0
   private var lastOutput = Instant.epoch
   private var lines: [OutputLine] = []
@@ -54,20 +78,53 @@ struct AttemptLog: Sendable {
     var due: Monotonic? { isRedrawn && !bytes.isEmpty ? since + AttemptLog.redrawing : nil }
   }
 
+  /// - Parameter keepsEnd: false if the attempt is ended at the limit. Only the room for the line that
+  ///   says so is reserved then.
+  init(limit: ByteCount = ByteCount(UInt64.max), keepsEnd: Bool = true) {
+    self.limit = limit.rawValue
+    self.keepsEnd = keepsEnd
+    tailBytes = keepsEnd ? AttemptLog.tailBytes(of: limit) : min(256, limit.rawValue / 2)
+  }
+
+  /// The end is sent after the handler has exited and delays the report of that, so it is small.
+  static func tailBytes(of limit: ByteCount) -> UInt64 { min(limit.rawValue / 2, 256 << 10) }
+
   // MARK: In
 
   mutating func append(
     _ stream: OutputLine.Stream, _ bytes: ArraySlice<UInt8>, at time: Instant, now: Monotonic
   ) {
+    guard !bytes.isEmpty else { return }
+    hasOutput = true
     var masking = masked.removeValue(forKey: stream) ?? MaskedStream(masker)
     let before = masking.removedBytes
-    split(stream, masking.append(bytes), time, now)
+    let context = bytes.prefix(pendingContext[stream] ?? 0)
+    if !context.isEmpty {
+      pendingContext[stream]? -= context.count
+      cut(UInt64(masking.append(context).count))
+    }
+    split(stream, masking.append(bytes.dropFirst(context.count)), time, now)
     removedBytes += masking.removedBytes - before
     masked[stream] = masking
     lastOutput = time
   }
 
-  /// No line stands for these bytes, so they have to be confirmed to the supervisor by themselves.
+  /// Notes that bytes of a stream were lost before those that follow.
+  mutating func skip(_ stream: OutputLine.Stream, bytes: UInt64) {
+    var masking = masked.removeValue(forKey: stream)
+    let held = masking?.close(isCut: true).count ?? 0
+    let begun = unfinished.removeValue(forKey: stream)?.bytes.count ?? 0
+    cut(bytes + UInt64(held + begun))
+    pendingContext[stream] = AttemptLog.maskingContext
+  }
+
+  /// Ends the beginning of the log, and counts `bytes` and the lines that are held back as left out.
+  mutating func cut(_ bytes: UInt64) {
+    if tail == nil { tail = LogTail() }
+    tail?.dropAll(and: bytes)
+  }
+
+  /// No waiting line stands for these bytes, so they are confirmed to the supervisor separately.
   mutating func takeRemovedBytes() -> UInt64 {
     defer { removedBytes = 0 }
     return removedBytes
@@ -116,6 +173,7 @@ struct AttemptLog: Sendable {
   /// Adds the lines that have no line end, at the end of the attempt.
   /// - Parameter isCut: the output may end in the middle of a secret.
   mutating func close(now: Monotonic, isCut: Bool = false) {
+    isClosed = true
     var unchecked = 0
     for stream in [OutputLine.Stream.output, .error] {
       guard var masking = masked.removeValue(forKey: stream) else { continue }
@@ -153,29 +211,74 @@ struct AttemptLog: Sendable {
   /// When `showRedrawn` has something to add.
   var redrawnAt: Monotonic? { unfinished.values.compactMap(\.due).min() }
 
-  /// Adds a message of the runtime. `dropped` is how many bytes of output were left out before it.
-  mutating func addSystemLine(
-    _ text: String, dropped: UInt64 = 0, at time: Instant, now: Monotonic
-  ) {
-    self.dropped += dropped
-    let text = masker.secrets.mask(text)
-    put(.system, text, UInt64(text.utf8.count) + 1, dropped, time, now)
+  /// Adds a message of the runtime. While the attempt runs, it passes the lines that are held back.
+  mutating func addSystemLine(_ text: String, at time: Instant, now: Monotonic) {
+    let bytes = Bytes(masker.secrets.mask(text).utf8)
+    let line = LogTail.Line(stream: .system, bytes: bytes[...], isEnded: true, time: time)
+    if tail == nil || !isClosed, offset + line.size <= limit - tailBytes / 2 {
+      put(line, now)
+    } else {
+      hold(line, now)
+    }
   }
+
+  // MARK: The end of a long log
+
+  private mutating func hold(_ line: LogTail.Line, _ now: Monotonic) {
+    if tail == nil {
+      tail = LogTail()
+      if keepsEnd { tailNoticeAt = now + AttemptLog.tailNoticeDelay }
+    }
+    let capacity = limit - offset
+    tail?.append(line)
+    tail?.trim(to: capacity)
+  }
+
+  /// Tells those who follow the log why no more lines come.
+  mutating func announceTail(now: Monotonic) {
+    guard let due = tailNoticeAt, now >= due else { return }
+    tailNoticeAt = nil
+    addSystemLine(
+      "the log is near its limit of \(ByteCount(limit)); its last lines follow when the attempt ends",
+      at: lastOutput, now: now)
+  }
+
+  /// Adds the lines that were held back, after one that says how much is missing. Nothing may be added
+  /// afterwards.
+  mutating func finish(now: Monotonic) {
+    guard var tail = tail.take() else { return }
+    tailNoticeAt = nil
+    let capacity = limit - offset
+    tail.trim(to: capacity)
+    if tail.dropped > 0 {
+      tail.trim(to: capacity - min(capacity, AttemptLog.maxGapLineBytes))
+      let text =
+        "\(tail.dropped) bytes of output were left out here, because the log is limited to "
+        + "\(ByteCount(limit))"
+      let time = tail.lines.first?.time ?? lastOutput
+      put(.system, text, UInt64(text.utf8.count) + 1, tail.dropped, time, now)
+      dropped += tail.dropped
+    }
+    for line in tail.lines { put(line, now) }
+  }
+
+  // MARK: Lines
 
   /// Adds as much of an unfinished line as does not cut a character in two.
   private mutating func addPiece(
     _ stream: OutputLine.Stream, _ line: inout Unfinished, _ now: Monotonic
   ) {
-    let end = AttemptLog.end(of: line.bytes)
+    let end = AttemptLog.end(of: line.bytes[...])
     add(stream, line.bytes[..<end], isEnded: false, line.time, now)
     line.bytes.removeFirst(end)
     line.since = now
   }
 
   /// The index behind the last complete character; the end if there is none.
-  private static func end(of bytes: Bytes) -> Int {
-    var start = bytes.count - 1
-    while start > 0, bytes.count - start < 4, bytes[start] & 0xC0 == 0x80 { start -= 1 }
+  private static func end(of bytes: ArraySlice<UInt8>) -> Int {
+    let (first, end) = (bytes.startIndex, bytes.endIndex)
+    var start = end - 1
+    while start > first, end - start < 4, bytes[start] & 0xC0 == 0x80 { start -= 1 }
     let length =
       switch bytes[start] {
       case 0xC2...0xDF: 2
@@ -183,27 +286,46 @@ struct AttemptLog: Sendable {
       case 0xF0...0xF4: 4
       default: 1
       }
-    return start > 0 && start + length > bytes.count ? start : bytes.count
+    return start > first && start + length > end ? start : end
   }
 
   private mutating func add(
     _ stream: OutputLine.Stream, _ bytes: ArraySlice<UInt8>, isEnded: Bool, _ time: Instant,
     _ now: Monotonic
   ) {
-    var shown = bytes
-    if isEnded, shown.last == UInt8(ascii: "\r") { shown.removeLast() }
-    // Repairs invalid UTF-8. NUL is replaced, because it would end the text on its way.
-    let text =
-      shown.contains(0)
-      ? String(decoding: shown.map { $0 == 0 ? UInt8(ascii: "?") : $0 }, as: UTF8.self)
-      : String(decoding: shown, as: UTF8.self)
-    put(stream, text, UInt64(bytes.count) + (isEnded ? 1 : 0), 0, time, now)
+    var line = LogTail.Line(stream: stream, bytes: bytes, isEnded: isEnded, time: time)
     if stream == .error {
+      let text = AttemptLog.text(of: line)
       var plain = PlainText.line(text)
       // Control sequences may have stood in the middle of a secret.
       if plain.utf8.count < text.utf8.count { plain = masker.mask(plain) }
       if plain.contains(where: { !$0.isWhitespace }) { noteError(plain) }
     }
+    if tail == nil {
+      let room = limit - tailBytes - min(offset, limit - tailBytes)
+      if line.size <= room { return put(line, now) }
+      // Otherwise a single long line could leave the beginning of the log empty.
+      if room > 0, line.size > tailBytes / 4 {
+        let end = AttemptLog.end(of: bytes.prefix(Int(room)))
+        put(LogTail.Line(stream: stream, bytes: bytes[..<end], isEnded: false, time: time), now)
+        line.bytes = bytes[end...]
+      }
+    }
+    removedBytes += line.size
+    hold(line, now)
+  }
+
+  private static func text(of line: LogTail.Line) -> String {
+    var shown = line.bytes
+    if line.isEnded, shown.last == UInt8(ascii: "\r") { shown.removeLast() }
+    // Repairs invalid UTF-8. NUL is replaced, because it would end the text on its way.
+    return shown.contains(0)
+      ? String(decoding: shown.map { $0 == 0 ? UInt8(ascii: "?") : $0 }, as: UTF8.self)
+      : String(decoding: shown, as: UTF8.self)
+  }
+
+  private mutating func put(_ line: LogTail.Line, _ now: Monotonic) {
+    put(line.stream, AttemptLog.text(of: line), line.size, 0, line.time, now)
   }
 
   private mutating func noteError(_ line: String) {

@@ -11,6 +11,8 @@ struct AttemptUsage: Hashable, Sendable {
   var unenforced: [String] = []
   var logBytes: UInt64 = 0
   var logDropped: UInt64 = 0
+  /// Whether the log has only messages of the worker.
+  var hasNoOutput = false
 }
 
 extension AttemptUsage {

@@ -17,6 +17,12 @@ struct Grant: Hashable, Sendable {
   /// How much longer than the session's time to live it goes on without a renewal.
   var withoutContact = Timeout.zero
   var logLimit = ByteCount.mebibytes(16)
+  /// Whether output above the limit ends the attempt.
+  var failsAtLogLimit = false
+  var isCommand = false
+  var keepsBackground = false
+  /// Exit codes that count as 0 does.
+  var successExitCodes: [Int32] = []
   /// Zero: none.
   var memoryLimit = ByteCount.zero
   /// Refuse to run if this host cannot enforce every limit.
@@ -84,6 +90,8 @@ struct EndReport: Hashable, Sendable {
   var result: Bytes = []
   var events: [EmittedEvent] = []
   var usage = AttemptUsage()
+  /// Of an attempt that completed: 0, or one of the job's success exit codes.
+  var exitCode: Int32 = 0
 
   struct Failure: Hashable, Sendable {
     var outcome: Outcome

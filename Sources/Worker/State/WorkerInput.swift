@@ -27,6 +27,8 @@ enum WorkerInput: Hashable, Sendable {
   case warning(token: UInt64, String)
   /// What to hide in the output of an attempt that is about to start.
   case masking(token: UInt64, Masker)
+  /// How an attempt that is about to start is isolated.
+  case surroundings(token: UInt64, HostHint.Surroundings)
   case bundleReady(String)
   /// `isFinal`: trying again would not help.
   case bundleFailed(String, message: String, isFinal: Bool)

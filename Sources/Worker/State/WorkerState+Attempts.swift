@@ -10,9 +10,7 @@ extension WorkerState {
     lastGrant = grant.number
     knownCredit = max(0, knownCredit - 1)
     let phase = Attempt.Phase.fetching(retryTime: .distantFuture)
-    attempts.append(
-      Attempt(
-        grant: grant, phase: phase, start: now, deadline: now + grant.timeout, lastActivity: now))
+    attempts.append(Attempt(grant: grant, phase: phase, now: now))
     let place = attempts.count - 1
     if drainUntil != nil { return interrupt(place, now, &actions) }
     guard unenforced != nil else {
@@ -167,6 +165,12 @@ extension WorkerState {
       guard let place = place(token), attempts[place].phase == .running else { return }
       attempts[place].receive(bytes, on: stream, at: time, now: now)
       if stream == .events { sendProgress(place, &actions) }
+    case .skipped(let token, let stream, let bytes):
+      guard let place = place(token), attempts[place].phase == .running else { return }
+      attempts[place].skip(bytes, on: stream)
+    case .waiting(let token, let processes):
+      guard let place = place(token), attempts[place].phase == .running else { return }
+      attempts[place].noteWaiting(for: processes, at: wall, now: now)
     case .ended(let ended):
       guard let place = place(ended.attempt), attempts[place].phase == .running else { return }
       actions.append(.clear(token: ended.attempt))
@@ -216,8 +220,10 @@ extension WorkerState {
     // Events of a failed attempt are not published, because its next attempt emits them again.
     if failure == nil { endReport.events = attempt.handlerReport.events }
     if let ended {
+      if failure == nil { endReport.exitCode = ended.exitCode }
       endReport.usage = AttemptUsage(ended, of: attempt.grant, unenforcedByHost: unenforced ?? [])
     }
+    attempts[place].log.finish(now: now)
     attempts[place].phase = .closing
     attempts[place].endReport = endReport
   }

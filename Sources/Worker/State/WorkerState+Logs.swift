@@ -11,6 +11,7 @@ extension WorkerState {
   mutating func sendLogs(_ now: Monotonic, _ actions: inout [WorkerAction]) {
     for place in attempts.indices where attempts[place].phase == .running {
       attempts[place].log.showRedrawn(now: now)
+      attempts[place].log.announceTail(now: now)
       let removed = attempts[place].log.takeRemovedBytes()
       if removed > 0 {
         actions.append(
@@ -69,6 +70,8 @@ extension WorkerState {
       attempts[place].endReport = nil
       endReport.usage.logBytes = log.kept
       endReport.usage.logDropped = log.dropped
+      // A cluster that is still at machine version 9 refuses this field, but grants no such attempt.
+      endReport.usage.hasNoOutput = attempts[place].grant.keepsBackground && !log.hasOutput
       submit(.end(endReport), &actions)
     }
   }

@@ -76,7 +76,8 @@ struct WorkerState: Sendable {
     let start: Monotonic
     let deadline: Monotonic
     var stop: Stop?
-    var log = AttemptLog()
+    var log: AttemptLog
+    var surroundings = HostHint.Surroundings()
     /// How many bytes of the log the server has.
     var logAccepted: UInt64 = 0
     /// When its last part was sent.
@@ -88,6 +89,13 @@ struct WorkerState: Sendable {
     /// A progress message is unanswered, and the next one waits for the answer.
     var isProgressPending = false
     var lastActivity: Monotonic
+
+    init(grant: Grant, phase: Phase, now: Monotonic) {
+      self.grant = grant
+      self.phase = phase
+      (start, deadline, lastActivity) = (now, now + grant.timeout, now)
+      log = AttemptLog(limit: grant.logLimit, keepsEnd: !grant.failsAtLogLimit)
+    }
 
     /// Nothing of it runs.
     var isOver: Bool { phase == .closing || phase == .ended }
@@ -195,6 +203,8 @@ struct WorkerState: Sendable {
       }
     case .masking(let token, let masker):
       if let place = place(token) { attempts[place].mask(with: masker) }
+    case .surroundings(let token, let surroundings):
+      if let place = place(token) { attempts[place].surroundings = surroundings }
     case .bundleReady(let bundle): bundleReady(bundle, now, &actions)
     case .bundleFailed(let bundle, let message, let isFinal):
       bundleFailed(bundle, message, isFinal, now, &actions)
@@ -240,6 +250,7 @@ struct WorkerState: Sendable {
     for attempt in attempts where attempt.phase == .running {
       if let end = attempt.progressDeadline { consider(end) }
       if let time = attempt.log.redrawnAt { consider(time) }
+      if let time = attempt.log.tailNoticeAt { consider(time) }
     }
     if let drainUntil, !isDrainOver { consider(drainUntil) }
     consider(interruptAt)

@@ -72,6 +72,7 @@ def leased(w, _):
 def launched(w, _):
     """The lease of a worker that can do everything."""
     features = ["commands", "launch", "secrets", "masking", "sandbox"]
+    features += ["keep-background", "success-exit-codes"]
     hello = w.hello() | {"capabilities": {"features": features, "users": ["carillon", "*"]}}
     w.session = w.api("OpenSession", hello=hello)["welcome"]["session"]
     return leased(w, None)
@@ -113,6 +114,8 @@ LAUNCH = {
     "directory": Acts("/srv", then=launched),
     "user": Acts("backup", then=launched),
     "wait_for_background": Acts(True, then=launched),
+    "keep_background": Acts(True, given=COMMAND, then=launched),
+    "success_exit_codes": Acts([24], then=launched),
     "isolation=HOST": Same(then=lambda w, _: len(leased(w, None))),
     "isolation=SANDBOX": Acts(then=launched),
     "writable_paths": Acts(["/srv"], given=SANDBOX, then=launched),

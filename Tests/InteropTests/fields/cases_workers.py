@@ -120,6 +120,7 @@ REPORT = {
     "unenforced": Acts(["memory"]),
     "log_bytes": Acts(7),
     "log_dropped_bytes": Acts(7),
+    "no_output": Tested("WorkerTests/CommandOutcomeTests.swift:messagesOfTheWorkerAreNoOutput"),
 }
 
 
@@ -168,6 +169,7 @@ COMPLETE = {
     **LEASE,
     "result": Acts(encoded("[2]")),
     "content_type": Acts("text/plain"),
+    "exit_code": Acts(24),
     **draft("events"),
     **follow_ups(),
     **under("report", REPORT),

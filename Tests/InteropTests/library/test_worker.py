@@ -126,7 +126,7 @@ class Handlers(Case):
         self.assertEqual(ended.logs.replace("€\n€", "€€").splitlines(), lines)
 
     def test_limits_of_logs(self):
-        self.work({"flood": lambda context: context.log("line\n" * 1000)})
+        self.work({"flood": lambda context: context.log("first\n" + "line\n" * 1000 + "last")})
         cut, failed = (
             self.ended(
                 self.begin(
@@ -135,8 +135,9 @@ class Handlers(Case):
             )
             for how in ("TRUNCATE", "FAIL")
         )
-        self.assertEqual((cut.state, cut.log_dropped_bytes), (api.Execution.COMPLETED, 3981))
-        self.assertIn("3981 bytes of output", cut.logs)
+        self.assertEqual((cut.state, cut.log_dropped_bytes), (api.Execution.COMPLETED, 4105))
+        self.assertRegex(cut.logs, r"^first\n(line\n)+4105 bytes of output.*\n(line\n)+last\n?$")
+        self.assertLessEqual(max(cut.log_bytes, failed.log_bytes), 1024)
         self.assertEqual(failed.attempts[0].reason, "OUTPUT_LIMIT")
 
     def test_requests_for_retries(self):

@@ -111,7 +111,8 @@ extension ProcessTests {
 
           let flood = try await client.finish("floods") { $0.logs = LogPolicy(limitBytes: 600_000) }
           #expect(
-            flood.state == .completed && flood.logDroppedBytes == 400_000,
+            flood.state == .completed && flood.logBytes <= 600_000
+              && (400_000..<420_000).contains(flood.logDroppedBytes),
             "\(flood.logDroppedBytes)")
 
           for name in ["child", "parent"] {

@@ -75,7 +75,7 @@ extension Job {
       ("Standard input", Job.block(Passwords.hiding(inText: input))),
       ("Variables", Job.block(variables.joined(separator: "\n"))),
       ("User", .code(user)), ("Directory", .code(directory)),
-      ("Background processes", waitForBackground ? "it waits for them" : nil),
+      ("Background processes", backgroundFact),
       ("At boot", atBoot ? "on each host that may run it" : nil),
       ("Only on", .code(placement.orEmpty.required)),
       ("Preferably on", .code(placement.orEmpty.preferred)),
@@ -86,12 +86,18 @@ extension Job {
     ]
   }
 
+  private var backgroundFact: HTML? {
+    if keepBackground { return "keep running after the command has exited" }
+    return waitForBackground ? "it waits for them" : nil
+  }
+
   private static func notices(_ policy: NotifyPolicy) -> HTML {
     .line(
       list(policy.to), .text(policy.on.map(\.typedWord).joined(separator: ", ")),
       policy.longerThan.map { "may run \(HTML.span($0))" },
       policy.startWithin.map { "may wait \(HTML.span($0))" },
-      policy.successWithin.map { "needs a success every \(HTML.span($0))" })
+      policy.successWithin.map { "needs a success every \(HTML.span($0))" },
+      policy.remindEvery.map { "a reminder every \(HTML.span($0))" })
   }
 
   private static func block(_ text: String) -> HTML {

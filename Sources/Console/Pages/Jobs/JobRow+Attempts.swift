@@ -21,12 +21,17 @@ extension FormRow<Job> {
       "Final exit codes", hint: "One a line. No retry follows them.", text: { String($0) },
       parse: { Int32($0) }
     ).repeated(clearedBy: "no-final-exit-codes"),
+    lines(
+      "success_exit_codes", \.successExitCodes, "success-exit-code", "Success exit codes",
+      hint: "One per line. They count as success, in addition to 0.", text: { String($0) },
+      parse: { Int32($0) }
+    ).repeated(clearedBy: "no-success-exit-codes"),
     size(
       "logs.limit_bytes", \.logs.orEmpty.limitBytes, "log-size", "Largest log",
       hint: "Of an attempt. The cluster's limit applies too."),
     choice(
       "logs.overflow", \.logs.orEmpty.overflow, "log-overflow", "Output beyond that",
-      [.truncate: "Is left out", .fail: "Fails the attempt"], usual: .truncate),
+      [.truncate: "Is left out of the middle", .fail: "Fails the attempt"], usual: .truncate),
   ]
 
   /// The values that are set, under their labels in the form.

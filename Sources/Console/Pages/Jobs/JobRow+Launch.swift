@@ -18,7 +18,10 @@ extension FormRow<Job> {
     flag(
       "wait_for_background", \.waitForBackground, "wait-for-background",
       "Wait for background processes",
-      hint: "Otherwise they are killed when it ends."),
+      hint: "Unless they are waited for or kept, they are killed when the job's process exits."),
+    flag(
+      "keep_background", \.keepBackground, "keep-background", "Keep background processes",
+      hint: "They keep running after the command has exited, as under cron."),
   ]
 
   static let host = text(
@@ -58,14 +61,14 @@ extension FormRow<Job> {
     lines(
       "notify.on", \.notify.orEmpty.on, "notify-on", "Only these",
       hint:
-        "failed, recovered, ran-too-long, did-not-start, no-success or approval-wanted, "
-        + "one a line. Empty is all.",
+        "One per line: failed, recovered, ran-too-long, did-not-start, no-success, worker-lost, "
+        + "approval-wanted or output. By default all except output are sent; output adds to them.",
       text: { $0.typedWord },
       parse: { NotifyPolicy.Kind(protoName: $0.trimmed.uppercased().replacing("-", with: "_")) }
     ).repeated(clearedBy: "no-notify-on"),
     span(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify-longer-than",
-      "If it runs longer than"),
+      "If it runs longer than", hint: "By default, the limit follows from its recent runs."),
     span(
       "notify.start_within", \.notify.orEmpty.startWithin, "notify-start-within",
       "If it waits longer than",
@@ -73,6 +76,9 @@ extension FormRow<Job> {
     span(
       "notify.success_within", \.notify.orEmpty.successWithin, "notify-success-within",
       "If it has no success for"),
+    span(
+      "notify.remind_every", \.notify.orEmpty.remindEvery, "notify-remind-every", "Remind every",
+      hint: "While the job stays unhealthy. By default there are no reminders."),
   ]
 }
 

@@ -96,7 +96,7 @@ extension JSON {
     "delay", "maxDelay", "attempt", "startWithin", "withoutContact", "cpuTime", "age", "longerThan",
     "successWithin", "jitter", "spread", "catchUpWindow", "lateness", "total", "progress",
     "finishWithin", "killGrace", "wavePause", "waitForHost", "seenWithin", "span", "period",
-    "window", "expiresAfter",
+    "window", "expiresAfter", "remindEvery",
   ]
   private static let userKeys: Set = [
     "config", "payload", "payloadSchema", "labels", "environment",

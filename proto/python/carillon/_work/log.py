@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from collections import deque
+from typing import NamedTuple
 
 from .. import api
 from .._masking import Masker
@@ -16,17 +17,38 @@ _MAX_LINE_BYTES = 16 << 10
 #: With 4 MiB unsent the handler waits, as it would at a pipe.
 _MAX_CHUNKS = 256
 _DEFAULT_LIMIT = 16 << 20
+#: The end of a long log is sent after the handler has returned, so it is small.
+_MAX_TAIL_BYTES = 256 << 10
+#: The room that is set aside for the line about a gap.
+_GAP_LINE_BYTES = 112
+#: After a cut in an endless line, this much of its rest is left out, since it may finish a secret.
+_CUT_CHARACTERS = 64 << 10
+
+
+class _Line(NamedTuple):
+    text: str
+    size: int
+    stream: int
+    microseconds: int
 
 
 class Log:
+    """A log above its limit keeps its beginning and its end, unless the limit fails the attempt."""
+
     def __init__(self, lease: api.Lease, masker: Masker) -> None:
         self.limit = lease.logs.limit_bytes or _DEFAULT_LIMIT
         self.overflow = 0
+        self._keeps_end = lease.logs.overflow != api.LogPolicy.FAIL
+        self._tail_limit = min(self.limit // 2, _MAX_TAIL_BYTES if self._keeps_end else 256)
+        # The newest lines, once the beginning is full. They wait for the end of the attempt.
+        self._tail: deque[_Line] | None = None
+        self._tail_size = 0
         self._lease, self._masker = lease, masker
         # Masking takes time, so the session never waits for this lock.
         self._writing = threading.RLock()
         self._unended: dict[int, list[str]] = {}
         self._unended_size: dict[int, int] = {}
+        self._to_skip: dict[int, int] = {}
         self._keys: dict[int, PrivateKeys] = {}
         self._room = threading.Condition()
         self._chunks: deque[tuple[bytearray, int]] = deque()
@@ -36,10 +58,10 @@ class Log:
     def write(self, text: str, stream: int) -> None:
         """A line waits for its end, since a secret may be written in pieces."""
         with self._writing:
-            if self.overflow or self._is_closed:
+            if (self.overflow and not self._keeps_end) or self._is_closed:
                 self.overflow += len(text.encode(errors="replace"))
                 return
-            lines, newline, rest = text.rpartition("\n")
+            lines, newline, rest = self._after_cut(text, stream).rpartition("\n")
             if newline:
                 self._emit(stream, lines)
             if rest:
@@ -47,6 +69,21 @@ class Log:
                 self._unended_size[stream] = self._unended_size.get(stream, 0) + len(rest)
                 if self._unended_size[stream] > self.limit:
                     self._emit(stream, is_cut=True)
+                    self._to_skip[stream] = _CUT_CHARACTERS
+
+    def _after_cut(self, text: str, stream: int) -> str:
+        count = self._to_skip.pop(stream, 0)
+        if not count:
+            return text
+        skipped, newline, _ = text[:count].partition("\n")
+        if not newline:
+            self._to_skip[stream] = count - len(skipped)
+        if skipped:
+            with self._room:
+                self._tail = self._tail or deque()
+                self._trim(0)
+                self.overflow += len(skipped.encode(errors="replace"))
+        return text[len(skipped) :]
 
     def flush(self, is_cut: bool) -> None:
         with self._writing:
@@ -55,11 +92,8 @@ class Log:
 
     def close(self) -> None:
         with self._room:
-            if self.overflow and not self._is_closed:
-                # In a chunk of its own: only the last one may exceed the limit.
-                self._chunks.append((bytearray(), 0))
-                text = f"{self.overflow} bytes of output are over the limit and left out"
-                self._append(text, len(text) + 1, api.LogLine.SYSTEM)
+            if not self._is_closed:
+                self._append_tail()
             self._is_closed = True
             self._room.notify_all()
 
@@ -111,19 +145,62 @@ class Log:
         with self._room:
             while len(self._chunks) >= _MAX_CHUNKS and not self._is_closed:
                 self._room.wait()
-            if self.overflow or self._written + size > self.limit:
-                self.overflow += size
-            elif not self._is_closed:
-                self._append(text, size, stream)
+            line = _Line(text, size, stream, time.time_ns() // 1000)
+            if self._is_closed:
+                return
+            if self._tail is None:
+                room = self.limit - self._tail_limit - self._written
+                if size <= room:
+                    self._append(line)
+                    return
+                self._tail = deque()
+                # Otherwise a single long line could leave the beginning of the log empty.
+                start = text.encode()[:room].decode(errors="ignore")
+                if start and size > self._tail_limit // 4:
+                    taken = len(start.encode())
+                    self._append(line._replace(text=start, size=taken))
+                    line = line._replace(text=text[len(start) :], size=size - taken)
+            self._tail.append(line)
+            self._tail_size += line.size
+            self._trim(self.limit - self._written)
 
-    def _append(self, text: str, size: int, stream: int) -> None:
+    def _trim(self, capacity: int) -> None:
+        """Drops the oldest lines of the tail until it fits. A long line loses only its beginning."""
+        while self._tail and self._tail_size > capacity:
+            line, excess = self._tail.popleft(), self._tail_size - capacity
+            removed = line.size
+            if line.size > max(excess, capacity // 4):
+                encoded = line.text.encode()
+                rest = encoded[excess:].decode(errors="ignore")
+                removed = len(encoded) - len(rest.encode())
+                self._tail.appendleft(line._replace(text=rest, size=line.size - removed))
+            self._tail_size -= removed
+            self.overflow += removed
+
+    def _append_tail(self) -> None:
+        if self.overflow:
+            self._trim(self.limit - self._written - _GAP_LINE_BYTES if self._keeps_end else 0)
+            text = (
+                f"{self.overflow} bytes of output were left out here, "
+                f"because the log is limited to {self.limit} bytes"
+            )
+            now = self._tail[0].microseconds if self._tail else time.time_ns() // 1000
+            self._append(_Line(text, len(text) + 1, api.LogLine.SYSTEM, now), self.overflow)
+        for line in self._tail or ():
+            self._append(line)
+
+    def _append(self, new: _Line, dropped: int = 0) -> None:
         lines = api.LogLines()
         line = lines.lines.add(
-            offset=self._written, stream=stream, text=text, attempt=self._lease.attempt
+            offset=self._written,
+            stream=new.stream,
+            text=new.text,
+            attempt=self._lease.attempt,
+            dropped_bytes=dropped,
         )
-        line.time.FromMicroseconds(time.time_ns() // 1000)
+        line.time.FromMicroseconds(new.microseconds)
         has_room = self._chunks and len(self._chunks[-1][0]) < _CHUNK_BYTES
         data, before = self._chunks.pop() if has_room else (bytearray(), 0)
         data += lines.SerializeToString()
-        self._chunks.append((data, before + size))
-        self._written += size
+        self._chunks.append((data, before + new.size))
+        self._written += new.size

@@ -1,0 +1,60 @@
+// A drain is the former keeper of an attempt whose background processes keep running. It remains their
+// parent and the reader of their pipes, so they depend on neither the supervisor nor the worker.
+#define _GNU_SOURCE
+#include "AfterFork.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+// Replaces the command line of the supervisor, so that neither people nor scripts that look for a
+// worker's processes take the drain for one of them.
+static void set_title(const char *title) {
+  prctl(PR_SET_NAME, "carillon-drain");
+  int file = open("/proc/self/cmdline", O_RDONLY | O_CLOEXEC);
+  if (file < 0) return;
+  char piece[4096];
+  size_t size = 0;
+  for (ssize_t count; (count = read(file, piece, sizeof piece)) > 0;) size += (size_t)count;
+  close(file);
+  if (size <= strlen(title)) return;
+  memset(program_invocation_name, 0, size);
+  memcpy(program_invocation_name, title, strlen(title));
+}
+
+void carillon_drain(const char *title) {
+  signal(SIGUSR1, SIG_IGN);
+  prctl(PR_SET_PDEATHSIG, 0, 0, 0, 0);
+  set_title(title);
+  sigset_t children;
+  sigemptyset(&children);
+  sigaddset(&children, SIGCHLD);
+  sigprocmask(SIG_BLOCK, &children, NULL);
+  struct pollfd set[] = {
+      {1, POLLIN, 0}, {2, POLLIN, 0}, {signalfd(-1, &children, SFD_NONBLOCK), POLLIN, 0}};
+  // This tells the supervisor that its own end no longer harms the processes.
+  close(0);
+
+  static char discarded[65536];
+  while (1) {
+    pid_t reaped;
+    while ((reaped = waitpid(-1, NULL, WNOHANG | __WALL)) > 0) {
+    }
+    // A process that is no descendant may have been given a stream, so the pipes count by themselves.
+    if (reaped < 0 && errno == ECHILD && set[0].fd < 0 && set[1].fd < 0) _exit(0);
+    if (poll(set, 3, set[2].fd < 0 ? 1000 : -1) <= 0) continue;
+    for (int i = 0; i < 3; i++) {
+      if (set[i].revents == 0) continue;
+      ssize_t count = read(set[i].fd, discarded, sizeof discarded);
+      if (count > 0 || (count < 0 && (errno == EAGAIN || errno == EINTR))) continue;
+      close(set[i].fd);
+      set[i].fd = -1;
+    }
+  }
+}

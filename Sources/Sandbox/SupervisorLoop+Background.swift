@@ -1,0 +1,91 @@
+import CLinux
+import Glibc
+import Units
+
+/// Handles the background processes of attempts that keep them or wait for them.
+extension SupervisorLoop {
+  /// The value that handlers get, so that the kernel kills them before the worker.
+  private static let memoryKillerScore = Bytes("500\n".utf8)
+  /// A filter of the output ends sooner, and is not worth a line in the log.
+  private static let waitingNoticeDelay = Timeout.seconds(1)
+
+  /// Completes the request for a handler that keeps its background processes.
+  mutating func prepareToKeep(
+    _ spawn: inout Kernel.Spawn, _ start: HandlerStart, _ channels: [RunningAttempt.Channel]
+  ) throws(Kernel.Failure) {
+    try background.begin(start.attempt)
+    var release = Kernel.Release(
+      title: background.drainTitle, output: channels[0].descriptor, error: channels[1].descriptor)
+    if !Kernel.isRoot, isolation.hidesFiles(from: start),
+      let namespace = background.sharedUserNamespace()
+    {
+      // The handler has no use for this number.
+      let number = Int32(HandlerStream.result.rawValue)
+      spawn.descriptors[Int(number)] = namespace
+      (spawn.confinement.userNamespace, release.userNamespace) = (number, namespace)
+    }
+    spawn.release = release
+  }
+
+  /// Whether the attempt has processes that are to outlive it. That requires that its handler ended
+  /// by itself: a timeout, a cancellation and a limit kill everything.
+  func keepsProcesses(_ place: Int) -> Bool {
+    let attempt = attempts[place]
+    if attempt.releasedAt != nil { return true }
+    guard attempt.start.keepsBackground, attempt.refusal == nil, attempt.keeper > 0,
+      let end = attempt.end, end.pid > 0
+    else { return false }
+    return attempt.endReason(memoryKills: groups.memoryKills(attempt.start.attempt)) == .exited
+      && hasProcesses(place)
+  }
+
+  /// Takes the remaining processes out of the attempt, and releases its keeper. Returns true once the
+  /// keeper has confirmed that; until then the supervisor's death would still kill them.
+  mutating func releaseProcesses(_ place: Int, _ now: Monotonic) -> Bool {
+    let attempt = attempts[place]
+    if let releasedAt = attempt.releasedAt {
+      // The signal is repeated, because one that the job itself has sent can swallow it.
+      Kernel.kill(attempt.keeper, SIGUSR2)
+      return Kernel.readEnd(attempt.keeperReport) != nil
+        || now >= releasedAt + RunningAttempt.stuckTime
+    }
+    stopThrottling(place)
+    // Removing a mount point also detaches the mounts that other namespaces have on it.
+    _ = Kernel.removeDirectory(HandlerStart.secretsDirectory(in: attempt.start.scratchDirectory))
+    if let problem = groups.release(attempt.start.attempt, keeper: attempt.keeper) {
+      let message = "background processes may be killed when the worker restarts: \(problem)"
+      report(.warning(attempt: attempt.start.attempt, message: message))
+    }
+    let remaining = processes(of: place)
+    resetMemoryKillerScore(of: remaining)
+    attempts[place].kept = ProcessList(remaining)
+    attempts[place].releasedAt = now
+    background.add(drains: [attempt.keeper])
+    for signal in [SIGUSR2, SIGCONT] { Kernel.kill(attempt.keeper, signal) }
+    return false
+  }
+
+  /// A daemon must not stay the kernel's first victim for the rest of its life.
+  private func resetMemoryKillerScore(of processes: [ProcessTable.Entry]) {
+    guard let own = Kernel.contents("/proc/self/oom_score_adj") else { return }
+    for path in processes.map({ "/proc/\($0.pid)/oom_score_adj" })
+    where Kernel.contents(path) == SupervisorLoop.memoryKillerScore {
+      _ = Kernel.put(String(decoding: own, as: UTF8.self), into: path)
+    }
+  }
+
+  /// Reports once that an attempt only waits for its background processes, and names them.
+  mutating func noteWaiting(_ place: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
+    let attempt = attempts[place]
+    guard attempt.start.waitsForBackground, attempt.phase == .running, !tree.isEmpty,
+      !tree.contains(where: { $0.pid == attempt.pid })
+    else { return }
+    guard let noticeAt = attempt.waitingNoticeAt else {
+      attempts[place].waitingNoticeAt = now + SupervisorLoop.waitingNoticeDelay
+      return
+    }
+    guard now >= noticeAt else { return }
+    attempts[place].waitingNoticeAt = .distantFuture
+    report(.waiting(attempt: attempt.start.attempt, processes: ProcessList(tree)))
+  }
+}

@@ -1,0 +1,57 @@
+import Units
+
+/// The newest lines of a log that is near its limit. They wait for the end of the attempt, because the
+/// cluster cannot take back a line that later ones would displace.
+struct LogTail: Sendable {
+  struct Line: Sendable {
+    var stream: OutputLine.Stream
+    var bytes: ArraySlice<UInt8>
+    var isEnded: Bool
+    var time: Instant
+
+    var size: UInt64 { UInt64(bytes.count) + (isEnded ? 1 : 0) }
+  }
+
+  private var all: [Line] = []
+  /// Lines before this index were displaced.
+  private var first = 0
+  private var size: UInt64 = 0
+  /// Bytes of output between the beginning of the log and `lines`.
+  private(set) var dropped: UInt64 = 0
+
+  var lines: ArraySlice<Line> { all[first...] }
+
+  mutating func append(_ line: Line) {
+    all.append(line)
+    size += line.size
+  }
+
+  /// Drops all lines, and counts `bytes` that followed them.
+  mutating func dropAll(and bytes: UInt64) {
+    dropped += size + bytes
+    (all, first, size) = ([], 0, 0)
+  }
+
+  /// Drops the oldest lines until the rest fits. A long line loses only its beginning.
+  mutating func trim(to capacity: UInt64) {
+    while size > capacity {
+      let (excess, before) = (size - capacity, all[first].size)
+      var removed = before
+      if before > max(excess, capacity / 4) {
+        all[first].bytes = all[first].bytes.dropFirst(Int(excess))
+        // At most three bytes of a character follow its first one.
+        let partial = all[first].bytes.prefix(3).prefix { $0 & 0xC0 == 0x80 }.count
+        all[first].bytes.removeFirst(partial)
+        removed -= all[first].size
+      } else {
+        first += 1
+      }
+      size -= removed
+      dropped += removed
+    }
+    if first > max(64, all.count / 2) {
+      all.removeFirst(first)
+      first = 0
+    }
+  }
+}

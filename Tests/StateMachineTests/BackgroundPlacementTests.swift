@@ -1,0 +1,23 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+/// A worker that would ignore `keep_background` or `success_exit_codes` gets no job with them.
+@Suite struct BackgroundPlacementTests {
+  @Test(arguments: [WorkerFeature.keepBackground, .successExitCodes])
+  func jobWaitsForAWorkerWithTheFeature(_ feature: WorkerFeature) throws {
+    var node = SingleNode()
+    let session = node.worker(on: "h") { $0.capabilities = Capabilities(features: ["commands"]) }
+    var job = Job(name: "a", command: "true")
+    if feature == .keepBackground { job.keepBackground = true } else { job.successExitCodes = [1] }
+    node.send(.createJob, CreateJobRequest(job: job))
+    let id = try node.newExecution("a")
+    #expect(node.placeAll().isEmpty)
+    #expect(node.machine.liveExecution(id)?.waiting?.detail.contains("release 0.4.0") == true)
+    node.send(
+      .setCapabilities, Capabilities(features: ["commands", feature.rawValue]), session: session)
+    #expect(node.placeAll() == ["a@h"])
+  }
+}

@@ -1,0 +1,38 @@
+import Sandbox
+import Testing
+
+@testable import Worker
+
+/// How the end of a command is judged and worded.
+@Suite struct CommandOutcomeTests {
+  private func report(_ exit: HandlerExit, printing text: String = "") -> EndReport? {
+    var worker = SimulatedWorker.connected()
+    worker.lease(5) { ($0.isCommand, $0.keepsBackground, $0.successExitCodes) = (true, true, [24]) }
+    worker.write(5, .output, text)
+    worker.step(.report(.ended(exit)))
+    if worker.endReports.isEmpty { worker.acceptLogs() }
+    return worker.endReports.first
+  }
+
+  @Test(
+    arguments: [
+      (.exited, 0, 0, nil), (.exited, 24, 0, nil), (.exited, 2, 0, "exit code 2"),
+      (.exited, -1, 24, "killed by signal 24"), (.timedOut, 24, 0, "it ran longer than"),
+    ] as [(HandlerEndReason, Int32, Int32, String?)])
+  func onlyAnOwnExitWithASuccessCodeCompletes(
+    _ reason: HandlerEndReason, _ code: Int32, _ signal: Int32, _ error: String?
+  ) throws {
+    let exit = HandlerExit(attempt: 5, reason: reason, exitCode: code, signal: signal)
+    let report = try #require(report(exit))
+    #expect(report.failure.map { String($0.error.prefix(error?.count ?? 0)) } == error)
+    #expect(report.exitCode == (error == nil ? code : 0))
+  }
+
+  @Test(arguments: ["", "hello\n"])
+  func messagesOfTheWorkerAreNoOutput(_ text: String) throws {
+    let kept = ProcessList(count: 1, names: ["gpg-agent (pid 7)"])
+    let exit = HandlerExit(attempt: 5, reason: .exited, exitCode: 0, signal: 0, kept: kept)
+    let usage = try #require(report(exit, printing: text)).usage
+    #expect(usage.logBytes > text.utf8.count && usage.hasNoOutput == text.isEmpty)
+  }
+}
