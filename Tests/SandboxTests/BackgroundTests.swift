@@ -25,7 +25,7 @@ import Units
   }
 
   private func canWrite(in directory: String) -> Bool {
-    unlink(directory + "/written")
+    try? FileManager.default.removeItem(atPath: directory + "/written")
     _ = FileManager.default.createFile(atPath: directory + "/write", contents: nil)
     let end = BootClock.now + .seconds(20)
     while !HostFiles.isFile(directory + "/written"), BootClock.now < end { usleep(10_000) }
