@@ -52,8 +52,9 @@ extension NoticeContent {
     if isShortened { notice.error = "" }
     // The error has a row of its own, so only the reason for a wait is the cause in the health's message.
     let waitReason = detail?.waitReason ?? ""
+    let name = notice.job
     notice.health?.cause = waitReason
-    notice.health?.addWording(job: notice.job)
+    notice.health?.addWording(job: name)
     self.init(
       kind: notice.contentKind, job: notice.job.isEmpty ? "(other jobs)" : notice.job,
       time: notice.time ?? .epoch)
