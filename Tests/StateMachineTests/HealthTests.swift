@@ -190,6 +190,17 @@ extension SingleNode {
     #expect(node.sent() == (change == "subscription" ? [.failed] : []))
   }
 
+  @Test func disabledJobReportsTheRunThatFailsButSendsNoReminders() throws {
+    var node = SingleNode.notifying { $0.remindEvery = .hours(1) }
+    _ = node.enqueue("a")
+    let grant = try #require(node.startAll().first)
+    node.send(.disableJob, DisableJobRequest(job: "a"))
+    node.fail(grant)
+    #expect(node.sent() == [.failed])
+    node.idle(for: .hours(9))
+    #expect(node.sent() == [])
+  }
+
   @Test func remindersLastAsLongAsTheProblem() {
     var node = SingleNode.notifying { $0.remindEvery = .hours(4) }
     node.runOnce(succeeds: false)
@@ -214,7 +225,8 @@ extension SingleNode {
       let grant = try #require(node.startAll().first)
       let data = LogLines(lines: [LogLine(text: "x")]).encoded()
       let chunk = LogChunk(
-        execution: grant.execution.text, attempt: 1, data: data, token: grant.token.rawValue)
+        execution: grant.execution.text, attempt: 1, data: data, uncompressedBytes: 1,
+        token: grant.token.rawValue)
       if run.writes {
         node.send(
           .appendLogs, AppendLogsRequest(session: grant.session.text, chunk: chunk),

@@ -27,15 +27,15 @@ import Units
     node.tick(after: .seconds(5))
     #expect(node.troubles.isEmpty && node.startAll().count == 1)
     for _ in 0..<2 { node.tick(after: .hours(48)) }
-    #expect(node.listedNotices().map(\.reason) == ["TIMEOUT"])
+    #expect(node.listedNotices().filter { $0.kind == .failed }.map(\.reason) == ["TIMEOUT"])
   }
 
-  @Test func jobWithoutNoticesLeavesNoRecordAndADeletedOneNoWatch() {
+  @Test func healthyJobWithoutRecipientsAndDeletedJobHaveNoWatch() {
     var node = SingleNode.notifying { $0.successWithin = .hours(1) }
     #expect(node.records(.jobWatch).count == 1)
     node.send(.deleteJob, DeleteJobRequest(job: "a"))
     node.job("b", notify: nil)
-    node.runOnce("b", succeeds: false)
+    for succeeds in [false, true] { node.runOnce("b", succeeds: succeeds) }
     #expect(node.troubles.isEmpty && node.records(.jobWatch).isEmpty)
     #expect(node.machine.soonestNoticeCheck == nil)
   }

@@ -45,9 +45,11 @@ extension StateMachine {
     }
     var reader = HealthReader(at: time)
     let all = problems(of: job, &reader)
-    let due = isInService(job) ? all.filter { $0.notifyTime <= time } : []
+    // The earlier failure of a job that is out of service is no news, but its remaining runs are watched.
+    let isOld = !isInService(job) && ended == nil
+    let due = all.filter { $0.notifyTime <= time && !(isOld && $0.state == .failing) }
     for problem in due { announce(problem, of: job, policy, after: ended, &output) }
-    if let interval = policy.remindEvery, !due.isEmpty {
+    if let interval = policy.remindEvery, !due.isEmpty, isInService(job) {
       next = min(next, remind(of: due, every: interval, job, policy, &output))
     }
     for problem in all where problem.notifyTime > time { next = min(next, problem.notifyTime) }
