@@ -5,7 +5,7 @@ import Testing
 
 /// How the end of a command is judged and worded.
 @Suite struct CommandOutcomeTests {
-  private func report(_ exit: HandlerExit, printing text: String = "") -> EndReport? {
+  private func endReport(_ exit: HandlerExit, printing text: String = "") -> EndReport? {
     var worker = SimulatedWorker.connected()
     worker.lease(5) { ($0.isCommand, $0.keepsBackground, $0.successExitCodes) = (true, true, [24]) }
     worker.write(5, .output, text)
@@ -23,7 +23,7 @@ import Testing
     _ reason: HandlerEndReason, _ code: Int32, _ signal: Int32, _ error: String?
   ) throws {
     let exit = HandlerExit(attempt: 5, reason: reason, exitCode: code, signal: signal)
-    let report = try #require(report(exit))
+    let report = try #require(endReport(exit))
     #expect(report.failure.map { String($0.error.prefix(error?.count ?? 0)) } == error)
     #expect(report.exitCode == (error == nil ? code : 0))
   }
@@ -32,7 +32,7 @@ import Testing
   func messagesOfTheWorkerAreNoOutput(_ text: String) throws {
     let kept = ProcessList(count: 1, names: ["gpg-agent (pid 7)"])
     let exit = HandlerExit(attempt: 5, reason: .exited, exitCode: 0, signal: 0, kept: kept)
-    let usage = try #require(report(exit, printing: text)).usage
+    let usage = try #require(endReport(exit, printing: text)).usage
     #expect(usage.logBytes > text.utf8.count && usage.hasNoOutput == text.isEmpty)
   }
 }
