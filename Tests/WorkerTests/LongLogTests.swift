@@ -31,7 +31,7 @@ import Units
     let pieces = tails.flatMap { stream, tail in tail.pieces.map { (stream, $0) } }
     for (stream, piece) in pieces.sorted(by: { $0.1.order < $1.1.order }) {
       if let skipped = tails.removeValue(forKey: stream)?.skipped, skipped > 0 {
-        log.skip(stream, bytes: skipped)
+        log.skip(stream, bytes: skipped, now: .zero)
       }
       log.append(stream, piece.bytes, at: .epoch, now: .zero)
     }
@@ -50,7 +50,7 @@ import Units
   func beginningGapAndEndAddUpWithinTheLimit(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     let limit = [1_024, 5_000, 40_000][Int(seed % 3)]
-    let total = [limit - 9, limit, limit + 1, 3 * limit, 150_000][Int(seed % 5)]
+    let total = [limit - 9, limit, limit + 1, 3 * limit, 135_000][Int(seed % 5)]
     let maxLine = [10, 300, 30_000, 1_000_000][Int(seed % 4)]
     var whole: Bytes = []
     while whole.count < total {

@@ -107,7 +107,7 @@ public struct LocalAttempt {
         attempt.close(exit, at: HostFiles.wallClock(), now: BootClock.now)
         attempt.log.finish(now: BootClock.now)
         return exit
-      case .skipped(_, let stream, let bytes): attempt.skip(bytes, on: stream)
+      case .skipped(_, let stream, let bytes): attempt.skip(bytes, on: stream, now: BootClock.now)
       case .waiting(_, let processes):
         attempt.noteWaiting(for: processes, at: HostFiles.wallClock(), now: BootClock.now)
       case .refused(_, let message): throw HandlerProgram.Refusal(description: message)

@@ -18,8 +18,8 @@ extension WorkerState.Attempt {
     }
   }
 
-  mutating func skip(_ bytes: UInt64, on stream: HandlerStream) {
-    log.skip(stream == .error ? .error : .output, bytes: bytes)
+  mutating func skip(_ bytes: UInt64, on stream: HandlerStream, now: Monotonic) {
+    log.skip(stream == .error ? .error : .output, bytes: bytes, now: now)
   }
 
   private var subject: String { grant.isCommand ? "the command" : "the handler" }

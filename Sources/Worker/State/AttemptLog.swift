@@ -110,11 +110,14 @@ struct AttemptLog: Sendable {
   }
 
   /// Notes that bytes of a stream were lost before those that follow.
-  mutating func skip(_ stream: OutputLine.Stream, bytes: UInt64) {
-    var masking = masked.removeValue(forKey: stream)
-    let held = masking?.close(isCut: true).count ?? 0
-    let begun = unfinished.removeValue(forKey: stream)?.bytes.count ?? 0
-    cut(bytes + UInt64(held + begun))
+  mutating func skip(_ stream: OutputLine.Stream, bytes: UInt64, now: Monotonic) {
+    if var masking = masked.removeValue(forKey: stream) {
+      split(stream, masking.close(isCut: true), lastOutput, now)
+    }
+    // A line that has not ended may be all that there is of the beginning.
+    var line = unfinished.removeValue(forKey: stream) ?? Unfinished(time: lastOutput, since: now)
+    if !line.bytes.isEmpty { addPiece(stream, &line, now) }
+    cut(bytes + UInt64(line.bytes.count))
     pendingContext[stream] = AttemptLog.maskingContext
   }
 
@@ -252,6 +255,7 @@ struct AttemptLog: Sendable {
     tail.trim(to: capacity)
     if tail.dropped > 0 {
       tail.trim(to: capacity - min(capacity, AttemptLog.maxGapLineBytes))
+      tail.dropPartialCharacter()
       let text =
         "\(tail.dropped) bytes of output were left out here, because the log is limited to "
         + "\(ByteCount(limit))"

@@ -35,14 +35,11 @@ struct LogTail: Sendable {
   /// Drops the oldest lines until the rest fits. A long line loses only its beginning.
   mutating func trim(to capacity: UInt64) {
     while size > capacity {
-      let (excess, before) = (size - capacity, all[first].size)
-      var removed = before
-      if before > max(excess, capacity / 4) {
-        all[first].bytes = all[first].bytes.dropFirst(Int(excess))
-        // At most three bytes of a character follow its first one.
-        let partial = all[first].bytes.prefix(3).prefix { $0 & 0xC0 == 0x80 }.count
-        all[first].bytes.removeFirst(partial)
-        removed -= all[first].size
+      let excess = size - capacity
+      var removed = all[first].size
+      if removed > max(excess, capacity / 4) {
+        all[first].bytes.removeFirst(Int(excess))
+        removed = excess
       } else {
         first += 1
       }
@@ -53,5 +50,15 @@ struct LogTail: Sendable {
       all.removeFirst(first)
       first = 0
     }
+  }
+
+  /// Drops the rest of a character that the gap has cut in two.
+  mutating func dropPartialCharacter() {
+    guard let line = lines.first else { return }
+    // At most three bytes of a character follow its first one.
+    let count = line.bytes.prefix(3).prefix { $0 & 0xC0 == 0x80 }.count
+    all[first].bytes.removeFirst(count)
+    size -= UInt64(count)
+    dropped += UInt64(count)
   }
 }

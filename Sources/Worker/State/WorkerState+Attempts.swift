@@ -167,7 +167,7 @@ extension WorkerState {
       if stream == .events { sendProgress(place, &actions) }
     case .skipped(let token, let stream, let bytes):
       guard let place = place(token), attempts[place].phase == .running else { return }
-      attempts[place].skip(bytes, on: stream)
+      attempts[place].skip(bytes, on: stream, now: now)
     case .waiting(let token, let processes):
       guard let place = place(token), attempts[place].phase == .running else { return }
       attempts[place].noteWaiting(for: processes, at: wall, now: now)
