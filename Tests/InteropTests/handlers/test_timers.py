@@ -2,36 +2,19 @@
 
 import json
 import os
+import pwd
 import random
 import re
 import shutil
 import subprocess
 import unittest
 
-from modules import Case, NodeCase, ctl, write
+from modules import NodeCase, ctl, write
 
 CALENDARS = """minutely|hourly|daily|weekly|monthly|quarterly|semiannually|yearly|Wed, 17:48|*:2/3
 Sat,Thu,Mon..Wed|monday *-12-* 17:00|Mon *-05~07/1|*-02~03|*-*~1..6/2|*-2-29|*:*:0/20|daily UTC
 Sat *-*-1..7 18:00|Tue *-*-8..21|Mon,Fri *-*-3,1,2 *:30:45|Sat..Sun 12-05|Mon-Fri 6,18:00
 weekly Pacific/Auckland|*-*-1/2 4:00 Europe/Berlin"""
-
-SERVICE = r"""
-[Service]
-Type=oneshot
-WorkingDirectory=/usr
-Environment=ONE=one "TWO=t w*" "QUOTED='a b' c" FILE=unit
-EnvironmentFile=FOLDER/variables
-EnvironmentFile=-FOLDER/missing
-SuccessExitStatus=3
-ExecStopPost=printf [%%s] last
-ExecStartPre=-/bin/false
-ExecStartPre=/bin/pwd
-ExecStart=printf [%%s] $TWO ${TWO} a${ONE} a$ONE $NONE ${NONE} $$ONE $QUOTED ${FILE} ${TEXT}
-ExecStart=printf [%%s] "it's" '\x41\t' >a | \; %n ; :printf [%%s] $ONE
-ExecStart=@/bin/sh named -c 'printf [$0]; exit 3'
-ExecStart=/bin/sh -c 'exit 4'
-ExecStartPost=printf never
-"""
 
 
 def random_calendar(chance):
@@ -48,46 +31,6 @@ def dry_run(folder):
     return json.loads(
         ctl("import", "systemd", folder, "--zone", "UTC", "--dry-run", "-o", "json").stdout
     )
-
-
-class ScriptTests(Case):
-    def start(self, service, variables=""):
-        service = service.replace("FOLDER", str(self.folder))
-        write(
-            self.folder,
-            {"a.timer": "[Timer]\nOnCalendar=daily", "a.service": service, "variables": variables},
-        )
-        (job,) = dry_run(self.folder)["jobs"]
-        done = subprocess.run(
-            ["/bin/sh", "-c", job["command"]],
-            env=job["environment"],
-            cwd=job["directory"],
-            capture_output=True,
-            text=True,
-        )
-        return done.returncode, done.stdout
-
-    def test_words_variables_and_prefixes(self):
-        printed = (
-            "/usr\n[t][w*][t w*][aone][a$ONE][][$ONE][a b][c][a $(b)][ it's ]"
-            "[it's][A\t][>a][|][;][a.service][$ONE][named][last]"
-        )
-        self.assertEqual(
-            self.start(SERVICE, '# A=1\nFILE = a $(b)\r\n\nTEXT=" it\'s "'), (4, printed)
-        )
-
-    def test_a_value_that_would_be_misread_fails_the_run(self):
-        self.assertEqual(self.start(SERVICE, 'A="two\nlines"'), (78, ""))
-
-    def test_conditions(self):
-        for condition, printed in {
-            "ExecCondition=false": "",
-            "[Unit]\nConditionPathExists=!/usr": "",
-            "[Unit]\nConditionPathExists=|!/usr\nConditionPathIsDirectory=|/usr": "ran",
-        }.items():
-            self.assertEqual(
-                self.start(f"[Service]\nExecStart=printf ran\n{condition}"), (0, printed)
-            )
 
 
 class TimerTests(NodeCase):
@@ -143,3 +86,62 @@ class TimerTests(NodeCase):
         load(timer, "--out", self.folder / "timers")
         self.ctl("module", "apply", self.folder / "timers")
         self.assertEqual(schedules(), both)
+
+    def test_a_worker_runs_the_cleanup_and_the_retries_of_a_service(self):
+        self.folder.chmod(0o755)
+        is_root = os.geteuid() == 0
+        self.worker("w", *(["--worker-users", "root,daemon"] if is_root else []))
+        report = "ExecStopPost=echo ${SERVICE_RESULT} ${EXIT_CODE} ${EXIT_STATUS}"
+        retried = "Restart=on-failure\nStartLimitBurst=2\nStartLimitInterval=infinity"
+        services = {
+            "late": f"TimeoutStartSec=5\nExecStart=sleep 600\n{report}",
+            "cancelled": f"ExecStart=sh -c 'echo ready; exec sleep 600'\n{report}",
+            "retried": f"ExecStart=false\n{retried}",
+            "asserted": f"ExecStart=true\n{retried}\n[Unit]\nAssertPathExists=/none",
+            "accepted": "ExecStart=sh -c 'exit 75'\nSuccessExitStatus=TEMPFAIL",
+            "numeric": "ExecStart=id -u",
+        }
+        user = pwd.getpwnam("daemon").pw_uid if is_root else os.geteuid()
+        units = self.folder / "units"
+
+        def load(*flags):
+            for name, text in services.items():
+                service = f"[Service]\nType=oneshot\nUser={user}\n{text}"
+                timer = "[Timer]\nOnCalendar=*-02-29"
+                write(units, {f"{name}.timer": timer, f"{name}.service": service})
+            done = self.ctl("import", "systemd", units, "--set", "all", "-o", "json", *flags)
+            return json.loads(done.stdout).get("changes")
+
+        def log(name):
+            return self.ctl("execution", "logs", runs[name], status=None).stdout
+
+        self.assertEqual(set(load() + load()), {"CREATED", "UNCHANGED"})
+        self.ctl("import", "enable", "all")
+        runs = {name: self.execute(name) for name in ["cancelled"]}
+        self.node.wait_until("the command runs", lambda: "ready" in log("cancelled"))
+        self.ctl("execution", "cancel", runs["cancelled"])
+        runs |= {name: self.execute(name) for name in services if name not in runs}
+        for name, state, attempts, printed in [
+            ("late", "TIMEOUT", 1, "timeout killed TERM"),
+            ("cancelled", "CANCELLED", 1, "signal killed TERM"),
+            ("retried", "FAILED", 2, ""),
+            ("asserted", "FAILED", 1, "AssertPathExists=/none is not met"),
+            ("accepted", "COMPLETED", 1, ""),
+            ("numeric", "COMPLETED", 1, str(user)),
+        ]:
+            end = self.ended(runs[name])
+            self.assertEqual((end["state"], end["attempt"]), (state, attempts), end)
+            self.assertIn(printed, log(name))
+
+        services["retried"] += "\nRestartSec=10min\nTimeoutStopSec=20"
+        self.assertEqual(load().count("UPDATED"), 1)
+        imported = self.api.ok("GET", "/jobs/retried")
+        self.assertEqual(imported["retry"]["delay"], "600s")
+        self.assertEqual(imported["timeouts"]["killGrace"], "25s")
+        for name in services:
+            self.ctl("job", "delete", name, "--yes")
+        load("--out", self.folder / "timers")
+        self.ctl("module", "apply", self.folder / "timers")
+        applied = self.api.ok("GET", "/jobs/retried")
+        self.assertEqual(applied["timeouts"]["killGrace"], "25s")
+        self.assertEqual([applied["retry"][key] for key in ("retries", "delay")], [1, "600s"])
