@@ -43,6 +43,10 @@ struct CommandLineScanner: Sendable {
   {
     var options = activeOptions(before: dash, text.bytes)
     var next = dash + 1
+    if options == 0 {
+      active = 0
+      return next
+    }
     for (index, option) in PasswordOption.all.enumerated() where options >> index & 1 == 1 {
       if case .first = option.form, try text.byte(at: dash + 1) != UInt8(ascii: "v") {
         options &= ~(1 << index)

@@ -3,6 +3,8 @@ struct ServiceCommand {
   static let settings = "ExecCondition ExecStartPre ExecStart ExecStartPost ExecStop ExecStopPost"
     .words
 
+  private static let maxCount = 256
+
   let setting: String
   let ignoresFailure: Bool
   /// Whether it runs as the service manager's user, whatever `User=` says.
@@ -33,6 +35,9 @@ struct ServiceCommand {
       } catch {
         throw unit.refusal(setting, error.reason)
       }
+    }
+    guard commands.count <= maxCount else {
+      throw Unimportable("\(unit.name.full) has more than \(maxCount) commands")
     }
     return commands
   }

@@ -46,7 +46,7 @@ extension ServiceScript {
   }
 
   mutating func addDependencies() throws {
-    let after = try units(unit.peekAll("After"))
+    let after = Set(try units(unit.peekAll("After")))
     let control = owner == nil ? "systemctl" : "systemctl --user"
     for key in ["Requisite", "Requires", "BindsTo", "Wants"] {
       for name in try units(unit.list(key)) where !Self.bootTargets.contains(name) {

@@ -48,7 +48,7 @@ extension ServiceScript {
     let others = try unit.list("SupplementaryGroups").flatMap(\.words).map(specifiers.literal)
     // A user's service manager cannot change users or groups.
     let changesGroups =
-      owner == nil && (group != nil && group != named ?? "root" || !others.isEmpty)
+      owner == nil && (group != nil && group != user || !others.isEmpty)
     var reasons = changesGroups ? [others.isEmpty ? "Group=" : "SupplementaryGroups="] : []
     if owner == nil, user != "root" {
       reasons += directories.map { $0 + "=" }

@@ -172,11 +172,12 @@ struct ServiceScript {
     let judgesStatuses = accepted.hasSignals || !accepted.codes.isEmpty && !isAlone
     return needsRunner || needsOwnPath || judgesStatuses || userSwitch != nil
       || !(environmentFiles + runtimeDirectories + redirections).isEmpty
-      || directoryChange?.isOptional == true || stopSeconds != nil || signal != "TERM"
+      || directoryChange?.isOptional == true || unit.peek("TimeoutStopSec") != nil
+      || signal != "TERM"
   }
 
   /// After SIGTERM, the running command and each command of the cleanup may take `stopLimit` seconds.
-  private var stopSteps: Int64 { min(Int64(commands.count(where: \.isStop)) + 1, 100) }
+  private var stopSteps: Int64 { Int64(commands.count(where: \.isStop)) + 1 }
   private var stopLimit: Int64 { min(stopSeconds ?? 90, Self.maxGraceSeconds / stopSteps - 5) }
 
   private var simpleText: String {
@@ -229,8 +230,10 @@ struct ServiceScript {
   private func script(_ body: [String], _ definitions: [String], _ used: Set<ShellFunction>)
     -> String
   {
+    // Lists of jobs show the last line of a script.
+    let start = "_service # " + unit.name.full.parts("\n")[0]
     let library = ShellFunction.allCases.filter(used.contains).map(\.text)
-    return ([Self.function("_service", body)] + definitions + library + ["_service"])
+    return ([Self.function("_service", body)] + definitions + library + [start])
       .joined(separator: "\n")
   }
 

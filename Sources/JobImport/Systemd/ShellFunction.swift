@@ -70,7 +70,8 @@ enum ShellFunction: CaseIterable {
         _folder=$1
         while [ "${_folder#/}" != "$_folder" ]; do
           if { ! findmnt -M "$_folder" && { findmnt --fstab -M "$_folder" || systemctl cat "$_folder"; }; } >/dev/null 2>&1; then
-            systemctl --no-ask-password start "$_folder" || _fail "RequiresMountsFor=$1: $_folder is not mounted"
+            systemctl --no-ask-password start "$_folder"
+            findmnt -M "$_folder" >/dev/null || _fail "RequiresMountsFor=$1: $_folder is not mounted"
           fi
           _folder=${_folder%/*}
         done

@@ -55,7 +55,11 @@ class ServiceCase(Case):
             service = "[Service]\nType=oneshot\n" + text.replace("FOLDER", str(self.folder))
             timer = "[Timer]\nOnCalendar=daily"
             write(folder, {f"u{number}.timer": timer, f"u{number}.service": service})
-        done = ctl("import", "systemd", folder, "--dry-run", "-o", "json", *flags, status=None)
+        # A dry run looks for a cluster, so it gets a port on which nothing listens.
+        with socket.socket() as closed:
+            closed.bind(("127.0.0.1", 0))
+            flags += ("--endpoint", f"127.0.0.1:{closed.getsockname()[1]}", "--timeout", "100ms")
+            done = ctl("import", "systemd", folder, "--dry-run", "-o", "json", *flags, status=None)
         answer = json.loads(done.stdout)
         warnings = "\n".join(answer.get("warnings", []))
         self.assertNotIn("password", warnings)
@@ -125,6 +129,10 @@ class Commands(ServiceCase):
         self.expect(job, 1, "", "TARGET is not set")
         self.expect(job, 0, "/a/\n", TARGET="/a")
 
+    def test_a_users_service_finds_its_runtime_directory(self):
+        (job,), _ = self.load(["ExecStart=echo ${XDG_RUNTIME_DIR}"], "--user", "ada")
+        self.expect(job, 0, f"/run/user/{os.geteuid()}\n")
+
     def test_streams_go_to_their_files(self):
         both = "ExecStart=sh -c 'cat; echo b >&2'\nStandardInput=file:FOLDER/in\n"
         write(self.folder, {"in": "a\n"})
@@ -170,8 +178,6 @@ class Cleanup(ServiceCase):
         # This cleanup sends SIGTERM to the script's group, as a timeout would, and has to survive it.
         disturbed = "ExecStopPost=sh -c 'kill -s TERM -- -$$SCRIPT; printf on'"
         named = ["sh", "-c", 'export SCRIPT=$$; exec "$@"', "sh"]
-            "ExecStopPost=sh -c 'kill -s TERM -- -$$(cut -d\" \" -f4 /proc/$$PPID/stat); printf on'"
-        )
         cases = [
             (main, {}, "[signal][killed][TERM]"),
             (main, {"CARILLON_DEADLINE": "2999-01-01T00:00:00Z"}, "[signal][killed][TERM]"),
@@ -204,6 +210,12 @@ class Conditions(ServiceCase):
             "AssertPathIsMountPoint=FOLDER": (1, "", "AssertPathIsMountPoint="),
             "ConditionPathExists=/none\nAssertPathExists=/none": (0, ""),
             "ConditionPathExists=/none\n[Service]\nWorkingDirectory=/none": (0, ""),
+        }
+        self.check({f"ExecStart=printf ran\n[Unit]\n{text}": end for text, end in cases.items()})
+
+    @unittest.skipIf(Path("/run/systemd/system").exists(), "it would ask this machine's systemd")
+    def test_a_missing_dependency_fails_the_run(self):
+        cases = {
             "Requisite=carillon-test-none.service": (1, "", "is not active"),
             "RequiresMountsFor=FOLDER/disk/a": (1, "", "disk is not mounted"),
             "RequiresMountsFor=FOLDER/other /proc/sys": (0, "ran"),
@@ -264,8 +276,8 @@ class Conditions(ServiceCase):
         obsolete = r"BindTo|PropagateReload(To|From)|\w+Overridable|OnFailureIsolate"
         services = [
             f"ExecStart=true\n[{section}]\n{key}=1"
-            for section, keys in re.findall(r"\[(Unit|Service)\]\n([^\[]*)", listed)
-            for key in re.findall(r"(\w+)=", keys)
+            for section, keys in re.findall(r"(?s)\[(Unit|Service)\]\n(.*?)\n\n", listed)
+            for key in re.findall(r"(?m)^(\w+)=", keys)
             if not re.fullmatch(obsolete, key)
         ]
         self.assertGreater(len(services), 300)

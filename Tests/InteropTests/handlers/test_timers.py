@@ -9,7 +9,7 @@ import shutil
 import subprocess
 import unittest
 
-from modules import NodeCase, ctl, write
+from modules import NodeCase, write
 
 CALENDARS = """minutely|hourly|daily|weekly|monthly|quarterly|semiannually|yearly|Wed, 17:48|*:2/3
 Sat,Thu,Mon..Wed|monday *-12-* 17:00|Mon *-05~07/1|*-02~03|*-*~1..6/2|*-2-29|*:*:0/20|daily UTC
@@ -27,12 +27,6 @@ def random_calendar(chance):
     return f"{weekday} *-{field(1, 12)}-{day} {field(0, 23)}:{field(0, 59)}:{field(0, 59)}".strip()
 
 
-def dry_run(folder):
-    return json.loads(
-        ctl("import", "systemd", folder, "--zone", "UTC", "--dry-run", "-o", "json").stdout
-    )
-
-
 class TimerTests(NodeCase):
     @unittest.skipUnless(shutil.which("systemd-analyze"), "needs systemd-analyze")
     def test_calendars_have_the_times_that_systemd_computes(self):
@@ -42,7 +36,9 @@ class TimerTests(NodeCase):
             f"{n}.timer": f"[Timer]\nUnit=a.service\nOnCalendar={one}"
             for n, one in enumerate(calendars)
         }
-        answer = dry_run(write(self.folder, files | {"a.service": "[Service]\nExecStart=true"}))
+        write(self.folder, files | {"a.service": "[Service]\nExecStart=true"})
+        flags = ["--zone", "UTC", "--dry-run", "-o", "json"]
+        answer = json.loads(self.ctl("import", "systemd", self.folder, *flags).stdout)
         self.assertEqual(len(answer["jobs"]), len(calendars), answer["warnings"])
         analyze = ["systemd-analyze", "calendar", "--iterations=20", "--base-time=2031-02-27 23:50"]
         for job in answer["jobs"]:
