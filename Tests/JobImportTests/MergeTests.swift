@@ -55,7 +55,7 @@ struct MergeTests {
     let shown = cluster.load("PGPASSWORD=summer\n@daily a")[0].differences
     #expect(shown.map { $0.current + $0.imported } == ["******"])
     #expect(!cluster.jobs[0].importRecord.contains("summer"))
-    cluster.jobs[0].environment.removeFirst()
+    cluster.jobs[0].environment.removeAll { $0.key == "PGPASSWORD" }
     cluster.jobs[0].secrets = [SecretReference(name: "db")]
     cluster.jobs[0].secrets[0].delivery = .environment("PGPASSWORD")
     cluster.load("PGPASSWORD=autumn\n@daily a")
