@@ -62,7 +62,10 @@ public struct JobMerge: Sendable {
     var one = source
     overwrites = options.overwrites
     base = one.match == nil ? ImportRecord() : one.match.flatMap(ImportRecord.init(of:))
-    let isEarlier = !options.updatesDefaults && (base == nil || base?[.earlierDefaults] != nil)
+    // A job without a record may have lost it, but release 0.3.0 never kept background processes.
+    let wasEarlier =
+      base.map { $0[.earlierDefaults] != nil } ?? (one.match?.keepBackground == false)
+    let isEarlier = wasEarlier && !options.updatesDefaults
     if isEarlier || !options.hasRecords {
       one.useEarlierDefaults(
         keepingOutput: options.hasRecords && result.options.mailsOutput == true)

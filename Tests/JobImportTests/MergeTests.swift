@@ -100,6 +100,11 @@ struct MergeTests {
     cluster.jobs = [Self.released]
     (cluster.jobs[0].enabled, cluster.jobs[0].counts) = (false, [Count(name: "WAITING", count: 1)])
     #expect(cluster.load(Self.backup)[0].mask.isEmpty)
+    for updatesDefaults in [true, false] {
+      cluster.options.updatesDefaults = updatesDefaults
+      let job = cluster.load(Self.backup)[0].job
+      #expect(job.keepBackground && job.importRecord.isEmpty)
+    }
   }
 
   @Test func anOlderClusterGetsNoNewerFields() {

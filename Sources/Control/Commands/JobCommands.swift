@@ -208,7 +208,9 @@ enum JobText {
       if let retries = job.retry?.retries { add("retries", "\(retries)") }
     }
     lines += StatedJob.values(of: job).lines(of: StatedJob.type, except: ownLines)
-    add("schedule", job.schedule.isEmpty ? "" : "\(job.schedule)  \(job.zone)")
+    add(
+      "schedule",
+      job.schedule.isEmpty ? "" : "\(job.schedule)  \(job.zone.isEmpty ? "UTC" : job.zone)")
     if job.schedule.isEmpty { add("zone", job.zone) }
     let now = TimeText.now()
     add("next", ScheduleText.next(job.nextRunTime, isSkipped: job.nextRunSkipped, now: now) ?? "")

@@ -75,6 +75,7 @@ struct CrontabReader {
   private let options: ImportOptions
   private var variables = ["SHELL": "/bin/sh"]
   private var recipients: [String] = []
+  private var validUsers: Set<String> = []
   private var knownTimes: [[String]: CrontabTimes] = [:]
 
   init(path: String, format: CrontabFormat, options: ImportOptions) {
@@ -128,7 +129,7 @@ struct CrontabReader {
     return times.notes + notes
   }
 
-  private func addRecipients(to one: inout ImportedJob) -> [String] {
+  private mutating func addRecipients(to one: inout ImportedJob) -> [String] {
     let mailTo = variables["MAILTO"]
     if one.recipients != .flag {
       if mailTo == "" {
@@ -136,9 +137,10 @@ struct CrontabReader {
       } else if !recipients.isEmpty {
         (one.job.notify, one.recipients) = (NotifyPolicy(to: recipients), .mailTo)
       } else if mailTo == nil {
-        guard JobCheck.isRecipient(one.job.user) else {
+        guard validUsers.contains(one.job.user) || JobCheck.isRecipient(one.job.user) else {
           return ["the user \(one.job.user.cited) is not a valid recipient; use --notify ADDRESS"]
         }
+        validUsers.insert(one.job.user)
         (one.job.notify, one.recipients) = (NotifyPolicy(to: [one.job.user]), .user)
       }
     }

@@ -47,7 +47,11 @@ extension Import {
       guard let index = lines.firstIndex(where: folder.isRun) else { continue }
       var line = lines[index]
       times = CrontabTimes.popFields(&line).joined(separator: " ")
-      head += lines[..<index].filter { (try? CrontabVariable($0)) != nil && $0.words.count < 6 }
+      head += lines[..<index].filter { line in
+        // `CRON_TZ=ZONE` may also begin a job's line.
+        (try? CrontabVariable(line)).map { !$0.name.hasSuffix("TZ") || $0.value.words.count < 2 }
+          ?? false
+      }
     }
     for line in head { _ = try? reader.read(line, below: [], at: source, into: &self) }
     for script in scripts {

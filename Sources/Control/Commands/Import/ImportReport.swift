@@ -96,8 +96,8 @@ struct ImportReport {
       let times = [job.schedule, job.atBoot ? Job.bootSchedule : "", more].filter {
         !$0.isEmpty
       }
-      let script = job.command.split(separator: "\n")
-      var command = (script.count > 1 ? "… " : "") + String(script.last ?? "")
+      let count = job.command.split(separator: "\n").count
+      var command = count > 1 ? "a script of \(count) lines, for \(one.place)" : job.command
       if !isWide, command.count > 60 { command = command.prefix(59) + "…" }
       let change = changes.map { [$0[index].rawValue] } ?? []
       table.add(
