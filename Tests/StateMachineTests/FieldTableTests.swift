@@ -11,9 +11,9 @@ import Units
     let paths = try FieldTableTests.writablePaths(of: "Job").filter { $0 != "name" }
     let leaves = FieldTable.job.leaves
     #expect(Set(paths) == Set(leaves.map(\.path)))
-    // A manifest's jobs belong to its module.
+    // A manifest's jobs belong to its module, and no import manages them.
     #expect(
-      leaves.filter { $0.manifest == nil }.map(\.path) == ["module"])
+      leaves.filter { $0.manifest == nil }.map(\.path) == ["module", "import_record"])
   }
 
   @Test func everyFieldOfAScheduleHasARowAndAKey() throws {
@@ -53,6 +53,7 @@ import Units
     (full.waitForBackground, full.atBoot, full.isolation, full.writablePaths) = (
       true, true, .host, ["w"]
     )
+    (full.keepBackground, full.successExitCodes, full.importRecord) = (true, [1], "r")
     (full.steps, full.childPolicy) = ([FlowStep(name: "s")], .ignore)
     full.target = Target(
       mode: .all, count: 1, wave: 1, wavePause: .zero, stopAfter: 1, waitForHost: .zero,
@@ -63,6 +64,7 @@ import Units
     full.masking = MaskingPolicy(defaults: false, rules: ["r"])
     full.notify = NotifyPolicy(
       to: ["t"], on: [.failed], longerThan: .zero, startWithin: .zero, successWithin: .zero)
+    full.notify?.remindEvery = .zero
     var job = Job()
     for field in FieldTable.job.leaves {
       let before = job

@@ -133,6 +133,7 @@ JOB = {
     "handler": Acts(),
     "enabled": Acts(False, then=runs),
     "description": Shown("text"),
+    "import_record": Shown("text"),
     "queue": Acts(then=runs),
     "priority": Acts(1, then=runs),
     "config": Acts(encoded("{}"), then=leased),
