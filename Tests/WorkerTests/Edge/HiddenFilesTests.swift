@@ -58,7 +58,7 @@ import Units
     #expect(attributes[.posixPermissions] as? Int == 0o700)
   }
 
-  @Test(arguments: ["bundles", "bundles/incoming", "scratch"])
+  @Test(arguments: ["bundles", "bundles/incoming", "scratch", "sessions"])
   func refusesLinksInTheWorkersDirectory(_ name: String) throws {
     let temporary = try TemporaryDirectory()
     var options = WorkerOptions(name: "w1", directory: temporary.path + "/worker")
