@@ -40,14 +40,21 @@ public enum HostProcesses {
     let sessions = handlers.filter { handler in
       !alive.contains { $0.pid == handler.pid && $0.start != handler.start }
     }.map(\.pid)
+    let own = SupervisorID(directory: directory)
+    let background = BackgroundProcesses(supervisor: own, workerDirectory: directory)
+    // A run may have finished and left background processes just before its worker could note that.
+    let drains = alive.filter {
+      !sessions.isEmpty && $0.isFork
+        && ProcessTable.arguments(of: $0.pid) == [background.drainTitle]
+    }
+    let released = Set(drains.flatMap { ProcessTable.tree(from: $0.pid).map(\.pid) })
     let found = alive.first {
-      ProcessIdentity(pid: $0.pid, start: $0.start) == worker || sessions.contains($0.session)
+      ProcessIdentity(pid: $0.pid, start: $0.start) == worker
+        || sessions.contains($0.session) && !released.contains($0.pid)
         || isOtherSupervisor($0, of: directory)
     }
     if let found { return found.pid }
     // The orphans come last, because a process only counts as one after its supervisor has ended.
-    let own = SupervisorID(directory: directory)
-    let background = BackgroundProcesses(supervisor: own, workerDirectory: directory)
     return OrphanedProcesses.found(own, background.orphanedMarkers).first
   }
 

@@ -6,7 +6,7 @@ import os
 import re
 import shutil
 import signal
-import time
+import threading
 import unittest
 from base64 import b64encode
 from contextlib import suppress
@@ -40,7 +40,48 @@ class RejoinTests(unittest.TestCase):
         cls.token = cls.ctl("access", "grant", "hosts", "worker", "-o", "name").strip()
         nodes = [cls.cluster.nodes[name] for name in reversed(cls.cluster.roles())]
         cls.follower, cls.endpoints = nodes[0], ",".join(node.address for node in nodes)
-        cls.api = API(cls.follower.console_port, headers={"Authorization": f"Bearer {cls.admin}"})
+        cls.api = cls.client(cls.admin)
+        cls.use_short_lived_tokens()
+
+    @classmethod
+    def client(cls, token):
+        return API(cls.follower.console_port, headers={"Authorization": f"Bearer {token}"})
+
+    @classmethod
+    def use_short_lived_tokens(cls):
+        """The tokens age while the other tests run."""
+        cls.secrets = {}
+        stop = threading.Event()
+
+        def create(name, **fields):
+            # Only clusterctl makes well-formed secrets. A revoked one can be registered again.
+            secret = cls.ctl("access", "grant", "spare", "viewer", "-o", "name").strip()
+            cls.ctl("access", "revoke", "spare")
+            request = {"token": {"principal": name} | fields, "lifetime": "40s"}
+            request["secretHash"] = b64encode(hashlib.sha256(secret.encode()).digest()).decode()
+            request["binding"] = {"principal": name, "role": "WORKER"}
+            cls.api.ok("POST", "/tokens", request)
+            cls.secrets[name] = secret
+            return secret
+
+        def keep_session(api):
+            hello = {"name": "calls", "capacity": 1, "handlers": [{"name": "none"}]}
+            session = None
+            while not stop.wait(2):
+                if (
+                    not session
+                    or api.ask("POST", f"/sessions/{session}:keepAlive", {}).status != 200
+                ):
+                    session = (
+                        api.ask("POST", "/sessions", hello).json.get("welcome", {}).get("session")
+                    )
+
+        cls.stream_worker = cls.spawn("stream", token=create("stream"))
+        for secret in create("library"), create("fixed", fixedExpiry=True):
+            thread = threading.Thread(target=keep_session, args=[cls.client(secret)])
+            thread.start()
+            cls.addClassCleanup(thread.join)
+            cls.addClassCleanup(stop.set)
 
     @classmethod
     def ctl(cls, *arguments, **options):
@@ -49,27 +90,29 @@ class RejoinTests(unittest.TestCase):
     def get(self, *arguments):
         return json.loads(self.ctl(*arguments, "-o", "json", "--endpoint", self.follower.address))
 
-    def start(self, host, *flags, data=None, token=None, prefix=()):
-        command = [*prefix, BIN / "clusterd", "worker", "--endpoint", self.endpoints]
+    @classmethod
+    def spawn(cls, host, *flags, data=None, token=None, prefix=()):
+        command = [*prefix, BIN / "clusterd", "worker", "--endpoint", cls.endpoints]
         command += ["--name", host, "--label", f"host={host}", "--data", data or host, *flags]
-        name = f"{host}-{len(self.cluster.processes)}"
-        worker = self.cluster.spawn(
-            name, *command, environment={"CARILLON_TOKEN": token or self.token}
-        )
+        name = f"{host}-{len(cls.cluster.processes)}"
+        return cls.cluster.spawn(name, *command, environment={"CARILLON_TOKEN": token or cls.token})
+
+    def start(self, host, *flags, **options):
+        worker = self.spawn(host, *flags, **options)
         self.addCleanup(worker.kill)
         return worker
 
-    def run_long_job(self, host, command="exec sleep 300"):
+    def run_long_job(self, host, command="exec sleep 300", *flags):
         """Returns the execution, and the pid of its shell once the worker has recorded that."""
         file = self.folder / f"{host}.pid"
         rules = "--on", f"host={host}", "--without-contact", "1h", "--on-lost", "fail"
-        self.ctl("job", "create", host, *rules, "--command", f"echo $$ >{file}; {command}")
+        self.ctl("job", "create", host, *rules, *flags, "--command", f"echo $$ >{file}; {command}")
         execution = self.get("job", "run", host)["id"]
         eventually("the handler's record", lambda: list(self.folder.glob(f"{host}/sessions/*.*")))
         return execution, int(eventually("the pid", lambda: file.exists() and file.read_text()))
 
-    def freeze(self, pid):
-        """Stops a process, and returns a function that kills it."""
+    def killer(self, pid):
+        """Returns a function that kills the process. It also runs at the end of the test."""
         handle = os.pidfd_open(pid)
 
         def kill():
@@ -78,6 +121,10 @@ class RejoinTests(unittest.TestCase):
 
         self.addCleanup(os.close, handle)
         self.addCleanup(kill)
+        return kill
+
+    def freeze(self, pid):
+        kill = self.killer(pid)
         os.kill(pid, signal.SIGSTOP)
         return kill
 
@@ -141,8 +188,23 @@ class RejoinTests(unittest.TestCase):
         kill_child()
         self.assert_lost(execution)
 
+    def test_background_process_of_a_finished_run_neither_blocks_nor_dies(self):
+        worker = self.start("daemon")
+        command = f"sleep 300 & until [ -e {self.folder}/finish ]; do sleep 0.1; done"
+        execution, shell = self.run_long_job("daemon", command, "--keep-background")
+        daemon, keeper = eventually("the daemon", lambda: children(shell))[0], parent(shell)
+        self.killer(daemon)
+        # The worker never learns that the run has finished.
+        self.freeze(worker.pid)
+        (self.folder / "finish").touch()
+        eventually("the release", lambda: "drain" in Path(f"/proc/{keeper}/comm").read_text())
+        worker.kill()
+        self.start("daemon")
+        self.assert_lost(execution)
+        self.assertEqual(children(keeper), [daemon])
+
     def test_namesakes_end_nothing(self):
-        """They have the same name and label, and their own, a copied or the same directory."""
+        # They have the same name and label, and their own, a copied or the same directory.
         self.start("twin", "--worker-boot-id", "1")
         execution, _ = self.run_long_job("twin")
         shutil.copytree(self.folder / "twin/sessions", self.folder / "twin-copy/sessions")
@@ -194,46 +256,18 @@ class RejoinTests(unittest.TestCase):
         self.assert_running(executions["original"])
 
     def test_token_is_renewed_for_streams_and_calls_unless_its_expiry_is_fixed(self):
-        def create(name, **fields):
-            secret = new_token()
-            request = {"token": {"principal": name} | fields, "lifetime": "24s"}
-            request["secretHash"] = b64encode(hashlib.sha256(secret.encode()).digest()).decode()
-            request["binding"] = {"principal": name, "role": "WORKER"}
-            self.api.ok("POST", "/tokens", request)
-            return secret
+        def status(name):
+            return self.client(self.secrets[name]).ask("GET", "/access:whoAmI").status
 
-        def new_token():
-            """Returns a well-formed token that the cluster does not know."""
-            token = self.ctl("access", "grant", "spare", "viewer", "-o", "name").strip()
-            self.ctl("access", "revoke", "spare")
-            return token
-
-        def open_session(secret):
-            api = API(self.follower.console_port, headers={"Authorization": f"Bearer {secret}"})
-            hello = {"name": "calls", "capacity": 1, "handlers": [{"name": "none"}]}
-            session = api.ok("POST", "/sessions", hello)["welcome"]["session"]
-            return lambda: api.ask("POST", f"/sessions/{session}:keepAlive", {}).status
-
-        def fixed_has_expired():
-            time.sleep(0.5)
-            self.assertIn(library(), (200, 503))
-            return fixed() == 401
-
-        secret = create("stream")
-        worker = self.start("stream", token=secret)
-        library = open_session(create("library"))
-        # It is created last, so the others have outlasted their first expiry when it expires.
-        fixed = open_session(create("fixed", fixedExpiry=True))
-        eventually("the fixed token expires", fixed_has_expired, 60)
-        eventually("a renewed session", lambda: library() == 200)
+        # It was created last, so the others have outlasted their first expiry when it expires.
+        eventually("the fixed token expires", lambda: status("fixed") == 401, 60)
+        self.assertEqual([status("stream"), status("library")], [200, 200])
 
         self.ctl("job", "create", "stream", "--on", "host=stream", "--command", "true")
         self.ctl("job", "run", "stream", "--wait")
-        worker.stop()
-        self.start("stream", token=secret)
+        self.stream_worker.stop()
+        self.stream_worker.start()
         self.ctl("job", "run", "stream", "--wait")
         audit = self.ctl("audit", "--method", "RenewToken")
-        self.assertEqual(
-            [name in audit for name in ("stream", "library", "fixed")], [True, True, False], audit
-        )
+        self.assertEqual([name in audit for name in self.secrets], [True, True, False], audit)
         self.assertIn("(renewable)", self.ctl("access", "tokens", "stream"))

@@ -64,8 +64,8 @@ struct AuditList: ClusterCommand {
       terms.append(FilterText.term("time", "\(time.local)", by: comparison))
     }
     if let method {
-      // A misspelt name must not look as if nothing had happened.
-      let names = Methods.all.map { String($0.name) }
+      // A misspelt name must not look as if nothing had happened. Renewals are audited without a call.
+      let names = Methods.all.map { String($0.name) } + ["RenewToken"]
       guard names.contains(method) else {
         let hint = Suggestion.nearest(to: method, in: names).map { "did you mean '\($0)'?" }
         throw Problem("'\(method)' is no method", hint: hint ?? "as in DeleteJob", status: .usage)
