@@ -16,7 +16,8 @@ public struct ProcessIdentity: Hashable, Sendable {
   public init(_ pid: Int32) { self.init(pid: pid, start: ProcessTable.entry(pid)?.start ?? 0) }
 }
 
-/// Looks for the processes of a worker that ran earlier on this host. The calls read /proc, and may block.
+/// Looks for the processes of a worker that ran earlier on this host. The calls read /proc, and may
+/// block.
 public enum HostProcesses {
   /// Names the PID namespace of this process; empty if /proc does not tell.
   public static var pidNamespace: String { Kernel.target(ofLink: "/proc/self/ns/pid") ?? "" }
@@ -25,8 +26,8 @@ public enum HostProcesses {
 
   public static var userID: UInt32 { geteuid() }
 
-  /// Returns a process that may still belong to an earlier worker or to one of its attempts, or nil if there
-  /// is none. That worker must have run in this PID namespace since the last boot.
+  /// Returns a process that may still belong to an earlier worker or to one of its attempts, or nil if
+  /// there is none. That worker must have run in this PID namespace since the last boot.
   ///
   /// - Parameters:
   ///   - directory: the worker's directory, exactly as it was given to its supervisor.

@@ -1,8 +1,8 @@
 import Glibc
 public import Units
 
-/// A small file that one process holds at a time. The kernel releases the lock when that process ends, so it
-/// tells a live owner from a dead one across containers too. The calls wait for the disk.
+/// A small file that one process holds at a time. The kernel releases the lock when that process ends,
+/// so it tells a live owner from a dead one across containers too. The calls wait for the disk.
 public final class LockedFile: Sendable {
   public let path: String
   /// Differs in a copy of the file.

@@ -7,7 +7,8 @@ public struct SessionContact: Hashable, Sendable {
   public var term: Term
   /// When the worker last sent a message, or when the leader took over if that is later.
   public var lastMessageAt: Monotonic
-  /// Whether the worker has a stream or is polling, and has sent a message within the session's time-to-live.
+  /// Whether the worker has a stream or is polling, and has sent a message within the session's
+  /// time-to-live.
   public var isConnected: Bool
 }
 

@@ -5,8 +5,9 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `CloseSession`. A report that the session's host has rebooted is checked against what only the leader knows:
-/// a clone of the host has the same files and another boot id, but the original keeps renewing its session.
+/// `CloseSession`. A report that the session's host has rebooted is checked against what only the
+/// leader knows: a clone of the host has the same files and another boot id, but the original keeps
+/// renewing its session.
 struct SessionClosing {
   let context: ServiceContext
   private var node: Node { context.node }
@@ -34,8 +35,8 @@ struct SessionClosing {
     }
   }
 
-  /// Calls `completion` once the session has been silent for its time-to-live, or has ended. Otherwise it fails
-  /// the call.
+  /// Calls `completion` once the session has been silent for its time-to-live, or has ended. Otherwise
+  /// it fails the call.
   private func awaitSilence(of id: RecordID, _ call: NodeCall, completion: @escaping () -> Void) {
     guard let before = node.lastContact(with: id), let ttl = node.settings?.ttl else {
       return call.fail(SessionClosing.leaderChanged, at: node.appliedPosition)

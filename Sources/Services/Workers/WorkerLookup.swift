@@ -4,8 +4,9 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `GetWorker` and `DrainWorker`. The session of a crashed worker may outlast the start of its successor, so a
-/// name that several sessions have means the only one that is connected. Only the leader knows which that is.
+/// `GetWorker` and `DrainWorker`. The session of a crashed worker may outlast the start of its
+/// successor, so a name that several sessions have means the only one that is connected. Only the
+/// leader knows which that is.
 struct WorkerLookup {
   let context: ServiceContext
   private var node: Node { context.node }
@@ -57,7 +58,8 @@ struct WorkerLookup {
     }
   }
 
-  /// The sessions with this name if there are several. Empty otherwise, and if the name is a session's id.
+  /// The sessions with this name if there are several. Empty otherwise, and if the name is a session's
+  /// id.
   private func sessions(sharing name: String) -> [RecordID] {
     let all = node.readMachine { $0.allSessions } ?? []
     let named = all.filter { $0.name == name }.map(\.id)

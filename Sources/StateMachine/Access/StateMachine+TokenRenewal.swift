@@ -1,10 +1,11 @@
 import Messages
 public import Units
 
-/// Extends the token of a connected worker. The leader proposes it, with the worker's principal in the header.
+/// Extends the token of a connected worker. The leader proposes it, with the worker's principal in the
+/// header.
 ///
-/// The secret stays the same, so the worker has nothing to store, and no crash or lost answer can leave it
-/// with a token that the cluster does not accept.
+/// The secret stays the same, so the worker has nothing to store, and no crash or lost answer can leave
+/// it with a token that the cluster does not accept.
 public struct RenewTokenCommand: Hashable, Sendable {
   /// The hash of the secret that the worker has presented.
   public var secretHash: ContentHash
@@ -37,8 +38,9 @@ extension AccessTable {
     return !bindings.isEmpty && bindings.allSatisfy { $0.grant.role == .worker }
   }
 
-  /// Whether the token with this secret is renewable and a third of its lifetime has passed. That leaves two
-  /// thirds for a host that is switched off. A secret that was replaced by a rotation is never renewed.
+  /// Whether the token with this secret is renewable and a third of its lifetime has passed. That
+  /// leaves two thirds for a host that is switched off. A secret that was replaced by a rotation is
+  /// never renewed.
   public func isDueForRenewal(_ secretHash: ContentHash, at time: Instant) -> Bool {
     guard let token = token(.token(secretHash)), token.secretHash == secretHash else {
       return false
@@ -49,7 +51,8 @@ extension AccessTable {
 }
 
 extension StateMachine {
-  /// Checks the conditions again, because an earlier command may have revoked, rotated or renewed the token.
+  /// Checks the conditions again, because an earlier command may have revoked, rotated or renewed the
+  /// token.
   mutating func renewToken(
     _ request: RenewTokenCommand, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {

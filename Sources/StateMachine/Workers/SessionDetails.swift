@@ -105,7 +105,8 @@ extension StateMachine {
 }
 
 extension SessionState {
-  /// Whether a crash report is about this session's worker. After a restore, its id may be another worker's.
+  /// Whether a crash report is about this session's worker. After a restore, its id may be another
+  /// worker's.
   public func matches(_ crash: CrashReport) -> Bool {
     crash.name == name && crash.host == host && crash.process == process
   }

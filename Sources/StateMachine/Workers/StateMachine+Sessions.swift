@@ -27,8 +27,8 @@ extension StateMachine {
     endSession(at: place, .interrupted, "worker.disconnected", details: details, &output)
   }
 
-  /// Ends the session of a worker whose successor has shown that none of its processes can still run. All its
-  /// attempts are lost, including those with `without_contact`.
+  /// Ends the session of a worker whose successor has shown that none of its processes can still run.
+  /// All its attempts are lost, including those with `without_contact`.
   mutating func closeCrashedSession(
     at place: Int, _ crash: CrashReport, reason: String, _ output: inout ApplyOutput
   ) {

@@ -7,10 +7,11 @@ import NIOPosix
 import Sandbox
 import Units
 
-/// Reports the sessions that earlier workers of this directory left open, so that their attempts end at once, and
-/// records this worker's session for its successor. Only used on the event loop.
+/// Reports the sessions that earlier workers of this directory left open, so that their attempts end at
+/// once, and records this worker's session for its successor. Only used on the event loop.
 ///
-/// A missing record or a failed report is always safe: the cluster then waits until the attempts' leases expire.
+/// A missing record or a failed report is always safe: the cluster then waits until the attempts'
+/// leases expire.
 final class CrashRecovery {
   private let files: SessionFiles
   private let workerName: String
@@ -77,7 +78,8 @@ final class CrashRecovery {
     earlierRecords = []
   }
 
-  /// Records the handlers of attempts that outlast their session. The others are given up within seconds anyway.
+  /// Records the handlers of attempts that outlast their session. The others are given up within
+  /// seconds anyway.
   func reported(_ report: SupervisorReport, leases: [UInt64: Lease]) {
     guard let name = current?.record else { return }
     switch report {
@@ -98,7 +100,8 @@ final class CrashRecovery {
 
   private func examine(_ name: String, pause: Timeout) {
     guard !isClosed else { return }
-    // Not on the worker's own thread, since reading about a process that is stuck in the kernel can block.
+    // Not on the worker's own thread, since reading about a process that is stuck in the kernel can
+    // block.
     NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) { [files] in files.examine(name) }
       .assumeIsolated().whenSuccess { [weak self] finding in
         guard let self, !isClosed else { return }
@@ -125,8 +128,9 @@ final class CrashRecovery {
       case .failure(let error):
         let final: [Status.Code] = [.failedPrecondition, .permissionDenied, .invalidArgument]
         guard error.isFromServer, final.contains(error.status.code) else {
-          // This includes a cluster that accepts reports only after its upgrade.
-          return retry(name, after: pause, because: error.status.message)
+          let isTooOld = error.status.code == .unimplemented
+          let reason = isTooOld ? "the cluster must be upgraded first" : error.status.message
+          return retry(name, after: pause, because: reason)
         }
         giveUp(name, request.session, because: error.status.message)
       }

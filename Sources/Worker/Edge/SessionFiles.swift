@@ -39,7 +39,8 @@ struct SessionFiles: Sendable {
 
   // MARK: The worker's own session
 
-  /// Stores a record durably, because it has to survive a power cut. It is locked while the result exists.
+  /// Stores a record durably, because it has to survive a power cut. It is locked while the result
+  /// exists.
   func create(_ name: String, session: String, workerName: String) throws -> LockedFile? {
     try HostFiles.makeDirectories(folder)
     guard let file = try LockedFile("\(folder)/\(name)", creating: true) else { return nil }

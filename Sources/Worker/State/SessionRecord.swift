@@ -52,8 +52,8 @@ struct SessionRecord: Hashable, Sendable {
         !current.machine.isEmpty || current.pidNamespace == HostProcesses.hostPIDNamespace
       return isIdentified || declaresReboot ? .rebooted : .unknown(SessionRecord.otherContainer)
     }
-    // The process table is better evidence than a declared boot id. If a new namespace has reused the number
-    // of the old one, the old one has no processes left.
+    // The process table is better evidence than a declared boot id. If a new namespace has reused the
+    // number of the old one, the old one has no processes left.
     if site.pidNamespace == current.pidNamespace {
       return current.user == 0 || current.user == site.user
         ? .searchProcesses : .unknown("its worker ran as another user")
@@ -67,7 +67,8 @@ struct SessionRecord: Hashable, Sendable {
     "its worker ran in another container; give each start of a container a new --worker-boot-id"
 }
 
-/// The stored form is a list of texts, each followed by a zero byte, which no argument or path can contain.
+/// The stored form is a list of texts, each followed by a zero byte, which no argument or path can
+/// contain.
 extension SessionRecord {
   private static let format = "carillon-session-1"
 
