@@ -1010,6 +1010,7 @@ export function reasonToHold(change) {
 #jobs td.wide:has(.hint) > * + :not(p) { margin-left: 4px; font-size: 12px }
 #jobs .wide ~ .wide .muted { font-size: 12px }
 @media (min-width: 861px) {
+  :is(#alerts, #attention) td.actions:empty { display: table-cell }
   #jobs .wide { width: 58% }
   #jobs .wide ~ .wide { width: 42% }
 }

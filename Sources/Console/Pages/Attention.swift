@@ -102,6 +102,7 @@ struct Attention {
     }
     let execution = try await visit.executionIfStored(health.execution)
     let details = HTML.line(
+      execution?.waiting.map { .code($0.reason.word) },
       job.failingSince == nil ? nil : Badge.html("FAILING", .failed),
       job.waiting > 1 ? job.liveCounts : nil,
       job.deadLetterLink)

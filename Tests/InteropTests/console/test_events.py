@@ -83,6 +83,7 @@ class Events(ConsoleTest):
 
     def test_a_lagging_consumer_is_on_the_overview_until_it_is_skipped_to_the_end(self):
         self.site.consumer("fans", "fan.*")
+        self.addCleanup(self.site.ctl, "consumer", "pause", "fans")
         self.open("/consumers/fans/edit")
         self.unfold("Deliveries and waits")
         self.fill({"Lagging after": "1ms"})
@@ -96,7 +97,6 @@ class Events(ConsoleTest):
         later = self.site.publish("fan.stopped", 1)
         self.press("Skip them")
         self.assertEqual([d["event"]["offset"] for d in self.site.fetch("fans")], later)
-        self.site.ctl("consumer", "delete", "fans", "--yes")
 
     def test_replay_counts_and_leads_to_its_operation(self):
         self.site.publish("vm.created", 3)

@@ -279,7 +279,7 @@ class Pages(ConsoleTest):
 
     def test_overview_leads_to_the_reason_of_a_failure(self):
         self.open("/")
-        expect(self.heading).to_have_text("3 jobs and 1 consumer need you")
+        expect(self.heading).to_have_text("3 jobs, 1 unreachable recipient and 1 consumer need you")
         self.press("report", within=self.row("disk quota", "#attention"))
         self.sees("after 4 attempts", "disk quota", within=self.main.locator(".verdict"))
         log = self.main.get_by_role("region", name="Log lines")
