@@ -37,8 +37,7 @@ public final class Node {
   public internal(set) var address: Address
   /// Where a browser finds this node's console; empty if it serves none. Set by whoever starts it.
   public var consoleURL = ""
-  /// How the latest trial attempt of this node's own worker ended. Set by whoever starts that worker.
-  public var trial = WorkerTrial()
+  var trialWatch = TrialWatch()
   var keyWatch = KeyWatch()
 
   // MARK: The loop: inputs step the replica, and its effects run at the end of the turn

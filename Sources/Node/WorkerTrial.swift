@@ -1,3 +1,5 @@
+import Units
+
 /// The result of the trial attempt of a node's own worker. A worker whose trial fails opens no session,
 /// so only its node can report it.
 public struct WorkerTrial: Sendable {
@@ -9,4 +11,35 @@ public struct WorkerTrial: Sendable {
   public init(failure: String? = nil, timedOut: [String] = []) {
     (self.failure, self.timedOut) = (failure, timedOut)
   }
+}
+
+/// Follows the trials of a node's own worker, and notices one that never ends.
+struct TrialWatch {
+  /// The trials of the protections and the trial attempt time out within two minutes together.
+  /// A supervisor that waits for a hung file system does not even begin them.
+  private static let patience = Timeout.minutes(3)
+
+  private var latest = WorkerTrial()
+  private var pendingSince: Monotonic?
+
+  /// - Parameter result: nil when a supervisor starts.
+  mutating func note(_ result: WorkerTrial?, at now: Monotonic) {
+    latest = result ?? latest
+    pendingSince = result == nil ? pendingSince ?? now : nil
+  }
+
+  func trial(at now: Monotonic) -> WorkerTrial {
+    guard let pendingSince, now - pendingSince > TrialWatch.patience else { return latest }
+    return WorkerTrial(
+      failure: "its supervisor has not finished starting within \(TrialWatch.patience.exactText); "
+        + "does a file system hang?")
+  }
+}
+
+extension Node {
+  public var trial: WorkerTrial { trialWatch.trial(at: Clock.monotonic) }
+
+  /// Called by whoever starts the node's own worker: with nil when a supervisor starts, and then with the
+  /// result of each trial attempt.
+  public func noteTrial(_ result: WorkerTrial?) { trialWatch.note(result, at: Clock.monotonic) }
 }

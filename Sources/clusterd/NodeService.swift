@@ -128,11 +128,13 @@ struct NodeService: Service {
       // In plain text this is all that tells a node's own worker from a client.
       client.usesChecksums = true
     }
+    node.onLoop { $0.noteTrial(nil) }
     do {
       return try await RunningWorker.start(
         options, addresses: [node.address], client: client, logger: logger,
         onTrialReport: { report in
-          node.onLoop { $0.trial = WorkerTrial(failure: report.failure, timedOut: report.timedOut) }
+          let trial = report.map { WorkerTrial(failure: $0.failure, timedOut: $0.timedOut) }
+          node.onLoop { $0.noteTrial(trial) }
         })
     } catch {
       await node.stop()

@@ -34,7 +34,7 @@ final class RunningWorker: Sendable {
   /// - Throws: if the worker's directory cannot be used or the supervisor cannot be started.
   static func start(
     _ options: WorkerOptions, addresses: [Address], client: ClientOptions, logger: Logger,
-    awaitsTrial: Bool = false, onTrialReport: (@Sendable (TrialReport) -> Void)? = nil
+    awaitsTrial: Bool = false, onTrialReport: (@Sendable (TrialReport?) -> Void)? = nil
   ) async throws -> RunningWorker {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let pool = NIOThreadPool(numberOfThreads: 1)

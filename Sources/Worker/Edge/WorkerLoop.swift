@@ -47,8 +47,8 @@ public final class WorkerLoop {
   /// Called once, on the loop, with the result of the first trial attempt. After a failure the worker
   /// takes no work, and repeats the trial until it succeeds.
   public var onTrial: ((Result<Void, any Error>) -> Void)?
-  /// Called on the loop after every trial attempt.
-  public var onTrialReport: ((TrialReport) -> Void)?
+  /// Called on the loop after every trial attempt, and with nil when the supervisor has to be replaced.
+  public var onTrialReport: ((TrialReport?) -> Void)?
 
   /// - Throws: if the options contradict each other, or if `options.directory` cannot be created or
   ///   cleared. Blocks on the disk, once.
@@ -153,6 +153,7 @@ public final class WorkerLoop {
       preparing[token] = nil
     }
     trial = nil
+    onTrialReport?(nil)
     onTrial.take()?(.failure(TrialFailure("the supervisor of handlers ended")))
     feed(.supervisorEnded)
   }
