@@ -106,6 +106,7 @@ FORMS = [
     ("notice-settings", "/notices/-/settings", "clusterctl notice setup"),
     ("notice-test", "/notices/-/test?recipient=ops", "clusterctl notice test ops"),
     ("notice-discard", "/notices/-/discard?recipient=ops", "clusterctl notice discard ops"),
+    ("notice-retry", "/notices/-/retry", "clusterctl notice retry"),
     ("notice-channel-new", "/notices/channels/-/new", "clusterctl notice channel create"),
     ("notice-channel-edit", "/notices/channels/ops/edit", "clusterctl notice channel update"),
     ("notice-channel-delete", "/notices/channels/ops/delete", "clusterctl notice channel delete"),

@@ -5,7 +5,7 @@ enum SuppliedTemplates {
   static let names = ["discord", "google-chat", "ntfy", "pagerduty", "teams"]
 
   /// A package has the files in the `share` beside its `bin`. A checkout has them in the `cluster` beside
-  /// its `.build`.
+  /// its `.build`, which is in the working directory if `.build` is a link to elsewhere.
   static func path(of name: String) throws(Problem) -> String {
     guard names.contains(name) else {
       throw Problem(
@@ -18,7 +18,9 @@ enum SuppliedTemplates {
     if let build = parts.lastIndex(of: ".build") {
       folders.append("/\(parts[..<build].joined(separator: "/"))/cluster")
     }
-    let paths = (folders + ["/usr/share/carillon"]).map { "\($0)/templates/\(name).json" }
+    let paths = (folders + ["/usr/share/carillon", "cluster"]).map {
+      "\($0)/templates/\(name).json"
+    }
     guard let found = paths.first(where: { unsafe access($0, F_OK) == 0 }) else {
       throw Problem(
         "--template: \(name).json is not installed; looked for \(paths.joined(separator: ", "))",
