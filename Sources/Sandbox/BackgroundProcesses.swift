@@ -23,6 +23,13 @@ struct BackgroundProcesses {
     runningDirectory = workerDirectory + "/unreleased"
   }
 
+  /// Whether `/tmp` is that of a unit with `PrivateTmp=yes`, which systemd deletes at each stop.
+  static let hasPrivateTmp = MountTable.current.entries.contains {
+    $0.path == "/tmp"
+      && String(decoding: $0.root, as: UTF8.self).split(separator: "/")
+        .contains { $0.hasPrefix("systemd-private-") }
+  }
+
   /// The command line of this worker's drains.
   var drainTitle: String { "carillon-drain \(supervisor.owner)" }
 

@@ -56,6 +56,12 @@ extension SupervisorLoop {
       let message = "background processes may be killed when the worker restarts: \(problem)"
       report(.warning(attempt: attempt.start.attempt, message: message))
     }
+    if BackgroundProcesses.hasPrivateTmp {
+      let message =
+        "background processes lose their /tmp when the worker's service stops: if they need it, set "
+        + "PrivateTmp=no in its unit"
+      report(.warning(attempt: attempt.start.attempt, message: message))
+    }
     let remaining = processes(of: place)
     resetMemoryKillerScore(of: remaining)
     attempts[place].kept = ProcessList(remaining)

@@ -59,11 +59,12 @@ class OneMachine(unittest.TestCase):
         sh, home = self.machine.sh, "/var/lib/carillon-home"
         self.addCleanup(sh, "carillon-start")
         create = "clusterctl job create --keep-background --on-lost fail"
-        sh(
+        output = sh(
             f"""{create} keeps --command 'setsid sleep 900 & echo $! >daemon'
             {create} runs --command 'setsid sleep 900 & echo $! >helper; wait'
             clusterctl execution run keeps --wait --timeout 60s; clusterctl execution run runs"""
         )
+        self.assertIn("PrivateTmp=no", output)
         until("it runs", lambda: sh(f"cat {home}/helper 2>/dev/null", None))
         main = self.machine.show("MainPID")
         supervisor = sh(f"cat /proc/{main}/task/*/children").strip()

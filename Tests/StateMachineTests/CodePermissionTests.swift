@@ -58,7 +58,7 @@ import Units
       (boxed, { $0.isolation = .unspecified }), (boxed, { $0.writablePaths = ["/etc"] }),
       (boxed, { $0.resources = ResourceLimits(network: true) }),
       (boxed, { $0.masking?.rules = ["b"] }),
-      (boxed, { $0.masking?.defaults = nil }),
+      (boxed, { $0.masking?.defaults = nil }), (command, { $0.keepBackground = true }),
     ]
     for (index, (old, change)) in guarded.enumerated() {
       #expect(outcomes(old, narrowing, change) == [!narrowing.modules.isEmpty], "case \(index)")

@@ -54,6 +54,8 @@ extension Job {
   fileprivate func isLessProtected(than old: Job) -> Bool {
     let gainsNetwork = resources.orEmpty.network && !old.resources.orEmpty.network
     if old.isolation == .sandbox, isolation != .sandbox || gainsNetwork { return true }
+    // Its processes then outlive its limits, and may see those of other jobs.
+    if keepBackground, !old.keepBackground { return true }
     if masking?.defaults == false, old.masking?.defaults != false { return true }
     // The cluster may have switched the defaults off.
     if masking?.defaults == nil, old.masking?.defaults == true { return true }

@@ -68,6 +68,10 @@ class Commands(NodeCase):
         self.assertIn("exit code 24", self.ctl("execution", "get", vanished).stdout)
         self.assertEqual(self.ended(failed)["error"], "exit code 2")
 
+        hidden = self.ended(self.submit("hidden", f"cat {self.folder}/w/file"))["error"]
+        isolation = str(self.api.ok("GET", "/workers/w")["isolation"])
+        self.assertEqual("isolation hides" in hidden, "files hidden" in isolation, hidden)
+
         command = "seq 200000; echo 'tar: No space left' >&2; seq 200000; exit 2"
         execution = self.submit("long", command, "--log-size", "4KiB")
         end, lines = self.ended(execution), self.lines(execution)

@@ -84,7 +84,7 @@ class Commands(NodeCase):
         allowed.chmod(0o777)
         (allowed / "link").symlink_to(self.folder)
         self.worker("w", "--worker-isolation", "sandbox", "--worker-writable", allowed)
-        self.error(f"touch {allowed}/file")
+        self.assertIn("the job runs in a sandbox", self.error(f"touch {allowed}/file"))
         self.printed(f"touch {allowed}/file", isolation="SANDBOX", writablePaths=[str(allowed)])
         self.assertTrue((allowed / "file").exists())
         for path in (self.folder, allowed / "link"):
