@@ -3,6 +3,7 @@ although the import was given no flag about notifications."""
 
 import getpass
 import html
+import json
 import re
 import unittest
 import urllib.request
@@ -51,6 +52,14 @@ class FirstWeekTest(unittest.TestCase):
         self.mail.mails.clear()
         (self.folder / f"{script}.mode").write_text(mode)
 
+    def wait_until_healthy(self, job):
+        """On a busy machine a job can skip runs by itself, and would not be reported twice."""
+
+        def state():
+            return json.loads(self.cluster.ctl("job", "get", job, "-o", "json"))["health"]["state"]
+
+        eventually(f"{job} is healthy", lambda: state() == "HEALTHY", 90)
+
     def overview(self):
         url = f"http://127.0.0.1:{self.cluster.nodes['n1'].console_port}/"
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url) as page:
@@ -76,15 +85,17 @@ class FirstWeekTest(unittest.TestCase):
         self.set_mode("backup", "")
         self.is_mailed("db1-backup", "recovered")
 
+        self.wait_until_healthy("db1-report")
         self.set_mode("report", "hang")
         self.is_shown(r"db1-report .*scheduled runs in a row were skipped")
         self.is_mailed("db1-report", "clusterctl execution cancel")
 
+        self.wait_until_healthy("db1-backup")
         self.mail.mails.clear()
         self.worker.kill()
         self.is_mailed("db1-backup", "scheduled runs in a row")
         self.is_shown(r"db1-report .*worker stopped answering")
-        self.is_shown(r"[Hh]ost '?db1'? .*away")
+        self.is_shown("db1 The host has been away")
 
         # A new recipient is notified of the ongoing problem while the mail server is down.
         self.mail.stop()
