@@ -66,8 +66,9 @@ extension Observation.Event {
     offset: UInt64, id: RecordID, name: String, key: String, time: Instant, cause: RecordID,
     payload: Bytes
   ) {
-    // The checkers know no calendars, so `checkQuietTimes` judges this schedule.
-    let name = key == QuietJob.schedule ? "quiet.\(name)" : name
+    // The checkers know neither calendars nor what operators do, so these schedules have their own checks.
+    let isApart = key == QuietJob.schedule || WatchedJobs.schedules.contains(key)
+    let name = isApart ? "apart.\(name)" : name
     let isSchedule = name.hasPrefix("schedule.")
     self.init(
       offset: offset, id: id, name: name, key: key, time: time, cause: cause,

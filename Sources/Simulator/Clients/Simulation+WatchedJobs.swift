@@ -9,6 +9,7 @@ enum WatchedJobs {
   static let flow = "watched-flow"
   static let step = "watched-step"
   static let scheduled = ["watched-a", "watched-b", flow]
+  static let schedules = scheduled.map { "\($0)/every" }
   /// The jobs that have a placement.
   static let placed = ["watched-a", "watched-b", step]
   static let policies: [Schedule.Overlap] = [
@@ -45,7 +46,7 @@ extension Simulation {
     if isHealed {
       // Every execution has to end.
       for job in jobs where job.placement?.required.isEmpty == false { move(job.name, to: nil) }
-    } else if WatchedJobs.scheduled.allSatisfy({ machine.schedule(named: "\($0)/every") != nil }) {
+    } else if WatchedJobs.schedules.allSatisfy({ machine.schedule(named: $0) != nil }) {
       changeWatchedJob()
     } else {
       setUpWatchedJobs(hasJobs: !jobs.isEmpty)
