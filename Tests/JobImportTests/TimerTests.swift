@@ -3,8 +3,8 @@ import Messages
 import Testing
 import Units
 
-/// Calendars are compared with systemd's, in `InteropTests/handlers/test_timers.py`, and scripts are run in
-/// `test_services.py`.
+/// Calendars are compared with systemd's, in `InteropTests/handlers/test_timers.py`, and scripts are
+/// run in `test_services.py`.
 struct TimerTests {
   @Test func dropInsAndTemplates() throws {
     let result = try Import(
