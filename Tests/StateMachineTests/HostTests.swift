@@ -121,7 +121,9 @@ import Units
         node.query(.getHost, GetHostRequest(host: "a"), by: principal).message(Host.self)?.jobs
           == jobs)
     }
-    #expect(node.send(.forgetHost, ForgetHostRequest(host: "a"), principal: "vic").hostRule == nil)
+    #expect(
+      node.send(.forgetHost, ForgetHostRequest(host: "a"), principal: "vic").reason
+        == .permissionDenied)
   }
 
   @Test func executionsAreFoundByTheHostAndWorkerOfTheirLastAttempt() throws {

@@ -4,7 +4,7 @@ import Units
 @testable import StateMachine
 
 extension SingleNode {
-  /// Opens the session of a `clusterd`. `isNamed` gives it the label `host`, as `worker join-command` does.
+  /// Opens the session of a `clusterd`. `isNamed` gives it the label `host`, as joining does.
   @discardableResult
   mutating func join(_ host: String, boot: String = "first", isNamed: Bool = true) -> RecordID {
     worker(on: host, isNamed ? ["host": host] : [:]) { $0.capabilities?.bootId = boot }

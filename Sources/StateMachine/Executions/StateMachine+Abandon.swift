@@ -2,8 +2,8 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Ends a running attempt now, as the loss of its session would later. Its token no longer holds a lease,
-  /// so whatever its worker reports afterwards is refused.
+  /// Ends a running attempt now, as the loss of its session would later. Its token no longer holds a
+  /// lease, so whatever its worker reports afterwards is refused.
   mutating func abandonExecution(
     _ request: AbandonExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {

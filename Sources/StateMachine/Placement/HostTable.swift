@@ -20,7 +20,7 @@ struct HostTable: Sendable {
     set(record, key, &output)
   }
 
-  /// Removes a host from the list. Its boots are kept, or its `at_boot` jobs could run twice for one boot.
+  /// Removes a host from the list. Its boots are kept, so that no `at_boot` job runs twice for one.
   mutating func unlist(_ name: String, _ output: inout ApplyOutput) {
     guard var record = self[name], record.listing != nil else { return }
     record.listing = nil

@@ -2,8 +2,8 @@ import Messages
 import Units
 
 extension SessionState {
-  /// Whether the worker's host stays listed after it has gone. Only `clusterd` reports a boot id. The host
-  /// of a library worker is usually a container that never returns.
+  /// Whether the worker's host stays listed after it has gone. Only `clusterd` reports a boot id. The
+  /// host of a library worker is usually a container that never returns.
   var keepsHostListed: Bool {
     !capabilities.bootId.isEmpty && labels.value(of: "ephemeral") != "true"
   }
@@ -12,8 +12,8 @@ extension SessionState {
   fileprivate var hasNamedHost: Bool { !labels.value(of: SessionState.hostKey).isEmpty }
 }
 
-/// Hosts that come and go. Whether a host is online follows from its sessions; its record says what to show
-/// once it has none.
+/// Hosts that come and go. Whether a host is online follows from its sessions; its record says what
+/// to show once it has none.
 extension StateMachine {
   /// A host without a chosen name stays listed for as long as it was there, within these bounds.
   private static let timeListedWhileAway = Timeout.hours(1)...Timeout.hours(7 * 24)

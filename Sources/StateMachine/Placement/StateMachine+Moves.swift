@@ -3,10 +3,10 @@ import Units
 
 /// Waiting executions follow their job's placement, although they keep the rest of their definition.
 ///
-/// An edit changes the job's older versions and not its executions, so its cost does not grow with the number
-/// that wait, and it also reaches running ones that return to the queue later. Two kinds do not follow:
-/// - An execution with a required placement of its own, which was meant to narrow the old placement and might
-///   contradict the new one. The runs of a fleet run and of `at_boot` are of this kind.
+/// An edit changes the job's older versions and not its executions, so its cost does not grow with the
+/// number that wait, and it also reaches running ones that return to the queue. Two kinds do not follow:
+/// - An execution with a required placement of its own, which was meant to narrow the old placement and
+///   might contradict the new one. The runs of a fleet run and of `at_boot` are of this kind.
 /// - An approved execution. Its approval fixes the placement that the job had at that moment.
 extension StateMachine {
   /// Call it before `definition` becomes the job's newest one.
@@ -41,7 +41,7 @@ extension Rendering {
   /// Beyond this number of live executions, the answer gives the rule and not its outcome for each.
   private static let maxExaminedForMove = 1_000
 
-  /// What a change of the job's required placement does to its live executions. Call it before the change.
+  /// What a new required placement does to the job's live executions. Call it before the change.
   static func warnings(aboutMoving job: Int32, to new: Job, in machine: StateMachine) -> [String] {
     let old = machine.jobs[version: machine.jobs[job: job].current].placement.required
     let required = new.placement?.required ?? ""

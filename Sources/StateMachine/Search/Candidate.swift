@@ -48,7 +48,7 @@ struct Candidate: Sendable {
   var ended: FinishedExecution? { endedBox?.value }
   var creation: NewExecutionRecord? { creationBox?.value }
 
-  /// Nil while it is not known. The live record does not have it, so only memory knows it for a running one.
+  /// Nil until it is known. For a running execution only memory has it, not the live record.
   var runner: Runner? {
     if let ended { return Runner(worker: ended.last.worker, host: ended.last.details.host) }
     return runnerBox?.value ?? (parts.contains(.state) ? Runner() : nil)

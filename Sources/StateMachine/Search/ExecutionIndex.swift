@@ -3,8 +3,8 @@ import Units
 /// The indexes of ended executions: their keys, and from which id on each is complete. Below that
 /// id a search has to read the executions themselves.
 ///
-/// An execution gets its keys once, when it ends: one by state, one by host, and one for each indexed label.
-/// The keys of `NewExecutionRecord` are the index by job.
+/// An execution gets its keys once, when it ends: one by state, one by host, and one for each indexed
+/// label. The keys of `NewExecutionRecord` are the index by job.
 struct ExecutionIndex: Sendable {
   /// When machine version 6 came into force.
   var since = RecordID.none

@@ -34,14 +34,20 @@ enum HostPages {
       ])
   }
 
+  private static let absentFilter = "state = AWAY"
+
+  static func readAbsent(_ visit: Visit) async throws -> ListHostsResponse {
+    try await visit.readIfServed(
+      Methods.HostService.listHosts,
+      ListHostsRequest(pageSize: maxAbsentShown, filter: absentFilter))
+      ?? ListHostsResponse()
+  }
+
   /// The section of the Workers page that shows the hosts which are away; empty if there are none.
-  static func absent(_ visit: Visit) async throws -> HTML {
-    let filter = "state = AWAY"
-    let list: ListHostsResponse? = try await visit.readIfServed(
-      Methods.HostService.listHosts, ListHostsRequest(pageSize: maxAbsentShown, filter: filter))
-    guard let list, !list.hosts.isEmpty else { return "" }
+  static func section(absent list: ListHostsResponse, _ visit: Visit) -> HTML {
+    guard !list.hosts.isEmpty else { return "" }
     let count = list.counts.first { $0.name == "AWAY" }?.count ?? 0
-    let all = HTML.link("Show all \(count.grouped)", Link.hosts.with("filter", filter))
+    let all = HTML.link("Show all \(count.grouped)", Link.hosts.with("filter", absentFilter))
     return .section(
       "Hosts that are away", aside: count > list.hosts.count ? all : "",
       table(list.hosts, visit).html(ifEmpty: ""))
@@ -62,6 +68,7 @@ enum HostPages {
       ("Booted", .time(host.bootTime)), ("Joined", .time(host.createTime)),
       ("Leaves the list", .time(host.expireTime)),
     ])
+    let workerTable = WorkerPages.table(workers.workers, hosts: [host], visit)
     let history = ExecutionsPage.table(ended.executions, within: term, visit)
     let nothing: HTML =
       ended.nextPageToken.isEmpty
@@ -73,7 +80,7 @@ enum HostPages {
           "\(HTML.link("Host", .hosts)) \(HTML.excerpt(host.name))",
           actions: [forgetButton(host, visit)]),
         "<p>\(HTML.line(state(of: host), reason(of: host)))</p>", facts,
-        .section("Workers", workers.workers.isEmpty ? "" : workerTable(workers.workers, visit)),
+        .section("Workers", workers.workers.isEmpty ? "" : workerTable.html(ifEmpty: "")),
         .section(
           "Running here", aside: more(running, .executions(where: term, "state = RUNNING")),
           runningTable(running.executions, visit)),
@@ -120,10 +127,6 @@ enum HostPages {
         ])
     }
     return table
-  }
-
-  private static func workerTable(_ workers: [Worker], _ visit: Visit) -> HTML {
-    WorkerPages.table(workers, visit).html(ifEmpty: "")
   }
 
   private static func runningTable(_ executions: [Execution], _ visit: Visit) -> HTML {

@@ -8,10 +8,12 @@ enum WorkerPages {
     let list: ListWorkersResponse = try await listing.read(
       Methods.WorkerService.listWorkers,
       ListWorkersRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
-    let table = table(list.workers, visit)
-    let free = list.workers.filter { $0.state == .active }.reduce(0) {
-      $0 + max(0, Int($1.capacity) - Int($1.busy))
-    }
+    let absent = try await HostPages.readAbsent(visit)
+    let table = table(list.workers, hosts: absent.hosts, visit)
+    let free = list.workers.filter { $0.state == .active && !$0.isAway(among: absent.hosts) }
+      .reduce(0) {
+        $0 + max(0, Int($1.capacity) - Int($1.busy))
+      }
     let isWhole = listing.pageToken.isEmpty && list.nextPageToken.isEmpty
     let summary =
       "\(list.workers.count.of("worker")) with \(free.of("idle slot"))\(isWhole ? "" : " on this page")"
@@ -30,12 +32,12 @@ enum WorkerPages {
         HostPages.tabs(.workers),
         listing.box(example: "A part of the name, or draining = true"),
         table.html(ifEmpty: nothing),
-        listing.pager(list.nextPageToken, list.note), try await HostPages.absent(visit),
+        listing.pager(list.nextPageToken, list.note), HostPages.section(absent: absent, visit),
         visit.overCluster.may(.admin) ? joining : "",
       ])
   }
 
-  static func table(_ workers: [Worker], _ visit: Visit) -> Table {
+  static func table(_ workers: [Worker], hosts: [Host], _ visit: Visit) -> Table {
     var table = Table(
       "workers",
       [
@@ -53,13 +55,11 @@ enum WorkerPages {
         \(worker.busy) of \(worker.capacity) busy
         """
       let leases = HTML(worker.leases.prefix(3).map { .execution($0.execution) }, separator: " ")
-      let host =
-        [worker.labels.last { $0.key == "host" }?.value ?? "", worker.host, worker.name]
-        .first { !$0.isEmpty } ?? ""
       table.add(
         worker.id.isEmpty ? "\(worker.name) \(place)" : worker.id,
         [
-          .excerpt(worker.name), Badge.html(worker.state),
+          .excerpt(worker.name),
+          worker.isAway(among: hosts) ? Badge.html("AWAY", .warning) : Badge.html(worker.state),
           slots,
           .line(
             idle, worker.drain.map { .excerpt($0.note) }, serves(worker),
@@ -68,7 +68,7 @@ enum WorkerPages {
           // The column would come and go with each short run.
           worker.busy == 0 && visit.overCluster.may(.viewer)
             ? .muted("nothing") : leases + rest(worker.leases.count - 3),
-          .link(markup: .excerpt(host), .host(host)),
+          .link(markup: .excerpt(worker.hostLabel), .host(worker.hostLabel)),
           worker.state == .active
             ? visit.overCluster.button("Drain…", link / "drain")
             : visit.overCluster.post("Resume", link / "resume"),
@@ -133,5 +133,17 @@ enum WorkerPages {
 
   private static func find(_ visit: Visit) async throws -> Worker {
     try await visit.read(Methods.WorkerService.getWorker, GetWorkerRequest(worker: visit.name))
+  }
+}
+
+extension Worker {
+  /// The name of the host that it belongs to.
+  fileprivate var hostLabel: String {
+    [labels.last { $0.key == "host" }?.value ?? "", host, name].first { !$0.isEmpty } ?? ""
+  }
+
+  /// The API calls a silent worker ACTIVE, because its session lives on. Its host shows the silence.
+  fileprivate func isAway(among hosts: [Host]) -> Bool {
+    hosts.contains { $0.state == .away && $0.name == hostLabel }
   }
 }
