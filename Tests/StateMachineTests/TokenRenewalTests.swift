@@ -89,6 +89,7 @@ import Units
 
   @Test func signInIsNotRenewed() {
     var node = makeNode()
+    node.send(.enableAccess, EnableAccessRequest(secretHash: SingleNode.hash("admin")))
     let request = SignInRequest(secretHash: SingleNode.hash("browser"))
     let body = SignInCommand(request, by: .token(Self.hash("w"))).encoded()
     #expect(node.apply([Command(CommandHeader(.signIn, principal: "w"), body: body)])[0].isSuccess)

@@ -168,10 +168,11 @@ class RejoinTests(unittest.TestCase):
         kill_supervisor()
         self.assert_lost(execution)
 
+    @needs_root
     def test_attempt_stays_while_an_unmarked_process_has_escaped(self):
         # In a tmpfs at /sys/fs/cgroup, the worker has no control groups.
         script = 'mount -t tmpfs none /sys/fs/cgroup && exec "$@"'
-        prefix = ["unshare", "--mount", "sh", "-c", script, "sh"] * (os.geteuid() == 0)
+        prefix = ["unshare", "--mount", "sh", "-c", script, "sh"]
         worker = self.start("escape", prefix=prefix)
         execution, shell = self.run_long_job("escape", "env -i sleep 300 & wait")
         child = eventually("the child", lambda: children(shell))[0]
