@@ -239,7 +239,7 @@ struct WorkerList: ClusterCommand {
           "\(worker.busy)/\(worker.capacity)",
           worker.queues.isEmpty ? "all" : worker.queues.joined(separator: ","),
           worker.createTime.map { TimeText.moment($0, now: now) } ?? "", worker.softwareVersion,
-          worker.id, worker.hostLabel, capabilities.users.joined(separator: ","),
+          worker.id, worker.hostLabel, capabilities.userNames.joined(separator: ","),
           capabilities.runtimes.joined(separator: ","),
         ]
         if isWide {

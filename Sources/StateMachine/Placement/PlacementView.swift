@@ -46,7 +46,7 @@ extension Rendering {
     switch gap {
     case .labels: return "has other labels"
     case .user(let user):
-      let users = session.capabilities.users.prefix(5).joined(separator: ", ")
+      let users = session.capabilities.userNames.prefix(5).joined(separator: ", ")
       return "may not become the user '\(user)'" + (users.isEmpty ? "" : ", only \(users)")
     case .feature(.keepBackground):
       return "cannot keep background processes, which needs a clusterd of release 0.4.0 or later "

@@ -91,7 +91,7 @@ enum WorkerPages {
     guard let found = worker.capabilities, !found.features.isEmpty else { return "" }
     let users: HTML =
       found.users.isEmpty
-      ? "" : found.users.contains("*") ? "as any user; " : "as \(some(found.users)); "
+      ? "" : found.users.contains("*") ? "as any user; " : "as \(some(found.userNames)); "
     return #"<p class="hint">\#(users)features \#(some(found.features, limit: 12))</p>"#
   }
 

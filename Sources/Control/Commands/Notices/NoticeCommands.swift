@@ -98,6 +98,7 @@ struct NoticeRetry: ClusterCommand {
     discussion: """
       Examples:
         clusterctl notice retry
+        clusterctl notice retry -o json
       """)
 
   @OptionGroup var global: GlobalOptions

@@ -29,7 +29,7 @@ struct WorkerGet: ClusterCommand {
       "host": worker.hostLabel, "labels": list(worker.labels.map { "\($0.key)=\($0.value)" }),
       "busy": "\(worker.busy) of \(worker.capacity)", "runs": list(worker.leases.map(\.execution)),
       "queues": worker.queues.isEmpty ? "all" : list(worker.queues),
-      "users": list(capabilities.users), "features": list(capabilities.features),
+      "users": list(capabilities.userNames), "features": list(capabilities.features),
       "runtimes": list(capabilities.runtimes), "version": worker.softwareVersion,
       "session": worker.id, "since": since ?? "",
     ])
