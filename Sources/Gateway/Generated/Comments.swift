@@ -593,7 +593,7 @@ enum Comments {
     carillon.v1.JobService.ListJobDays Outcomes and durations by day. They outlast the retention of executions.
     carillon.v1.JobService.ExecuteJob The manual trigger.
     carillon.v1.JobService.ApplyJobs Many definitions in one entry; `validate_only` makes it a diff.
-    carillon.v1.Job A definition. An execution keeps the version that it was created with; only waiting executions of a module's job follow the newest one.
+    carillon.v1.Job A definition. An execution keeps the version that it was created with, except that a waiting one follows a change of the placement. Waiting executions of a module's job follow the newest version.
     carillon.v1.Job.module The module whose files it runs, by name or id. The job follows that module: to each new version, out of service while it is disabled, and into its deletion.
     carillon.v1.Job.handler A file, or a function in one: `jobs/sync.py#run`.
     carillon.v1.Job.enabled Absent is true.

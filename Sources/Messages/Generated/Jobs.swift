@@ -4,8 +4,8 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
-/// A definition. An execution keeps the version that it was created with; only waiting executions of a
-/// module's job follow the newest one.
+/// A definition. An execution keeps the version that it was created with, except that a waiting one follows a
+/// change of the placement. Waiting executions of a module's job follow the newest version.
 public struct Job: WireMessage {
   public var name: String = ""
   public var id: String = ""

@@ -66,7 +66,8 @@ extension Observation.Event {
     offset: UInt64, id: RecordID, name: String, key: String, time: Instant, cause: RecordID,
     payload: Bytes
   ) {
-    // The checkers know neither calendars nor what operators do, so these schedules have their own checks.
+    // The checkers know neither calendars nor what operators do, so these schedules have their own
+    // checks.
     let isApart = key == QuietJob.schedule || WatchedJobs.schedules.contains(key)
     let name = isApart ? "apart.\(name)" : name
     let isSchedule = name.hasPrefix("schedule.")

@@ -47,7 +47,8 @@ enum Admission {
     let current = table.jobs[Int(job)].current
     guard current >= 0 else { return .jobOutOfService }
     if !table.versions[Int(current)].definition.isEnabled {
-      // An imported job that was created disabled can be tried by hand, unless somebody has disabled it too.
+      // An imported job that was created disabled can be tried by hand, unless somebody has disabled it
+      // too.
       guard table.versions[Int(current)].definition.policy.isImported,
         table.jobs[Int(job)].disableRecord == nil
       else { return .jobDisabled }

@@ -89,7 +89,7 @@ enum RuntimeCatalog {
     ("worker.connected", "A worker opened a session", worker),
     ("worker.disconnected", "A worker closed its session", worker),
     ("worker.draining", "A worker gets no more work", worker),
-    ("worker.lost", "A worker was silent for too long", worker),
+    ("worker.lost", "A worker crashed or was silent for too long", worker),
     ("worker.resumed", "A drained worker gets work again", worker),
     ("zones.updated", "The time zone data changed", "hash replaces schedules"),
   ]

@@ -46,8 +46,8 @@ struct LastFailure: Hashable, Sendable {
 }
 
 /// The scheduled runs that one schedule has missed in a row. When a run ends, only those that were missed
-/// since its creation remain. So a job that is always much slower than its schedule stays overdue, and does
-/// not alternate between alert and recovery.
+/// since its creation remain. So a job that is always much slower than its schedule stays overdue, and
+/// does not alternate between alert and recovery.
 struct MissedRuns: Hashable, Sendable {
   enum Cause: UInt8, Sendable, CaseIterable {
     case overlap, missed, queueFull, replaced, waiting
@@ -65,7 +65,8 @@ struct MissedRuns: Hashable, Sendable {
 
   /// So many missed runs always make a job overdue.
   static let maxInARow: UInt64 = 3
-  /// One is enough if the run that was in the way is older than this. A nightly job cannot wait for three.
+  /// One is enough if the run that was in the way is older than this. A nightly job cannot wait for
+  /// three.
   static let maxGap = Timeout.minutes(90)
 
   var schedule: RecordID

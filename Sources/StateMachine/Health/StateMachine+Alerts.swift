@@ -2,7 +2,8 @@ import Messages
 import Units
 
 /// Notifies a job's recipients of its problems, from machine version 10 on. A check compares the problems
-/// with what each recipient has been sent, so it does not matter what caused the check or how often it runs.
+/// with what each recipient has been sent, so it does not matter what caused the check or how often it
+/// runs.
 extension StateMachine {
   /// The members of a flow change without touching its job, so a flow is checked at least this often.
   private static let flowCheckInterval = Timeout.minutes(1)

@@ -53,8 +53,8 @@ extension StateMachine {
     executions[slot].attempt > 0 || hasBegunFlow(executions[slot].id)
   }
 
-  /// Why the schedule's previous run counts as missed if another one is due now; nil if it does not count.
-  /// Call it before the overlap policy acts.
+  /// Why the schedule's previous run counts as missed if another one is due now; nil if it does not
+  /// count. Call it before the overlap policy acts.
   func causeOfDelay(at place: Int) -> MissedRuns.Cause? {
     guard version >= .health else { return nil }
     switch schedules[place].overlap {

@@ -12,7 +12,8 @@ public struct JobPolicy: Hashable, Sendable {
   public var secrets: [SecretReference] = []
   public var notify: NotifyPolicy?
   public var masking: MaskingPolicy?
-  /// Whether `clusterctl import` manages the job. False before machine version 10, which added the record.
+  /// Whether `clusterctl import` manages the job. False before machine version 10, which added the
+  /// record.
   var isImported = false
   var flow: Boxed<FlowDefinition>?
   var attempts: Boxed<AttemptPolicy>?

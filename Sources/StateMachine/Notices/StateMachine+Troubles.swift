@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// Queues notifications and publishes their events. Up to machine version 9 this file also decides when an
-/// alert begins and ends; later versions leave that to `Health`.
+/// Queues notifications and publishes their events. Up to machine version 9 this file also decides when
+/// an alert begins and ends; later versions leave that to `Health`.
 extension StateMachine {
   /// Nil if neither the job nor a channel asks for its notices. Every execution passes here.
   @inline(__always)

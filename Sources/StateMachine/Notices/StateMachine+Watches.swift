@@ -126,7 +126,8 @@ extension StateMachine {
     return .distantFuture
   }
 
-  /// From when the time without a success counts; nil if it has run out while somebody has stopped the job.
+  /// From when the time without a success counts; nil if it has run out while somebody has stopped the
+  /// job.
   func successExpectedSince(of job: Int32, within limit: Timeout, at now: Instant) -> Instant? {
     let (watch, queue) = (
       noticeState.watches[jobs[job: job].id], jobs[version: jobs[job: job].current].queue

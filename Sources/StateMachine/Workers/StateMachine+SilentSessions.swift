@@ -1,7 +1,7 @@
 public import Units
 
-/// A session outlives its worker's silence while it has attempts with `without_contact`. The state records
-/// that silence, so that every node reports the jobs concerned as unhealthy.
+/// A session outlives its worker's silence while it has attempts with `without_contact`. The state
+/// records that silence, so that every node reports the jobs concerned as unhealthy.
 extension StateMachine {
   public func isSilent(session id: RecordID) -> Bool {
     sessions.place(of: id).map { sessions[$0].silentSince != nil } ?? false
