@@ -135,10 +135,22 @@ class Handlers(Case):
             )
             for how in ("TRUNCATE", "FAIL")
         )
-        self.assertEqual((cut.state, cut.log_dropped_bytes), (api.Execution.COMPLETED, 4105))
-        self.assertRegex(cut.logs, r"^first\n(line\n)+4105 bytes of output.*\n(line\n)+last\n?$")
+        self.assertEqual(cut.state, api.Execution.COMPLETED)
+        self.assertEqual(cut.log_dropped_bytes, 5 * (1000 - cut.logs.count("line")))
+        gap = f"{cut.log_dropped_bytes} bytes of output were left out"
+        self.assertRegex(cut.logs, rf"^first\n(line\n)+{gap}.*\n(line\n)+last$")
         self.assertLessEqual(max(cut.log_bytes, failed.log_bytes), 1024)
         self.assertEqual(failed.attempts[0].reason, "OUTPUT_LIMIT")
+
+    def test_an_endless_line_keeps_its_beginning_and_no_part_of_a_secret(self):
+        def dots(context):
+            for piece in "a" * 2000 + " ghp_", "Z" * 36, " more", "\n":
+                print(piece, end="")
+            print("done")
+
+        self.work({"dots": dots})
+        logs = self.ended(self.begin("dots", logs={"limit_bytes": 1024})).logs
+        self.assertRegex(logs, r"(?s)^a{500}.*were left out[^Z]*done$")
 
     def test_requests_for_retries(self):
         def ask(context):
