@@ -108,7 +108,7 @@ import Units
       try await eventually("the machine version has hosts") {
         await page(0)["machine_version "] ?? 0 >= 10
       }
-      var hello = Hello(name: "w", queues: ["other"], capacity: 1, host: "db1")
+      var hello = Hello(name: "w", queues: ["other"], capacity: 1, anyHandler: true, host: "db1")
       hello.capabilities = Capabilities(bootId: "boot")
       let opened: OpenSessionResponse = try await services.ask(
         0, Methods.WorkerService.openSession, OpenSessionRequest(hello: hello))
