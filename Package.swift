@@ -315,9 +315,10 @@ let package = Package(
         "Cron", "GRPC", "JobImport", "Journal", "JSONSchema", "StateMachine", "Messages", "Units",
         .product(name: "NIOEmbedded", package: "swift-nio"),
       ] + nio, path: "Tests/Fuzz", swiftSettings: strict),
+    // SwiftPM recompiles a target only for its direct dependencies, so the re-exported ones are listed.
     .executableTarget(
-      name: "library-example", dependencies: ["Carillon"], path: "Tests/LibraryExample",
-      swiftSettings: strict),
+      name: "library-example", dependencies: ["Carillon", "Messages", "Units"],
+      path: "Tests/LibraryExample", swiftSettings: strict),
     .executableTarget(
       name: "log-start", dependencies: ["Storage", "Journal", "Units"], path: "Tests/LogStart",
       swiftSettings: strict),
