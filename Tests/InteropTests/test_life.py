@@ -137,6 +137,8 @@ class EveryNode(unittest.TestCase):
             self.assertEqual(job.timeouts.attempt.seconds, 300)
             self.assertEqual(job.retry.retries, 3)
             same = node.jobs.GetJob(jobs_pb2.GetJobRequest(job=job.id), timeout=10)
+            self.assertEqual(same.health.state, same.health.HEALTHY)
+            same.ClearField("health")
             self.assertEqual(same, job)
             wanted = jobs_pb2.Job()
             wanted.CopyFrom(job)

@@ -84,8 +84,12 @@ import Units
     var byQueue: [Int32: Int] = [:]
     var taken: [RecordID: RecordID] = [:]
     func runs(_ live: LiveExecution, _ session: RecordID) -> Bool {
-      let definition = machine.jobs[version: machine.jobs.startingVersion(of: live.version)]
-        .definition
+      let version = machine.jobs[version: machine.jobs.startingVersion(of: live.version)]
+      let (definition, required) = (
+        version.definition, (version.movedTo ?? version.placement).required
+      )
+      guard required.isEmpty || required == "host = \(machine.session(session)?.hostLabel ?? "")"
+      else { return false }
       return machine.session(session)?.runs(
         queue: machine.queues[live.queue].name, module: definition.module,
         handler: definition.handler) ?? false
