@@ -164,7 +164,7 @@ enum Admission {
     let kind = kind(of: slot, in: machine)
     return machine.sessions.candidates(for: kind.requirements).contains { place in
       work += 1 + machine.sessions[place].handlers.count / 4
-      return !machine.sessions[place].isDraining && canRun(kind, at: place, in: machine)
+      return machine.sessions[place].takesWork && canRun(kind, at: place, in: machine)
         && permits(machine.access.rights(of: machine.sessions[place].principal), slot, in: machine)
     }
   }
@@ -176,7 +176,7 @@ enum Admission {
     var workers = Workers()
     for place in machine.sessions.candidates(for: kind.requirements) {
       let session = machine.sessions[place]
-      guard session.runs(kind, from: queue),
+      guard session.silentSince == nil, session.runs(kind, from: queue),
         kind.requirements?.gap(of: session, at: machine.version) == nil
       else { continue }
       if !session.calls(kind.runtime, module: kind.module, handler: kind.handler) {
@@ -201,6 +201,9 @@ extension SessionState {
   /// How many more executions its worker may start.
   @inline(__always)
   var room: Int { isDraining ? 0 : Int(capacity) - leases.count }
+
+  /// Whether its worker will ask for more work: it is neither draining nor silent.
+  var takesWork: Bool { !isDraining && silentSince == nil }
 
   /// Whether it runs any execution.
   var acceptsAll: Bool { queues.isEmpty && handlers.isEmpty }

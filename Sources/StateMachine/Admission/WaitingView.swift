@@ -109,7 +109,7 @@ extension Rendering {
       guard machine.jobs.kindName(current, live.queue, live.placement) != kind else { return unmet }
       return unmet + ". Its job has changed since: cancel this execution, and run the job again"
     }
-    if machine.sessions.sessions.isEmpty {
+    if machine.sessions.sessions.allSatisfy({ $0.silentSince != nil }) {
       return "no worker is connected: start one with clusterd --workers 4, or clusterd worker"
     }
     let version = machine.jobs[version: machine.jobs.startingVersion(of: live.version)]

@@ -68,7 +68,7 @@ extension StateMachine {
       hosts[name] = host
     }
     for place in sessions.candidates(for: kind.requirements) {
-      add(sessions[place], isAway: sessions[place].isDraining)
+      add(sessions[place], isAway: !sessions[place].takesWork)
     }
     for session in flows.departed.sessions(leftAfter: time - target.hostAge) {
       add(session, isAway: true)

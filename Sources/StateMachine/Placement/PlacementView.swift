@@ -10,7 +10,7 @@ extension Rendering {
     var uninterested: Int?
     for place in machine.sessions.candidates(for: requirements) {
       let gap = requirements.gap(of: machine.sessions[place], at: machine.version)
-      guard gap != .labels else { continue }
+      guard gap != .labels, machine.sessions[place].silentSince == nil else { continue }
       if !machine.sessions[place].runs(kind, from: queue) {
         uninterested = uninterested ?? place
       } else if let gap {
@@ -68,7 +68,9 @@ extension Rendering {
 
   /// A few names, which show a misspelt one and whether hosts have their domains.
   private static func hosts(in machine: StateMachine) -> String {
-    let names = Set(machine.sessions.sessions.prefix(16).map(\.hostLabel)).sorted()
+    let names = Set(
+      machine.sessions.sessions.prefix(16).filter { $0.silentSince == nil }.map(\.hostLabel)
+    ).sorted()
     let join = "; 'clusterctl worker join-command' adds a host"
     guard !names.isEmpty else { return join }
     let isCut = names.count > 5 || machine.sessions.sessions.count > 16
