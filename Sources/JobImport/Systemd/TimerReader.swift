@@ -129,7 +129,9 @@ private struct TimerReader {
   private mutating func readProcess() throws {
     let descriptions = [service.value("Description"), timer.value("Description")].compactMap { $0 }
     let specifiers = Specifiers(service.name, owner: owner)
-    job.description = descriptions.first.map { (try? specifiers.literal($0)) ?? $0 } ?? ""
+    // Without a description, the subject of a mail would show the generated script.
+    job.description =
+      descriptions.first.map { (try? specifiers.literal($0)) ?? $0 } ?? service.name.full
     let restart = try RestartPolicy(of: &service)
     restart?.apply(to: &job)
     var script = try ServiceScript(service, owner: owner, restarts: restart != nil)

@@ -99,7 +99,9 @@ struct ImportRun {
     await advise(&report, on: cluster, hasRecords: hasRecords)
     for job in plan.gone where !flags.prune {
       let state = job.enabled == false ? "" : ", and still runs"
-      report.result.warn("the job \(job.name) is not in the files\(state); --prune deletes it")
+      report.result.warn(
+        "the job \(job.name) is not in the files\(state); --prune deletes it. If it comes from another "
+          + "file, import this one into a set of its own with --set NAME")
     }
   }
 
