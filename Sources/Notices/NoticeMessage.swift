@@ -41,6 +41,8 @@ public struct NoticeContent: Hashable, Sendable {
   /// Nil for UTC.
   public var zone: LocalZone?
   public var isReminder = false
+  /// For `didNotStart`: it is about scheduled runs, and an earlier run may well be in progress.
+  public var hasMissedRuns = false
   public var execution = ""
   /// The execution's error, or the reason for the notification in words.
   public var error = ""

@@ -218,6 +218,9 @@ extension ClusterService {
       status.warnings.append("the worker of \(status.node) takes no jobs: \(failure.withoutNUL)")
     }
     if let warning = node.adminWarning { status.warnings.append(warning) }
+    if node.readMachine({ !$0.noticeSettings.heartbeatError.isEmpty }) == true {
+      status.warnings.append("the heartbeat URL cannot be reached: 'clusterctl doctor' says why")
+    }
     if node.hasPendingWork {
       for worker in node.idleWorkers {
         let session = visibility?.showsSessions == false ? "" : " (\(worker.session))"

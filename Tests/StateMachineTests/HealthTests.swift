@@ -33,9 +33,12 @@ extension SingleNode {
   /// The kinds that were sent since the last call.
   fileprivate mutating func sent(to recipient: String = ops) -> [NotifyPolicy.Kind] {
     idle(for: .milliseconds(1))
-    guard let message = sealMessage(for: recipient) else { return [] }
-    settleMessage(message)
-    return message.notices.map(\.kind)
+    var kinds: [NotifyPolicy.Kind] = []
+    while let message = sealMessage(for: recipient) {
+      settleMessage(message)
+      kinds += message.notices.map(\.kind)
+    }
+    return kinds
   }
 
   fileprivate mutating func change(_ mask: String, _ edit: (inout Job) -> Void) {
@@ -149,6 +152,9 @@ extension SingleNode {
     node.propose(.sessionLost, command.encoded())
     try node.continueReloaded()
     #expect(node.health().reason == .workerLost && node.health().host == "w")
+    _ = node.job("other")
+    _ = node.enqueue("other")
+    #expect(node.health(of: "other").reason == .noWorker)
     if returns { node.send(.endSilence, Empty(), session: session) }
     node.idle(for: .seconds(31))
     #expect(node.sent() == (returns ? [] : [.workerLost]))
@@ -168,6 +174,27 @@ extension SingleNode {
     #expect(node.health(of: "flow").reason == .noWorker && node.health(of: "flow").step == "step")
     node.idle(for: .minutes(16))
     #expect(node.listedNotices().map(\.job) == ["flow"])
+  }
+
+  @Test func flowReportsTheApprovalAndTheFailureOfItsStep() throws {
+    var node = SingleNode.notifying()
+    _ = node.job("step") {
+      ($0.retry, $0.approval) = (RetryPolicy(retries: 0), Approval(by: .operator))
+    }
+    _ = node.job("flow") {
+      ($0.handler, $0.steps) = ("", [FlowStep(name: "step")])
+      $0.notify = NotifyPolicy(to: [SingleNode.ops])
+    }
+    _ = node.enqueue("flow")
+    node.tick(after: .seconds(1))
+    let step = try #require(node.listedNotices().first).execution
+    #expect(node.sent() == [.approvalWanted])
+    node.send(.approveExecution, ApproveExecutionRequest(execution: step))
+    node.fail(try #require(node.startAll().first))
+    try node.continueReloaded()
+    let notice = try #require(node.listedNotices().last)
+    #expect(notice.job == "flow" && notice.execution == step && notice.attempt == 1)
+    #expect(node.health(of: "flow").message == "The last run failed in the step 'step' on w: no.")
   }
 
   @Test(arguments: ["job", "address", "subscription"])

@@ -45,7 +45,8 @@ extension NoticeContent {
     if kind == .test { return "Test notification" }
     let place = host.isEmpty ? "" : " on \(PlainText.line(host, maxBytes: Self.maxNameBytes))"
     let name = PlainText.line(job, maxBytes: Self.maxNameBytes)
-    let words = kind == .output && isFailure ? "failed and \(kind.words)" : kind.words
+    let event = hasMissedRuns ? "missed scheduled runs" : kind.words
+    let words = kind == .output && isFailure ? "failed and \(event)" : event
     return "\(isReminder ? "Reminder: " : "")\(name) \(words)\(place)"
   }
 

@@ -49,7 +49,7 @@ extension NoticeContent {
     isShortened: Bool
   ) {
     var notice = notice
-    if isShortened { notice.error = "" }
+    notice.error = isShortened ? "" : JobHealth.readable(error: notice.error)
     // The error has a row of its own, so only the reason for a wait is the cause in the health's message.
     let waitReason = detail?.waitReason ?? ""
     let name = notice.job
@@ -59,6 +59,10 @@ extension NoticeContent {
       kind: notice.contentKind, job: notice.job.isEmpty ? "(other jobs)" : notice.job,
       time: notice.time ?? .epoch)
     (execution, host, isReminder) = (notice.execution, notice.host, notice.reminder)
+    hasMissedRuns = notice.health?.reason == .runsSkipped
+    if notice.reminder, let since = notice.health?.sinceTime {
+      notes.append("The problem began at \(Instant(seconds: since.seconds)).")
+    }
     let health = notice.health?.message ?? ""
     if notice.kind == .failed || health.isEmpty {
       error = [notice.sentence, waitReason].filter { !$0.isEmpty }.joined(separator: "; ")

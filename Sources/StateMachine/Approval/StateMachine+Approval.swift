@@ -14,6 +14,7 @@ extension StateMachine {
     live.options.approval = state
     live.blocks.insert(.approval)
     report(JobNotice(kind: .approvalWanted), live.job, live, ending: [], &output)
+    notifyFlow(ofApproval: live, &output)
     // Its listeners must not start in the middle of a creation.
     noticeState.events.append(approvalEvent("execution.approval_wanted", live, by: requester))
   }

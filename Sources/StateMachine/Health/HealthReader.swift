@@ -75,7 +75,8 @@ extension Rendering {
     guard let problem else { return JobHealth(state: .healthy) }
     var health = problem.message
     if problem.reason == .lastRunFailed {
-      health.cause = machine.noticeState.watches[machine.jobs[job: job].id].failure?.error ?? ""
+      let failure = machine.noticeState.watches[machine.jobs[job: job].id].failure
+      health.cause = JobHealth.readable(error: failure?.error ?? "")
     } else if let slot = machine.executions.slot(of: problem.execution),
       machine.executions[slot].phase == .waiting,
       visibility.shows(job: machine.jobs[job: machine.executions[slot].job].id)

@@ -11,6 +11,19 @@ extension JobHealth {
     nextStep = next
   }
 
+  /// Puts into words the codes that apply stores in place of a worker's error.
+  public static func readable(error: String) -> String {
+    let words = error.split(separator: " ").map(String.init)
+    let parts = words.dropFirst().joined(separator: ", ")
+    switch words.first {
+    case FlowReason.childFailed?, FlowReason.stopped?:
+      return "these parts did not complete: \(parts)"
+    case FlowReason.noHosts?: return "too few hosts have a worker that can run it"
+    case "ABANDONED"?: return "an operator abandoned the attempt"
+    default: return error
+    }
+  }
+
   private func sentences(job: String) -> (what: String, next: String) {
     let run = step.isEmpty ? "A run" : "The step '\(step)'"
     let place = host.isEmpty ? "" : " on \(host)"
@@ -28,10 +41,14 @@ extension JobHealth {
       }
       let end =
         detail == "TIMEOUT" ? "timed out" : detail == "ATTEMPT_LOST" ? "lost its worker" : "failed"
+      // A run without a host has had no attempt: it is a parent whose parts could not run.
+      let look =
+        host.isEmpty
+        ? "Look at it with 'clusterctl execution get"
+        : "Read its log with 'clusterctl execution logs"
       return (
-        "\(runs) \(end)\(place)",
-        "Read its log with 'clusterctl execution logs \(execution)', fix the cause, and run it "
-          + "again with 'clusterctl job run \(job)'."
+        "\(runs) \(end)\(step.isEmpty ? "" : " in the step '\(step)'")\(place)",
+        "\(look) \(execution)', fix the cause, and run it again with 'clusterctl job run \(job)'."
       )
     case .runningTooLong:
       let cancel = "If it hangs, cancel it with 'clusterctl execution cancel \(execution)'."
@@ -49,10 +66,11 @@ extension JobHealth {
           + "'clusterctl execution abandon \(execution)'."
       )
     case .noWorker:
+      let subject = step.isEmpty ? "the job" : "the step's own job"
       return (
         "\(run) is waiting, and no worker can take it",
-        "Start a worker that can run it, or move the job to another host with "
-          + "'clusterctl job update \(job) --on host=HOST'."
+        "Start a worker that can run it, or move \(subject) to another host with "
+          + "'clusterctl job update \(step.isEmpty ? job : "JOB") --on host=HOST'."
       )
     case .waitingTooLong:
       return (
@@ -81,8 +99,9 @@ extension JobHealth {
     let next =
       execution.isEmpty
       ? runNow + " If runs always take this long, schedule them less often."
-      : "Look at the run that is in the way with 'clusterctl execution get \(execution)'. If it "
-        + "hangs, cancel it with 'clusterctl execution cancel \(execution)'."
+      : "Look at the run that is in the way with 'clusterctl execution get \(execution)'. "
+        + (host.isEmpty ? "Resolve what it waits for, or" : "If it hangs,")
+        + " cancel it with 'clusterctl execution cancel \(execution)'."
     switch detail {
     case "MISSED":
       return ("\(runs) missed because the cluster was unavailable", runNow)

@@ -13,6 +13,9 @@ struct LastFailure: Hashable, Sendable {
   var host: String
   /// The run expired while somebody had stopped the job, which needs no notification.
   var isExcused = false
+  /// If the run was a flow or a fleet run: its first part that failed, which the other fields describe.
+  var part = RecordID.none
+  var step = ""
 
   init(_ ended: FinishedExecution, attempt: UInt16, host: String) {
     let isLost = ended.reason == "ATTEMPT_LOST" || ended.reason == "POISONED"
@@ -20,6 +23,7 @@ struct LastFailure: Hashable, Sendable {
     error = ended.last.error.prefix(bytes: LastFailure.maxErrorBytes)
     if case .resultTooLarge? = ended.last.fault { error = "RESULT_TOO_LARGE" }
     if case .logTooLarge? = ended.last.fault { error = "OUTPUT_LIMIT" }
+    if case .abandoned? = ended.last.fault { error = "ABANDONED" }
     exitCode = ended.last.exitCode
     self.attempt = attempt
     self.host = host
@@ -29,7 +33,7 @@ struct LastFailure: Hashable, Sendable {
     (reason, error, host) = (record.text(), record.text(), record.text())
     exitCode = Int32(truncatingIfNeeded: record.signed())
     attempt = UInt16(truncatingIfNeeded: record.number())
-    isExcused = record.flag()
+    (isExcused, part, step) = (record.flag(), record.id(), record.text())
   }
 
   func write(to record: inout RecordWriter) {
@@ -37,12 +41,20 @@ struct LastFailure: Hashable, Sendable {
     record.signed(Int64(exitCode))
     record.number(UInt64(attempt))
     record.flag(isExcused)
+    record.id(part)
+    record.text(step)
   }
 
   func describe(in notice: inout JobNotice) {
     (notice.reason, notice.error, notice.exitCode) = (reason, error, exitCode)
     (notice.attempt, notice.host) = (UInt32(attempt), host)
   }
+}
+
+/// The first failure below a parent that has not ended yet.
+struct FailedPart: Hashable, Sendable {
+  var parent: RecordID
+  var failure: LastFailure
 }
 
 /// The scheduled runs that one schedule has missed in a row. When a run ends, only those that were missed

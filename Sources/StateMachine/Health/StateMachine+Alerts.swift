@@ -129,19 +129,20 @@ extension StateMachine {
     let (job, policy) = (execution.job, notifyPolicy(of: execution.job))
     var watch = noticeState.watches[ended.job]
     // Most executions leave here.
-    guard ended.state.isFailure || policy != nil || watch.failure != nil || !watch.misses.isEmpty
+    guard
+      ended.state.isFailure || policy != nil || watch.failure != nil || !watch.misses.isEmpty
+        || watch.failedPart != nil
     else { return }
+    let failure = ended.state.isFailure ? failure(of: execution, ended, watch.failedPart) : nil
+    if watch.failedPart?.parent == execution.id { watch.failedPart = nil }
     if !execution.options.isHostRun {
-      if ended.state == .completed { watch.failure = nil }
-      if ended.state.isFailure {
-        watch.failure = LastFailure(ended, attempt: execution.attempt, host: host(of: ended.last))
-        watch.failure?.isExcused = ended.state == .expired && isStopped(job, in: execution.queue)
-      }
+      if ended.state != .cancelled { watch.failure = failure }
       if ended.state != .cancelled, ended.state != .expired {
         forgetMissedRuns(after: execution, in: &watch)
       }
-      noticeState.watches.set(watch, of: ended.job, &output)
     }
+    noticeState.watches.set(watch, of: ended.job, &output)
+    if let failure { noteFailedPart(execution, failure, &output) }
     guard let policy else { return }
     let notified = watch.notified
     if !execution.options.isHostRun {
@@ -158,6 +159,52 @@ extension StateMachine {
       $0.kind == .failed && !notified.contains($0)
     }
     sendOutput(of: execution, ended, policy, except: informed.map(\.recipient), &output)
+  }
+
+  /// A parent has no log or error of its own, so it takes those of its first part that failed.
+  private func failure(of execution: LiveExecution, _ ended: FinishedExecution, _ part: FailedPart?)
+    -> LastFailure
+  {
+    if let part, part.parent == execution.id, ended.state == .failed, ended.last.number == 0 {
+      return part.failure
+    }
+    var failure = LastFailure(ended, attempt: execution.attempt, host: host(of: ended.last))
+    failure.isExcused = ended.state == .expired && isStopped(execution.job, in: execution.queue)
+    return failure
+  }
+
+  private mutating func noteFailedPart(
+    _ execution: LiveExecution, _ failure: LastFailure, _ output: inout ApplyOutput
+  ) {
+    guard failure.attempt > 0, let options = execution.options.flow,
+      let parent = executions.slot(of: options.parent)
+    else { return }
+    let job = jobs[job: executions[parent].job].id
+    var (watch, failure) = (noticeState.watches[job], failure)
+    guard watch.failedPart?.parent != options.parent else { return }
+    if failure.part == .none { failure.part = execution.id }
+    if !options.step.isEmpty { failure.step = options.step }
+    watch.failedPart = FailedPart(parent: options.parent, failure: failure)
+    noticeState.watches.set(watch, of: job, &output)
+  }
+
+  /// The recipients of a flow are asked to approve its steps too, since the flow cannot go on without
+  /// that.
+  mutating func notifyFlow(ofApproval step: LiveExecution, _ output: inout ApplyOutput) {
+    guard version >= .health, let parent = step.options.flow?.parent,
+      let top = flows[parent].flatMap({ executions.slot(of: $0.source.top) }),
+      let policy = notifyPolicy(of: executions[top].job)
+    else { return }
+    let informed = notifyPolicy(of: step.job).map {
+      recipients(of: step.job, $0) { $0.includes(.approvalWanted) }
+    }
+    var notice = JobNotice(kind: .approvalWanted)
+    address(&notice, from: executions[top].job, step)
+    for recipient in recipients(
+      of: executions[top].job, policy, wants: { $0.includes(.approvalWanted) })
+    where informed?.contains(recipient) != true {
+      noticeState.outboxes.add(notice, for: recipient, at: time, &output)
+    }
   }
 
   /// Ends the alerts whose problems are gone. Only a run that completes is announced as a recovery, but

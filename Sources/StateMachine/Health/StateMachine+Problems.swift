@@ -39,22 +39,26 @@ extension StateMachine {
     if let since = jobs[job: job].counts.figures.failingSince {
       let figures = jobs[job: job].counts.figures
       let lastState = figures.history.runs.last { $0.state.isFailure }?.state ?? .failed
+      let part = watch.failure?.part ?? .none
       found.append(
         JobProblem(
           reason: .lastRunFailed, since: since,
           grace: watch.failure?.isExcused == true ? nil : .zero,
-          execution: figures.lastFailure.execution, count: max(figures.history.failures, 1),
-          detail: watch.failure?.reason ?? lastState.name, host: watch.failure?.host ?? ""))
+          execution: part == .none ? figures.lastFailure.execution : part,
+          count: max(figures.history.failures, 1),
+          detail: watch.failure?.reason ?? lastState.name, step: watch.failure?.step ?? "",
+          host: watch.failure?.host ?? ""))
     }
     for misses in watch.misses where misses.isOverdue && isInService(job) {
       guard let place = schedules.place(of: misses.schedule), schedules[place].isActive else {
         continue
       }
       let blocking = misses.isRecentlyOverdue ? occupant(of: place)?.id : nil
+      let session = blocking.flatMap(executions.slot(of:)).map { executions[$0].session }
       found.append(
         JobProblem(
           reason: .runsSkipped, since: misses.since, execution: blocking ?? .none,
-          count: misses.count, detail: misses.cause.name))
+          count: misses.count, detail: misses.cause.name, host: host(ofSession: session ?? .none)))
     }
     if let limit = ownNotifyPolicy(of: job)?.successWithin,
       let since = successExpectedSince(of: job, within: limit, at: now)

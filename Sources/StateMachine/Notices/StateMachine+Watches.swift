@@ -42,7 +42,8 @@ extension StateMachine {
     var watch = noticeState.watches[id]
     guard let policy = notifyPolicy(of: job) else {
       // The job's health is still shown, though nobody is notified.
-      var kept = JobWatch(failure: watch.failure, misses: watch.misses)
+      var kept = JobWatch(
+        failure: watch.failure, misses: watch.misses, failedPart: watch.failedPart)
       if version >= .health, jobs[job: job].live > 0 {
         kept.enabled = isResumed ? time : watch.enabled
       }

@@ -27,6 +27,7 @@ struct JobWatch: Hashable, Sendable {
   var lastNotified = Instant.epoch
   var failure: LastFailure?
   var misses: [MissedRuns] = []
+  var failedPart: FailedPart?
 
   /// Ends an alert, so that its problem is announced again if it returns.
   mutating func lapse(_ kind: NotifyPolicy.Kind) {
@@ -52,6 +53,8 @@ struct JobWatch: Hashable, Sendable {
     failure?.write(to: &record)
     record.number(misses.count)
     for item in misses { item.write(to: &record) }
+    record.id(failedPart?.parent ?? .none)
+    failedPart?.failure.write(to: &record)
     return record.bytes
   }
 
@@ -67,6 +70,10 @@ struct JobWatch: Hashable, Sendable {
     (watch.lapsed, watch.lastNotified) = (kinds(record.numbers()), record.time())
     if record.flag() { watch.failure = LastFailure(from: &record) }
     watch.misses = (0..<record.items()).map { _ in MissedRuns(from: &record) }
+    let parent = record.id()
+    if parent != .none {
+      watch.failedPart = FailedPart(parent: parent, failure: LastFailure(from: &record))
+    }
     return watch
   }
 }

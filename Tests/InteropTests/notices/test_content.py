@@ -45,10 +45,10 @@ class Content(NoticeCase):
         self.addCleanup(self.ctl, "job delete hung --yes --live cancel")
         eventually("a reminder", lambda: len(self.mail.mails) > 1, 60)
         first, second = self.mail.mails[:2]
-        self.assertRegex(first.subject, r"^\[carillon\] hung did not start.*: sleep 600$")
+        self.assertRegex(first.subject, r"^\[carillon\] hung missed scheduled runs.*: sleep 600$")
         self.assertRegex(first.text, r"Detail: .*skipped because an earlier run had not finished")
         self.assertRegex(first.text, r"Next step: .*clusterctl execution cancel")
-        self.assertIn("Reminder: hung did not start", second.subject)
+        self.assertIn("Reminder: hung missed scheduled runs", second.subject)
 
     def test_root_gets_a_domain_and_no_secret(self):
         self.ctl("secret set dump/key", given="opensesame")
