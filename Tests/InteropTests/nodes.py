@@ -181,7 +181,10 @@ class Process:
         """Returns the state of the process and the end of its log, for an error message."""
         status = self._popen.poll() if self._popen else "not started"
         heading = f"== {self.name} ({'running' if status is None else f'status: {status}'})"
-        return "\n".join([heading, *self.output().splitlines()[-15:]])
+        lines = self.output().splitlines()
+        # The report of a crash ends with registers and images, and has the backtrace at its beginning.
+        crash = next((i for i, line in enumerate(lines) if "*** Program crashed" in line), None)
+        return "\n".join([heading, *(lines[-15:] if crash is None else lines[crash : crash + 60])])
 
     def wait_until(self, what: str, probe: Callable[[], T | None], seconds: float = 30) -> T:
         """Like `eventually`, but fails at once if the process exits, and shows its log."""
