@@ -231,7 +231,8 @@ for kit in "${kits[@]}"; do
 done
 step_kit() {
   local kit=../shared/released/$1
-  tests own_network env CORRECTED=Tests/ReleaseTests/corrected "$kit/check" $bin
+  tests own_network env CORRECTED=Tests/ReleaseTests/corrected PYTHON="$PWD/Tests/ReleaseTests/python" \
+    "$kit/check" $bin
   tests own_network "$kit/rolling" $bin
 }
 
