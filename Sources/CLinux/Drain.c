@@ -38,7 +38,7 @@ void carillon_drain(const char *title) {
   sigprocmask(SIG_BLOCK, &children, NULL);
   struct pollfd set[] = {
       {1, POLLIN, 0}, {2, POLLIN, 0}, {signalfd(-1, &children, SFD_NONBLOCK), POLLIN, 0}};
-  // This tells the supervisor that its own end no longer harms the processes.
+  // Closing this tells the supervisor that it can exit without harming the kept processes.
   close(0);
 
   static char discarded[65536];
@@ -46,7 +46,7 @@ void carillon_drain(const char *title) {
     pid_t reaped;
     while ((reaped = waitpid(-1, NULL, WNOHANG | __WALL)) > 0) {
     }
-    // A process that is no descendant may have been given a stream, so the pipes count by themselves.
+    // An unrelated process may hold one of the pipes, so wait for both the children and the pipes.
     if (reaped < 0 && errno == ECHILD && set[0].fd < 0 && set[1].fd < 0) _exit(0);
     if (poll(set, 3, set[2].fd < 0 ? 1000 : -1) <= 0) continue;
     for (int i = 0; i < 3; i++) {

@@ -3,7 +3,7 @@ import Units
 
 /// A value of a job or a schedule that a repeated import compares and updates.
 struct ImportField<Subject>: Sendable {
-  /// What it means if the import has no value for the field.
+  /// How a field is treated if the import has no value for it.
   enum Absence {
     /// The job must not have one either.
     case removes

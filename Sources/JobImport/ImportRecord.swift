@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What an import remembers in `Job.import_record`: which line the job came from, and a hash of each
+/// The contents of `Job.import_record`: the line that the job came from, and a hash of each
 /// value that the import had for it. Hashes keep the record small, and keep a password out of it.
 struct ImportRecord: Equatable {
   /// The entries that describe the job's source. All others are hashes of values, by their paths.

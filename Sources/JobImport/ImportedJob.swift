@@ -28,7 +28,7 @@ public struct ImportedJob: Sendable {
   let line: Line?
   var recipients: RecipientSource
 
-  /// What only the line of a crontab has.
+  /// The details of a job that comes from a crontab line.
   struct Line: Sendable {
     /// The file's name, without its folder.
     var file: String

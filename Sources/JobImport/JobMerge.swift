@@ -23,7 +23,7 @@ public struct JobMerge: Sendable {
     }
 
     public var field: String
-    /// What the job had, and what the import has. Empty stands for no value.
+    /// The job's current value and the imported value. An empty string means that there is no value.
     public var current: String
     public var imported: String
     public var outcome: Outcome

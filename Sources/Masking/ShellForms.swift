@@ -2,7 +2,7 @@ import Units
 
 /// The ways in which shells quote a value in traces, in lists of variables, and for `printf %q`.
 enum ShellForms {
-  /// What bash's `printf %q` escapes wherever it occurs.
+  /// The characters that bash's `printf %q` escapes wherever they occur.
   private static let special = Set(#" !"$&'()*,;<>?[\]^`{|}"#.utf8)
   private static let specialInDoubleQuotes = Set(#""$\`"#.utf8)
   private static let controlLetters = Dictionary(

@@ -9,7 +9,7 @@ public enum NoticeDestination: Hashable, Sendable {
   case slack(url: String, options: WebhookOptions = WebhookOptions())
 }
 
-/// What a channel changes in the requests to its webhook.
+/// A channel's options for the requests to its webhook, such as headers.
 public struct WebhookOptions: Hashable, Sendable {
   public var headers: [Label] = []
   /// Headers whose values come from secrets.

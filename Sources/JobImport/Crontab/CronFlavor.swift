@@ -41,7 +41,7 @@ public enum CronFlavor: String, Sendable, CaseIterable {
     }
   }
 
-  /// What a command gets unless the crontab sets `PATH`.
+  /// The `PATH` of a command whose crontab does not set one.
   var path: String {
     switch self {
     case .debian: "/usr/bin:/bin"

@@ -1,4 +1,4 @@
-/// What has to hold before a service starts (systemd.unit(5)).
+/// The conditions and assertions that are tested before a service starts (systemd.unit(5)).
 extension ServiceScript {
   /// A host whose worker is connected has passed these.
   private static let bootTargets = Set(

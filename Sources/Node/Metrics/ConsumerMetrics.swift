@@ -7,7 +7,7 @@ import Units
 struct ConsumerMetrics {
   private let count: Int
   private var series: [ConsumerFigures]
-  /// Those that share the last series.
+  /// The remaining consumers, which are reported together in the last series.
   private let others: ArraySlice<ConsumerFigures>
 
   /// - Parameter consumers: the oldest first.

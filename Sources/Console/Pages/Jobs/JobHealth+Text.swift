@@ -15,7 +15,7 @@ extension JobHealth {
     .explanation(.line(.excerpt(message, bytes: 400), details), nextStep: nextStep)
   }
 
-  /// What a failed execution adds to the message. Failures from before release 0.4.0 have no `cause`.
+  /// Details from the failed execution, shown with the message. Failures before 0.4.0 have no `cause`.
   func details(of execution: Execution?) -> HTML {
     guard state == .failing, var execution else { return "" }
     if !cause.isEmpty { execution.error = "" }

@@ -11,7 +11,7 @@ struct ImportApplier {
   private static let (maxBatchJobs, maxBatchBytes) = (500, 1 << 20)
   private static let maxCallsAtOnce = 64
 
-  /// What an import has to write.
+  /// The changes that an import has to write to the cluster.
   struct Plan {
     /// One for each job of the import.
     var merges: [JobMerge]
