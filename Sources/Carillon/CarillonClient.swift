@@ -13,7 +13,7 @@ import Units
 /// Calls throw `CarillonError`, or `CancellationError` if their task is cancelled.
 public final class CarillonClient: Sendable {
   let base: Client
-  let timeout: Timeout
+  let timeout: TimeSpan
   let logger: Logger
   private let endpoints: String
   private let hasWarned = Atomic(false)
@@ -26,7 +26,7 @@ public final class CarillonClient: Sendable {
   {
     let (addresses, resolved) = try options.resolve(endpoints)
     self.endpoints = addresses.map(\.description).joined(separator: ", ")
-    timeout = Timeout(options.timeout)
+    timeout = TimeSpan(options.timeout)
     logger = options.logger
     base = try await Client.connect(
       to: addresses, options: resolved, on: MultiThreadedEventLoopGroup.singleton.next())

@@ -91,13 +91,13 @@ public struct CarillonWorker: Sendable {
     let signals =
       stopsAtSignals
       ? StopSignals(on: eventLoop) {
-        worker.value?.drain(within: $0 == 1 ? Timeout(drainTime) : .zero)
+        worker.value?.drain(within: $0 == 1 ? TimeSpan(drainTime) : .zero)
       } : nil
     defer { signals?.close() }
     let refusal = try await withTaskCancellationHandler {
       try await finished.futureResult.get()
     } onCancel: {
-      eventLoop.execute { worker.value?.drain(within: Timeout(drainTime)) }
+      eventLoop.execute { worker.value?.drain(within: TimeSpan(drainTime)) }
     }
     await client.close()
     if let refusal { throw CarillonError(refusal) }

@@ -59,7 +59,7 @@ public struct ConnectionOptions: Sendable {
   }
 }
 
-extension Timeout {
+extension TimeSpan {
   /// From zero to a century.
   init(_ duration: Duration) {
     let (seconds, attoseconds) = min(max(duration, .zero), .seconds(3_155_760_000)).components

@@ -139,7 +139,7 @@ struct Authority: Sendable {
     let certificate = try Certificate(
       version: .v3, serialNumber: Certificate.SerialNumber(bytes: number), publicKey: key,
       // The clock of another machine may be behind.
-      notValidBefore: date(now - Timeout.hours(1)), notValidAfter: date(end), issuer: issuer,
+      notValidBefore: date(now - TimeSpan.hours(1)), notValidAfter: date(end), issuer: issuer,
       subject: subject, extensions: extensions, issuerPrivateKey: issuerKey)
     return try ParsedCertificate(der: certificate.serializeAsPEM().derBytes)
   }

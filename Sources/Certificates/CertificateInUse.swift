@@ -29,7 +29,7 @@ public struct CertificateInUse: Hashable, Sendable {
   public var start: Instant
   public var end: Instant
 
-  private static let day = Timeout.hours(24)
+  private static let day = TimeSpan.hours(24)
 
   public init(_ use: Use, subject: String, start: Instant, end: Instant) {
     self.use = use

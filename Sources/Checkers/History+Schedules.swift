@@ -11,13 +11,13 @@ extension History {
     public var uncertain: Set<Instant>
     /// How long after its due time an execution may be created at the latest; during an outage,
     /// this counts from the end of the outage.
-    public var lateness: Timeout
+    public var lateness: TimeSpan
     /// Outages, in increasing order. Due times in an outage may be decided late, be skipped, or be
     /// covered by one execution for several of them.
     public var outages: [ClosedRange<Instant>]
 
     public init(
-      name: String, due: [Instant], uncertain: Set<Instant> = [], lateness: Timeout,
+      name: String, due: [Instant], uncertain: Set<Instant> = [], lateness: TimeSpan,
       outages: [ClosedRange<Instant>] = []
     ) {
       self.name = name
@@ -29,7 +29,7 @@ extension History {
 
     /// The latest time at which a due time must be decided, and whether an outage postponed it.
     static func latest(
-      for due: Instant, lateness: Timeout, outages: [ClosedRange<Instant>]
+      for due: Instant, lateness: TimeSpan, outages: [ClosedRange<Instant>]
     ) -> (instant: Instant, wasOut: Bool) {
       var latest = due + lateness
       var wasOut = false

@@ -4,12 +4,12 @@ public import Units
 /// Options of one call.
 public struct CallOptions: Sendable {
   /// The time until the call must be over, including all attempts.
-  public var timeout = Timeout.seconds(10)
+  public var timeout = TimeSpan.seconds(10)
   /// Sent as `idempotency-key`. Repeating a write with the same key returns the first answer.
   public var idempotencyKey: String?
   /// Sent as `idempotency-ttl`: for how long the call may be repeated under its key. If it is nil, the
   /// cluster keeps the key for as long as its setting says, a day by default.
-  public var idempotencyTTL: Timeout?
+  public var idempotencyTTL: TimeSpan?
   /// Whether only the attempts of this call know the key.
   private var hasOneTimeKey = false
   /// Whether the call changes nothing and can therefore be sent twice.
@@ -32,7 +32,7 @@ public struct CallOptions: Sendable {
   }
 
   /// The life to ask for. An attempt may still wait at a node when its caller has given up.
-  var keyTTL: Timeout? {
+  var keyTTL: TimeSpan? {
     idempotencyTTL ?? (hasOneTimeKey && timeout < .hours(24) ? timeout + .minutes(2) : nil)
   }
 

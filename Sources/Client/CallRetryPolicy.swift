@@ -13,17 +13,17 @@ public struct CallRetryPolicy: Hashable, Sendable {
   public var attempts = 5
   /// A call that was certainly not processed is retried for at least this long, however many
   /// attempts it takes: while nodes restart, they refuse many attempts in a short time.
-  public var unprocessedRetryTime = Timeout.seconds(2)
+  public var unprocessedRetryTime = TimeSpan.seconds(2)
   /// The longest wait between two of those attempts.
-  public var unprocessedMaxBackoff = Timeout.milliseconds(200)
+  public var unprocessedMaxBackoff = TimeSpan.milliseconds(200)
   /// The wait before the second attempt. Each further wait is 1.6 times as long.
-  public var initialBackoff = Timeout.milliseconds(20)
-  public var maxBackoff = Timeout.seconds(2)
+  public var initialBackoff = TimeSpan.milliseconds(20)
+  public var maxBackoff = TimeSpan.seconds(2)
   /// Hedging: after this much silence, and a microsecond for each byte of the request, a call that
   /// can be repeated safely is also sent to another address. Further attempts follow, each after twice
   /// the time, while there are addresses. If the last call of the method was slow, the first wait is
   /// twice as long as that took, up to five seconds or a quarter of the timeout. Nil turns it off.
-  public var hedge: Timeout? = .milliseconds(150)
+  public var hedge: TimeSpan? = .milliseconds(150)
   /// Whether to wait and try again after RESOURCE_EXHAUSTED. A proxy leaves that to its caller.
   public var waitsForQuota = true
 
@@ -31,7 +31,7 @@ public struct CallRetryPolicy: Hashable, Sendable {
 
   /// When the first hedged attempt of a request begins. A large request takes long at a healthy node
   /// too, and its copies would only triple the cluster's work.
-  func hedgeDelay(requestBytes: Int) -> Timeout? {
+  func hedgeDelay(requestBytes: Int) -> TimeSpan? {
     hedge.map { $0 + .microseconds(Int64(requestBytes)) }
   }
 
@@ -41,7 +41,7 @@ public struct CallRetryPolicy: Hashable, Sendable {
     /// `ErrorInfo.reason`, if the server sent one.
     public var reason: Reason?
     /// `RetryInfo.retry_delay`.
-    public var retryAfter: Timeout?
+    public var retryAfter: TimeSpan?
     /// As in `GRPC.Reply`.
     public var wasNotProcessed: Bool
     public var isFromServer: Bool
@@ -49,7 +49,7 @@ public struct CallRetryPolicy: Hashable, Sendable {
     public var isOutcomeUnknown: Bool
 
     public init(
-      code: Status.Code, reason: Reason? = nil, retryAfter: Timeout? = nil,
+      code: Status.Code, reason: Reason? = nil, retryAfter: TimeSpan? = nil,
       wasNotProcessed: Bool = false, isFromServer: Bool = true, isOutcomeUnknown: Bool = false
     ) {
       self.code = code
@@ -64,9 +64,9 @@ public struct CallRetryPolicy: Hashable, Sendable {
   public enum Decision: Hashable, Sendable {
     case giveUp
     /// Retry at another address if there is one.
-    case nextAddress(after: Timeout)
+    case nextAddress(after: TimeSpan)
     /// Retry at the same address.
-    case sameAddress(after: Timeout)
+    case sameAddress(after: TimeSpan)
   }
 
   /// - Parameters:
@@ -76,7 +76,7 @@ public struct CallRetryPolicy: Hashable, Sendable {
   ///   - left: the time until the call's deadline.
   ///   - jitter: 0 to 1,000, drawn by the caller. It changes the back-off by up to ±20 %.
   public func decide(
-    _ outcome: Outcome, attempt: Int, elapsed: Timeout, isRepeatable: Bool, left: Timeout,
+    _ outcome: Outcome, attempt: Int, elapsed: TimeSpan, isRepeatable: Bool, left: TimeSpan,
     jitter: Int64
   ) -> Decision {
     let mayRetryUnprocessed =
@@ -115,10 +115,10 @@ public struct CallRetryPolicy: Hashable, Sendable {
     }
   }
 
-  private func backoff(_ attempt: Int, upTo longest: Timeout, jitter: Int64) -> Timeout {
+  private func backoff(_ attempt: Int, upTo longest: TimeSpan, jitter: Int64) -> TimeSpan {
     var span = initialBackoff.microseconds
     for _ in 1..<max(attempt, 1) where span < longest.microseconds { span = span * 8 / 5 }
     span = min(span, longest.microseconds)
-    return Timeout(microseconds: span * (800 + min(max(jitter, 0), 1_000) * 2 / 5) / 1_000)
+    return TimeSpan(microseconds: span * (800 + min(max(jitter, 0), 1_000) * 2 / 5) / 1_000)
   }
 }

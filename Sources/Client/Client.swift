@@ -73,7 +73,7 @@ public struct Client: Sendable {
   ///   error.
   public func follow(
     _ cursor: some StreamCursor, _ options: CallOptions = CallOptions(),
-    patience: Timeout = .seconds(30)
+    patience: TimeSpan = .seconds(30)
   ) -> ResumingStream {
     ResumingStream(cursor, options, patience: patience, channel: channel, eventLoop: eventLoop)
   }

@@ -21,9 +21,9 @@ public final class ClusterChannel {
   var slowMethods = SlowMethods()
 
   /// Keeps reconnects frequent: calls wait only a little longer than this for a node that returns.
-  static let longestBackoff = Timeout.seconds(1)
+  static let longestBackoff = TimeSpan.seconds(1)
   /// Longer, because a learnt address may not be reachable from here.
-  static let longestLearntBackoff = Timeout.seconds(30)
+  static let longestLearntBackoff = TimeSpan.seconds(30)
 
   /// The most addresses, including those learnt from trailers.
   static let mostAddresses = 64

@@ -42,5 +42,5 @@ extension NoticeSettings {
 
   /// A deadline for TestNotice that outlasts the leader's wait for a slot and its try, so that the
   /// caller learns the reason.
-  public var testTimeout: Timeout { (timeout ?? .seconds(30)) * 2 + .seconds(10) }
+  public var testTimeout: TimeSpan { (timeout ?? .seconds(30)) * 2 + .seconds(10) }
 }

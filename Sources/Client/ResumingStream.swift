@@ -21,7 +21,7 @@ public final class ResumingStream: Sendable {
   private let state: NIOLoopBoundBox<StreamAttempts?>
 
   init(
-    _ cursor: some StreamCursor, _ options: CallOptions, patience: Timeout, channel: SharedChannel,
+    _ cursor: some StreamCursor, _ options: CallOptions, patience: TimeSpan, channel: SharedChannel,
     eventLoop: any EventLoop
   ) {
     let state = NIOLoopBoundBox<StreamAttempts?>.makeEmptyBox(eventLoop: eventLoop)
@@ -40,7 +40,7 @@ public final class ResumingStream: Sendable {
 
   /// Waits for responses and returns all that have arrived: none if `wait` passes first, nil after the
   /// last one. One task at a time may call it; cancelling that task ends the stream.
-  public func next(within wait: Timeout? = nil) async throws(CallError) -> [Item]? {
+  public func next(within wait: TimeSpan? = nil) async throws(CallError) -> [Item]? {
     let state = state
     let result: StreamAttempts.Batch = await withTaskCancellationHandler {
       await withCheckedContinuation { continuation in
@@ -67,11 +67,11 @@ private final class StreamAttempts {
   private static let mostBuffered = 64 << 10
   private static let pause = TimeAmount.milliseconds(100)
   /// An attempt that lasted this long had reached a working node, even if it brought no response.
-  private static let healthyAge = Timeout.seconds(10)
+  private static let healthyAge = TimeSpan.seconds(10)
 
   private var cursor: any StreamCursor
   private let options: CallOptions
-  private let patience: Timeout
+  private let patience: TimeSpan
   private let channel: SharedChannel
   private var call: ClientCall?
   private var items: [ResumingStream.Item] = []
@@ -83,7 +83,7 @@ private final class StreamAttempts {
   private var retryTimer: Scheduled<Void>?
 
   init(
-    _ cursor: any StreamCursor, _ options: CallOptions, patience: Timeout, channel: SharedChannel
+    _ cursor: any StreamCursor, _ options: CallOptions, patience: TimeSpan, channel: SharedChannel
   ) {
     self.cursor = cursor
     self.options = options
@@ -105,7 +105,7 @@ private final class StreamAttempts {
     call.halfClose()
   }
 
-  func read(within wait: Timeout?, _ continuation: CheckedContinuation<Batch, Never>) {
+  func read(within wait: TimeSpan?, _ continuation: CheckedContinuation<Batch, Never>) {
     precondition(reader == nil, "one task at a time reads a stream")
     reader = continuation
     guard items.isEmpty, end == nil else { return deliver() }

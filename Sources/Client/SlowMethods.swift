@@ -4,13 +4,13 @@ internal import Units
 /// lost, and copies of the next call would multiply the work that makes it slow.
 struct SlowMethods {
   /// Shorter calls are not kept, so that a fast client looks nothing up.
-  static let slow = Timeout.milliseconds(50)
+  static let slow = TimeSpan.milliseconds(50)
   /// Bounds the wait after a call that was meant to take long, such as a poll.
-  static let longestWait = Timeout.seconds(5)
+  static let longestWait = TimeSpan.seconds(5)
 
-  private var durations: [String: Timeout] = [:]
+  private var durations: [String: TimeSpan] = [:]
 
-  mutating func answered(_ path: String, after duration: Timeout) {
+  mutating func answered(_ path: String, after duration: TimeSpan) {
     if duration >= SlowMethods.slow {
       durations[path] = duration
     } else if !durations.isEmpty {
@@ -20,7 +20,7 @@ struct SlowMethods {
 
   /// For how long no answer is no reason to ask another node. It leaves time for two hedges within
   /// the call's `timeout`, or a client could stay with a silent node.
-  func usualWait(_ path: String, of timeout: Timeout) -> Timeout {
+  func usualWait(_ path: String, of timeout: TimeSpan) -> TimeSpan {
     guard let duration = durations[path] else { return .zero }
     return min(duration * 2, SlowMethods.longestWait, .microseconds(timeout.microseconds / 4))
   }

@@ -5,7 +5,7 @@ internal import Units
 struct TLSRefusals {
   /// How long a silent server has to stay silent until it counts as one of plain text. A node that
   /// stops does so for less: then nobody listens at its address.
-  static let silence = Timeout.milliseconds(200)
+  static let silence = TimeSpan.milliseconds(200)
 
   private var addresses: [Int: (since: Monotonic, isSilent: Bool)] = [:]
 

@@ -66,7 +66,7 @@ public final class UnaryCall {
   /// Sends the call to further addresses while the earlier ones are silent, each after twice the
   /// previous wait. One hedge may not be enough: the first node may have no leader, and the second
   /// may be in the same partition.
-  private func scheduleHedge(after span: Timeout) {
+  private func scheduleHedge(after span: TimeSpan) {
     guard attempts < mostHedged, span < deadline - channel.turn.now else { return }
     timer = channel.turn.eventLoop.assumeIsolated().scheduleTask(
       in: .microseconds(span.microseconds)
@@ -128,7 +128,7 @@ public final class UnaryCall {
     }
   }
 
-  private func retry(at place: Int, after wait: Timeout) {
+  private func retry(at place: Int, after wait: TimeSpan) {
     timer?.cancel()
     timer = channel.turn.eventLoop.assumeIsolated().scheduleTask(
       in: .microseconds(wait.microseconds)

@@ -68,7 +68,7 @@ struct GlobalOptions: ParsableArguments {
   var timeoutText: String { timeout ?? "10s" }
 
   /// The longest time for one call.
-  func callTimeout() throws(Problem) -> Timeout {
+  func callTimeout() throws(Problem) -> TimeSpan {
     guard let timeout = SpanText.parse(timeoutText), timeout > .zero else {
       throw Problem(
         "'\(timeoutText)' is no time span", hint: "write a number and ms, s, m or h: 10s",

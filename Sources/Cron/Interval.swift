@@ -32,7 +32,7 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
   ]
 
   /// A fixed span of whole seconds, at least one; nil for any other span.
-  public init?(every span: Timeout) {
+  public init?(every span: TimeSpan) {
     guard span.microseconds > 0, span.microseconds % 1_000_000 == 0,
       span.microseconds / 1_000_000 <= Interval.longest
     else { return nil }

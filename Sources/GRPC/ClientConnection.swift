@@ -43,11 +43,11 @@ public final class ClientConnection {
   public private(set) var hasReachedPeer = false
   /// The server does not speak TLS. The attempt that is under way, and only that, is in plain text.
   private var isInPlaintext = false
-  private var backoff: Timeout
+  private var backoff: TimeSpan
   /// `backoff` before the present connection was ready.
-  private var earlierBackoff = Timeout.zero
+  private var earlierBackoff = TimeSpan.zero
   /// The keepalive interval of the next connection, doubled by each `too_many_pings`.
-  private(set) var keepalive: Timeout
+  private(set) var keepalive: TimeSpan
   /// All calls that have not ended; a stream's `place` is its index.
   private var calls: [ClientStream] = []
   /// Calls that wait for a connection, oldest first; ended ones are skipped.
@@ -274,7 +274,7 @@ public final class ClientConnection {
     backoff = min(.microseconds(backoff.microseconds * 8 / 5), options.maxBackoff)
   }
 
-  private func jittered(_ span: Timeout) -> Timeout {
+  private func jittered(_ span: TimeSpan) -> TimeSpan {
     let fifth = span.microseconds / 5
     return .microseconds(span.microseconds + Int64.random(in: -fifth...fifth))
   }

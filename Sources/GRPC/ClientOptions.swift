@@ -11,17 +11,17 @@ public struct ClientOptions: Sendable {
   /// Most calls that wait for a connection; further ones end with UNAVAILABLE at once.
   public var maxWaiting = 10_000
   /// An attempt to connect, including the handshake, fails after this time.
-  public var connectTimeout = Timeout.seconds(5)
+  public var connectTimeout = TimeSpan.seconds(5)
   /// Whether to reconnect after a loss. The back-off starts at `minBackoff` and grows by a factor
   /// of 1.6 with each failure, up to `maxBackoff`, ±20 %.
   public var reconnects = true
-  public var minBackoff = Timeout.milliseconds(50)
-  public var maxBackoff = Timeout.seconds(5)
+  public var minBackoff = TimeSpan.milliseconds(50)
+  public var maxBackoff = TimeSpan.seconds(5)
   /// While calls are open, a ping is sent after this much silence. Without an answer within
   /// `keepaliveTimeout` the connection ends. Doubled each time a server reports `too_many_pings`;
   /// zero disables pings.
-  public var keepalive = Timeout.seconds(20)
-  public var keepaliveTimeout = Timeout.seconds(10)
+  public var keepalive = TimeSpan.seconds(20)
+  public var keepaliveTimeout = TimeSpan.seconds(10)
   public var security = ClientSecurity.plaintext
   /// Sent with each call as `authorization`, to addresses for which `isConfidential` holds.
   public var token: AccessToken?
@@ -31,7 +31,7 @@ public struct ClientOptions: Sendable {
   /// How long sent bytes may stay unacknowledged before TCP ends the connection (RFC 5482); zero
   /// selects the system's default. During a network partition TCP retransmits after ever longer
   /// pauses, and would keep those pauses after the partition has healed.
-  public var tcpUserTimeout = Timeout.zero
+  public var tcpUserTimeout = TimeSpan.zero
   /// See `Limits.firstStream`.
   package var firstStream: Int32 = 1
   /// Sent as `user-agent`.

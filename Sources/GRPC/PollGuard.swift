@@ -7,9 +7,9 @@ import Units
 /// every turn, a leader would never read its followers' responses, although no single turn is long.
 struct PollGuard {
   /// The longest time without a poll: well below a heartbeat interval.
-  static let interval = Timeout.milliseconds(20)
-  static let shortestDelay = Timeout.microseconds(100)
-  static let longestDelay = Timeout.microseconds(3_200)
+  static let interval = TimeSpan.milliseconds(20)
+  static let shortestDelay = TimeSpan.microseconds(100)
+  static let longestDelay = TimeSpan.microseconds(3_200)
 
   /// Requires a poll before the next turn ends, however recent the last one is.
   var requiresPoll = false
@@ -24,7 +24,7 @@ struct PollGuard {
   /// - Parameters:
   ///   - polls: the number of polls so far; nil if nobody counts them.
   ///   - began: when the turn began.
-  mutating func delay(polls: UInt64?, began: Monotonic, now: () -> Monotonic) -> Timeout? {
+  mutating func delay(polls: UInt64?, began: Monotonic, now: () -> Monotonic) -> TimeSpan? {
     guard let polls else {
       defer { requiresPoll = false }
       return requiresPoll ? PollGuard.shortestDelay * 2 : nil

@@ -16,7 +16,7 @@ struct RequestHead {
   var metadata = HeaderBlock()
   var encoding = Encoding.identity
   /// Nil without `grpc-timeout`, or if its text is malformed.
-  var timeout: Timeout?
+  var timeout: TimeSpan?
   private(set) var isPost = false
   private(set) var isHead = false
   private var hasContentType = false

@@ -161,7 +161,7 @@ public final class Server {
 
   /// How long a server that stops waits for its last bytes to arrive. An unreachable peer would
   /// otherwise hold it for the stall timeout.
-  private static let closingTime = Timeout.seconds(2)
+  private static let closingTime = TimeSpan.seconds(2)
 
   /// Stops accepting connections and drains the open ones: each gets a first GOAWAY, and the final
   /// one after the answer to a PING or 10 s. Open calls may continue for `options.drainGrace`; then
@@ -192,7 +192,7 @@ public final class Server {
     listeners = []
   }
 
-  private func closedFuture(within span: Timeout) -> EventLoopFuture<Void> {
+  private func closedFuture(within span: TimeSpan) -> EventLoopFuture<Void> {
     dropAt = min(dropAt, turn.now + span)
     let promise = whenEmpty ?? turn.eventLoop.makePromise()
     whenEmpty = promise
@@ -234,7 +234,7 @@ public final class Server {
   }
 
   /// `span` ±10 %, so that connections made together do not end together (grpc/grpc-java#5366).
-  static func jittered(_ span: Timeout) -> Timeout {
+  static func jittered(_ span: TimeSpan) -> TimeSpan {
     let tenth = span.microseconds / 10
     return .microseconds(span.microseconds + Int64.random(in: -tenth...tenth))
   }

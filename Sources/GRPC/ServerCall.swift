@@ -120,7 +120,7 @@ public struct ServerCall: Hashable {
 
   /// `delay` gets the size of each message of a streaming request, and returns how long the next one
   /// has to wait, if at all. That is independent of `pause`.
-  public func throttle(_ delay: @escaping (Int) -> Timeout?) {
+  public func throttle(_ delay: @escaping (Int) -> TimeSpan?) {
     if !stream.isEnded { stream.inputDelay = delay }
   }
 

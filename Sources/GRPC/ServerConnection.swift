@@ -30,7 +30,7 @@ final class ServerConnection: Connection, SecuredConnection {
   private var lastOutput: Monotonic
   private(set) var idleSince: Monotonic
   private let drainAt: Monotonic
-  private let maxIdle: Timeout?
+  private let maxIdle: TimeSpan?
 
   init(server: Server, number: UInt64, peer: String, now: Monotonic) {
     self.server = server

@@ -17,28 +17,28 @@ public struct ServerOptions: Sendable {
   public var maxConnectionOutput = ByteCount.mebibytes(64)
   /// A connection ends (`zero_window`) if its client leaves more than `highWatermark` unread, and
   /// opens no window for any of it for this long.
-  public var maxUnread = Timeout.minutes(2)
+  public var maxUnread = TimeSpan.minutes(2)
   /// `ServerCall.isWritable` turns false above this many queued bytes, and true again at a quarter.
   public var highWatermark = ByteCount.kibibytes(256)
   /// Flow-control windows of a stream and of the connection, for data from clients.
   public var streamWindow = ByteCount.mebibytes(1)
   public var connectionWindow = ByteCount.mebibytes(16)
   /// A longer `grpc-timeout` is reduced to this; calls without one have no deadline.
-  public var maxDeadline = Timeout.hours(24 * 365)
+  public var maxDeadline = TimeSpan.hours(24 * 365)
   /// A ping is sent after this much silence. Without an answer within `keepaliveTimeout` the
   /// connection ends.
-  public var keepalive = Timeout.seconds(60)
-  public var keepaliveTimeout = Timeout.seconds(20)
+  public var keepalive = TimeSpan.seconds(60)
+  public var keepaliveTimeout = TimeSpan.seconds(20)
   /// Shortest interval between a client's pings, with open streams and without. Two shorter ones
   /// are tolerated; the third ends the connection with GOAWAY.
-  public var minPingInterval = Timeout.seconds(10)
-  public var minIdlePingInterval = Timeout.minutes(5)
+  public var minPingInterval = TimeSpan.seconds(10)
+  public var minIdlePingInterval = TimeSpan.minutes(5)
   /// A connection is drained after `maxIdle` without calls and at the age of `maxAge`, both ±10 %.
   /// Nil: never.
-  public var maxIdle: Timeout?
-  public var maxAge: Timeout?
+  public var maxIdle: TimeSpan?
+  public var maxAge: TimeSpan?
   /// How long open calls may continue after the final GOAWAY of a drain.
-  public var drainGrace = Timeout.seconds(30)
+  public var drainGrace = TimeSpan.seconds(30)
   /// Most open connections. For a further one, the connection that has been idle for the longest
   /// time is closed; if none is idle, the new one is refused.
   public var maxConnections = 10_000

@@ -21,7 +21,7 @@ final class ServerStream: CallStream {
   private(set) var onHalfClose: (() -> Void)?
   var onCancel: ((Cancellation) -> Void)?
   var onWritable: (() -> Void)?
-  var inputDelay: ((Int) -> Timeout?)?
+  var inputDelay: ((Int) -> TimeSpan?)?
 
   private var route: Router.Handler?
   private var hasHead = false

@@ -27,7 +27,7 @@ public final class Turn {
   private var isUnderWay = false
   private var hasRead = false
   private var endings: [() -> Void] = []
-  private var listeners: [(Timeout) -> Void] = []
+  private var listeners: [(TimeSpan) -> Void] = []
   /// Connections to flush; the second array only keeps its memory from turn to turn.
   private var waiting: [Connection] = []
   private var flushing: [Connection] = []
@@ -64,7 +64,7 @@ public final class Turn {
   public func requirePoll() { pollGuard.requiresPoll = true }
 
   /// Calls `body` after each turn, with how long it took, from its first input to its last write.
-  public func onEnd(_ body: @escaping (Timeout) -> Void) { listeners.append(body) }
+  public func onEnd(_ body: @escaping (TimeSpan) -> Void) { listeners.append(body) }
 
   private static func readClock() -> Monotonic {
     var time = timespec()

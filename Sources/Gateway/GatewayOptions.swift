@@ -36,10 +36,10 @@ public struct GatewayLimits: Sendable {
   public var head = 32 << 10
   /// A connection is closed if the head of a request takes this long, if it is idle that long, or if
   /// its client reads nothing for that long.
-  public var idleTime = Timeout.seconds(30)
-  public var bodyTime = Timeout.seconds(60)
+  public var idleTime = TimeSpan.seconds(30)
+  public var bodyTime = TimeSpan.seconds(60)
   /// The longest silence on an event stream.
-  public var heartbeat = Timeout.seconds(15)
+  public var heartbeat = TimeSpan.seconds(15)
 
   public init() {}
 }

@@ -115,7 +115,7 @@ public final class RunningGateway: Sendable {
 
   /// Stops listening, ends the streams so that their clients go on elsewhere, and gives the other
   /// requests `grace` to be answered.
-  public func stop(within grace: Timeout) async {
+  public func stop(within grace: TimeSpan) async {
     upstream.streams.endAll()
     let deadline = Task { [upstream, connections] in
       try await Task.sleep(for: .microseconds(grace.microseconds))

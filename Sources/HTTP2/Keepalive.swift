@@ -4,8 +4,8 @@ internal import Units
 struct Keepalive {
   enum Action { case none, ping, giveUp }
 
-  private let interval: Timeout
-  private let timeout: Timeout
+  private let interval: TimeSpan
+  private let timeout: TimeSpan
   private let whenIdle: Bool
   /// When the unanswered ping was sent.
   private(set) var pinged: Monotonic?
@@ -44,5 +44,5 @@ enum Drain: Hashable {
   /// The final GOAWAY was sent; open streams continue.
   case final(Monotonic)
 
-  static let noticeTimeout = Timeout.seconds(10)
+  static let noticeTimeout = TimeSpan.seconds(10)
 }

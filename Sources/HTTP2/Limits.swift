@@ -12,18 +12,18 @@ public struct Limits: Sendable {
   public var softHeaderList = 16 << 10
   public var hardHeaderList = 256 << 10
   /// A client has this long to send its preface and SETTINGS.
-  public var prefaceTimeout = Timeout.seconds(10)
+  public var prefaceTimeout = TimeSpan.seconds(10)
   /// A ping is sent after this much silence; zero: never. Without an answer within `pingTimeout`
   /// the connection is closed.
-  public var keepalive = Timeout.zero
-  public var pingTimeout = Timeout.seconds(20)
+  public var keepalive = TimeSpan.zero
+  public var pingTimeout = TimeSpan.seconds(20)
   /// Whether pings are sent while no stream is open.
   public var pingsWhenIdle = true
   /// Shortest interval between a client's pings, with and without open streams (servers only).
-  public var minPingInterval = Timeout.seconds(10)
-  public var minIdlePingInterval = Timeout.minutes(5)
+  public var minPingInterval = TimeSpan.seconds(10)
+  public var minIdlePingInterval = TimeSpan.minutes(5)
   /// The connection is closed if the peer accepts none of the pending output for this long.
-  public var stallTimeout = Timeout.minutes(2)
+  public var stallTimeout = TimeSpan.minutes(2)
   /// The id of a client's first stream, odd. Only tests of a connection's last ids set it to more
   /// than 1.
   package var firstStream: Int32 = 1

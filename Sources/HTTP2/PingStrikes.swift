@@ -7,12 +7,12 @@ internal import Units
 struct PingStrikes {
   static let allowed = 2
 
-  private let interval: Timeout
-  private let idleInterval: Timeout
+  private let interval: TimeSpan
+  private let idleInterval: TimeSpan
   private var last: Monotonic?
   private var strikes = 0
 
-  init(interval: Timeout, idleInterval: Timeout) {
+  init(interval: TimeSpan, idleInterval: TimeSpan) {
     self.interval = interval
     self.idleInterval = idleInterval
   }

@@ -34,7 +34,7 @@ extension ImportField {
   }
 }
 
-private func span(_ span: Timeout?) -> String { span == .zero ? "" : span?.exactText ?? "" }
+private func span(_ span: TimeSpan?) -> String { span == .zero ? "" : span?.exactText ?? "" }
 private func flag(_ isSet: Bool) -> String { isSet ? "true" : "" }
 private func number(_ value: some BinaryInteger) -> String { value == 0 ? "" : "\(value)" }
 

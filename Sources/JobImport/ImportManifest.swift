@@ -85,7 +85,7 @@ public enum ImportManifest {
 
   private static func list(_ items: [JSON]) -> JSON? { items.isEmpty ? nil : .array(items) }
   private static func text(_ text: String?) -> JSON? { text == "" ? nil : text.map(JSON.string) }
-  private static func span(_ span: Timeout?) -> JSON? { text(span?.exactText) }
+  private static func span(_ span: TimeSpan?) -> JSON? { text(span?.exactText) }
   private static func flag(_ isSet: Bool) -> JSON? { isSet ? .bool(true) : nil }
   private static func number(_ value: some BinaryInteger) -> JSON? {
     value == 0 ? nil : .number("\(value)")

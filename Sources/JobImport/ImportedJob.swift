@@ -9,7 +9,7 @@ public struct ImportedJob: Sendable {
   /// Begins the names of the schedules after the first.
   public static let schedulePrefix = "import-"
   /// After this a run that waits for its host is dropped, if missed runs are not made up.
-  static let maxStartDelay = Timeout.minutes(15)
+  static let maxStartDelay = TimeSpan.minutes(15)
 
   public internal(set) var job: Job
   /// Empty if `job.schedule` says it all; else the first is that schedule.

@@ -4,7 +4,7 @@ public import Units
 
 /// A message that protobuf-c encodes and decodes. Its code is generated, and only the codec uses
 /// it.
-protocol Carried: WireMessage {
+protocol ProtobufCBacked: WireMessage {
   associatedtype Carrier
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> { get }
   /// Whether a message of this type may contain one of its own type, at any depth.
@@ -15,7 +15,7 @@ protocol Carried: WireMessage {
   func fill(_ carrier: UnsafeMutablePointer<Carrier>)
 }
 
-extension Carried {
+extension ProtobufCBacked {
   static var mayNest: Bool { false }
 }
 
@@ -62,7 +62,7 @@ public enum Codec {
   static let maxPackedPerByte = 4
 
   @inline(__always)
-  static func decode<Message: Carried>(
+  static func decode<Message: ProtobufCBacked>(
     _ bytes: ArraySlice<UInt8>, into message: inout Message
   ) throws(Failure) {
     do {
@@ -106,7 +106,7 @@ public enum Codec {
   }
 
   @inline(__always)
-  static func encoded<Message: Carried>(_ message: Message) -> Bytes {
+  static func encoded<Message: ProtobufCBacked>(_ message: Message) -> Bytes {
     carillon_arena_begin(Int.max)
     defer { carillon_arena_end() }
     return unsafe packed(Writing.message(message))

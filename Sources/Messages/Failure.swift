@@ -113,7 +113,7 @@ public struct Failure: Error, Hashable, Sendable {
   /// For programs, in the order written: `ErrorInfo.metadata`.
   public var metadata: [Entry]
   /// When to try again, if that helps.
-  public var retryAfter: Timeout?
+  public var retryAfter: TimeSpan?
   /// What to do instead, in one sentence, if it is known: the description of a `google.rpc.Help`
   /// link.
   public var hint: String?
@@ -131,7 +131,7 @@ public struct Failure: Error, Hashable, Sendable {
 
   public init(
     _ code: StatusCode, _ reason: Reason, _ message: String, violations: [FieldViolation] = [],
-    metadata: [Entry] = [], retryAfter: Timeout? = nil, hint: String? = nil
+    metadata: [Entry] = [], retryAfter: TimeSpan? = nil, hint: String? = nil
   ) {
     self.code = code
     self.reason = reason

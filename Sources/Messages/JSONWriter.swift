@@ -79,7 +79,7 @@ public struct JSONWriter: Sendable {
   }
 
   /// Seconds, with 0, 3 or 6 decimals: `"1.500s"`.
-  public mutating func value(_ timeout: Timeout) { value(JSONWriter.seconds(timeout)) }
+  public mutating func value(_ timeout: TimeSpan) { value(JSONWriter.seconds(timeout)) }
 
   /// By name; an unknown value by number.
   public mutating func value<Value: WireEnum>(_ value: Value) {
@@ -99,7 +99,7 @@ public struct JSONWriter: Sendable {
     bytes += text.utf8
   }
 
-  private static func seconds(_ timeout: Timeout) -> String {
+  private static func seconds(_ timeout: TimeSpan) -> String {
     let magnitude = timeout.microseconds.magnitude
     let fraction = magnitude % 1_000_000
     var text = timeout.microseconds < 0 ? "-" : ""
@@ -140,7 +140,7 @@ extension JSONWriter {
   @inline(never) mutating func field(_ key: String, _ value: Instant?) {
     if let value { present(key, value) }
   }
-  @inline(never) mutating func field(_ key: String, _ value: Timeout?) {
+  @inline(never) mutating func field(_ key: String, _ value: TimeSpan?) {
     if let value { present(key, value) }
   }
 
@@ -263,7 +263,7 @@ extension JSONWriter {
     self.key(key)
     value(instant)
   }
-  @inline(never) mutating func present(_ key: String, _ timeout: Timeout) {
+  @inline(never) mutating func present(_ key: String, _ timeout: TimeSpan) {
     self.key(key)
     value(timeout)
   }

@@ -5,7 +5,7 @@ extension RateLimit {
   public init?(text: String) {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
     guard parts.count == 2, let permits = UInt32(parts[0]), permits > 0,
-      let period = Timeout(text: parts[1]) ?? Timeout(text: "1" + parts[1]),
+      let period = TimeSpan(text: parts[1]) ?? TimeSpan(text: "1" + parts[1]),
       period > .zero, parts[1].first != "."
     else { return nil }
     self.init(permits: permits, period: period)

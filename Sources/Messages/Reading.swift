@@ -28,7 +28,7 @@ enum Reading {
     return unsafe Bytes(UnsafeRawBufferPointer(start: data.data, count: data.len))
   }
 
-  static func message<Message: Carried>(
+  static func message<Message: ProtobufCBacked>(
     _ carrier: UnsafeMutablePointer<Message.Carrier>?, _ field: StaticString
   ) throws(MessageError) -> Message? {
     guard let carrier = unsafe carrier else { return nil }
@@ -41,7 +41,7 @@ enum Reading {
     }
   }
 
-  static func messages<Message: Carried>(
+  static func messages<Message: ProtobufCBacked>(
     _ count: Int, _ carriers: UnsafeMutablePointer<UnsafeMutablePointer<Message.Carrier>?>?,
     _ field: StaticString
   ) throws(MessageError) -> [Message] {
@@ -139,7 +139,7 @@ enum Reading {
   @inline(never)
   static func timeout(
     _ span: UnsafeMutablePointer<Google__Protobuf__Duration>?, _ field: StaticString
-  ) throws(MessageError) -> Timeout? {
+  ) throws(MessageError) -> TimeSpan? {
     guard let span = unsafe span else { return nil }
     let seconds = unsafe span.pointee.seconds
     let nanos = unsafe span.pointee.nanos
@@ -151,7 +151,7 @@ enum Reading {
         path: "\(field)",
         what: "span of \(seconds) s and \(nanos) ns; at most 315,576,000,000 s, of one sign")
     }
-    return Timeout(microseconds: seconds * 1_000_000 + Int64(nanos) / 1_000)
+    return TimeSpan(microseconds: seconds * 1_000_000 + Int64(nanos) / 1_000)
   }
 
   @inline(never)

@@ -63,7 +63,7 @@ enum Writing {
     return unsafe memory
   }
 
-  static func message<Message: Carried>(
+  static func message<Message: ProtobufCBacked>(
     _ message: Message
   ) -> UnsafeMutablePointer<Message.Carrier> {
     let carrier: UnsafeMutablePointer<Message.Carrier> = unsafe allocate(1)
@@ -71,7 +71,7 @@ enum Writing {
     return unsafe carrier
   }
 
-  static func messages<Message: Carried>(
+  static func messages<Message: ProtobufCBacked>(
     _ messages: [Message]
   ) -> UnsafeMutablePointer<UnsafeMutablePointer<Message.Carrier>?> {
     let memory: UnsafeMutablePointer<UnsafeMutablePointer<Message.Carrier>?> =
@@ -107,7 +107,7 @@ enum Writing {
 
   /// A span outside the range of a Duration becomes the nearest one inside it.
   @inline(never)
-  static func timeout(_ timeout: Timeout) -> UnsafeMutablePointer<Google__Protobuf__Duration> {
+  static func timeout(_ timeout: TimeSpan) -> UnsafeMutablePointer<Google__Protobuf__Duration> {
     let span: UnsafeMutablePointer<Google__Protobuf__Duration> = unsafe allocate(1)
     unsafe google__protobuf__duration__init(span)
     let limits = Reading.Limits.durationSeconds

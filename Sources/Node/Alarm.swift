@@ -15,7 +15,7 @@ struct Alarm {
   /// Must run on the loop. Calls `fire` at `time` or a little later, and at the latest after
   /// `interval`, with a number for `fired`.
   mutating func set(
-    _ time: Monotonic, now: Monotonic, interval: Timeout, loop: any EventLoop,
+    _ time: Monotonic, now: Monotonic, interval: TimeSpan, loop: any EventLoop,
     fire: @escaping (UInt64) -> Void
   ) {
     due = time

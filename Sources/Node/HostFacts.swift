@@ -4,7 +4,7 @@ public import Units
 /// What a diagnosis measures on a node's machine.
 public struct HostFacts: Sendable {
   /// How long each of a few small writes took to become durable.
-  public var syncs: [Timeout] = []
+  public var syncs: [TimeSpan] = []
   /// Why they ended early, if one failed.
   public var syncError: String?
   /// Nil if they cannot be counted.

@@ -4,12 +4,12 @@ import Units
 struct LatenessWindow {
   static let size = 1_000
 
-  private var spans: [Timeout] = []
+  private var spans: [TimeSpan] = []
   private var next = 0
 
   init() {}
 
-  mutating func add(_ span: Timeout) {
+  mutating func add(_ span: TimeSpan) {
     if spans.count < LatenessWindow.size {
       spans.append(max(.zero, span))
     } else {
@@ -19,7 +19,7 @@ struct LatenessWindow {
   }
 
   /// Nil if nothing was granted yet. O(n log n).
-  var p99: Timeout? {
+  var p99: TimeSpan? {
     guard !spans.isEmpty else { return nil }
     let sorted = spans.sorted()
     return sorted[min(sorted.count - 1, sorted.count * 99 / 100)]

@@ -44,7 +44,7 @@ extension Node {
       if case .failure(let failure) = answer.result {
         return completion(.failure(failure), answer.position)
       }
-      let most = isFull ? Timeout.minutes(30) : .seconds(5)
+      let most = isFull ? TimeSpan.minutes(30) : .seconds(5)
       // Leaves time to report which members did not answer.
       let left = call.call.deadline - turn.now - .milliseconds(200)
       let until = turn.now + max(.milliseconds(50), min(left, most))

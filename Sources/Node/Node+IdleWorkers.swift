@@ -8,12 +8,12 @@ public import Units
 
 /// Workers that have free slots but ask for no work. Only the leader knows them.
 extension Node {
-  public var idleWorkers: [(session: RecordID, name: String, span: Timeout)] {
+  public var idleWorkers: [(session: RecordID, name: String, span: TimeSpan)] {
     replicaBox?.read { $0.idleWorkers } ?? []
   }
 
   /// Silent workers whose attempts may go on without contact.
-  public var silentWorkers: [(session: RecordID, name: String, span: Timeout)] {
+  public var silentWorkers: [(session: RecordID, name: String, span: TimeSpan)] {
     replicaBox?.read { $0.silentWorkers } ?? []
   }
 

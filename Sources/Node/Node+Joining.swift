@@ -18,7 +18,7 @@ final class JoinAttempt {
   private let logger: Logger
   private let completion: (Internal.JoinResponse) -> Void
   private var next = 0
-  private var backoff = Timeout.milliseconds(100)
+  private var backoff = TimeSpan.milliseconds(100)
   private var isOver = false
   private let isInPlaintext: Bool
   private var reasons = LoggedReasons()
@@ -68,7 +68,7 @@ final class JoinAttempt {
     explain(reply, from: connection)
     next += 1
     // Tries every address once with hardly a pause, then backs off.
-    var wait = Timeout.milliseconds(20)
+    var wait = TimeSpan.milliseconds(20)
     if next % connections.count == 0 {
       wait = backoff
       backoff = min(backoff + backoff, .seconds(2))

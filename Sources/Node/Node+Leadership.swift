@@ -20,7 +20,7 @@ struct KnownLeader {
   var isDisconnected = false
 
   /// Why the node `own`, which knew this leader, knows none in `newTerm`.
-  func whyLost(at own: NodeID, isVoter: Bool, newTerm: Term, timeout: Timeout) -> String {
+  func whyLost(at own: NodeID, isVoter: Bool, newTerm: Term, timeout: TimeSpan) -> String {
     if id != own, isDisconnected { return "the connection with the leader broke" }
     if newTerm > term { return "an election has begun" }
     if id != own { return "the leader was silent for more than \(timeout)" }

@@ -10,7 +10,7 @@ import Units
 /// heartbeats.
 extension Node {
   /// Called after each turn of the loop.
-  func turnEnded(after elapsed: Timeout) {
+  func turnEnded(after elapsed: TimeSpan) {
     let request = pipeline.popLargestMethod()
     let (applied, listed) =
       replicaBox?.read { ($0.popLargestCommand(), $0.popList()) } ?? (nil, nil)
@@ -33,7 +33,7 @@ extension Node {
     stalled(span, cause: TurnStatistics.betweenTurns)
   }
 
-  private func stalled(_ span: Timeout, cause: String) {
+  private func stalled(_ span: TimeSpan, cause: String) {
     // A block that can cost the leadership is always logged.
     let isLong = span + options.replica.raft.heartbeat >= options.replica.raft.electionTimeout
     if isLong || span >= Node.stall && turn.now - turnStatistics.loggedAt >= .seconds(1) {
@@ -50,7 +50,7 @@ extension Node {
   }
 
   /// In a longer turn the other nodes miss a heartbeat.
-  private static let stall = Timeout.milliseconds(50)
+  private static let stall = TimeSpan.milliseconds(50)
 
   /// Called during a long step, in which the replica must not be used, and between the calls of a
   /// turn. Followers repeat their responses, too: they apply the same entry at about the same time.

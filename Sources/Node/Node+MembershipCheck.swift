@@ -13,7 +13,7 @@ import Units
 /// has known no leader for a while.
 extension Node {
   /// A member asks once it has been without a leader for this long.
-  private static let leaderlessTimeout = Timeout.seconds(1)
+  private static let leaderlessTimeout = TimeSpan.seconds(1)
 
   /// The log index of a restored or recovered cluster continues at the seconds since 2020 times
   /// 2^16. No other cluster reaches this index.

@@ -7,7 +7,7 @@ import Units
 /// Damage stops the node, as on any other read.
 struct Scrub {
   /// The time from the start of one pass to the start of the next.
-  static let interval = Timeout.seconds(86_400)
+  static let interval = TimeSpan.seconds(86_400)
 
   /// The key to continue at; nil between two passes.
   var next: Bytes? = []

@@ -181,7 +181,7 @@ extension Node {
   }
 
   /// How long the files of an interrupted stream are kept, so that the next one can resume.
-  static let snapshotResumeTimeout = Timeout.seconds(600)
+  static let snapshotResumeTimeout = TimeSpan.seconds(600)
 
   /// Removes the files of interrupted streams. Called every few seconds.
   func removeInterruptedSnapshots() {

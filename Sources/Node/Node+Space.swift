@@ -167,7 +167,7 @@ struct Reclaiming: Sendable {
   private(set) var minimumFree = ByteCount.zero
   /// When the next merge may start.
   private(set) var nextStart = Monotonic.zero
-  private var pause = Timeout.seconds(2)
+  private var pause = TimeSpan.seconds(2)
 
   mutating func begin(_ gauge: DiskGauge) {
     isInProgress = true

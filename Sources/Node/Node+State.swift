@@ -65,7 +65,7 @@ extension Node {
   public var totals: StateTotals? { replicaBox?.read { $0.machine.totals } }
 
   /// The 99th percentile of the lateness of the newest scheduled executions.
-  public var lateP99: Timeout? { lateness.p99 }
+  public var lateP99: TimeSpan? { lateness.p99 }
 
   /// The index of the configuration in force.
   public var configurationIndex: LogIndex { configuration.index }

@@ -77,7 +77,7 @@ extension NodeOptions {
     get { replica.flushBytes }
     set { replica.flushBytes = newValue }
   }
-  public var flushAge: Timeout {
+  public var flushAge: TimeSpan {
     get { replica.flushAge }
     set { replica.flushAge = newValue }
   }
@@ -101,7 +101,7 @@ public struct NodeLimits: Sendable, Hashable {
   public var waitingCalls = 10_000
   public var waitingBytes = ByteCount.mebibytes(64)
   /// The longest time that a call waits for a leader; never longer than 90 % of its deadline.
-  public var leaderWait = Timeout.seconds(5)
+  public var leaderWait = TimeSpan.seconds(5)
   /// Open calls at the replica. Further ones fail with RESOURCE_EXHAUSTED.
   public var openCalls = 65_536
   /// Bytes queued for one peer. Beyond it messages are dropped, and the leader probes.
@@ -127,7 +127,7 @@ public struct NodeLimits: Sendable, Hashable {
   /// Bytes per second of a snapshot sent to one node; zero for no limit.
   public var snapshotRate = ByteCount.mebibytes(64)
   /// Longer turns of the loop are counted as slow.
-  public var slowTurn = Timeout.milliseconds(10)
+  public var slowTurn = TimeSpan.milliseconds(10)
 
   public init() {}
 }

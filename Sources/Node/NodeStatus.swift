@@ -23,11 +23,11 @@ public struct NodeStatus: Sendable {
   public var term: Term
   public var leader: NodeID?
   /// How long this node has known the present leader, or has been without one.
-  public var leaderFor: Timeout
+  public var leaderFor: TimeSpan
   /// As the leader: the first entry of its term is committed and applied.
   public var isReady: Bool
   public var isDraining: Bool
-  public var uptime: Timeout
+  public var uptime: TimeSpan
   /// The first entry in the log.
   public var firstIndex: LogIndex
   public var lastIndex: LogIndex
@@ -39,7 +39,7 @@ public struct NodeStatus: Sendable {
   public var time: Instant
   public var digest: Hash128
   /// At the leader: its clock minus the median of the voters' clocks.
-  public var clockOffset: Timeout?
+  public var clockOffset: TimeSpan?
   public var logBytes: ByteCount
   public var stateBytes: ByteCount
   /// Free on the file system of the data directory.
@@ -51,7 +51,7 @@ public struct NodeStatus: Sendable {
   public var waitingCalls: Int
   /// Turns of the loop over `NodeLimits.slowTurn`, and the longest one.
   public var slowTurns: UInt64
-  public var longestTurn: Timeout
+  public var longestTurn: TimeSpan
   /// Slow turns by their main cause, the most frequent first.
   public var slowTurnCauses: [(cause: String, count: UInt64)]
   public var changeInProgress: Bool
@@ -109,10 +109,10 @@ public struct MemberStatus: Hashable, Sendable {
   /// At the leader: the last entry known to match the leader's log. Zero elsewhere.
   public var match: LogIndex
   /// At the leader: the time since its last message. Nil elsewhere.
-  public var silence: Timeout?
+  public var silence: TimeSpan?
   /// The percentage sent of a snapshot that this node is sending to the member.
   public var snapshotPercent: Int?
-  public var roundTrip: Timeout?
+  public var roundTrip: TimeSpan?
   /// The newest index at which the member's state was equal to that of a majority; zero if none is
   /// known.
   public var agreed: LogIndex

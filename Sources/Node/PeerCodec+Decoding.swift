@@ -193,7 +193,7 @@ extension PeerMessage {
     return Heartbeat(
       commit: LogIndex(values[0]), round: values[1], sentAt: Monotonic(nanoseconds: values[2]),
       rank: UInt16(clamping: values[3]),
-      roundTrip: Timeout(microseconds: Int64(bitPattern: values[4])),
+      roundTrip: TimeSpan(microseconds: Int64(bitPattern: values[4])),
       epoch: UInt32(clamping: values[5]))
   }
 

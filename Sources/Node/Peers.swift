@@ -21,7 +21,7 @@ final class Peers {
 
   /// A stream on which a message arrived within this time is alive, so its node has not restarted
   /// elsewhere.
-  static let aliveTimeout = Timeout.seconds(1)
+  static let aliveTimeout = TimeSpan.seconds(1)
 
   func link(_ id: NodeID) -> PeerLink? { links.first { $0.peer == id } }
 

@@ -9,7 +9,7 @@ struct ScanPacer {
   /// For one search, in a second: about a twentieth of the machine.
   static let searchedPerCore = 6_000
   /// The cluster counts as idle after this long without an entry.
-  private static let idle = Timeout.milliseconds(100)
+  private static let idle = TimeSpan.milliseconds(100)
 
   private let searchedPerSecond: Int
   /// One of its bytes is one record.
@@ -22,7 +22,7 @@ struct ScanPacer {
   /// How long a query that has read so many records waits before its next round.
   mutating func pause(
     after records: Int, isSearch: Bool, applied: LogIndex, now: Monotonic
-  ) -> Timeout? {
+  ) -> TimeSpan? {
     if applied != self.applied { (self.applied, busyUntil) = (applied, now + ScanPacer.idle) }
     guard now < busyUntil else { return nil }
     bucket.consume(records, now: now)

@@ -8,7 +8,7 @@ public struct SessionSink {
   public var lease: (_ lease: Bytes, _ grant: UInt64) -> Void
   /// Asks the worker to end an attempt within `grace`.
   public var cancel:
-    (_ execution: RecordID, _ token: RecordID, _ reason: CancelReason, _ grace: Timeout) -> Void
+    (_ execution: RecordID, _ token: RecordID, _ reason: CancelReason, _ grace: TimeSpan) -> Void
   /// A lease ended without a report of its worker (a timeout, or a cancel before the attempt
   /// began).
   public var leaseEnded: (_ execution: RecordID, _ token: RecordID) -> Void
@@ -23,7 +23,7 @@ public struct SessionSink {
 
   public init(
     lease: @escaping (Bytes, UInt64) -> Void,
-    cancel: @escaping (RecordID, RecordID, CancelReason, Timeout) -> Void,
+    cancel: @escaping (RecordID, RecordID, CancelReason, TimeSpan) -> Void,
     leaseEnded: @escaping (RecordID, RecordID) -> Void = { _, _ in },
     drain: @escaping (Instant?) -> Void, resume: @escaping () -> Void = {},
     ended: @escaping (SessionEnd) -> Void

@@ -119,7 +119,7 @@ final class SnapshotSender {
   }
 
   /// Continues when the rate allows it.
-  private func pause(for wait: Timeout) {
+  private func pause(for wait: TimeSpan) {
     guard !isPaused else { return }
     isPaused = true
     loop.assumeIsolated().scheduleTask(in: .microseconds(wait.microseconds)) { [weak self] in

@@ -28,7 +28,7 @@ struct TokenBucket {
   }
 
   /// How long to wait before the next chunk; nil if it can go at once.
-  mutating func waitTime(now: Monotonic) -> Timeout? {
+  mutating func waitTime(now: Monotonic) -> TimeSpan? {
     fill(now)
     guard level < 0 else { return nil }
     let missing = UInt64(-level)

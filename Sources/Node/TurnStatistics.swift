@@ -2,14 +2,14 @@ import Units
 
 /// Counts turns of the loop that took too long. During such a turn the node reads no messages.
 struct TurnStatistics: Sendable {
-  let threshold: Timeout
+  let threshold: TimeSpan
   private(set) var turns: UInt64 = 0
   private(set) var slowTurns: UInt64 = 0
-  private(set) var longest = Timeout.zero
+  private(set) var longest = TimeSpan.zero
 
   /// Slow turns by cause: a large command that was applied, a list, or the method with the largest
   /// request of the turn.
-  private(set) var causes: [String: (count: UInt64, longest: Timeout)] = [:]
+  private(set) var causes: [String: (count: UInt64, longest: TimeSpan)] = [:]
   /// When the log last named a slow turn.
   var loggedAt = Monotonic.zero
   /// When heartbeats were last repeated during a turn.
@@ -27,17 +27,17 @@ struct TurnStatistics: Sendable {
       .sorted { ($1.count, $0.cause) < ($0.count, $1.cause) }
   }
 
-  init(threshold: Timeout) { self.threshold = threshold }
+  init(threshold: TimeSpan) { self.threshold = threshold }
 
   /// The part of a block that ends at `end` and was not counted yet. A long turn also makes timers
   /// late.
-  mutating func uncounted(_ span: Timeout, until end: Monotonic) -> Timeout {
+  mutating func uncounted(_ span: TimeSpan, until end: Monotonic) -> TimeSpan {
     defer { countedUntil = max(countedUntil, end) }
     return end > countedUntil ? min(span, end - countedUntil) : .zero
   }
 
   /// Returns whether the turn was slow.
-  mutating func record(_ elapsed: Timeout, cause: String) -> Bool {
+  mutating func record(_ elapsed: TimeSpan, cause: String) -> Bool {
     turns += 1
     longest = max(longest, elapsed)
     guard elapsed > threshold else { return false }

@@ -17,7 +17,7 @@ public struct WorkerTrial: Sendable {
 struct TrialWatch {
   /// The trials of the protections and the trial attempt time out within two minutes together.
   /// A supervisor that waits for a hung file system does not even begin them.
-  private static let patience = Timeout.minutes(3)
+  private static let patience = TimeSpan.minutes(3)
 
   private var latest = WorkerTrial()
   private var pendingSince: Monotonic?

@@ -53,11 +53,11 @@ public struct SendPolicy: Hashable, Sendable {
   /// For webhooks beyond loopback. The environment's proxy is never used.
   public var proxy: String
   /// For one whole transfer.
-  public var timeout: Timeout
+  public var timeout: TimeSpan
 
   public init(
     allowedHosts: [String], trustedCertificates: String = "", proxy: String = "",
-    timeout: Timeout = .seconds(30)
+    timeout: TimeSpan = .seconds(30)
   ) {
     self.allowedHosts = allowedHosts
     self.trustedCertificates = trustedCertificates

@@ -26,9 +26,9 @@ public struct SendFailure: Error, Hashable, Sendable {
   public var message: String
   public var scope: Scope
   /// How long the receiver asked to be left alone, at most an hour.
-  public var retryAfter: Timeout?
+  public var retryAfter: TimeSpan?
 
-  public init(message: String, scope: Scope = .receiver, retryAfter: Timeout? = nil) {
+  public init(message: String, scope: Scope = .receiver, retryAfter: TimeSpan? = nil) {
     self.scope = scope
     self.message = message
     self.retryAfter = retryAfter

@@ -8,7 +8,7 @@ struct ElectionTimer: Sendable {
   var lastLeaderMessageAt: Monotonic?
   /// This node's place in the order of succession, from the leader's last heartbeat.
   var rank: UInt16 = 0
-  var roundTrip = Timeout.zero
+  var roundTrip = TimeSpan.zero
   /// Elections started since this node suspected the leader; nil if it suspects none.
   var suspicions: Int64?
   /// The leader itself requested the current election (leadership transfer).
@@ -124,7 +124,7 @@ extension Raft {
   /// Not in the thesis. Time in which this node processed nothing is not held against its peers:
   /// their messages are still unread, and the leader may have stalled on the same entry. Otherwise
   /// the node would give up a working leader.
-  mutating func stalled(for span: Timeout) {
+  mutating func stalled(for span: TimeSpan) {
     election.lastLeaderMessageAt = election.lastLeaderMessageAt.map { min(now, $0 + span) }
     if election.isSet && election.suspicions == nil && election.deadline < .distantFuture {
       let longest = limits.electionTimeout + limits.electionJitter
@@ -137,7 +137,7 @@ extension Raft {
     }
   }
 
-  private var suspicionUnit: Timeout { max(limits.suspicionUnit, election.roundTrip * 2) }
+  private var suspicionUnit: TimeSpan { max(limits.suspicionUnit, election.roundTrip * 2) }
 
   /// After a suspicion, the other nodes may notice the leader's failure a little later. The first
   /// retries therefore follow quickly; then the usual election timeout applies.

@@ -69,7 +69,7 @@ public enum Input: Sendable {
   case peerUnreachable(NodeID)
   /// This node processed no input for this long, so the silence of its peers in that time does not
   /// count.
-  case stalled(Timeout)
+  case stalled(TimeSpan)
   /// Transfer leadership to `to` or, if it is nil, to the active voter with the highest match
   /// index. Followers ignore this input.
   case transferLeadership(to: NodeID?)

@@ -6,16 +6,16 @@ public import Units
 public struct Limits: Hashable, Sendable {
   /// How long a follower keeps following a silent leader, and how long a leader without a quorum
   /// keeps leading.
-  public var electionTimeout = Timeout.milliseconds(300)
+  public var electionTimeout = TimeSpan.milliseconds(300)
   /// Upper bound of the random part of an election timeout. That part is always above zero, so that
   /// the voters have given up the old leader when a candidate asks them.
-  public var electionJitter = Timeout.milliseconds(300)
-  public var heartbeat = Timeout.milliseconds(50)
+  public var electionJitter = TimeSpan.milliseconds(300)
+  public var heartbeat = TimeSpan.milliseconds(50)
   /// How long the leader waits for an append to carry a new commit index before it sends a
   /// heartbeat.
-  public var commitDelay = Timeout.milliseconds(5)
+  public var commitDelay = TimeSpan.milliseconds(5)
   /// Lower bound of the unit of delay; followers that suspect the leader wait one unit per rank.
-  public var suspicionUnit = Timeout.milliseconds(5)
+  public var suspicionUnit = TimeSpan.milliseconds(5)
   /// Append messages in flight to one follower.
   public var inflightMessages = 256
   /// Payload bytes in flight to one follower; exceeded by at most one message.

@@ -93,7 +93,7 @@ extension ScriptCluster {
       }
       step(place, .connectionLost(peer))
     case "stall":
-      let span = Timeout.milliseconds(rest.first.flatMap(Int64.init) ?? 0)
+      let span = TimeSpan.milliseconds(rest.first.flatMap(Int64.init) ?? 0)
       now = now + span
       step(place, .stalled(span))
     case "transfer":

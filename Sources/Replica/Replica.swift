@@ -260,7 +260,7 @@ extension Replica {
   package var flushedIndex: LogIndex { store.flushedIndex }
 
   /// How long a member has been silent, as far as this leader can know; nil on other nodes.
-  public func silence(of node: NodeID) -> Timeout? {
+  public func silence(of node: NodeID) -> TimeSpan? {
     isLeader ? leadership.silence(of: node, at: now) : nil
   }
 

@@ -10,7 +10,7 @@ extension ControlGroups {
   /// Workers of several users may share the group above, and none could enter another's leaf.
   static var backgroundLeaf: String { "carillon-background-\(geteuid())" }
   /// Bounds the time for processes that fork faster than they are moved.
-  private static let releaseTime = Timeout.seconds(1)
+  private static let releaseTime = TimeSpan.seconds(1)
 
   /// Moves the attempt's processes and its keeper out. Returns why that failed, or nil.
   func release(_ attempt: UInt64, keeper: Int32) -> String? {

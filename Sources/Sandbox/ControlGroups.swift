@@ -158,11 +158,11 @@ struct ControlGroups {
   }
 
   /// The CPU time of the attempt's group; nil without one of version 2.
-  func cpuTime(_ attempt: UInt64) -> Timeout? {
+  func cpuTime(_ attempt: UInt64) -> TimeSpan? {
     guard let hierarchy = hierarchies.first(where: \.isVersion2) else { return nil }
     let words = ControlGroups.words("\(hierarchy.path)/\(attempt)/cpu.stat")
     let value = words.drop { $0 != "usage_usec" }.dropFirst().first
-    return value.flatMap { Int64($0) }.map(Timeout.microseconds)
+    return value.flatMap { Int64($0) }.map(TimeSpan.microseconds)
   }
 
   /// Kills all processes in the attempt's group at once, including those that they fork meanwhile.

@@ -4,7 +4,7 @@ import Units
 /// `tee`, still has lines to write then. A daemon looks the same, so the time is short.
 struct Finishing: Equatable {
   private let began: Monotonic
-  private let quietTime: Timeout
+  private let quietTime: TimeSpan
   private let latestEnd: Monotonic
   private var lastOutput: Monotonic
   /// When to look next whether a process is left.
@@ -14,7 +14,7 @@ struct Finishing: Equatable {
   static let maxExtension: Int64 = 5
 
   /// - Parameter deadline: the time at which the attempt ends in any case.
-  init(quietTime: Timeout, deadline: Monotonic, now: Monotonic) {
+  init(quietTime: TimeSpan, deadline: Monotonic, now: Monotonic) {
     self.quietTime = quietTime
     latestEnd = min(deadline, now + quietTime * Finishing.maxExtension)
     (began, lastOutput, checkAt) = (now, now, now)
@@ -27,7 +27,7 @@ struct Finishing: Equatable {
 
   /// Most filters end within milliseconds, so the first checks follow each other closely.
   mutating func noteCheck(_ now: Monotonic) {
-    let pause = Timeout.microseconds((now - began).microseconds / 4)
+    let pause = TimeSpan.microseconds((now - began).microseconds / 4)
     checkAt = min(end, now + min(max(pause, .milliseconds(1)), .milliseconds(50)))
   }
 }

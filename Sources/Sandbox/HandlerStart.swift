@@ -24,9 +24,9 @@ public struct HandlerStart: Hashable, Sendable {
   /// When to end it (SIGTERM, `grace`, SIGKILL), by CLOCK_BOOTTIME.
   public var deadline: Monotonic
   /// The time between SIGTERM and SIGKILL at its deadline.
-  public var grace: Timeout
+  public var grace: TimeSpan
   /// How long it goes on after the end of the supervisor's lease.
-  public var beyondLease = Timeout.zero
+  public var beyondLease = TimeSpan.zero
   /// Directories that it sees even within a hidden one, and cannot change, such as its bundle.
   public var readable: [String] = []
   /// Nil leaves it the host.
@@ -72,7 +72,7 @@ public struct HandlerStart: Hashable, Sendable {
   public init(
     attempt: UInt64, arguments: [String], environment: [String], directory: String,
     scratch: String? = nil, payload: Bytes = [], limits: HandlerLimits = HandlerLimits(),
-    deadline: Monotonic, grace: Timeout = .seconds(5)
+    deadline: Monotonic, grace: TimeSpan = .seconds(5)
   ) {
     self.attempt = attempt
     self.arguments = arguments
@@ -134,7 +134,7 @@ public struct HandlerLimits: Hashable, Sendable {
   public var events: ByteCount = .mebibytes(4)
   /// How long processes that the handler leaves may stay without writing to its streams (see
   /// `Finishing`). Here zero means that they are killed at once.
-  public var finishing = Timeout.seconds(2)
+  public var finishing = TimeSpan.seconds(2)
 
   public init() {}
 }

@@ -16,7 +16,7 @@ struct HiddenPaths {
   private static let maxEntries = 256
   private static let maxNeighbourPaths = 64
   private static let maxSharedMounts = 64
-  private static let refreshInterval = Timeout.seconds(1)
+  private static let refreshInterval = TimeSpan.seconds(1)
 
   /// The worker's directory.
   let worker: String

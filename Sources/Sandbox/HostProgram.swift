@@ -29,7 +29,7 @@ public struct HostProgram: Sendable {
 
   /// Runs a command and waits for it, on a thread that may block. Nil if it was killed at the timeout.
   public static func run(
-    _ arguments: [String], environment: [String], within timeout: Timeout
+    _ arguments: [String], environment: [String], within timeout: TimeSpan
   ) -> Answer? {
     let (pid, output): (Int32, Int32)
     do {

@@ -39,7 +39,7 @@ extension Kernel {
 
   /// Starts a process and waits until it runs its program. Returns the new child of this process,
   /// which is the keeper if there is one. Throws the reason if it cannot run, including a failed exec.
-  static func spawn(_ request: Spawn, within timeout: Timeout = .minutes(10)) throws(Failure)
+  static func spawn(_ request: Spawn, within timeout: TimeSpan = .minutes(10)) throws(Failure)
     -> Int32
   {
     var start = try beginSpawn(request)

@@ -327,7 +327,7 @@ enum Kernel {
   }
 
   /// The unit of CPU times in /proc.
-  static let clockTick = Timeout.microseconds(
+  static let clockTick = TimeSpan.microseconds(
     1_000_000 / Int64(max(1, sysconf(Int32(_SC_CLK_TCK)))))
 
   /// A variable of this process's environment as `NAME=value`, or nil.

@@ -50,8 +50,8 @@ struct MemoryMeter {
 
   /// The time between samples is chosen for a handler that fills 8 GiB in a second.
   static let bytesPerMicrosecond: UInt64 = 8 << 10
-  static let minInterval = Timeout.milliseconds(10)
-  static let maxInterval = Timeout.milliseconds(100)
+  static let minInterval = TimeSpan.milliseconds(10)
+  static let maxInterval = TimeSpan.milliseconds(100)
   /// The peak may be too low by this much and a sixteenth, so that a shell beside a program needs
   /// no measurement.
   static let peakTolerance: UInt64 = 4 << 20
@@ -64,7 +64,7 @@ struct MemoryMeter {
   private var countedTwice: UInt64 = 0
   /// When the running measurement began, and the upper bound at that time.
   private var measuring: (since: Monotonic, upperBound: UInt64)?
-  private var lastMeasurement = (end: Monotonic.zero, duration: Timeout.zero)
+  private var lastMeasurement = (end: Monotonic.zero, duration: TimeSpan.zero)
   private var wasOverLimit = false
 
   init(limit: UInt64?) { self.limit = limit }
@@ -72,10 +72,10 @@ struct MemoryMeter {
   private var estimate: UInt64 { upperBound - min(upperBound, countedTwice) }
 
   /// The time until the next sample: shorter the nearer the limit is. Nil without a limit.
-  var interval: Timeout? {
+  var interval: TimeSpan? {
     guard let limit else { return nil }
     let room = limit - min(limit, estimate)
-    let time = Timeout.microseconds(Int64(room / MemoryMeter.bytesPerMicrosecond))
+    let time = TimeSpan.microseconds(Int64(room / MemoryMeter.bytesPerMicrosecond))
     return min(max(time, MemoryMeter.minInterval), MemoryMeter.maxInterval)
   }
 

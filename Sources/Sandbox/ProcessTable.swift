@@ -21,7 +21,7 @@ enum ProcessTable {
     /// Whether it has begun to exit, and so never returns to its program.
     var isExiting = false
     /// Its CPU time and that of the children that it waited for.
-    var cpu: Timeout
+    var cpu: TimeSpan
 
     var hasMainThread: Bool { state != UInt8(ascii: "Z") && state != UInt8(ascii: "X") }
     /// The state is that of the main thread, which may end before the others.

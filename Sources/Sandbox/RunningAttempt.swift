@@ -88,17 +88,17 @@ struct RunningAttempt {
   /// The children that measure it.
   var measurements: [(pid: Int32, answer: Int32)] { [measurement, space?.child].compactMap { $0 } }
 
-  static let samplingInterval = Timeout.milliseconds(100)
-  static let cleanUpInterval = Timeout.milliseconds(5)
+  static let samplingInterval = TimeSpan.milliseconds(100)
+  static let cleanUpInterval = TimeSpan.milliseconds(5)
   /// How long the end of an attempt waits for killed processes that are stuck in the kernel.
-  static let stuckTime = Timeout.seconds(5)
+  static let stuckTime = TimeSpan.seconds(5)
   /// When a service is stopped, its processes are asked to end one after the other. If a handler
   /// ended as if it had been asked, its end is held back for this time, until the supervisor is
   /// asked too.
-  static let terminationWindow = Timeout.milliseconds(250)
+  static let terminationWindow = TimeSpan.milliseconds(250)
   /// Replaces `HandlerLimits.finishing` if the processes are kept, because that only decides about
   /// their last lines.
-  static let finishingBeforeRelease = Timeout.milliseconds(250)
+  static let finishingBeforeRelease = TimeSpan.milliseconds(250)
 
   init(
     start: HandlerStart, process: ProcessStart, keeperReport: Int32, channels: [Channel],

@@ -9,7 +9,7 @@ public enum SupervisorCommand: Hashable, Sendable {
   /// killed, each after its `beyondLease`.
   case lease(until: Monotonic)
   /// SIGTERM, `grace`, SIGKILL.
-  case terminate(attempt: UInt64, grace: Timeout)
+  case terminate(attempt: UInt64, grace: TimeSpan)
   /// A new deadline for a running attempt.
   case extend(attempt: UInt64, deadline: Monotonic)
   /// The worker has released this many more bytes of an attempt's output from its memory.
@@ -65,7 +65,7 @@ public enum SupervisorCommand: Hashable, Sendable {
     case 3:
       self = .terminate(
         attempt: try reader.integer(UInt64.self),
-        grace: Timeout(microseconds: try reader.integer(Int64.self)))
+        grace: TimeSpan(microseconds: try reader.integer(Int64.self)))
     case 4:
       self = .extend(
         attempt: try reader.integer(UInt64.self),
@@ -101,13 +101,13 @@ extension HandlerStart {
     limits.cpuPermille = try reader.integer(UInt64.self)
     limits.scratch = ByteCount(try reader.integer(UInt64.self))
     limits.outputTail = ByteCount(try reader.integer(UInt64.self))
-    limits.finishing = Timeout(microseconds: try reader.integer(Int64.self))
+    limits.finishing = TimeSpan(microseconds: try reader.integer(Int64.self))
     self.init(
       attempt: attempt, arguments: arguments, environment: environment, directory: directory,
       scratch: scratch.isEmpty ? nil : scratch, payload: payload, limits: limits,
       deadline: Monotonic(nanoseconds: try reader.integer(UInt64.self)),
-      grace: Timeout(microseconds: try reader.integer(Int64.self)))
-    beyondLease = Timeout(microseconds: try reader.integer(Int64.self))
+      grace: TimeSpan(microseconds: try reader.integer(Int64.self)))
+    beyondLease = TimeSpan(microseconds: try reader.integer(Int64.self))
     try readAccess(from: &reader)
   }
 

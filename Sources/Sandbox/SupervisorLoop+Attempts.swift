@@ -236,7 +236,7 @@ extension SupervisorLoop {
   // MARK: Ends
 
   /// Sends SIGTERM to the handler's process group, and SIGKILL after `grace`.
-  mutating func stop(_ place: Int, _ reason: HandlerEndReason, grace: Timeout) {
+  mutating func stop(_ place: Int, _ reason: HandlerEndReason, grace: TimeSpan) {
     if case .finishing = attempts[place].phase { return attempts[place].beginCleanUp() }
     // A handler that does not run yet has no use for a grace period.
     if attempts[place].starting != nil { return kill(place, reason) }

@@ -7,7 +7,7 @@ extension SupervisorLoop {
   /// The value that handlers get, so that the kernel kills them before the worker.
   private static let memoryKillerScore = Bytes("500\n".utf8)
   /// A filter of the output ends sooner, and is not worth a line in the log.
-  private static let waitingNoticeDelay = Timeout.seconds(1)
+  private static let waitingNoticeDelay = TimeSpan.seconds(1)
 
   /// Completes the request for a handler that keeps its background processes.
   mutating func prepareToKeep(

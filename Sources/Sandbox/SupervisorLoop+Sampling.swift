@@ -69,10 +69,10 @@ extension SupervisorLoop {
 
   /// The CPU time of an attempt that has no live processes. Its keeper still holds those that ended
   /// after the handler.
-  func cpuTime(of attempt: RunningAttempt) -> Timeout {
+  func cpuTime(of attempt: RunningAttempt) -> TimeSpan {
     let reported = attempt.end.map { $0.cpu_microseconds + $0.orphans_cpu_microseconds } ?? 0
     let total = ProcessTable.children(of: attempt.keeper).filter { $0 != attempt.pid }
-      .reduce(Timeout(microseconds: reported)) { $0 + (ProcessTable.entry($1)?.cpu ?? .zero) }
+      .reduce(TimeSpan(microseconds: reported)) { $0 + (ProcessTable.entry($1)?.cpu ?? .zero) }
     // Only a group knows of children whose parent ignores SIGCHLD.
     return max(total, groups.cpuTime(attempt.start.attempt) ?? .zero)
   }

@@ -96,7 +96,7 @@ public final class SupervisorProcess {
 
   /// Waits for the next report for at most `timeout`, on a thread that may block. Nil if the time
   /// is over or the supervisor has ended.
-  public func receive(within timeout: Timeout) throws(Failure) -> SupervisorReport? {
+  public func receive(within timeout: TimeSpan) throws(Failure) -> SupervisorReport? {
     let end = Kernel.now() + timeout
     do {
       while true {

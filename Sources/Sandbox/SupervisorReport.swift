@@ -114,8 +114,8 @@ public enum SupervisorReport: Hashable, Sendable {
         HandlerExit(
           attempt: attempt, reason: reason, exitCode: try reader.integer(Int32.self),
           signal: try reader.integer(Int32.self),
-          cpu: Timeout(microseconds: try reader.integer(Int64.self)),
-          wall: Timeout(microseconds: try reader.integer(Int64.self)),
+          cpu: TimeSpan(microseconds: try reader.integer(Int64.self)),
+          wall: TimeSpan(microseconds: try reader.integer(Int64.self)),
           peakMemory: ByteCount(try reader.integer(UInt64.self)),
           droppedOutput: try reader.integer(UInt64.self),
           droppedResult: try reader.integer(UInt64.self),
@@ -152,9 +152,9 @@ public struct HandlerExit: Hashable, Sendable {
   /// 0 if the handler exited.
   public var signal: Int32
   /// CPU time of all its processes.
-  public var cpu: Timeout
+  public var cpu: TimeSpan
   /// From its start until its last process had ended.
-  public var wall: Timeout
+  public var wall: TimeSpan
   /// The most memory that a sample found in all its processes together, or the peak resident size
   /// of the largest one if that is more.
   public var peakMemory: ByteCount
@@ -172,8 +172,8 @@ public struct HandlerExit: Hashable, Sendable {
   public var exceededFileSize: Bool { signal == SIGXFSZ }
 
   public init(
-    attempt: UInt64, reason: HandlerEndReason, exitCode: Int32, signal: Int32, cpu: Timeout = .zero,
-    wall: Timeout = .zero, peakMemory: ByteCount = .zero, droppedOutput: UInt64 = 0,
+    attempt: UInt64, reason: HandlerEndReason, exitCode: Int32, signal: Int32, cpu: TimeSpan = .zero,
+    wall: TimeSpan = .zero, peakMemory: ByteCount = .zero, droppedOutput: UInt64 = 0,
     droppedResult: UInt64 = 0, droppedEvents: UInt64 = 0, survivorsKilled: UInt32 = 0,
     kept: ProcessList = ProcessList()
   ) {

@@ -8,7 +8,7 @@ extension DueCalendar {
   static let maxWork = 10_000
   static let maxWorkElsewhere = 1_000_000
   /// How far a run is looked for. Steps alone are no bound: each may search through years.
-  static let horizon = Timeout.hours(50 * 366 * 24)
+  static let horizon = TimeSpan.hours(50 * 366 * 24)
 
   /// The due times of a range.
   struct Survey {

@@ -10,7 +10,7 @@ struct DueCalendar: Sendable {
     var recurrence: Recurrence
     var zone: Zone
     /// How much later than its expression the schedule is due, within its `spread`.
-    var shift: Timeout
+    var shift: TimeSpan
     /// Times of the expression up to this one are not due. An interval that counts from its creation
     /// is first due one interval later, and the shift must not move the creation into the future.
     var excludedThrough: Instant?
@@ -125,7 +125,7 @@ struct DueCalendar: Sendable {
 
   /// The delay of a schedule within its `spread`. It is derived from the id, so it never changes
   /// and differs between schedules.
-  static func shift(of schedule: ScheduleState) -> Timeout {
+  static func shift(of schedule: ScheduleState) -> TimeSpan {
     guard schedule.spread >= .seconds(1) else { return .zero }
     var generator = SeededGenerator(seed: schedule.id.rawValue)
     let seconds = UInt64(schedule.spread.microseconds / 1_000_000)
@@ -138,7 +138,7 @@ struct DueCalendar: Sendable {
     if let known = parsed[schedule.id], known.number == schedule.number { return known }
     guard let zone = zone(schedule.zone) else { return nil }
     let recurrence: Recurrence
-    var shift = Timeout.zero
+    var shift = TimeSpan.zero
     if schedule.expression.isEmpty {
       recurrence = .once(schedule.once)
     } else {

@@ -27,7 +27,7 @@ public struct Exclusions: Sendable {
   /// Joins the 48 hours of a weekend even in a queue with 16 windows.
   private static let maxPlanWork = 1_000
 
-  private var windows: [(start: CronExpression, span: Timeout, zone: Zone, cause: Cause)] = []
+  private var windows: [(start: CronExpression, span: TimeSpan, zone: Zone, cause: Cause)] = []
   private var days: [(days: CalendarDays, zone: Zone, cause: Cause)] = []
 
   /// - Parameters:

@@ -21,7 +21,7 @@ public struct SchedulePreview: Sendable {
   /// Whether no run follows the last one.
   public private(set) var ends = false
   /// How much later than its expression the schedule is due.
-  public let shift: Timeout
+  public let shift: TimeSpan
 
   /// - Parameters:
   ///   - after: exclusive. Times that are decided are shown as they were due, and use up no run.

@@ -8,7 +8,7 @@ internal import Units
 /// The cluster's status: what this node knows, and what the other nodes report of themselves.
 extension ClusterService {
   /// How long the other nodes have to report their status.
-  static let statusTimeout = Timeout.milliseconds(500)
+  static let statusTimeout = TimeSpan.milliseconds(500)
 
   /// Collects what this node knows and, unless `isLocal`, what the other nodes report of
   /// themselves.

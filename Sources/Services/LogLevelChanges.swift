@@ -11,11 +11,11 @@ final class LogLevelChanges {
   struct Change: Equatable {
     var level: Logger.Level
     var parts: [DaemonPart]
-    var span: Timeout
+    var span: TimeSpan
   }
 
-  static let usualSpan = Timeout.hours(1)
-  static let longestSpan = Timeout.hours(7 * 24)
+  static let usualSpan = TimeSpan.hours(1)
+  static let longestSpan = TimeSpan.hours(7 * 24)
 
   private unowned let node: Node
   private var timer: Scheduled<Void>?

@@ -266,7 +266,7 @@ struct ServiceContext {
   /// The value of `idempotency-ttl` as in `CommandHeader.Idempotency.ttl`.
   static func keyTTL(_ text: String?) throws(Failure) -> UInt16 {
     guard let text else { return 0 }
-    guard let span = Timeout(text: text), span > .zero else {
+    guard let span = TimeSpan(text: text), span > .zero else {
       throw Failure.field(
         "idempotency-ttl", .fieldInvalid, "'\(text.prefix(bytes: 40))' is not a span such as 5m")
     }

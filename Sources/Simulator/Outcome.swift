@@ -7,7 +7,7 @@ public struct Outcome: Sendable {
   /// The first violation that was found, in one line; nil if every guarantee was kept.
   public var violation: String?
   /// When it was found, measured from the start of the run.
-  public var violatedAt: Timeout
+  public var violatedAt: TimeSpan
   /// The kinds of faults that the seed drew and the options allowed.
   public var kinds: FaultKinds
   /// Hash over every input and effect of every node, in order: equal for equal seeds, whatever the

@@ -5,7 +5,7 @@ public struct SimulatorOptions: Sendable {
   /// Nodes at the start; nil draws 3 to 7.
   public var nodes: Int?
   /// Simulated time under faults; nil draws some seconds.
-  public var duration: Timeout?
+  public var duration: TimeSpan?
   /// Kinds of faults that must not happen, whatever the seed draws.
   public var without: FaultKinds = []
   /// Kinds that happen whether the seed draws them or not.

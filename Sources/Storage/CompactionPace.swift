@@ -9,7 +9,7 @@ struct CompactionPace {
   static let delaysWritesAtFiles = 32
 
   /// The work between two pauses.
-  static let slice = Timeout.microseconds(250)
+  static let slice = TimeSpan.microseconds(250)
 
   /// The most files that level 0 has had since no compaction was due. Emptying that level only moves
   /// the backlog down, and its next compaction has to wait for the deeper ones.
@@ -18,7 +18,7 @@ struct CompactionPace {
   /// The pause after each slice, which shrinks as files pile up.
   ///
   /// - Parameter debt: RocksDB's estimate of the bytes that compactions have to rewrite.
-  mutating func pause(levelZeroFiles: Int, debt: ByteCount) -> Timeout {
+  mutating func pause(levelZeroFiles: Int, debt: ByteCount) -> TimeSpan {
     peakFiles = debt == ByteCount(0) ? levelZeroFiles : max(peakFiles, levelZeroFiles)
     guard debt < .gibibytes(1) else { return .zero }
     return switch peakFiles - Self.beginsAtFiles {

@@ -23,18 +23,18 @@ public struct Instant: Hashable, Comparable, Sendable, CustomStringConvertible {
   }
 
   /// Saturates at both ends of the range.
-  public static func + (left: Instant, right: Timeout) -> Instant {
+  public static func + (left: Instant, right: TimeSpan) -> Instant {
     let (sum, overflow) = left.microseconds.addingReportingOverflow(right.microseconds)
     return overflow ? .distantFuture : Instant(microseconds: sum)
   }
 
-  public static func - (left: Instant, right: Timeout) -> Instant {
+  public static func - (left: Instant, right: TimeSpan) -> Instant {
     let (difference, overflow) = left.microseconds.subtractingReportingOverflow(right.microseconds)
     return overflow ? Instant(microseconds: .min) : Instant(microseconds: difference)
   }
 
-  public static func - (left: Instant, right: Instant) -> Timeout {
-    Timeout(microseconds: left.microseconds - right.microseconds)
+  public static func - (left: Instant, right: Instant) -> TimeSpan {
+    TimeSpan(microseconds: left.microseconds - right.microseconds)
   }
 
   /// RFC 3339 in UTC with microseconds, the form of all machine-readable output.

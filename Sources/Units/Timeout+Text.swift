@@ -1,4 +1,4 @@
-extension Timeout {
+extension TimeSpan {
   /// Parses a duration as people and protobuf's JSON write it: `250ms`, `60s`, `1.5s`, `5m`, `24h`,
   /// `7d`, and sums such as `1h30m`. Returns nil for anything else, including a number without a
   /// unit.
@@ -9,11 +9,11 @@ extension Timeout {
       rest = rest.dropFirst(found.count)
       return found
     }
-    var total = Timeout.zero
+    var total = TimeSpan.zero
     guard !rest.isEmpty else { return nil }
     while !rest.isEmpty {
       guard let number = Int64(String(decoding: digits(&rest), as: UTF8.self)) else { return nil }
-      var fraction: Timeout?
+      var fraction: TimeSpan?
       if rest.first == UInt8(ascii: ".") {
         rest = rest.dropFirst()
         let decimals = digits(&rest)
@@ -24,7 +24,7 @@ extension Timeout {
       }
       let letters = rest.prefix { !(48...57).contains($0) }
       rest = rest.dropFirst(letters.count)
-      guard let unit = Timeout.unit(String(decoding: letters, as: UTF8.self)),
+      guard let unit = TimeSpan.unit(String(decoding: letters, as: UTF8.self)),
         fraction == nil || unit == .seconds(1)
       else { return nil }
       total = total + unit * number + (fraction ?? .zero)
@@ -34,7 +34,7 @@ extension Timeout {
 
   /// As `init(text:)` reads it, without rounding: `1h30m`. Not for negative spans.
   public var exactText: String {
-    let units: [(name: String, size: Timeout)] = [
+    let units: [(name: String, size: TimeSpan)] = [
       ("d", .hours(24)), ("h", .hours(1)), ("m", .minutes(1)), ("s", .seconds(1)),
       ("ms", .milliseconds(1)), ("us", .microseconds(1)),
     ]
@@ -46,7 +46,7 @@ extension Timeout {
     return text.isEmpty ? "0s" : text
   }
 
-  private static func unit(_ name: String) -> Timeout? {
+  private static func unit(_ name: String) -> TimeSpan? {
     switch name {
     case "us", "µs": .microseconds(1)
     case "ms": .milliseconds(1)

@@ -68,7 +68,7 @@ public struct ClientProcess: Sendable {
 
   private mutating func makeRequest(
     _ operation: ClientOperation, _ mix: WorkloadMix, _ generator: inout SeededGenerator,
-    delay: Timeout? = nil, isAlwaysKeyed: Bool = false
+    delay: TimeSpan? = nil, isAlwaysKeyed: Bool = false
   ) -> RequestPlan {
     if case .define(let kind, let name, _) = operation {
       let definition = Definition(kind: kind, name: name)
@@ -163,7 +163,7 @@ public struct ClientProcess: Sendable {
       ? "key\(generator.below(UInt64(mix.dedupKeys)))" : ""
     let delay =
       generator.below(10) == 0
-      ? Timeout.milliseconds(Int64(1 + generator.below(1_500))) : nil
+      ? TimeSpan.milliseconds(Int64(1 + generator.below(1_500))) : nil
     return makeRequest(
       .enqueue(marker: markers.next(), job: mix.job, dedup: dedup), mix, &generator, delay: delay)
   }

@@ -13,13 +13,13 @@ public struct RequestPlan: Hashable, Sendable {
   public var body: Bytes
 
   /// `delay`: of an execution, before it may start.
-  public init(_ operation: ClientOperation, key: String = "", delay: Timeout? = nil) {
+  public init(_ operation: ClientOperation, key: String = "", delay: TimeSpan? = nil) {
     self.operation = operation
     self.key = key
     (method, body) = RequestPlan.message(operation, delay: delay)
   }
 
-  private static func message(_ operation: ClientOperation, delay: Timeout?) -> (Method, Bytes) {
+  private static func message(_ operation: ClientOperation, delay: TimeSpan?) -> (Method, Bytes) {
     switch operation {
     case .define(.job, let name, let change): return job(name, change)
     case .define(.schedule, let name, let change): return schedule(name, change)

@@ -46,10 +46,10 @@ public struct Workload: Sendable {
   }
 
   /// How long a process thinks before it asks again.
-  public mutating func think() -> Timeout { mix.think.draw(&generator) }
+  public mutating func think() -> TimeSpan { mix.think.draw(&generator) }
 
   /// How long a process waits for an answer before it gives up.
-  public mutating func callTimeout() -> Timeout { mix.callTimeout.draw(&generator) }
+  public mutating func callTimeout() -> TimeSpan { mix.callTimeout.draw(&generator) }
 
   /// A last read of every definition that requests were about, so that its final state is known.
   public var finalReads: [RequestPlan] {
@@ -68,7 +68,7 @@ public struct Workload: Sendable {
       key: generator.below(2) == 0 ? "open \(marker)" : "")
   }
 
-  public mutating func gap() -> Timeout { mix.gap.draw(&generator) }
+  public mutating func gap() -> TimeSpan { mix.gap.draw(&generator) }
 
   // MARK: Workers
 

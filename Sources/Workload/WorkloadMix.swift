@@ -50,23 +50,23 @@ public struct WorkloadMix: Hashable, Sendable {
   public mutating func slow(byThousandths factor: Int) {
     for path in [\WorkloadMix.think, \WorkloadMix.gap] {
       self[keyPath: path] = Span(
-        Timeout(microseconds: self[keyPath: path].shortest.microseconds * Int64(factor) / 1_000),
-        Timeout(microseconds: self[keyPath: path].longest.microseconds * Int64(factor) / 1_000))
+        TimeSpan(microseconds: self[keyPath: path].shortest.microseconds * Int64(factor) / 1_000),
+        TimeSpan(microseconds: self[keyPath: path].longest.microseconds * Int64(factor) / 1_000))
     }
   }
 
   /// From one span to another, both included.
   public struct Span: Hashable, Sendable {
-    public var shortest: Timeout
-    public var longest: Timeout
+    public var shortest: TimeSpan
+    public var longest: TimeSpan
 
-    public init(_ shortest: Timeout, _ longest: Timeout) {
+    public init(_ shortest: TimeSpan, _ longest: TimeSpan) {
       precondition(shortest <= longest, "\(shortest) is longer than \(longest)")
       self.shortest = shortest
       self.longest = longest
     }
 
-    func draw(_ generator: inout SeededGenerator) -> Timeout {
+    func draw(_ generator: inout SeededGenerator) -> TimeSpan {
       let width = UInt64((longest - shortest).microseconds) + 1
       return shortest + .microseconds(Int64(generator.below(width)))
     }
@@ -83,15 +83,15 @@ public struct AttemptPlan: Hashable, Sendable {
     /// Sends two completion reports at once.
     case completesTwice
     /// Reports completion again after this time, under a token that may be stale by then.
-    case completesLate(again: Timeout)
+    case completesLate(again: TimeSpan)
   }
-  public var duration: Timeout
+  public var duration: TimeSpan
   public var end: End
 
   init(_ mix: WorkloadMix, _ generator: inout SeededGenerator) {
     duration = mix.attemptDuration.draw(&generator)
     let draw = generator.below(1_000)
-    let late = Timeout.milliseconds(Int64(200 + generator.below(3_000)))
+    let late = TimeSpan.milliseconds(Int64(200 + generator.below(3_000)))
     var least: UInt64 = 0
     func isDrawn(_ parts: UInt64) -> Bool {
       least += parts

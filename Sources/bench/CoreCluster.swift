@@ -16,7 +16,7 @@ struct CoreCluster {
   private var nextProposal: UInt64 = 0
 
   /// The simulated length of a turn, which is about the time of a group commit.
-  private static let turn = Timeout.microseconds(100)
+  private static let turn = TimeSpan.microseconds(100)
   /// The number of applied entries that a core keeps before it compacts its log.
   private static let kept = 16_384
 

@@ -26,7 +26,7 @@ struct DueCommand: AsyncParsableCommand {
 
   private static let jobs = 100
   /// Executions that take longer than this count as lost.
-  private static let completionTimeout = Timeout.seconds(60)
+  private static let completionTimeout = TimeSpan.seconds(60)
 
   func run() async throws {
     guard (1...100_000).contains(schedules) else {
@@ -65,12 +65,12 @@ struct DueCommand: AsyncParsableCommand {
   }
 
   /// The lateness of each execution, sorted. Throws if one is missing or arrives twice.
-  private func lateness(_ client: HabitClient, _ due: Instant) async throws -> [Timeout] {
+  private func lateness(_ client: HabitClient, _ due: Instant) async throws -> [TimeSpan] {
     let loop = client.calls.eventLoop
-    let done = loop.makePromise(of: [Timeout].self)
+    let done = loop.makePromise(of: [TimeSpan].self)
     let wanted = schedules
     loop.execute {
-      var late: [Timeout] = []
+      var late: [TimeSpan] = []
       var seen: Set<String> = []
       let connection = client.connection(to: client.leader, Turn(eventLoop: loop))
       let worker = LifeWorker(name: "due", queue: "due", connection: connection, capacity: 1_000)

@@ -38,7 +38,7 @@ final class GapProbe {
   private let connections: [ClientConnection]
   private let request: Bytes
   private var killed: Monotonic?
-  private(set) var gap: Timeout?
+  private(set) var gap: TimeSpan?
 
   init(turn: Turn, addresses: [Address], options: ClientOptions, request: Bytes) {
     self.turn = turn

@@ -108,7 +108,7 @@ struct IdleCommand: AsyncParsableCommand {
 /// Connections without calls. Its executor is the event loop that they run on.
 actor IdleClients {
   /// Waits for connections at most this long.
-  private static let limit = Timeout.seconds(120)
+  private static let limit = TimeSpan.seconds(120)
 
   private let eventLoop: any EventLoop
   private lazy var turn = Turn(eventLoop: eventLoop)
@@ -129,7 +129,7 @@ actor IdleClients {
   }
 
   /// Opens all of them at once. Returns how long that took.
-  func open(_ count: Int, _ target: Target) async throws -> Timeout {
+  func open(_ count: Int, _ target: Target) async throws -> TimeSpan {
     let start = turn.now
     var options = target.client
     // Each attempt counts, however long it waits for its handshake.

@@ -15,7 +15,7 @@ struct Meter {
   init() {}
 
   /// Records a successful operation.
-  mutating func record(_ span: Timeout) {
+  mutating func record(_ span: TimeSpan) {
     allOperations += 1
     guard isOpen else { return }
     operations += 1

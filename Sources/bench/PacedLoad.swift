@@ -114,7 +114,7 @@ actor PacedLoad {
   }
 
   private func tick() async throws {
-    let step = Timeout.microseconds(Int64(Self.beatMicroseconds / workers.count))
+    let step = TimeSpan.microseconds(Int64(Self.beatMicroseconds / workers.count))
     while lastBeat + step <= turn.now {
       lastBeat = lastBeat + step
       beats = (beats + 1) % workers.count

@@ -197,7 +197,7 @@ actor Runner {
   // MARK: The gap
 
   /// Kills the leader and returns the time until a write is acknowledged again.
-  func gap(_ target: Target) async throws -> Timeout {
+  func gap(_ target: Target) async throws -> TimeSpan {
     let leader = try await leader(of: target)
     guard let place = target.endpoints.firstIndex(of: leader) else {
       throw BenchFailure("the leader is at \(leader), which is none of the endpoints given")

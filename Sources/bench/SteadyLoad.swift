@@ -15,17 +15,17 @@ final class SteadyLoad {
     var acknowledged: [String] = []
     var errors: [String] = []
     /// The longest time from a request's due time to its acknowledgement.
-    var slowest = Timeout.zero
+    var slowest = TimeSpan.zero
     /// The longest time without an acknowledgement, and when it began, counted from the start.
-    var longestGap: Timeout { gaps.first?.span ?? .zero }
-    var gapStart: Timeout { gaps.first?.start ?? .zero }
+    var longestGap: TimeSpan { gaps.first?.span ?? .zero }
+    var gapStart: TimeSpan { gaps.first?.start ?? .zero }
     /// The longest gaps, the longest first.
-    var gaps: [(span: Timeout, start: Timeout)] = []
+    var gaps: [(span: TimeSpan, start: TimeSpan)] = []
 
     /// The number of gaps that are kept.
     static let most = 8
 
-    mutating func add(gap span: Timeout, at start: Timeout) {
+    mutating func add(gap span: TimeSpan, at start: TimeSpan) {
       if gaps.count == Outcome.most, let last = gaps.last {
         guard span > last.span else { return }
         gaps.removeLast()

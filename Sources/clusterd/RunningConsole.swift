@@ -57,7 +57,7 @@ struct RunningConsole: Sendable {
     return RunningConsole(gateway: gateway, watches: watches.compactMap { $0 })
   }
 
-  func stop(within grace: Timeout) async {
+  func stop(within grace: TimeSpan) async {
     for watch in watches { watch.cancel() }
     await gateway.stop(within: grace)
   }

@@ -9,7 +9,7 @@ import Worker
 /// The tracer of the process and its exporter; nothing at all if traces are off.
 struct RunningTraces {
   /// How long a stop waits for the collector.
-  private static let flushTime = Timeout.seconds(2)
+  private static let flushTime = TimeSpan.seconds(2)
 
   private var tracer: Tracer?
   private var exporter: SpanExporter?

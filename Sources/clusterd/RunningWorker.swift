@@ -11,7 +11,7 @@ import Worker
 /// A worker on its own event loop, so that it never delays the node's.
 final class RunningWorker: Sendable {
   /// The time after a drain's deadline for SIGTERM, SIGKILL and the report that the attempts ended.
-  static let reportingTime = Timeout.seconds(8)
+  static let reportingTime = TimeSpan.seconds(8)
 
   private let worker: NIOLoopBound<WorkerLoop>
   private let group: MultiThreadedEventLoopGroup
@@ -78,7 +78,7 @@ final class RunningWorker: Sendable {
   var eventLoop: any EventLoop { worker.eventLoop }
 
   /// Accepts no new work, gives running attempts `span` to end, and closes.
-  func drain(within span: Timeout) async {
+  func drain(within span: TimeSpan) async {
     let (worker, finished) = (worker, finished)
     worker.eventLoop.execute { worker.value.drain(within: span) }
     worker.eventLoop.scheduleTask(

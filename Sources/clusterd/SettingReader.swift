@@ -33,12 +33,12 @@ struct SettingReader {
 
   /// A number in the unit that the key names, or a text with a unit of its own: `10s`.
   func span(
-    _ key: String, in unit: Timeout, _ range: ClosedRange<Int64>
-  ) throws(UsageFailure) -> Timeout? {
-    let span: Timeout
+    _ key: String, in unit: TimeSpan, _ range: ClosedRange<Int64>
+  ) throws(UsageFailure) -> TimeSpan? {
+    let span: TimeSpan
     if let count = number(key) {
       span = unit * Int64(count)
-    } else if let text = config.string(forKey: ConfigKey(key)), let read = Timeout(text: text) {
+    } else if let text = config.string(forKey: ConfigKey(key)), let read = TimeSpan(text: text) {
       span = read
     } else if isSet(key) {
       throw invalid(key, "a whole number, or a span such as 10s, is expected")

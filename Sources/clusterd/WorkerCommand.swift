@@ -218,7 +218,7 @@ struct WorkerService: Service {
   let client: ClientOptions
   /// Nil in plain text.
   let certificates: CertificateWatch?
-  let drain: Timeout
+  let drain: TimeSpan
   let logger: Logger
 
   func run() async throws {

@@ -88,8 +88,8 @@ import X509
       (48, 4, .urgent), (48, 0, .invalid), (48, 49, .invalid),
     ] as [(Int64, Int64, CertificateInUse.Urgency)])
   func urgencyDependsOnTheTerm(term: Int64, left: Int64, expected: CertificateInUse.Urgency) {
-    let end = Self.now + Timeout.hours(left)
-    let one = CertificateInUse(.node, subject: "CN=n1", start: end - Timeout.hours(term), end: end)
+    let end = Self.now + TimeSpan.hours(left)
+    let one = CertificateInUse(.node, subject: "CN=n1", start: end - TimeSpan.hours(term), end: end)
     #expect(one.urgency(at: Self.now) == expected)
     #expect((one.warning(of: "n1", at: Self.now) == nil) == (expected == .fine))
   }

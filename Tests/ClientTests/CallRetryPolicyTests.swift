@@ -10,15 +10,15 @@ import Units
     var name: String
     var outcome: CallRetryPolicy.Outcome
     var attempt = 1
-    var elapsed = Timeout.seconds(3)
+    var elapsed = TimeSpan.seconds(3)
     var isRepeatable = false
-    var left = Timeout.seconds(10)
+    var left = TimeSpan.seconds(10)
     var decision: CallRetryPolicy.Decision
 
     var testDescription: String { name }
   }
 
-  static let first = Timeout.microseconds(20_000)
+  static let first = TimeSpan.microseconds(20_000)
 
   static let cases: [Case] = [
     Case(
@@ -100,7 +100,7 @@ import Units
   @Test func backoffGrowsWithinItsLimits() {
     var policy = CallRetryPolicy()
     policy.attempts = 100
-    var last = Timeout.zero
+    var last = TimeSpan.zero
     for attempt in 1...40 {
       for jitter in [Int64(0), 500, 1_000] {
         let decision = policy.decide(

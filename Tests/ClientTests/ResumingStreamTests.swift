@@ -9,7 +9,7 @@ import Units
 @Suite struct ResumingStreamTests {
   /// The offsets of the items of a subscription, marks as 0, and how it ended.
   static func follow(
-    patience: Timeout = .seconds(30), _ serve: @escaping @Sendable (UInt64?, ServerCall) -> Void
+    patience: TimeSpan = .seconds(30), _ serve: @escaping @Sendable (UInt64?, ServerCall) -> Void
   ) async throws -> (offsets: [UInt64], end: Status.Code) {
     let loop = MultiThreadedEventLoopGroup.singleton.any()
     let server = NIOLoopBoundBox<Server?>.makeEmptyBox(eventLoop: loop)
@@ -61,7 +61,7 @@ import Units
 
   @Test(arguments: [Status.Code.permissionDenied, .unavailable])
   func endsAtARefusalOrWithItsPatience(_ code: Status.Code) async throws {
-    let patience: Timeout = code == .unavailable ? .milliseconds(200) : .hours(1)
+    let patience: TimeSpan = code == .unavailable ? .milliseconds(200) : .hours(1)
     let result = try await ResumingStreamTests.follow(patience: patience) {
       $1.finish(Status(code))
     }

@@ -15,7 +15,7 @@ import Units
 
   /// The exit status; nil while it waits.
   private func status(
-    _ observations: [DrainWatch.Observation], after seconds: Int64, limit: Timeout? = nil
+    _ observations: [DrainWatch.Observation], after seconds: Int64, limit: TimeSpan? = nil
   ) -> Int32? {
     var watch = DrainWatch(Self.worker(.draining, busy: 2), limit: limit, at: .epoch)
     for observation in observations { watch.observe(observation, at: Instant(seconds: 1)) }

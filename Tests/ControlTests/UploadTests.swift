@@ -4,8 +4,8 @@ import Units
 @testable import Control
 
 @Suite struct UploadTests {
-  @Test(arguments: [(true, Timeout.hours(1), 3), (true, .zero, 2), (false, .hours(1), 1)])
-  func onlyATransientBreakIsResumed(isTransient: Bool, limit: Timeout, expected: Int) async {
+  @Test(arguments: [(true, TimeSpan.hours(1), 3), (true, .zero, 2), (false, .hours(1), 1)])
+  func onlyATransientBreakIsResumed(isTransient: Bool, limit: TimeSpan, expected: Int) async {
     var problem = Problem("n1 does not lead", status: .noLeader)
     problem.isTransient = isTransient
     var tries = 0

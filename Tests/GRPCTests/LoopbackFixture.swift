@@ -163,7 +163,7 @@ final class LoopbackFixture: Sendable {
 
   func unary(
     _ path: String, _ request: Bytes = [], metadata: Metadata = Metadata(),
-    timeout: Timeout? = nil, waitForReady: Bool = false
+    timeout: TimeSpan? = nil, waitForReady: Bool = false
   ) async throws -> Reply {
     try await loop.flatSubmit {
       let promise = self.loop.makePromise(of: Reply.self)
@@ -187,7 +187,7 @@ final class LoopbackFixture: Sendable {
 
   /// A streaming call that sends `requests`, half-closes and collects the responses.
   func stream(
-    _ path: String, _ requests: [Bytes], metadata: Metadata = Metadata(), timeout: Timeout? = nil
+    _ path: String, _ requests: [Bytes], metadata: Metadata = Metadata(), timeout: TimeSpan? = nil
   ) async throws -> StreamResult {
     try await loop.flatSubmit {
       let promise = self.loop.makePromise(of: StreamResult.self)

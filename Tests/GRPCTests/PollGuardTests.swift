@@ -10,7 +10,7 @@ struct PollGuardTests {
   func delaysATurnIfTheLastPollIsTooOld() {
     var pollGuard = PollGuard()
     var now = Monotonic(nanoseconds: 1_000_000_000)
-    func delay(_ polls: UInt64?, after span: Timeout = .zero) -> Int64? {
+    func delay(_ polls: UInt64?, after span: TimeSpan = .zero) -> Int64? {
       now = now + span
       return pollGuard.delay(polls: polls, began: now) { now }?.microseconds
     }

@@ -80,7 +80,7 @@ struct TLSTests {
   @Test func probeReadsTheCertificatesOfAnyServer() async throws {
     func probe(_ fixture: LoopbackFixture) async throws -> [ParsedCertificate] {
       let address = try await fixture.on { $0.address }
-      let limit = Timeout.seconds(60)
+      let limit = TimeSpan.seconds(60)
       return try await TLSProbe.certificates(of: address, on: fixture.loop, within: limit).get()
     }
     try await LoopbackFixture.run(security: .tls) { fixture in

@@ -66,7 +66,7 @@ final class Peer {
     if sendsPreface { try send(Peer.preface + settings.bytes + Frame.settingsACK.bytes) }
   }
 
-  func advance(_ span: Timeout) throws {
+  func advance(_ span: TimeSpan) throws {
     server.now = server.now + span
     server.tick()
     try flush()

@@ -134,10 +134,10 @@ import Units
   }
 
   @Test(arguments: [
-    (Timeout.seconds(1), "1s"), (.milliseconds(1_500), "1.500s"), (.microseconds(1), "0.000001s"),
+    (TimeSpan.seconds(1), "1s"), (.milliseconds(1_500), "1.500s"), (.microseconds(1), "0.000001s"),
     (.milliseconds(-250), "-0.250s"), (.zero, "0s"), (.milliseconds(1), "0.001s"),
   ])
-  func durationsAreWrittenInSeconds(_ span: Timeout, _ expected: String) {
+  func durationsAreWrittenInSeconds(_ span: TimeSpan, _ expected: String) {
     var writer = JSONWriter()
     writer.value(span)
     #expect(writer.text == "\"\(expected)\"")

@@ -114,12 +114,12 @@ import Units
   }
 
   @Test(arguments: [
-    (Timeout.microseconds(-1), Timeout.microseconds(-1)), (.zero, .zero),
+    (TimeSpan.microseconds(-1), TimeSpan.microseconds(-1)), (.zero, .zero),
     (.microseconds(1_500_001), .microseconds(1_500_001)),
     (.microseconds(.max), .seconds(315_576_000_000)),
     (.microseconds(.min), .seconds(-315_576_000_000)),
   ])
-  func durationsKeepTheirMicroseconds(_ sent: Timeout, _ received: Timeout) throws {
+  func durationsKeepTheirMicroseconds(_ sent: TimeSpan, _ received: TimeSpan) throws {
     let hold = Hold(span: sent)
     #expect(try Hold(decoding: hold.encoded()).span == received)
   }

@@ -239,7 +239,7 @@ struct TestClient: Sendable {
     var message: String
     var leader: String
     var index: UInt64
-    var took: Timeout
+    var took: TimeSpan
   }
 
   let loop: any EventLoop
@@ -248,7 +248,7 @@ struct TestClient: Sendable {
 
   init(_ loop: any EventLoop) { self.loop = loop }
 
-  func write(_ address: Address, timeout: Timeout = .seconds(30)) async throws -> Reply {
+  func write(_ address: Address, timeout: TimeSpan = .seconds(30)) async throws -> Reply {
     try await loop.flatSubmit { [loop, options] in
       let promise = loop.makePromise(of: Reply.self)
       let turn = Turn(eventLoop: loop)
@@ -299,7 +299,7 @@ struct TestClient: Sendable {
 
   /// The answer as text, or the error message.
   func call(
-    _ address: Address, _ path: String, _ request: Bytes, timeout: Timeout = .seconds(30)
+    _ address: Address, _ path: String, _ request: Bytes, timeout: TimeSpan = .seconds(30)
   ) async throws -> String {
     try await loop.flatSubmit { [loop, options] in
       let promise = loop.makePromise(of: String.self)

@@ -16,7 +16,7 @@ struct CrowdedTurnTests {
   static let slowCall = Methods.JobService.getJob
   static let slowStream = Methods.ModuleService.uploadBundle
   /// Together they take four seconds.
-  static let (count, each) = (100, Timeout.milliseconds(40))
+  static let (count, each) = (100, TimeSpan.milliseconds(40))
 
   /// Each call and each message that is not empty keeps the loop busy, and so does each cancellation.
   static func serve(_ node: Node, _ router: inout Router) {

@@ -62,7 +62,7 @@ struct LongTurnTests {
 
   @Test func blockThatIsSeenTwiceCountsOnce() {
     var statistics = TurnStatistics(threshold: .milliseconds(10))
-    func uncounted(_ span: Int64, until end: Int64) -> Timeout {
+    func uncounted(_ span: Int64, until end: Int64) -> TimeSpan {
       statistics.uncounted(.milliseconds(span), until: .zero + .milliseconds(end))
     }
     #expect(uncounted(400, until: 1_000) == .milliseconds(400))

@@ -148,7 +148,7 @@ private struct RandomMessages {
       body = .heartbeat(
         Heartbeat(
           commit: LogIndex(number()), round: number(), sentAt: Monotonic(nanoseconds: number()),
-          rank: UInt16(below(65_536)), roundTrip: Timeout(microseconds: Int64(number() >> 1))))
+          rank: UInt16(below(65_536)), roundTrip: TimeSpan(microseconds: Int64(number() >> 1))))
     case 4:
       body = .heartbeatResponse(
         HeartbeatResponse(

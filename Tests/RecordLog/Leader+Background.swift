@@ -6,7 +6,7 @@ import Units
 /// every job of that version.
 extension Leader {
   /// Advances time, and then finishes the work that has become due.
-  mutating func pass(_ span: Timeout) {
+  mutating func pass(_ span: TimeSpan) {
     tick(after: span)
     finishSteps()
   }

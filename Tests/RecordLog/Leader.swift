@@ -27,7 +27,7 @@ struct Leader {
 
   @discardableResult
   mutating func apply(
-    _ commands: [Command], after span: Timeout = .milliseconds(1), takesSmallStep: Bool = false
+    _ commands: [Command], after span: TimeSpan = .milliseconds(1), takesSmallStep: Bool = false
   ) -> [CommandOutcome] {
     clock = clock + span
     var batch = CommandBatch()
@@ -130,12 +130,12 @@ struct Leader {
 
   @discardableResult
   mutating func propose(
-    _ kind: CommandKind, _ body: Bytes, after span: Timeout = .milliseconds(1)
+    _ kind: CommandKind, _ body: Bytes, after span: TimeSpan = .milliseconds(1)
   ) -> CommandOutcome {
     apply([Command(CommandHeader(kind), body: body)], after: span)[0]
   }
 
-  mutating func tick(after span: Timeout) { propose(.tick, [], after: span) }
+  mutating func tick(after span: TimeSpan) { propose(.tick, [], after: span) }
 
   mutating func raiseVersion(to version: UInt32) {
     apply([Leader.raise(to: version)])

@@ -40,7 +40,7 @@ extension Scripts {
     var certificate = CreateTokenRequest(token: Token(principal: "host", subject: "host"))
     leader.expect("badName", .createToken, certificate)
     certificate.token?.subject = "CN=host"
-    for lifetime: Timeout? in [nil, nil, .hours(48)] {
+    for lifetime: TimeSpan? in [nil, nil, .hours(48)] {
       certificate.lifetime = lifetime
       leader.expectAccepted(.createToken, certificate)
     }

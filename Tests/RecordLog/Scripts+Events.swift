@@ -114,7 +114,7 @@ extension Scripts {
     for round in 0..<3 {
       leader.pass(.seconds(6))
       let marks = leader.fetch("c")
-      let delay: Timeout? = round == 1 ? .seconds(1) : nil
+      let delay: TimeSpan? = round == 1 ? .seconds(1) : nil
       leader.send(
         .reject,
         RejectRequest(consumer: "c", marks: marks, delay: delay, reason: "no", final: round == 2))

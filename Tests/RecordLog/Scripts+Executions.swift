@@ -182,7 +182,7 @@ extension Scripts {
     leader.completeAll()
 
     // Retention deletes what is old enough, but keeps dead letters.
-    for span: Timeout in [.hours(24 * 8), .hours(24 * 31)] {
+    for span: TimeSpan in [.hours(24 * 8), .hours(24 * 31)] {
       leader.tick(after: span)
       leader.retain()
     }

@@ -136,7 +136,7 @@ extension Scripts {
     range.end = range.start + .minutes(4)
     leader.start(.backfill, expecting: "notFound") { $0.backfill = range }
     range.schedule = leader.machine.schedule(named: "fill/default")?.id ?? .none
-    let cases: [(OverlapPolicy, Timeout)] = [
+    let cases: [(OverlapPolicy, TimeSpan)] = [
       (.allow, .zero), (.skip, .zero), (.bufferAll, .zero), (.allow, .seconds(1)),
     ]
     for (overlap, spacing) in cases {

@@ -224,7 +224,7 @@ extension Scripts {
   private static func catchUp(_ leader: inout Leader) {
     let policies: [Schedule.CatchUp] = [.latest, .each, .nothing]
     for (place, policy) in policies.enumerated() {
-      for window: Timeout in [.hours(24), .seconds(1)] {
+      for window: TimeSpan in [.hours(24), .seconds(1)] {
         let id = schedule(&leader, "missed-\(place)") {
           $0.overlap = .allow
           $0.catchUp = policy

@@ -103,7 +103,7 @@ extension Scripts {
     }
     leader.job("asks") { ($0.notify, $0.approval) = (.init(to: ["team"]), Approval(by: .operator)) }
     for name in ["watched", "asks"] { leader.enqueue(name) }
-    for span: Timeout in [.minutes(2), .hours(2)] { leader.pass(span) }
+    for span: TimeSpan in [.minutes(2), .hours(2)] { leader.pass(span) }
     leader.worker(on: "notified")
     let grants = leader.dispatch()
     leader.pass(.seconds(20))

@@ -115,7 +115,7 @@ extension Scripts {
       .keep, .replace, .after, .refuse, .throttle, .debounce,
     ] {
       let name = "dedup\(conflict.rawValue)"
-      let window: Timeout? = conflict == .throttle || conflict == .debounce ? .seconds(5) : nil
+      let window: TimeSpan? = conflict == .throttle || conflict == .debounce ? .seconds(5) : nil
       let rule = Deduplication(conflict: conflict, keyPointer: "/k", window: window)
       leader.job(name) { $0.deduplication = rule }
       // The key is free, waits, runs and has ended.

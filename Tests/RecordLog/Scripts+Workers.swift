@@ -75,7 +75,7 @@ extension Scripts {
       leader.enqueue(name)
       return leader.dispatch().first
     }
-    func next(_ leader: inout Leader, after span: Timeout) -> Grant? {
+    func next(_ leader: inout Leader, after span: TimeSpan) -> Grant? {
       leader.tick(after: span)
       return leader.dispatch().first
     }
@@ -156,7 +156,7 @@ extension Scripts {
   /// Attempts whose worker reports nothing, or reports too late.
   private static func missingReports(
     _ leader: inout Leader, _ one: (inout Leader) -> Grant?,
-    _ next: (inout Leader, Timeout) -> Grant?
+    _ next: (inout Leader, TimeSpan) -> Grant?
   ) {
     for answers in [true, false] {
       if let grant = one(&leader) {
@@ -252,7 +252,7 @@ extension Scripts {
       expectRefused(.reportProgress, ReportProgressRequest(progress: bad))
     }
     let extend = Extend(execution: id, token: token, by: .minutes(20))
-    for span: Timeout? in [nil, .seconds(-1), .hours(25)] {
+    for span: TimeSpan? in [nil, .seconds(-1), .hours(25)] {
       expectRefused(
         .extendLease, ExtendLeaseRequest(extend: Extend(execution: id, token: token, by: span)))
     }

@@ -8,7 +8,7 @@ import Units
 /// When a leader gives up the leases of a silent worker.
 @Suite struct ExpiryTests {
   /// A worker that holds a lease of `work` and one that may go on for a minute, and has credit left.
-  private func silentWorker(timeout: Timeout = .hours(1)) throws -> (SoloLeader, RecordID) {
+  private func silentWorker(timeout: TimeSpan = .hours(1)) throws -> (SoloLeader, RecordID) {
     let leader = SoloLeader()
     var job = Job(name: "long", handler: "run")
     job.timeouts = Timeouts(attempt: timeout, withoutContact: .seconds(60))

@@ -22,7 +22,7 @@ extension Simulation {
     return Simulation(seed: seed, options: options)
   }
 
-  func advance(by span: Timeout) { advance(until: now + span) }
+  func advance(by span: TimeSpan) { advance(until: now + span) }
 }
 
 /// A simulated cluster without faults that has a job `work`, and the calls of a test to its nodes.
@@ -36,7 +36,7 @@ final class FaultFreeCluster {
     wait(.seconds(2))
   }
 
-  func wait(_ span: Timeout) { simulation.advance(by: span) }
+  func wait(_ span: TimeSpan) { simulation.advance(by: span) }
 
   func fill(_ places: [Int], _ level: DiskLevel) {
     for place in places {

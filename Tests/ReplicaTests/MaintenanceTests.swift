@@ -241,8 +241,8 @@ import Units
 
   /// The clock of one node of three is wrong. As the leader it fires nothing and hands over, and
   /// the next leaders fire on time.
-  @Test(arguments: [Timeout.seconds(5), .seconds(-5)])
-  func leaderWithAWrongClockFiresNoScheduleAndHandsOver(offset: Timeout) throws {
+  @Test(arguments: [TimeSpan.seconds(5), .seconds(-5)])
+  func leaderWithAWrongClockFiresNoScheduleAndHandsOver(offset: TimeSpan) throws {
     let simulation = Simulation.withoutFaults { $0.limits.clockSampleAge = .seconds(2) }
     simulation.ask(ClientCommands.createJob("tick"), .setup)
     simulation.advance(by: .seconds(1))

@@ -34,7 +34,7 @@ import Units
   static func join(
     _ simulation: Simulation, _ number: UInt64, name: String, incarnation: UInt64,
     isProved: Bool = true,
-    timeout: Timeout = .seconds(1)
+    timeout: TimeSpan = .seconds(1)
   ) -> Result<NodeID, Failure>? {
     let end = simulation.now + timeout
     var last: Result<NodeID, Failure>?

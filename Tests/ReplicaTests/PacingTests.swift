@@ -12,7 +12,7 @@ import Units
 
   /// A leader with a worker and so many waiting executions, which is quiet again.
   private static func backlog(
-    _ count: Int, sync: Timeout = .milliseconds(1), isPoll: Bool = false
+    _ count: Int, sync: TimeSpan = .milliseconds(1), isPoll: Bool = false
   ) throws -> (SoloLeader, RecordID) {
     let leader = SoloLeader(sync: sync)
     try leader.call(SoloLeader.batch(count))
@@ -108,13 +108,13 @@ import Units
   /// The rate of spread grants alone would never make the load heavy, least of all on a slow disk.
   @Test(arguments: [Int64(1), 10, 80])
   func backlogIsHeldBackOnlyBriefly(syncMilliseconds: Int64) throws {
-    let sync = Timeout.milliseconds(syncMilliseconds)
+    let sync = TimeSpan.milliseconds(syncMilliseconds)
     let (leader, worker) = try PacingTests.backlog(2_000, sync: sync)
     try leader.call(SoloLeader.enqueue())
     leader.credit(worker, 10_000)
     let took = try #require(leader.time { leader.running == 2_001 })
     #expect(leader.grants.first == 12 && leader.grants.contains(512))
-    let sixEntries = Timeout.milliseconds(6 * (syncMilliseconds + 4))
+    let sixEntries = TimeSpan.milliseconds(6 * (syncMilliseconds + 4))
     #expect(took <= PacingTests.limits.longestBurst + sixEntries)
   }
 
@@ -169,7 +169,7 @@ import Units
   @Test(arguments: [(Int64(5_000), true), (100, false)])
   func writesAreSmallUnlessTheLoadIsHeavy(microsecondsApart: Int64, areSmall: Bool) {
     let leader = SoloLeader()
-    func enqueue(for span: Timeout) {
+    func enqueue(for span: TimeSpan) {
       for _ in 0..<span.microseconds / microsecondsApart {
         leader.send(SoloLeader.enqueue())
         leader.wait(.microseconds(microsecondsApart))

@@ -9,7 +9,7 @@ import Units
 @Suite struct RetentionPaceTests {
   /// A leader with a job `brief`, whose executions expire at once.
   private func leader(
-    _ rule: Retention.Rule, sync: Timeout = .milliseconds(1),
+    _ rule: Retention.Rule, sync: TimeSpan = .milliseconds(1),
     limits: ReplicaLimits = ReplicaLimits(),
     version: UInt32 = StateMachine.newestVersion
   ) throws -> SoloLeader {

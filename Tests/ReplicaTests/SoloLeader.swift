@@ -20,9 +20,9 @@ final class SoloLeader {
   /// Called after each turn.
   var onTurn: (() -> Void)?
   /// The time that passes before a turn that yielded is continued.
-  var yieldTime = Timeout.zero
+  var yieldTime = TimeSpan.zero
 
-  private let sync: Timeout
+  private let sync: TimeSpan
   private var alarm = Monotonic.distantFuture
   private var syncs: [(at: Monotonic, mark: PersistMark)] = []
   private var effects = ReplicaEffects()
@@ -30,7 +30,7 @@ final class SoloLeader {
   private var store: SimulatedStore?
 
   init(
-    sync: Timeout = .milliseconds(1), version: UInt32 = StateMachine.newestVersion,
+    sync: TimeSpan = .milliseconds(1), version: UInt32 = StateMachine.newestVersion,
     limits: ReplicaLimits = ReplicaLimits(), answersReads: Bool = false
   ) {
     if answersReads { store = SimulatedStore() }
@@ -81,7 +81,7 @@ final class SoloLeader {
     turn(.resume)
   }
 
-  func wait(_ span: Timeout) {
+  func wait(_ span: TimeSpan) {
     let end = now + span
     while true {
       let next = min(alarm, syncs.first?.at ?? .distantFuture)
@@ -98,7 +98,7 @@ final class SoloLeader {
   }
 
   /// How long it takes until `isDone`, to a tenth of a millisecond; nil beyond five seconds.
-  func time(until isDone: () -> Bool) -> Timeout? {
+  func time(until isDone: () -> Bool) -> TimeSpan? {
     let began = now
     while !isDone() {
       guard now - began < .seconds(5) else { return nil }
@@ -121,7 +121,7 @@ final class SoloLeader {
 
   /// Sends the command, and waits for its success.
   @discardableResult
-  func call(_ command: Command) throws -> (answer: Bytes, took: Timeout) {
+  func call(_ command: Command) throws -> (answer: Bytes, took: TimeSpan) {
     let call = send(command)
     let took = time { answers[call] != nil }
     var bytes: Bytes?

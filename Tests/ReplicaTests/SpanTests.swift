@@ -28,7 +28,7 @@ import Units
   }
 
   /// How long the session lives from here on; nil if longer than `most`.
-  private static func lifetime(_ simulation: Simulation, most: Timeout) -> Timeout? {
+  private static func lifetime(_ simulation: Simulation, most: TimeSpan) -> TimeSpan? {
     let begun = simulation.now
     while hasSession(simulation) {
       guard simulation.now < begun + most else { return nil }

@@ -27,7 +27,7 @@ struct ConfinedHandlerTests {
     #expect(end.exitCode == 137 && end.cpu >= .milliseconds(140) && end.peakMemory > .mebibytes(40))
     #expect(try node.run("kill -USR2 $$") { $0.place(sandbox: SandboxPolicy()) }.signal == SIGUSR2)
     for (trap, grace, code) in [
-      ("exit 7", Timeout.seconds(9), Int32(7)), ("", .milliseconds(20), -1),
+      ("exit 7", TimeSpan.seconds(9), Int32(7)), ("", .milliseconds(20), -1),
     ] {
       let attempt = try node.start("trap '\(trap)' TERM; setsid sleep 30 & echo; wait") {
         $0.place(sandbox: SandboxPolicy())

@@ -8,7 +8,7 @@ import Units
 /// What becomes of a handler's other processes after its end.
 @Suite struct FinishingTests {
   /// Longer than any wait of the fixture, so a test fails if the supervisor sits it out.
-  static let long = Timeout.seconds(25)
+  static let long = TimeSpan.seconds(25)
 
   @Test(arguments: [true, false])
   func filtersWriteTheirLastLines(_ controlGroups: Bool) throws {

@@ -19,7 +19,7 @@ final class SupervisorFixture {
   init(
     program: String = Products.sandboxHost, controlGroups: Bool = true,
     in temporary: TemporaryDirectory? = nil, directory: String? = nil, hiding: [String] = [],
-    isolates: Bool = true, lease: Timeout = .seconds(60)
+    isolates: Bool = true, lease: TimeSpan = .seconds(60)
   ) throws {
     let temporary = try temporary ?? TemporaryDirectory()
     self.temporary = temporary

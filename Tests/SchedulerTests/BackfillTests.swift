@@ -10,7 +10,7 @@ import Units
   private let now = time("2026-03-01T00:00:30Z")
 
   /// A backfill of the 300 minutes before midnight.
-  private func start(_ overlap: OverlapPolicy, spacing: Timeout = .zero) throws -> (
+  private func start(_ overlap: OverlapPolicy, spacing: TimeSpan = .zero) throws -> (
     SchedulingLeader, RecordID
   ) {
     var leader = SchedulingLeader()

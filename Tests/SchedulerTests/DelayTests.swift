@@ -17,8 +17,8 @@ import Units
     #expect(delays.count == 1 && delays.allSatisfy { $0 > .milliseconds(1) && $0 <= .minutes(10) })
   }
 
-  @Test(arguments: [(Timeout.minutes(1), 0), (.minutes(10), 1)])
-  func latenessDecidesWhatIsMissed(lateness: Timeout, runs: Int) {
+  @Test(arguments: [(TimeSpan.minutes(1), 0), (.minutes(10), 1)])
+  func latenessDecidesWhatIsMissed(lateness: TimeSpan, runs: Int) {
     var leader = SchedulingLeader()
     leader.schedule(.cron("0 * * * *"), at: DelayTests.midnight) {
       ($0.lateness, $0.catchUp) = (lateness, .nothing)

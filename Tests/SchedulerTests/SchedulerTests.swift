@@ -70,7 +70,7 @@ import Units
     var cron = "0 * * * *"
     var policy: Schedule.CatchUp
     var limit: UInt32 = 0
-    var window: Timeout?
+    var window: TimeSpan?
     /// The leader runs the scheduler again at this time.
     var now: String
     var fired: [String]

@@ -16,7 +16,7 @@ extension ServiceCluster {
   @discardableResult
   func grant(
     _ name: String, _ role: Access.Role, names: [String] = [], quota: Binding.Quota? = nil,
-    lifetime: Timeout? = nil
+    lifetime: TimeSpan? = nil
   ) async throws -> CreateTokenResponse {
     let request = CreateTokenRequest(
       token: Token(principal: name), lifetime: lifetime,

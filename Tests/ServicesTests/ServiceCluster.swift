@@ -107,7 +107,7 @@ final class ServiceCluster: Sendable {
   ///   - trace: a W3C `traceparent`.
   func call(
     _ node: Int, _ method: Messages.Method, _ request: some WireMessage, key: String? = nil,
-    as token: String? = nil, trace: String? = nil, timeout: Timeout = .seconds(30)
+    as token: String? = nil, trace: String? = nil, timeout: TimeSpan = .seconds(30)
   ) async throws -> Answer {
     var metadata = Metadata()
     if let key { metadata.add("idempotency-key", key) }
@@ -123,7 +123,7 @@ final class ServiceCluster: Sendable {
 
   private func callOnce(
     _ node: Int, _ method: Messages.Method, _ request: some WireMessage, _ metadata: Metadata,
-    _ timeout: Timeout
+    _ timeout: TimeSpan
   ) async throws -> Answer {
     let (connections, loop, path) = (connections, loop, method.path)
     let body = request.encoded()

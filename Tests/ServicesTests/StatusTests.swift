@@ -14,7 +14,7 @@ import Units
 /// A node of an older build may still answer clients while the other nodes refuse it.
 @Test func voterThatIsSilentToTheLeaderIsNotUp() throws {
   let now = Instant.epoch + .seconds(100)
-  func member(_ id: UInt64, silence: Timeout?) -> ClusterMember {
+  func member(_ id: UInt64, silence: TimeSpan?) -> ClusterMember {
     var member = ClusterMember(name: "n\(id)", id: id)
     member.voter = true
     member.up = true
@@ -39,12 +39,12 @@ import Units
 @Test(
   "the status warns of a certificate from 30 days before its end on",
   arguments: [
-    (Timeout.hours(24 * 30 + 1), nil),
+    (TimeSpan.hours(24 * 30 + 1), nil),
     (.hours(24 * 30), "ends in 30 days, on 2026-03-01: clusterctl cert renew pki n1"),
     (.hours(47), "ends in 1 day, on 2026-03-01"), (.hours(1), "ends within a day, on 2026-03-01"),
     (.zero, "ended on 2026-03-01"), (.hours(-100), "ended on 2026-03-01"),
-  ] as [(Timeout, String?)])
-func endOfCertificate(left: Timeout, words: String?) {
+  ] as [(TimeSpan, String?)])
+func endOfCertificate(left: TimeSpan, words: String?) {
   let end = Instant(seconds: CivilDate(year: 2026, month: 3, day: 1).daysSinceEpoch * 86_400)
   let own = CertificateInUse(.node, subject: "CN=n1", start: end - .hours(24 * 365), end: end)
   let warnings = ClusterService.certificateWarnings("n1", [own], .tls, nil, at: end - left)

@@ -10,7 +10,7 @@ import Units
     node.publish(numbered: 0..<2)
     node.leadConsumers()
     let published = node.shownConsumer.oldestPendingTime ?? .epoch
-    func isLagging(after age: Timeout) -> Bool {
+    func isLagging(after age: TimeSpan) -> Bool {
       !node.machine.alerts(at: published + age).consumers.isEmpty
     }
     #expect(!isLagging(after: .minutes(10)) && isLagging(after: .seconds(601)))

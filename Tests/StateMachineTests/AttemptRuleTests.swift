@@ -53,7 +53,7 @@ import Units
     }
 
     /// Of the requests to end an attempt in the last entry.
-    var graces: [Timeout] {
+    var graces: [TimeSpan] {
       node.output.notices.compactMap {
         if case .cancelRequested(_, _, _, _, let grace) = $0 { grace } else { nil }
       }
@@ -209,7 +209,7 @@ import Units
     for (asked, told) in [(60, [60]), (90, []), (0, [0])] as [(Int64, [Int64])] {
       scene.node.send(
         .cancelExecution, CancelExecutionRequest(execution: scene.id.text, grace: .seconds(asked)))
-      #expect(scene.graces == told.map { Timeout.seconds($0) })
+      #expect(scene.graces == told.map { TimeSpan.seconds($0) })
       let leases = try scene.node.reloaded().leases(of: scene.session)
       #expect(leases.map(\.grace) == [.seconds(min(asked, 60))])
     }

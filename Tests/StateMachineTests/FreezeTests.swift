@@ -7,7 +7,7 @@ import Units
 extension SingleNode {
   @discardableResult
   fileprivate mutating func freeze(
-    _ scope: FreezeRequest.Scope = .unspecified, for span: Timeout? = nil
+    _ scope: FreezeRequest.Scope = .unspecified, for span: TimeSpan? = nil
   ) -> String {
     let request = FreezeRequest(scope: scope, note: "new array", untilTime: span.map { clock + $0 })
     return send(.freeze, request).message(FreezeRecord.self)?.id ?? "refused"

@@ -306,12 +306,12 @@ import Units
   }
 
   @Test(arguments: [
-    ("session_ttl", Timeout.milliseconds(999), false), ("session_ttl", .milliseconds(1_000), true),
+    ("session_ttl", TimeSpan.milliseconds(999), false), ("session_ttl", .milliseconds(1_000), true),
     ("session_ttl", .seconds(600), true), ("session_ttl", .seconds(601), false),
     ("idempotency_age", .seconds(119), false), ("idempotency_age", .seconds(120), true),
     ("idempotency_age", .hours(25), false),
   ])
-  func settingsOutsideTheirBoundsAreRefused(_ field: String, _ value: Timeout, _ isRight: Bool) {
+  func settingsOutsideTheirBoundsAreRefused(_ field: String, _ value: TimeSpan, _ isRight: Bool) {
     var node = SingleNode()
     let before = node.machine.settings
     var settings = Settings()

@@ -6,7 +6,7 @@ import Units
 
 /// Jobs that go on without contact, and jobs that must never start twice.
 @Suite struct LongJobTests {
-  private func lose(_ node: inout SingleNode, _ session: RecordID, overdue: Timeout = .zero) {
+  private func lose(_ node: inout SingleNode, _ session: RecordID, overdue: TimeSpan = .zero) {
     let command = SessionLostCommand(session: session, term: node.term, overdue: overdue)
     node.propose(.sessionLost, command.encoded())
   }

@@ -6,7 +6,7 @@ import Units
 
 /// Which ended executions retention keeps.
 @Suite struct RetentionTests {
-  private static func days(_ count: Int64) -> Timeout { .hours(24 * count) }
+  private static func days(_ count: Int64) -> TimeSpan { .hours(24 * count) }
 
   @Test func jobKeepsLongerOrShorterThanTheCluster() throws {
     var node = SingleNode.retaining()
@@ -16,7 +16,7 @@ import Units
     let ids = try ["long", "a", "short"].map { try node.run($0) }
     let failed = try node.run("short", .failed)
     let expected = [
-      (Timeout.hours(1), ids + [failed]), (.hours(2), [ids[0], ids[1], failed]),
+      (TimeSpan.hours(1), ids + [failed]), (.hours(2), [ids[0], ids[1], failed]),
       (Self.days(7), [ids[0], failed]), (Self.days(23), [ids[0]]), (Self.days(70), []),
     ]
     for (span, left) in expected {

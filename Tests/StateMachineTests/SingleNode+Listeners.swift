@@ -17,7 +17,7 @@ extension SingleNode {
 
   /// Publishes `vm.changed`.
   @discardableResult
-  mutating func changeVM(_ payload: String = "1", key: String = "", delay: Timeout? = nil) throws
+  mutating func changeVM(_ payload: String = "1", key: String = "", delay: TimeSpan? = nil) throws
     -> PublishEventsResponse.Item
   {
     let draft = EventDraft(

@@ -40,7 +40,7 @@ extension SingleNode {
   }
 
   /// Ticks only when the machine asks for it, as a leader does.
-  mutating func idle(for span: Timeout) {
+  mutating func idle(for span: TimeSpan) {
     let end = clock + span
     while let next = machine.soonestNoticeCheck, next <= end, machine.needsTick(at: next) {
       tick(after: max(next - clock, .microseconds(1)))

@@ -51,7 +51,7 @@ struct SingleNode {
   /// Applies an entry with these commands, `span` after the previous one.
   @discardableResult
   mutating func apply(
-    _ commands: [Command], after span: Timeout = .milliseconds(1), takesSmallStep: Bool = false
+    _ commands: [Command], after span: TimeSpan = .milliseconds(1), takesSmallStep: Bool = false
   ) -> [CommandOutcome] {
     clock = clock + span
     var batch = CommandBatch()
@@ -78,7 +78,7 @@ struct SingleNode {
   @discardableResult
   mutating func send(
     _ kind: CommandKind, _ message: some WireMessage, session: RecordID = .none,
-    principal: String = "ann", key: String? = nil, after span: Timeout = .milliseconds(1)
+    principal: String = "ann", key: String? = nil, after span: TimeSpan = .milliseconds(1)
   ) -> CommandOutcome {
     let body = message.encoded()
     var header = CommandHeader(kind, principal: principal, session: session)
@@ -92,13 +92,13 @@ struct SingleNode {
   /// Applies a command that the leader writes itself, in an entry of its own.
   @discardableResult
   mutating func propose(
-    _ kind: CommandKind, _ body: Bytes, after span: Timeout = .milliseconds(1)
+    _ kind: CommandKind, _ body: Bytes, after span: TimeSpan = .milliseconds(1)
   ) -> CommandOutcome {
     apply([Command(CommandHeader(kind), body: body)], after: span)[0]
   }
 
   @discardableResult
-  mutating func tick(after span: Timeout) -> CommandOutcome { propose(.tick, [], after: span) }
+  mutating func tick(after span: TimeSpan) -> CommandOutcome { propose(.tick, [], after: span) }
 
   // MARK: Shorthands
 
@@ -122,7 +122,7 @@ struct SingleNode {
   /// Applies a batch in the form in which the called node forwards it.
   @discardableResult
   mutating func batch(
-    _ requests: [EnqueueRequest], key: String? = nil, after span: Timeout = .milliseconds(1)
+    _ requests: [EnqueueRequest], key: String? = nil, after span: TimeSpan = .milliseconds(1)
   ) throws -> CommandOutcome {
     var writer = try EnqueueItemsCommand.Writer(requests: requests.count, size: 0)
     for request in requests { try writer.add(request) }

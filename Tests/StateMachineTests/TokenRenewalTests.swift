@@ -5,7 +5,7 @@ import Units
 @testable import StateMachine
 
 @Suite struct TokenRenewalTests {
-  private static func days(_ count: Int64) -> Timeout { .hours(24 * count) }
+  private static func days(_ count: Int64) -> TimeSpan { .hours(24 * count) }
   private static func hash(_ secret: String) -> ContentHash { ContentHash(of: Bytes(secret.utf8)) }
 
   /// The principal `w` is a worker, and its token `w` is valid for 30 days.
@@ -26,7 +26,7 @@ import Units
   }
 
   /// Returns whether the token's expiry has moved.
-  private func renews(_ node: inout SingleNode, _ secret: String = "w", after span: Timeout) -> Bool
+  private func renews(_ node: inout SingleNode, _ secret: String = "w", after span: TimeSpan) -> Bool
   {
     let before = end(node, secret)
     let body = RenewTokenCommand(secretHash: Self.hash(secret)).encoded()

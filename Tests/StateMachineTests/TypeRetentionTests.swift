@@ -159,7 +159,7 @@ import Units
     node.declare("vm.ping", keep: .init(age: .hours(1)))
     node.declare("bill.*", keep: .init(age: .hours(999)))
     node.declare("execution.*", keep: .init(age: .seconds(1)))
-    let cases: [(String, Timeout?)] = [
+    let cases: [(String, TimeSpan?)] = [
       ("vm.a", nil), ("vm.*", .hours(1)), ("bill.*", .hours(999)), ("bill.**", .hours(168)),
     ]
     for (name, age) in cases {

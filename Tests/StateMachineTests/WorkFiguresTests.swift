@@ -79,7 +79,7 @@ import Units
     let number = try #require(node.machine.schedule(id)).number
     var report = EntryReport()
     func note() { report.add(node.log[node.log.count - 1], node.output, node.machine) }
-    func fire(_ due: Instant, count: Int64, number: UInt64, late: Timeout) {
+    func fire(_ due: Instant, count: Int64, number: UInt64, late: TimeSpan) {
       let command = FireCommand(
         schedule: id, number: number, zones: node.machine.zones.hash, due: due,
         through: due + .minutes(count - 1), count: UInt64(count), next: due + .minutes(count))

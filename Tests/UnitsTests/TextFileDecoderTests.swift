@@ -70,9 +70,9 @@ import Units
       ("1h30m", 5_400_000_000), ("7d", 604_800_000_000), ("15µs", 15),
     ] as [(String, Int64)])
   func durationsAreParsed(_ text: String, _ microseconds: Int64) {
-    #expect(Timeout(text: text)?.microseconds == microseconds)
+    #expect(TimeSpan(text: text)?.microseconds == microseconds)
   }
 
   @Test(arguments: ["", "60", "s", "-5s", "1.5h", "1.s", ".5s", "5 s", "5S", "٣s", "1s5", "5s\n"])
-  func invalidDurationsAreRejected(_ text: String) { #expect(Timeout(text: text) == nil) }
+  func invalidDurationsAreRejected(_ text: String) { #expect(TimeSpan(text: text) == nil) }
 }

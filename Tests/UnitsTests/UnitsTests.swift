@@ -64,7 +64,7 @@ import Units
   @Test func sumsSaturate() {
     #expect(Instant.distantFuture + .seconds(1) == .distantFuture)
     #expect(Monotonic.distantFuture + .seconds(1) == .distantFuture)
-    #expect(Timeout.hours(.max).microseconds == .max)
+    #expect(TimeSpan.hours(.max).microseconds == .max)
   }
 }
 

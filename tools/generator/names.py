@@ -23,7 +23,7 @@ SPACES = {
 # Types of their own in Swift: what the codec calls them.
 KNOWN = {
     "google.protobuf.Timestamp": "Instant",
-    "google.protobuf.Duration": "Timeout",
+    "google.protobuf.Duration": "TimeSpan",
     "google.protobuf.FieldMask": "[String]",
 }
 RENAMED = {"google.protobuf.Any": "Google.AnyMessage", "google.protobuf.Empty": "Empty"}

@@ -301,7 +301,7 @@ class Generator:
         swift, struct = self.type_of(message.full_name), names.c_type(message.full_name)
         descriptor = self.descriptors[struct]
         lines = [
-            f"extension {swift}: @unsafe Carried {{",
+            f"extension {swift}: @unsafe ProtobufCBacked {{",
             f"  typealias Carrier = {struct}",
             f'  public static var typeName: String {{ "{message.full_name}" }}',
         ]
@@ -389,7 +389,7 @@ class Generator:
                 BOOL: "bools",
             }.get(field.type, "numbers")
             if self.is_known(field):
-                kind = {"Instant": "instants", "Timeout": "timeouts"}[element]
+                kind = {"Instant": "instants", "TimeSpan": "timeouts"}[element]
             if kind == "enums":
                 return [f"if unsafe {count} > 0 {{",
                         f"  {before}unsafe Reading.enums({count}) {{ place in unsafe Int32(truncatingIfNeeded: {member}[place].rawValue) }}{after}", "}"]  # fmt: skip
@@ -419,7 +419,7 @@ class Generator:
         if field.type == MESSAGE:
             single = after == ")"
             if self.is_known(field):
-                call = {"Instant": "instant", "Timeout": "timeout", "[String]": "mask"}[element]
+                call = {"Instant": "instant", "TimeSpan": "timeout", "[String]": "mask"}[element]
                 value = f"try unsafe Reading.{call}({member}, {path})"
                 if single:
                     return [f"if let value = {value} {{ {before}value{after} }}"]
@@ -500,7 +500,7 @@ class Generator:
             ]
         if field.type == MESSAGE:
             if self.is_known(field):
-                call = {"Instant": "instant", "Timeout": "timeout", "[String]": "mask"}[
+                call = {"Instant": "instant", "TimeSpan": "timeout", "[String]": "mask"}[
                     self.element(field)
                 ]
                 return [f"unsafe {member} = Writing.{call}({value})"]
@@ -530,7 +530,7 @@ class Generator:
             ]
         elif field.type == MESSAGE and self.is_known(field):
             lines += [
-                f"  unsafe {member} = Writing.{ {'Instant': 'instants', 'Timeout': 'timeouts'}[element] }({label})"
+                f"  unsafe {member} = Writing.{ {'Instant': 'instants', 'TimeSpan': 'timeouts'}[element] }({label})"
             ]
         elif field.type == MESSAGE:
             lines += [f"  unsafe {member} = Writing.messages({label})"]

@@ -39,11 +39,11 @@ public enum ConsumerObservation: Hashable, Sendable {
     public var firstOffset: UInt64
     public var maxDeliveries: UInt64
     /// To acknowledge in.
-    public var timeout: Timeout
+    public var timeout: TimeSpan
 
     public init(
       mode: Mode, event: String, minMarker: UInt64, firstOffset: UInt64, maxDeliveries: UInt64,
-      timeout: Timeout
+      timeout: TimeSpan
     ) {
       self.mode = mode
       self.event = event

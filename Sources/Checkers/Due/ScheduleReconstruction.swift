@@ -8,13 +8,13 @@ public struct ScheduleReconstruction: Sendable {
   /// Zones by name. A schedule in another zone is not checked.
   public var zones: [String: ReferenceZone]
   /// The longest time that a due time may wait for its decision; an outage prolongs it.
-  public var lateness: Timeout
+  public var lateness: TimeSpan
   /// Spans of stamped time in which nothing could be decided, or in which the clock jumped. Nil:
   /// they are derived from the recording.
   public var outages: [ClosedRange<Instant>]?
 
   public init(
-    zones: [String: ReferenceZone] = [:], lateness: Timeout = .seconds(3),
+    zones: [String: ReferenceZone] = [:], lateness: TimeSpan = .seconds(3),
     outages: [ClosedRange<Instant>]? = nil
   ) {
     self.zones = zones.merging(["UTC": .utc]) { own, _ in own }
@@ -231,7 +231,7 @@ public struct ScheduleReconstruction: Sendable {
 
 /// Collects the due times and decisions of one schedule, change by change.
 private struct DueTimeCollector {
-  let lateness: Timeout
+  let lateness: TimeSpan
   let outages: [ClosedRange<Instant>]
   private(set) var due: [Instant] = []
   private(set) var uncertain: [Instant] = []
@@ -243,7 +243,7 @@ private struct DueTimeCollector {
   /// The newest due time that was decided.
   private var settled = Instant.epoch
 
-  init(lateness: Timeout, outages: [ClosedRange<Instant>]) {
+  init(lateness: TimeSpan, outages: [ClosedRange<Instant>]) {
     self.lateness = lateness
     self.outages = outages
   }

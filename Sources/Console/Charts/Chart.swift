@@ -92,7 +92,7 @@ struct ChartScale {
   init(count: Int64) { self.init(count, unit: 1, "") }
 
   /// Its values are milliseconds.
-  init(duration: Timeout) {
+  init(duration: TimeSpan) {
     let units: [(size: Int64, name: String)] = [(3_600_000, " h"), (60_000, " m"), (1_000, " s")]
     let unit = units.first { duration.milliseconds > $0.size * 3 / 2 } ?? (1, " ms")
     self.init(duration.milliseconds, unit: unit.0, unit.1)

@@ -24,7 +24,7 @@ struct ChartRange {
   let kind: Kind
   let count: Int
   let stepName: String
-  private let step: Timeout
+  private let step: TimeSpan
   private let first: Instant
 
   init(_ kind: Kind, now: Instant) {

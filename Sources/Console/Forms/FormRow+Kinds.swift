@@ -44,7 +44,7 @@ extension FormRow {
   }
 
   static func span(
-    _ path: String, _ value: any Path<Timeout?>, _ flag: String, _ label: String, hint: String = ""
+    _ path: String, _ value: any Path<TimeSpan?>, _ flag: String, _ label: String, hint: String = ""
   ) -> FormRow {
     FormRow(path, flag, { Field(path, label, .text, $0[keyPath: value]?.exact ?? "", hint: hint) })
     {

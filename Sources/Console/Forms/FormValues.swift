@@ -91,9 +91,9 @@ struct FormValues: Sendable {
     try read(name, "a whole number that fits here") { Value($0) }
   }
 
-  func span(_ name: String) throws(Failure) -> Timeout? {
+  func span(_ name: String) throws(Failure) -> TimeSpan? {
     try read(name, "a span with a unit, such as 90s, 5m or 1h30m") {
-      Timeout(text: $0.filter { $0 != " " })
+      TimeSpan(text: $0.filter { $0 != " " })
     }
   }
 

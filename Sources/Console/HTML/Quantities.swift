@@ -31,7 +31,7 @@ extension Instant {
   }
 }
 
-extension Timeout {
+extension TimeSpan {
   private static let units: [(name: String, size: Int64)] = [
     ("d", 86_400_000_000), ("h", 3_600_000_000), ("m", 60_000_000), ("s", 1_000_000),
     ("ms", 1_000), ("us", 1),
@@ -54,7 +54,7 @@ extension Timeout {
   /// Exact, as `init(text:)` reads it: `1h30m`.
   var exact: String {
     var (text, rest) = ("", microseconds)
-    for unit in Timeout.units where rest >= unit.size {
+    for unit in TimeSpan.units where rest >= unit.size {
       text += "\(rest / unit.size)\(unit.name)"
       rest %= unit.size
     }
@@ -99,7 +99,7 @@ extension HTML {
       ? "\(time(due, zone: zone)) \(Badge.html("skipped", .warning))" : time(due, zone: zone)
   }
 
-  static func span(_ span: Timeout?) -> HTML { text(span?.brief ?? "") }
+  static func span(_ span: TimeSpan?) -> HTML { text(span?.brief ?? "") }
 
   /// A count as a link to what it counts. Zero stays quiet.
   static func count(_ count: some BinaryInteger, _ target: Link) -> HTML {

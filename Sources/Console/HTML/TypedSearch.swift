@@ -71,7 +71,7 @@ struct TypedSearch {
       FilterText.term(term.field, time.stamp, relation)
     }
     if let time = Instant(rfc3339: term.value) { return compared(term.relation, time) }
-    let shift = Timeout.minutes(term.value.hasSuffix("Z") ? 0 : Int64(offset))
+    let shift = TimeSpan.minutes(term.value.hasSuffix("Z") ? 0 : Int64(offset))
     if let time = Instant(stamp: String(term.value.map { $0 == " " ? "T" : $0 })) {
       return compared(term.relation, time - shift)
     }

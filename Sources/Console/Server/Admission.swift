@@ -12,8 +12,8 @@ final class Admission: Sendable {
   }
 
   /// An election takes less. After this, the page is more use with old data than without any.
-  private static let patience = Timeout.milliseconds(1_500)
-  private static let staleTime = Timeout.seconds(3)
+  private static let patience = TimeSpan.milliseconds(1_500)
+  private static let staleTime = TimeSpan.seconds(3)
 
   private let staleSince = Mutex<Instant?>(nil)
 

@@ -17,10 +17,10 @@ struct LiveStream: Sendable {
   }
 
   /// Responses are gathered this long, so that the page gets few events.
-  var gathering = Timeout.milliseconds(50)
+  var gathering = TimeSpan.milliseconds(50)
   private static let mostGathered = 512 << 10
   /// A browser has six connections to a node. A page that gets none to keep asks for this long.
-  private static let briefTime = Timeout.milliseconds(300)
+  private static let briefTime = TimeSpan.milliseconds(300)
 
   func response(_ cursor: some StreamCursor, _ visit: Visit, _ render: @escaping Renderer) throws
     -> Response
@@ -55,7 +55,7 @@ struct LiveStream: Sendable {
   }
 
   /// Nil at the end. An error drops what was gathered: the page goes on from its own position.
-  private func gather(_ stream: OpenStreams.Stream, within wait: Timeout) async throws
+  private func gather(_ stream: OpenStreams.Stream, within wait: TimeSpan) async throws
     -> [ResumingStream.Item]?
   {
     guard var items = try await stream.next(within: wait) else { return nil }

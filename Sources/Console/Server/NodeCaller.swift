@@ -16,7 +16,7 @@ struct NodeCaller: Sendable {
   /// current as the request needs, and the leader is not asked again.
   var hasCaughtUp = false
 
-  func options(isRead: Bool, within timeout: Timeout = .seconds(15)) -> CallOptions {
+  func options(isRead: Bool, within timeout: TimeSpan = .seconds(15)) -> CallOptions {
     var options = CallOptions(gatewayRead: isRead)
     options.timeout = timeout
     if let token {
@@ -55,7 +55,7 @@ struct NodeCaller: Sendable {
   }
 
   /// Who the caller is, and the index of the last entry that the node has applied.
-  func identify(within timeout: Timeout) async throws -> (identity: WhoAmIResponse, index: String) {
+  func identify(within timeout: TimeSpan) async throws -> (identity: WhoAmIResponse, index: String) {
     let answer = try await access.unary(
       Methods.AccessService.whoAmI, [], options(isRead: true, within: timeout))
     return (try WhoAmIResponse(decoding: answer.message), answer.trailers["carillon-index"] ?? "")

@@ -10,8 +10,8 @@ final class SharedResults<Value: Sendable>: Sendable {
     let index: String
   }
 
-  private let fresh: Timeout
-  private let unchanged: Timeout
+  private let fresh: TimeSpan
+  private let unchanged: TimeSpan
   private let most: Int
   private let entries = Mutex<[String: Entry]>([:])
 
@@ -19,7 +19,7 @@ final class SharedResults<Value: Sendable>: Sendable {
   ///   - fresh: how long a result serves.
   ///   - unchanged: how long it serves while the node applies no entry.
   ///   - most: the number of results; beyond it they are made and not kept.
-  init(fresh: Timeout, unchanged: Timeout, most: Int) {
+  init(fresh: TimeSpan, unchanged: TimeSpan, most: Int) {
     (self.fresh, self.unchanged, self.most) = (fresh, unchanged, most)
   }
 

@@ -26,7 +26,7 @@ struct ClusterCheck: ClusterCommand {
   var full = false
 
   func run(on cluster: Cluster) async throws {
-    let timeout = full && cluster.limit == nil ? Timeout.minutes(10) : cluster.timeout
+    let timeout = full && cluster.limit == nil ? TimeSpan.minutes(10) : cluster.timeout
     let answer: CheckConsistencyResponse = try await cluster.change(
       Methods.ClusterService.checkConsistency, CheckConsistencyRequest(full: full),
       timeout: timeout)

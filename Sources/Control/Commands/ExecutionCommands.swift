@@ -177,7 +177,7 @@ enum ExecutionEnd {
   static func showConsequences(of ended: Execution, on cluster: Cluster) async throws {
     var trace = TraceEventResponse()
     let end = TimeText.now() + .seconds(10)
-    var pause = Timeout.milliseconds(50)
+    var pause = TimeSpan.milliseconds(50)
     while true {
       trace = try await cluster.read(
         Methods.EventService.traceEvent, TraceEventRequest(id: ended.id, limit: 10_000))
@@ -187,7 +187,7 @@ enum ExecutionEnd {
       }
       if isSettled || TimeText.now() >= end { break }
       try await Task.sleep(for: .microseconds(pause.microseconds))
-      pause = min(.seconds(1), Timeout(microseconds: pause.microseconds * 3 / 2))
+      pause = min(.seconds(1), TimeSpan(microseconds: pause.microseconds * 3 / 2))
     }
     if let line = consequences(trace) { Terminal.print(line) }
   }

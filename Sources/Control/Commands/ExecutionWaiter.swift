@@ -37,11 +37,11 @@ enum ExecutionWaiter {
   private static func explain(
     _ execution: String, on cluster: Cluster, except silent: Waiting.Reason
   ) async throws {
-    var pause = Timeout.seconds(1)
+    var pause = TimeSpan.seconds(1)
     var reportedReason = Waiting.Reason.unspecified
     while true {
       try await Task.sleep(for: .microseconds(pause.microseconds))
-      pause = min(.seconds(10), Timeout(microseconds: pause.microseconds * 3 / 2))
+      pause = min(.seconds(10), TimeSpan(microseconds: pause.microseconds * 3 / 2))
       // Errors of the cluster are reported by `body`, which follows the execution.
       let state: Execution? = try? await cluster.read(
         Methods.ExecutionService.getExecution,

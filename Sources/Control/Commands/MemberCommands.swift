@@ -30,7 +30,7 @@ struct MemberList: ClusterCommand {
 
   /// The nodes' own workers connect a moment after the election, and a script that has waited for the
   /// cluster expects them. The wait is short, because a node votes even if its worker cannot start.
-  private static let maxWaitForWorkers = Timeout.seconds(5)
+  private static let maxWaitForWorkers = TimeSpan.seconds(5)
 
   func run(on cluster: Cluster) async throws {
     let end = TimeText.now() + cluster.timeout
@@ -80,7 +80,7 @@ struct ChangeOptions: ParsableArguments {
       valueName: "index"))
   var expect: UInt64?
 
-  var waitLimit: Timeout {
+  var waitLimit: TimeSpan {
     get throws {
       guard let span = SpanText.parse(wait) else {
         throw Problem(

@@ -55,7 +55,7 @@ struct WorkerDrain: ClusterCommand {
     var line = ProgressLine("draining \(drained.name)")
     defer { line.clear() }
     Interruption.explain("worker \(drained.name) goes on draining; --undo ends that")
-    var (pause, shown) = (Timeout.milliseconds(50), "")
+    var (pause, shown) = (TimeSpan.milliseconds(50), "")
     while try !watch.isDone(at: TimeText.now()) {
       line.show("\(TimeText.span(TimeText.now() - start))  \(watch.progress)")
       if !Terminal.isErrorTerminal, watch.progress != shown {
@@ -102,16 +102,16 @@ struct DrainWatch {
   }
 
   /// How long the cluster may be without an answer if there is no --timeout.
-  static let patience = Timeout.seconds(30)
+  static let patience = TimeSpan.seconds(30)
 
   /// As it was last seen.
   private(set) var worker: Worker
-  private let limit: Timeout?
+  private let limit: TimeSpan?
   private let start: Instant
   private var answered: Instant
   private var latest: Observation
 
-  init(_ worker: Worker, limit: Timeout?, at now: Instant) {
+  init(_ worker: Worker, limit: TimeSpan?, at now: Instant) {
     (self.worker, self.limit, start, answered, latest) = (worker, limit, now, now, .worker(worker))
   }
 

@@ -13,9 +13,9 @@ struct Cluster {
   /// With what the client connects.
   let options: ClientOptions
   /// For one call.
-  var timeout: Timeout
+  var timeout: TimeSpan
   /// How long a command may wait in all; nil without `--timeout`.
-  let limit: Timeout?
+  let limit: TimeSpan?
   let output: OutputFormat
   /// Off for a command that sums up the warnings of many writes.
   var printsWarnings = true
@@ -40,7 +40,7 @@ struct Cluster {
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func read<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
-    timeout: Timeout? = nil
+    timeout: TimeSpan? = nil
   ) async throws -> Response {
     var options = CallOptions()
     options.isRead = true
@@ -66,7 +66,7 @@ struct Cluster {
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func change<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
-    timeout: Timeout? = nil
+    timeout: TimeSpan? = nil
   ) async throws -> Response {
     var options = CallOptions()
     options.timeout = timeout ?? self.timeout
@@ -119,7 +119,7 @@ struct Cluster {
   /// makes the request that continues where the last stream ended. Gives up after `limit`
   /// without an answer.
   func follow<Request: WireMessage, Response: WireMessage>(
-    _ method: Messages.Method, giveUpAfter limit: Timeout = .seconds(30), start: () -> Request,
+    _ method: Messages.Method, giveUpAfter limit: TimeSpan = .seconds(30), start: () -> Request,
     as type: Response.Type = Response.self, _ body: (Response) async throws -> Bool
   ) async throws {
     var since = TimeText.now()

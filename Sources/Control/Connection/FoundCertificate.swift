@@ -64,7 +64,7 @@ struct FoundCertificate {
 
   /// What a server shows to everybody.
   static func shown(
-    by address: Address, within limit: Timeout
+    by address: Address, within limit: TimeSpan
   ) async throws(Problem) -> [FoundCertificate] {
     do {
       return try await TLSProbe.certificates(

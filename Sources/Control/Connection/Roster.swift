@@ -115,7 +115,7 @@ extension Cluster {
   /// Runs `body` with a client that talks to one node and never to another, and with options for calls
   /// that can be repeated.
   func only<Value>(
-    at address: Address, within timeout: Timeout,
+    at address: Address, within timeout: TimeSpan,
     _ body: (Client, CallOptions) async throws -> Value
   ) async -> Result<Value, Problem> {
     var call = CallOptions()

@@ -9,7 +9,7 @@ enum FieldValue: Hashable, Sendable {
   case texts([String])
   /// JSON, unless a content type beside it says otherwise.
   case bytes(Bytes)
-  case span(Timeout)
+  case span(TimeSpan)
   case time(Instant)
   case labels([Label])
   case list([FieldValues])

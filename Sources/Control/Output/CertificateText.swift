@@ -54,7 +54,7 @@ enum CertificateText {
   static func left(_ certificate: ParsedCertificate, _ now: Instant) -> String {
     if certificate.end <= now { return "ended" }
     if certificate.start > now { return "from \(date(certificate.start))" }
-    let days = (certificate.end - now).microseconds / Timeout.hours(24).microseconds
+    let days = (certificate.end - now).microseconds / TimeSpan.hours(24).microseconds
     return days == 1 ? "1 day" : "\(days) days"
   }
 

@@ -19,7 +19,7 @@ struct ChangeProgress {
   /// Polls the cluster's status until `isDone`, and ignores transient errors, such as a change of
   /// leader. Throws after `limit`; the change then continues by itself.
   mutating func wait(
-    on cluster: Cluster, within limit: Timeout, since start: Instant,
+    on cluster: Cluster, within limit: TimeSpan, since start: Instant,
     _ isDone: (ClusterStatus) -> Bool
   ) async throws -> ClusterStatus {
     while true {

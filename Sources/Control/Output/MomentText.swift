@@ -46,7 +46,7 @@ struct MomentText {
 
   /// What a timestamp of the API can hold: the years 1 to 9999.
   private static let years = Instant(seconds: -62_135_596_800)..<Instant(seconds: 253_402_300_800)
-  private static let day = Timeout.hours(24)
+  private static let day = TimeSpan.hours(24)
 
   private func moment(_ text: String, isEnd: Bool) -> Moment? {
     let midnight = Instant(seconds: wall.seconds.flooredQuotient(dividingBy: 86_400) * 86_400)

@@ -10,7 +10,7 @@ struct ProgressLine {
   private var hasLine = false
 
   /// Between two updates.
-  static let pause = Timeout.milliseconds(100)
+  static let pause = TimeSpan.milliseconds(100)
 
   init(_ label: String) { self.label = label }
 
@@ -36,7 +36,7 @@ struct ProgressLine {
 
   func clear() { if hasLine { Terminal.replaceErrorLine("") } }
 
-  static func text(_ label: String, _ done: UInt64, _ all: UInt64, _ span: Timeout) -> String {
+  static func text(_ label: String, _ done: UInt64, _ all: UInt64, _ span: TimeSpan) -> String {
     "\(label)  \(ByteCount(done)) of \(ByteCount(all))  \(bar(done, all))  \(rate(done, span))"
   }
 
@@ -49,7 +49,7 @@ struct ProgressLine {
   }
 
   /// `36 MiB/s`
-  static func rate(_ bytes: UInt64, _ span: Timeout) -> String {
+  static func rate(_ bytes: UInt64, _ span: TimeSpan) -> String {
     let microseconds = max(1, span.microseconds)
     return "\(ByteCount(UInt64(Double(bytes) * 1_000_000 / Double(microseconds))))/s"
   }

@@ -45,10 +45,10 @@ enum Moment: Hashable {
 /// Spans and moments as people type them.
 enum SpanText {
   /// Reads `250ms`, `10s`, `5m`, `24h`, `7d`, and sums such as `1h30m`. Nil for anything else.
-  static func parse(_ text: String) -> Timeout? { Timeout(text: text) }
+  static func parse(_ text: String) -> TimeSpan? { TimeSpan(text: text) }
 
   /// - Parameter flag: the flag or the field, for the error.
-  static func read(_ text: String, _ flag: String) throws(Problem) -> Timeout {
+  static func read(_ text: String, _ flag: String) throws(Problem) -> TimeSpan {
     guard let span = text == "0" ? .zero : parse(text.filter { $0 != " " }) else {
       throw Problem(
         "\(flag): '\(Table.cut(text, to: 80))' is no time span",
@@ -58,7 +58,7 @@ enum SpanText {
   }
 
   /// As `parse` reads it, without rounding: `1h30m`.
-  static func exact(_ span: Timeout) -> String { span.exactText }
+  static func exact(_ span: TimeSpan) -> String { span.exactText }
 
   /// Reads `2027-03-27`, `2027-03-27T02:30`, `2027-03-27T02:30:00[.123456][Z|±hh:mm]`, or a span before
   /// `now` such as `24h`. Nil for anything else.

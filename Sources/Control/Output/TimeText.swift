@@ -5,7 +5,7 @@ internal import Units
 /// Times and spans as people read them.
 enum TimeText {
   /// `0.31 s`, `12 s`, `4m`, `3h 5m`, `2d 4h`.
-  static func span(_ span: Timeout) -> String {
+  static func span(_ span: TimeSpan) -> String {
     let microseconds = max(0, span.microseconds)
     if microseconds < 1_000 { return "\(microseconds) µs" }
     if microseconds < 100_000 { return "\(microseconds / 1_000) ms" }

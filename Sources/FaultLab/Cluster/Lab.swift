@@ -282,7 +282,7 @@ final class Lab {
     }
   }
 
-  func setClock(_ place: Int, offset: Timeout, permille: Int = 1_000) throws {
+  func setClock(_ place: Int, offset: TimeSpan, permille: Int = 1_000) throws {
     let seconds = offset.microseconds / 1_000_000
     let millis = abs(offset.microseconds / 1_000 % 1_000)
     let sign = offset < .zero ? "-" : "+"
@@ -300,7 +300,7 @@ final class Lab {
   /// Names the rate too, because libfaketime otherwise keeps the previous one.
   private static let rightClock = "+0 x1"
 
-  func slowDisk(_ place: Int, _ span: Timeout) throws {
+  func slowDisk(_ place: Int, _ span: TimeSpan) throws {
     try System.write("delay \(span.microseconds)", to: diskFaultFile(place))
     slow.insert(place)
   }

@@ -15,7 +15,7 @@ struct LabClient: Sendable {
   }
 
   func read<Request: WireMessage, Response: WireMessage>(
-    _ method: Messages.Method, _ request: Request, within limit: Timeout = .seconds(10),
+    _ method: Messages.Method, _ request: Request, within limit: TimeSpan = .seconds(10),
     as type: Response.Type = Response.self
   ) async throws -> Response {
     var options = CallOptions()
@@ -46,7 +46,7 @@ struct LabClient: Sendable {
     return (try Response(decoding: answer.message), Caller.index(answer.trailers))
   }
 
-  func status(local: Bool = false, within limit: Timeout = .seconds(2)) async throws
+  func status(local: Bool = false, within limit: TimeSpan = .seconds(2)) async throws
     -> ClusterStatus
   {
     try await read(

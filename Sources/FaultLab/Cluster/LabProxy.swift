@@ -12,7 +12,7 @@ internal import Units
 final class LabProxies: Sendable {
   /// The faults of one direction.
   struct Behaviour: Hashable, Sendable {
-    var delay = Timeout.zero
+    var delay = TimeSpan.zero
     var bytesPerSecond: Int?
     var isStalled = false
     var swallows = false

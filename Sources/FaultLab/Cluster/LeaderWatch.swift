@@ -24,12 +24,12 @@ actor LeaderWatch {
 
   private let clients: [LabClient]
   private let names: [String]
-  private let interval: Timeout
+  private let interval: TimeSpan
   private var views: [View]
   private(set) var changes: [Change] = []
 
   /// - Parameter interval: between two polls of one node.
-  init(_ clients: [LabClient], names: [String], interval: Timeout) {
+  init(_ clients: [LabClient], names: [String], interval: TimeSpan) {
     self.clients = clients
     self.names = names
     self.interval = interval

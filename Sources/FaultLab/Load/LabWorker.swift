@@ -27,11 +27,11 @@ actor LabWorker {
   private var process: UInt32
   private let name: String
   private let queue: String
-  private let holding: Timeout
+  private let holding: TimeSpan
   /// How often the worker dies; zero: never. The first death comes after a part of that time, so
   /// that workers do not all die at one moment.
-  private let deathInterval: Timeout
-  private let firstDeath: Timeout
+  private let deathInterval: TimeSpan
+  private let firstDeath: TimeSpan
   private let capacity: Int
 
   /// A worker process that was declared dead and still reports on a lease much later, as one does
@@ -44,7 +44,7 @@ actor LabWorker {
 
   private var session = ""
   /// How long the cluster keeps a session that sends nothing.
-  private var ttl = Timeout.seconds(30)
+  private var ttl = TimeSpan.seconds(30)
   private var staleWorkers: Deque<StaleWorker> = []
   /// Their reports in the recording, by sequence number.
   private var staleCalls: [UInt64: Int] = [:]
@@ -65,7 +65,7 @@ actor LabWorker {
 
   init(
     _ client: Client, _ addresses: [Address], _ recorder: Recorder, name: String, queue: String,
-    holding: Timeout, deathInterval: Timeout, firstDeath: Timeout
+    holding: TimeSpan, deathInterval: TimeSpan, firstDeath: TimeSpan
   ) {
     self.client = client
     self.addresses = addresses
@@ -153,7 +153,7 @@ actor LabWorker {
   }
 
   /// After this long without a message, the stream is opened at another node.
-  private static let silence = Timeout.seconds(3)
+  private static let silence = TimeSpan.seconds(3)
 
   private func sendHeartbeats() async {
     while !Task.isCancelled {
@@ -322,7 +322,7 @@ actor LabWorker {
   }
 
   /// Before a report is repeated, if the node does not say how long to wait.
-  private static let pause = Timeout.milliseconds(100)
+  private static let pause = TimeSpan.milliseconds(100)
 }
 
 extension ItemError {

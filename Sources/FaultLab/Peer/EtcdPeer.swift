@@ -123,7 +123,7 @@ public actor EtcdPeer {
     while System.reap(pid) == nil { System.pause(.milliseconds(1)) }
   }
 
-  private func leader(within limit: Timeout) async throws -> Int {
+  private func leader(within limit: TimeSpan) async throws -> Int {
     let last = System.now + limit
     while System.now < last {
       for (place, address) in addresses.enumerated() where pids[place] != nil {

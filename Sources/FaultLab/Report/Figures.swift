@@ -68,7 +68,7 @@ public struct Figures: Hashable, Sendable {
 enum Gaps {
   struct Gap: Hashable, Sendable {
     var began: Monotonic
-    var span: Timeout
+    var span: TimeSpan
   }
 
   /// The longest gap between two acknowledgements in a span of time. A gap that reaches beyond the

@@ -110,7 +110,7 @@ struct Timeline {
   }
 
   private func x(_ time: Monotonic) -> Double { x(time - report.start) }
-  private func x(_ time: Timeout) -> Double {
+  private func x(_ time: TimeSpan) -> Double {
     Timeline.left + Double(time.microseconds) / 1_000_000 / span * Timeline.plot
   }
 

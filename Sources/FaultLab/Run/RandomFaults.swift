@@ -306,7 +306,7 @@ extension Run {
       return (.restartArmed(node, arming), "restart \(name) with \(arming)", .disarm)
     case .clock:
       let seconds = 5 + Int64(generator.below(3_596))
-      let span = Timeout.seconds(generator.below(2) == 0 ? seconds : -seconds)
+      let span = TimeSpan.seconds(generator.below(2) == 0 ? seconds : -seconds)
       return (.clock(node, offset: span), "clock \(name) \(span)", .clock)
     case .drift:
       let off = 30 + Int(generator.below(71))

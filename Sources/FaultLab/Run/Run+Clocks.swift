@@ -21,14 +21,14 @@ struct ClockCheck {
 extension Run {
   /// libfaketime compares whole seconds, so it keeps its settings for up to two. A new rate also
   /// makes the clock jump, which must come before the first reading.
-  static let clockDelay = Timeout.milliseconds(2_500)
+  static let clockDelay = TimeSpan.milliseconds(2_500)
   /// How long a drifting clock is observed.
-  static let driftSpan = Timeout.seconds(4)
+  static let driftSpan = TimeSpan.seconds(4)
   /// How far a clock may be from the offset that was set, in microseconds.
   private static let clockSlack: Int64 = 1_000_000
 
   /// Checks after some seconds that the node's wall clock is off by `offset`.
-  func watchClock(_ text: String, _ place: Int, _ offset: Timeout) {
+  func watchClock(_ text: String, _ place: Int, _ offset: TimeSpan) {
     guard let setting = lab?.clockSettings[place] else { return }
     checkClock(text, place) { run, clock in
       try? await Task.sleep(for: .microseconds(Run.clockDelay.microseconds))
@@ -95,16 +95,16 @@ struct LabClock: Sendable {
     /// This machine's time in the middle of the call.
     var time: Monotonic
     /// How far the node's clock is ahead.
-    var ahead: Timeout
+    var ahead: TimeSpan
     /// Half of the call's duration.
-    var error: Timeout
+    var error: TimeSpan
   }
 
   /// Nil where the node does not answer.
   func read() async -> Reading? {
     let (began, before) = (System.now, System.wallClock)
     guard let time = try? await client.status(local: true).time else { return nil }
-    let half = Timeout.microseconds((System.now - began).microseconds / 2)
+    let half = TimeSpan.microseconds((System.now - began).microseconds / 2)
     return Reading(time: began + half, ahead: time - (before + half), error: half)
   }
 
@@ -119,12 +119,12 @@ struct LabClock: Sendable {
     let slack = first.error.microseconds + last.error.microseconds + 5_000
     guard abs(wanted) > 3 * slack else {
       return .unseen(
-        "\(Timeout.microseconds(span)) of looking at \(node), and calls that took "
+        "\(TimeSpan.microseconds(span)) of looking at \(node), and calls that took "
           + "\(first.error * 2) and \(last.error * 2), leave it open")
     }
     guard abs(seen - wanted) > abs(wanted) / 3 + slack else { return .right }
     return .wrong(
-      "the clock of \(node) gained \(Timeout.microseconds(seen)) in \(Timeout.microseconds(span)), "
-        + "\(Timeout.microseconds(wanted)) was ordered")
+      "the clock of \(node) gained \(TimeSpan.microseconds(seen)) in \(TimeSpan.microseconds(span)), "
+        + "\(TimeSpan.microseconds(wanted)) was ordered")
   }
 }

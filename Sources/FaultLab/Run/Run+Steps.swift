@@ -238,7 +238,7 @@ extension Run {
   }
 
   @discardableResult
-  func flap(_ links: [LabNetwork.Link], _ span: Timeout) -> Task<Void, Never> {
+  func flap(_ links: [LabNetwork.Link], _ span: TimeSpan) -> Task<Void, Never> {
     let task = Task {
       var isCut = false
       while !Task.isCancelled {

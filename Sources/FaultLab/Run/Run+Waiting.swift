@@ -6,7 +6,7 @@ internal import Units
 /// What a run waits for.
 extension Run {
   /// Waits until every member is a voter and up, and there is a leader.
-  func waitUntilWhole(_ client: LabClient, within limit: Timeout, atStart: Bool) async throws {
+  func waitUntilWhole(_ client: LabClient, within limit: TimeSpan, atStart: Bool) async throws {
     let last = System.now + limit
     var seen = "no answer"
     // Nodes that are no voters, or not up.
@@ -46,7 +46,7 @@ extension Run {
 
   /// Waits for an acknowledged write, so that a write gap that is still open when all nodes are up
   /// counts in full in this try.
-  func waitForWrite(within limit: Timeout) async throws {
+  func waitForWrite(within limit: TimeSpan) async throws {
     guard scenario.loads.contains(where: \.writes) else { return }
     let (before, last) = (recorder.acknowledged, System.now + limit)
     while recorder.acknowledged == before {
@@ -57,7 +57,7 @@ extension Run {
     }
   }
 
-  func waitForLeader(within limit: Timeout) async throws {
+  func waitForLeader(within limit: TimeSpan) async throws {
     let last = System.now + limit
     while await watch?.leader == nil {
       guard System.now < last else {

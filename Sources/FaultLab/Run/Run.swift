@@ -18,7 +18,7 @@ public actor Run {
       case note
     }
     /// Since the run began.
-    public var time: Timeout
+    public var time: TimeSpan
     public var kind: Kind
     public var text: String
   }
@@ -205,7 +205,7 @@ public actor Run {
   }
 
   /// How long after its repair a node may still be recovering.
-  private static let recoveryTime = Timeout.seconds(5)
+  private static let recoveryTime = TimeSpan.seconds(5)
 
   func markRepaired(_ place: Int) {
     for number in faultyPeriods.indices

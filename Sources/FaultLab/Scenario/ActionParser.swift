@@ -91,7 +91,7 @@ extension Action {
     return value
   }
 
-  private static func within(_ line: inout ScenarioLine) throws(LabError) -> Timeout {
+  private static func within(_ line: inout ScenarioLine) throws(LabError) -> TimeSpan {
     guard line.next() == "within" else { throw line.wrong("'within 10s' is missing") }
     return try line.duration()
   }

@@ -14,14 +14,14 @@ public struct Scenario: Hashable, Sendable {
   public var disk = Disk.plain
   public var tries = 1
   /// Load before the first step.
-  public var warmUp = Timeout.seconds(1)
+  public var warmUp = TimeSpan.seconds(1)
   /// How long one try lasts at least, from its first step's time zero.
-  public var length = Timeout.seconds(2)
+  public var length = TimeSpan.seconds(2)
   /// How long the cluster may take to be whole again after a try.
-  public var recovery = Timeout.seconds(30)
+  public var recovery = TimeSpan.seconds(30)
   public var loads: [Load] = []
   /// How much longer than their session the load's attempts go on without contact.
-  public var withoutContact = Timeout.zero
+  public var withoutContact = TimeSpan.zero
   /// Whether the load's executions must never start twice.
   public var startsOnce = false
   /// Lines of the statements `network` and `disk`; 0 without them.
@@ -68,7 +68,7 @@ public struct Scenario: Hashable, Sendable {
     case stock(rate: Int)
     /// Workers that complete what is enqueued, after they have held the lease for `holding`. If
     /// `dying` is not zero, each dies that often with all its leases, and another takes its place.
-    case workers(Int, holding: Timeout, dying: Timeout)
+    case workers(Int, holding: TimeSpan, dying: TimeSpan)
     /// A schedule that is due every second.
     case schedule
     /// Compare-and-set on job definitions.
@@ -94,7 +94,7 @@ public struct Scenario: Hashable, Sendable {
 
   public struct Step: Hashable, Sendable {
     /// From the try's beginning.
-    public var time: Timeout
+    public var time: TimeSpan
     public var action: Action
     public var line: Int
     /// As the file says it.
@@ -187,17 +187,17 @@ public enum Action: Hashable, Sendable {
   case cut(Selector, Selector, bothWays: Bool)
   case isolate(Selector)
   case lose(percent: Int, Selector, Selector, bothWays: Bool)
-  case flap(Selector, Selector, bothWays: Bool, every: Timeout)
+  case flap(Selector, Selector, bothWays: Bool, every: TimeSpan)
   case proxy(ProxyFault, Selector, Selector, bothWays: Bool)
   case heal
   // Clocks.
-  case clock(Selector, offset: Timeout)
+  case clock(Selector, offset: TimeSpan)
   /// Thousandths: 1,100 is a tenth too fast.
   case drift(Selector, permille: Int)
   // Disks.
   case fillDisk(Selector)
   case freeDisk(Selector)
-  case slowDisk(Selector, Timeout)
+  case slowDisk(Selector, TimeSpan)
   /// Every sync fails, or only the next one.
   case failDisk(Selector, isOnce: Bool)
   case powerCut(Selector)
@@ -211,9 +211,9 @@ public enum Action: Hashable, Sendable {
   // The lab.
   case undo
   /// Waits until all nodes are voters and up.
-  case whole(within: Timeout)
+  case whole(within: TimeSpan)
   /// Waits until a node leads and a majority agrees.
-  case led(within: Timeout)
+  case led(within: TimeSpan)
   case random(RandomMix)
 
   public enum FileClass: String, Hashable, Sendable, CaseIterable {
@@ -244,7 +244,7 @@ public enum Action: Hashable, Sendable {
   public struct RandomMix: Hashable, Sendable {
     public var kinds: [Kind]
     public var every: ClosedRange<Int64>
-    public var span: Timeout
+    public var span: TimeSpan
 
     public enum Kind: String, Hashable, Sendable, CaseIterable {
       case kill
@@ -317,7 +317,7 @@ public enum Action: Hashable, Sendable {
 
 /// What a proxy does to the bytes of one direction of one link.
 public enum ProxyFault: Hashable, Sendable {
-  case delay(Timeout)
+  case delay(TimeSpan)
   case throttle(bytesPerSecond: Int)
   /// Connections stay open and nothing comes through: half open.
   case stall

@@ -120,7 +120,7 @@ extension Scenario {
     case "stock": return .stock(rate: try line.rate())
     case "workers":
       let count = try line.number(in: 1...64, "workers")
-      var (holding, dying) = (Timeout.zero, Timeout.zero)
+      var (holding, dying) = (TimeSpan.zero, TimeSpan.zero)
       if line.peek == "holding" {
         _ = line.next()
         holding = try line.duration()
@@ -298,7 +298,7 @@ struct ScenarioLine {
   }
 
   /// `500us`, `20ms`, `1.5s`, `10m`, `1h`.
-  mutating func duration() throws(LabError) -> Timeout {
+  mutating func duration() throws(LabError) -> TimeSpan {
     let word = next()
     guard let span = ScenarioLine.duration(word), span >= .zero else {
       throw wrong("'\(word)' is no duration: write 500us, 20ms, 1.5s, 10m or 1h")
@@ -307,7 +307,7 @@ struct ScenarioLine {
   }
 
   /// With a sign in front, as in `-1h`.
-  mutating func offset() throws(LabError) -> Timeout {
+  mutating func offset() throws(LabError) -> TimeSpan {
     let word = next()
     let isBack = word.hasPrefix("-")
     guard isBack || word.hasPrefix("+"),
@@ -317,10 +317,10 @@ struct ScenarioLine {
     guard span >= .seconds(2) else {
       throw wrong("a clock is set off by 2s at least, so that it can be seen, not by \(word)")
     }
-    return isBack ? Timeout.zero - span : span
+    return isBack ? TimeSpan.zero - span : span
   }
 
-  static func duration(_ word: String) -> Timeout? {
+  static func duration(_ word: String) -> TimeSpan? {
     let digits = word.prefix { $0.isASCII && ($0.isNumber || $0 == ".") }
     guard let value = Double(digits), value.isFinite, value >= 0, value < 1e9 else { return nil }
     let unit: Double

@@ -12,7 +12,7 @@ public enum TLSProbe {
   ///
   /// - Returns: a future that fails with a `CertificateProblem`.
   public static func certificates(
-    of address: Address, on loop: any EventLoop, within limit: Timeout
+    of address: Address, on loop: any EventLoop, within limit: TimeSpan
   ) -> EventLoopFuture<[ParsedCertificate]> {
     let promise = loop.makePromise(of: [ParsedCertificate].self)
     let tooLate = loop.scheduleTask(in: .microseconds(max(limit.microseconds, 1))) {

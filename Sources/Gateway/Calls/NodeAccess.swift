@@ -7,7 +7,7 @@ package import Units
 
 /// The way to the node, and the bounds on it, which the REST API and the pages share.
 package struct NodeAccess: Sendable {
-  package static let uploadTime = Timeout.minutes(10)
+  package static let uploadTime = TimeSpan.minutes(10)
   private static let chunkBytes = 256 << 10
 
   let limits: GatewayLimits
@@ -16,7 +16,7 @@ package struct NodeAccess: Sendable {
   private let calls: NodeConnections
 
   /// The longest silence on an event stream.
-  package var heartbeat: Timeout { limits.heartbeat }
+  package var heartbeat: TimeSpan { limits.heartbeat }
 
   init(calls: NodeConnections, streams: OpenStreams, limits: GatewayLimits) {
     self.calls = calls

@@ -25,7 +25,7 @@ package final class OpenStreams: Sendable {
     }
 
     /// As `ResumingStream.next`.
-    package func next(within wait: Timeout?) async throws(HTTPProblem) -> [ResumingStream.Item]? {
+    package func next(within wait: TimeSpan?) async throws(HTTPProblem) -> [ResumingStream.Item]? {
       do {
         return try await responses.next(within: wait)
       } catch {
@@ -40,7 +40,7 @@ package final class OpenStreams: Sendable {
   }
 
   /// Longer than a cluster needs to get a leader, also when several nodes restart.
-  private static let patience = Timeout.seconds(60)
+  private static let patience = TimeSpan.seconds(60)
 
   private let connections: NodeConnections
   private let most: Int

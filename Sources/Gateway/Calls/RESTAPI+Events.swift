@@ -10,7 +10,7 @@ import Units
 extension RESTAPI {
   /// A refusal that comes within this time gets its HTTP status. A stream may be silent for good, so
   /// its head cannot wait for a response.
-  private static let refusalTime = Timeout.seconds(1)
+  private static let refusalTime = TimeSpan.seconds(1)
 
   func events(_ request: Request, _ call: Call, body: Bytes) async throws -> Response {
     let accepted = request.headers[.accept]?.lowercased() ?? ""

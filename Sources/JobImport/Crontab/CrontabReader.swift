@@ -209,7 +209,7 @@ struct CrontabReader {
   }
 
   /// Cronie's, which is the same for every run.
-  private var randomDelay: Timeout? {
+  private var randomDelay: TimeSpan? {
     variables["RANDOM_DELAY"]?.number.flatMap {
       (1...1_440).contains($0) ? .minutes(Int64($0)) : nil
     }

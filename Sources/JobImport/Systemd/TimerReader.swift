@@ -171,7 +171,7 @@ private struct TimerReader {
   }
 
   /// Nil also for 0 and `infinity`.
-  private static func span(_ text: String?) throws -> Timeout? {
+  private static func span(_ text: String?) throws -> TimeSpan? {
     try text.flatMap(UnitValue.seconds).flatMap { $0 > 0 ? .seconds($0) : nil }
   }
 }

@@ -67,7 +67,7 @@ public struct Token: WireMessage {
 public struct CreateTokenRequest: WireMessage {
   public var token: Token?
   /// 90 days by default, ten years at most.
-  public var lifetime: Timeout?
+  public var lifetime: TimeSpan?
   /// Only the caller knows a new token's secret: create it, and undo that with RevokeToken.
   public var validateOnly: Bool = false
   /// SHA-256 of a secret with 128 random bits or more, which the caller draws and keeps. A repeat makes
@@ -76,7 +76,7 @@ public struct CreateTokenRequest: WireMessage {
   /// Made in the same step, or neither is.
   public var binding: Binding?
 
-  public init(token: Token? = nil, lifetime: Timeout? = nil, validateOnly: Bool = false, secretHash: Bytes = [], binding: Binding? = nil) {
+  public init(token: Token? = nil, lifetime: TimeSpan? = nil, validateOnly: Bool = false, secretHash: Bytes = [], binding: Binding? = nil) {
     self.token = token
     self.lifetime = lifetime
     self.validateOnly = validateOnly
@@ -134,13 +134,13 @@ public struct RotateTokenRequest: WireMessage {
   /// The id of a token, or a principal that has only one.
   public var token: String = ""
   /// How long the old one still serves.
-  public var overlap: Timeout?
+  public var overlap: TimeSpan?
   /// By default the one that the token had.
-  public var lifetime: Timeout?
+  public var lifetime: TimeSpan?
   /// As in `CreateTokenRequest`.
   public var secretHash: Bytes = []
 
-  public init(token: String = "", overlap: Timeout? = nil, lifetime: Timeout? = nil, secretHash: Bytes = []) {
+  public init(token: String = "", overlap: TimeSpan? = nil, lifetime: TimeSpan? = nil, secretHash: Bytes = []) {
     self.token = token
     self.overlap = overlap
     self.lifetime = lifetime
@@ -323,9 +323,9 @@ public struct EnableAccessRequest: WireMessage {
   public var principal: String = ""
   /// Of that admin's token, as in `CreateTokenRequest`.
   public var secretHash: Bytes = []
-  public var lifetime: Timeout?
+  public var lifetime: TimeSpan?
 
-  public init(principal: String = "", secretHash: Bytes = [], lifetime: Timeout? = nil) {
+  public init(principal: String = "", secretHash: Bytes = [], lifetime: TimeSpan? = nil) {
     self.principal = principal
     self.secretHash = secretHash
     self.lifetime = lifetime
@@ -508,7 +508,7 @@ public struct ListAuditEventsResponse: WireMessage {
 }
 
 
-extension Token: @unsafe Carried {
+extension Token: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Token
   public static var typeName: String { "carillon.v1.Token" }
   public static var rules: MessageRules { MessageRules(28) }
@@ -629,7 +629,7 @@ extension Token: @unsafe Carried {
   }
 }
 
-extension CreateTokenRequest: @unsafe Carried {
+extension CreateTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateTokenRequest
   public static var typeName: String { "carillon.v1.CreateTokenRequest" }
   public static var rules: MessageRules { MessageRules(29) }
@@ -689,7 +689,7 @@ extension CreateTokenRequest: @unsafe Carried {
   }
 }
 
-extension CreateTokenResponse: @unsafe Carried {
+extension CreateTokenResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateTokenResponse
   public static var typeName: String { "carillon.v1.CreateTokenResponse" }
   public static var rules: MessageRules { MessageRules(30) }
@@ -742,7 +742,7 @@ extension CreateTokenResponse: @unsafe Carried {
   }
 }
 
-extension ListTokensRequest: @unsafe Carried {
+extension ListTokensRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTokensRequest
   public static var typeName: String { "carillon.v1.ListTokensRequest" }
   public static var rules: MessageRules { MessageRules(31) }
@@ -794,7 +794,7 @@ extension ListTokensRequest: @unsafe Carried {
   }
 }
 
-extension ListTokensResponse: @unsafe Carried {
+extension ListTokensResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTokensResponse
   public static var typeName: String { "carillon.v1.ListTokensResponse" }
   public static var rules: MessageRules { MessageRules(32) }
@@ -841,7 +841,7 @@ extension ListTokensResponse: @unsafe Carried {
   }
 }
 
-extension RotateTokenRequest: @unsafe Carried {
+extension RotateTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateTokenRequest
   public static var typeName: String { "carillon.v1.RotateTokenRequest" }
   public static var rules: MessageRules { MessageRules(33) }
@@ -894,7 +894,7 @@ extension RotateTokenRequest: @unsafe Carried {
   }
 }
 
-extension RevokeTokenRequest: @unsafe Carried {
+extension RevokeTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RevokeTokenRequest
   public static var typeName: String { "carillon.v1.RevokeTokenRequest" }
   public static var rules: MessageRules { MessageRules(34) }
@@ -938,7 +938,7 @@ extension RevokeTokenRequest: @unsafe Carried {
   }
 }
 
-extension Binding: @unsafe Carried {
+extension Binding: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Binding
   public static var typeName: String { "carillon.v1.Binding" }
   public static var rules: MessageRules { MessageRules(35) }
@@ -1051,7 +1051,7 @@ extension Binding: @unsafe Carried {
   }
 }
 
-extension Binding.Quota: @unsafe Carried {
+extension Binding.Quota: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Binding__Quota
   public static var typeName: String { "carillon.v1.Binding.Quota" }
   public static var rules: MessageRules { MessageRules(36) }
@@ -1094,7 +1094,7 @@ extension Binding.Quota: @unsafe Carried {
   }
 }
 
-extension CreateBindingRequest: @unsafe Carried {
+extension CreateBindingRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateBindingRequest
   public static var typeName: String { "carillon.v1.CreateBindingRequest" }
   public static var rules: MessageRules { MessageRules(37) }
@@ -1138,7 +1138,7 @@ extension CreateBindingRequest: @unsafe Carried {
   }
 }
 
-extension ListBindingsRequest: @unsafe Carried {
+extension ListBindingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListBindingsRequest
   public static var typeName: String { "carillon.v1.ListBindingsRequest" }
   public static var rules: MessageRules { MessageRules(38) }
@@ -1190,7 +1190,7 @@ extension ListBindingsRequest: @unsafe Carried {
   }
 }
 
-extension ListBindingsResponse: @unsafe Carried {
+extension ListBindingsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListBindingsResponse
   public static var typeName: String { "carillon.v1.ListBindingsResponse" }
   public static var rules: MessageRules { MessageRules(39) }
@@ -1237,7 +1237,7 @@ extension ListBindingsResponse: @unsafe Carried {
   }
 }
 
-extension DeleteBindingRequest: @unsafe Carried {
+extension DeleteBindingRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteBindingRequest
   public static var typeName: String { "carillon.v1.DeleteBindingRequest" }
   public static var rules: MessageRules { MessageRules(40) }
@@ -1279,7 +1279,7 @@ extension DeleteBindingRequest: @unsafe Carried {
   }
 }
 
-extension SignInRequest: @unsafe Carried {
+extension SignInRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SignInRequest
   public static var typeName: String { "carillon.v1.SignInRequest" }
   public static var rules: MessageRules { MessageRules(41) }
@@ -1320,7 +1320,7 @@ extension SignInRequest: @unsafe Carried {
   }
 }
 
-extension SignOutRequest: @unsafe Carried {
+extension SignOutRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SignOutRequest
   public static var typeName: String { "carillon.v1.SignOutRequest" }
   public static var rules: MessageRules { MessageRules(42) }
@@ -1354,7 +1354,7 @@ extension SignOutRequest: @unsafe Carried {
   }
 }
 
-extension WhoAmIRequest: @unsafe Carried {
+extension WhoAmIRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIRequest
   public static var typeName: String { "carillon.v1.WhoAmIRequest" }
   public static var rules: MessageRules { MessageRules(43) }
@@ -1388,7 +1388,7 @@ extension WhoAmIRequest: @unsafe Carried {
   }
 }
 
-extension WhoAmIResponse: @unsafe Carried {
+extension WhoAmIResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIResponse
   public static var typeName: String { "carillon.v1.WhoAmIResponse" }
   public static var rules: MessageRules { MessageRules(44) }
@@ -1451,7 +1451,7 @@ extension WhoAmIResponse: @unsafe Carried {
   }
 }
 
-extension EnableAccessRequest: @unsafe Carried {
+extension EnableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableAccessRequest
   public static var typeName: String { "carillon.v1.EnableAccessRequest" }
   public static var rules: MessageRules { MessageRules(45) }
@@ -1499,7 +1499,7 @@ extension EnableAccessRequest: @unsafe Carried {
   }
 }
 
-extension DisableAccessRequest: @unsafe Carried {
+extension DisableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableAccessRequest
   public static var typeName: String { "carillon.v1.DisableAccessRequest" }
   public static var rules: MessageRules { MessageRules(46) }
@@ -1533,7 +1533,7 @@ extension DisableAccessRequest: @unsafe Carried {
   }
 }
 
-extension AccessStatus: @unsafe Carried {
+extension AccessStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessStatus
   public static var typeName: String { "carillon.v1.AccessStatus" }
   public static var rules: MessageRules { MessageRules(47) }
@@ -1577,7 +1577,7 @@ extension AccessStatus: @unsafe Carried {
   }
 }
 
-extension CheckAccessRequest: @unsafe Carried {
+extension CheckAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessRequest
   public static var typeName: String { "carillon.v1.CheckAccessRequest" }
   public static var rules: MessageRules { MessageRules(48) }
@@ -1626,7 +1626,7 @@ extension CheckAccessRequest: @unsafe Carried {
   }
 }
 
-extension CheckAccessResponse: @unsafe Carried {
+extension CheckAccessResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessResponse
   public static var typeName: String { "carillon.v1.CheckAccessResponse" }
   public static var rules: MessageRules { MessageRules(49) }
@@ -1676,7 +1676,7 @@ extension CheckAccessResponse: @unsafe Carried {
   }
 }
 
-extension GetAccessReportRequest: @unsafe Carried {
+extension GetAccessReportRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetAccessReportRequest
   public static var typeName: String { "carillon.v1.GetAccessReportRequest" }
   public static var rules: MessageRules { MessageRules(50) }
@@ -1710,7 +1710,7 @@ extension GetAccessReportRequest: @unsafe Carried {
   }
 }
 
-extension AccessReport: @unsafe Carried {
+extension AccessReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport
   public static var typeName: String { "carillon.v1.AccessReport" }
   public static var rules: MessageRules { MessageRules(51) }
@@ -1779,7 +1779,7 @@ extension AccessReport: @unsafe Carried {
   }
 }
 
-extension AccessReport.Caller: @unsafe Carried {
+extension AccessReport.Caller: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Caller
   public static var typeName: String { "carillon.v1.AccessReport.Caller" }
   public static var rules: MessageRules { MessageRules(52) }
@@ -1837,7 +1837,7 @@ extension AccessReport.Caller: @unsafe Carried {
   }
 }
 
-extension AccessReport.Session: @unsafe Carried {
+extension AccessReport.Session: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Session
   public static var typeName: String { "carillon.v1.AccessReport.Session" }
   public static var rules: MessageRules { MessageRules(53) }
@@ -1886,7 +1886,7 @@ extension AccessReport.Session: @unsafe Carried {
   }
 }
 
-extension AuditEvent: @unsafe Carried {
+extension AuditEvent: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AuditEvent
   public static var typeName: String { "carillon.v1.AuditEvent" }
   public static var rules: MessageRules { MessageRules(54) }
@@ -1966,7 +1966,7 @@ extension AuditEvent: @unsafe Carried {
   }
 }
 
-extension ListAuditEventsRequest: @unsafe Carried {
+extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsRequest
   public static var typeName: String { "carillon.v1.ListAuditEventsRequest" }
   public static var rules: MessageRules { MessageRules(55) }
@@ -2018,7 +2018,7 @@ extension ListAuditEventsRequest: @unsafe Carried {
   }
 }
 
-extension ListAuditEventsResponse: @unsafe Carried {
+extension ListAuditEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsResponse
   public static var typeName: String { "carillon.v1.ListAuditEventsResponse" }
   public static var rules: MessageRules { MessageRules(56) }

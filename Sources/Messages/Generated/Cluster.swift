@@ -172,7 +172,7 @@ public struct ClusterMember: WireMessage {
   public var version: String = ""
   public var workers: UInt32 = 0
   public var workersBusy: UInt32 = 0
-  public var uptime: Timeout?
+  public var uptime: TimeSpan?
   public var incarnation: UInt64 = 0
   /// Under way: a snapshot to it, by percent.
   public var snapshotPercent: UInt32 = 0
@@ -182,10 +182,10 @@ public struct ClusterMember: WireMessage {
   /// Use `log_bytes` for the length of the log.
   public var snapshotIndex: UInt64 = 0
   /// Diagnose compares the clocks.
-  public var clockOffset: Timeout?
-  public var roundTrip: Timeout?
+  public var clockOffset: TimeSpan?
+  public var roundTrip: TimeSpan?
   /// Use the node's metrics.
-  public var syncP99: Timeout?
+  public var syncP99: TimeSpan?
   /// Use the node's metrics.
   public var memoryBytes: UInt64 = 0
   /// Use the node's metrics.
@@ -214,7 +214,7 @@ public struct ClusterMember: WireMessage {
   /// The certificates that it serves or trusts, the one that ends first at the front.
   public var certificates: [CertificateTerm] = []
 
-  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: Timeout? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: Timeout? = nil, roundTrip: Timeout? = nil, syncP99: Timeout? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = []) {
+  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: TimeSpan? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: TimeSpan? = nil, roundTrip: TimeSpan? = nil, syncP99: TimeSpan? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = []) {
     self.name = name
     self.id = id
     self.role = role
@@ -439,7 +439,7 @@ public struct ClusterStatus: WireMessage {
   public var queues: [Queue] = []
   public var deadLetters: UInt64 = 0
   /// Due to granted.
-  public var lateP99: Timeout?
+  public var lateP99: TimeSpan?
   public var freezes: [FreezeRecord] = []
   /// After a restore, until released.
   public var held: Bool = false
@@ -465,7 +465,7 @@ public struct ClusterStatus: WireMessage {
   /// the request does not ask for alerts, or if the node's release is older than 0.4.0.
   public var alertCounts: [Count] = []
 
-  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: Timeout? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = []) {
+  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = []) {
     self.cluster = cluster
     self.clusterName = clusterName
     self.leader = leader
@@ -663,9 +663,9 @@ public struct TransferLeadershipRequest: WireMessage {
 public struct TransferLeadershipResponse: WireMessage {
   public var leader: String = ""
   public var term: UInt64 = 0
-  public var took: Timeout?
+  public var took: TimeSpan?
 
-  public init(leader: String = "", term: UInt64 = 0, took: Timeout? = nil) {
+  public init(leader: String = "", term: UInt64 = 0, took: TimeSpan? = nil) {
     self.leader = leader
     self.term = term
     self.took = took
@@ -867,7 +867,7 @@ public struct ZoneData: WireMessage {
 }
 
 
-extension ClusterMember: @unsafe Carried {
+extension ClusterMember: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterMember
   public static var typeName: String { "carillon.v1.ClusterMember" }
   public static var rules: MessageRules { MessageRules(208) }
@@ -1058,7 +1058,7 @@ extension ClusterMember: @unsafe Carried {
   }
 }
 
-extension CertificateTerm: @unsafe Carried {
+extension CertificateTerm: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CertificateTerm
   public static var typeName: String { "carillon.v1.CertificateTerm" }
   public static var rules: MessageRules { MessageRules(209) }
@@ -1110,7 +1110,7 @@ extension CertificateTerm: @unsafe Carried {
   }
 }
 
-extension GetStatusRequest: @unsafe Carried {
+extension GetStatusRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetStatusRequest
   public static var typeName: String { "carillon.v1.GetStatusRequest" }
   public static var rules: MessageRules { MessageRules(210) }
@@ -1153,7 +1153,7 @@ extension GetStatusRequest: @unsafe Carried {
   }
 }
 
-extension Alert: @unsafe Carried {
+extension Alert: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Alert
   public static var typeName: String { "carillon.v1.Alert" }
   public static var rules: MessageRules { MessageRules(211) }
@@ -1217,7 +1217,7 @@ extension Alert: @unsafe Carried {
   }
 }
 
-extension ClusterStatus: @unsafe Carried {
+extension ClusterStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
   public static var rules: MessageRules { MessageRules(212) }
@@ -1392,7 +1392,7 @@ extension ClusterStatus: @unsafe Carried {
   }
 }
 
-extension ListMembersRequest: @unsafe Carried {
+extension ListMembersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
   public static var rules: MessageRules { MessageRules(213) }
@@ -1426,7 +1426,7 @@ extension ListMembersRequest: @unsafe Carried {
   }
 }
 
-extension ListMembersResponse: @unsafe Carried {
+extension ListMembersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
   public static var rules: MessageRules { MessageRules(214) }
@@ -1474,7 +1474,7 @@ extension ListMembersResponse: @unsafe Carried {
   }
 }
 
-extension AddMemberRequest: @unsafe Carried {
+extension AddMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
   public static var rules: MessageRules { MessageRules(215) }
@@ -1527,7 +1527,7 @@ extension AddMemberRequest: @unsafe Carried {
   }
 }
 
-extension PromoteMemberRequest: @unsafe Carried {
+extension PromoteMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
   public static var rules: MessageRules { MessageRules(216) }
@@ -1572,7 +1572,7 @@ extension PromoteMemberRequest: @unsafe Carried {
   }
 }
 
-extension RemoveMemberRequest: @unsafe Carried {
+extension RemoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
   public static var rules: MessageRules { MessageRules(217) }
@@ -1617,7 +1617,7 @@ extension RemoveMemberRequest: @unsafe Carried {
   }
 }
 
-extension ReplaceMemberRequest: @unsafe Carried {
+extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
   public static var rules: MessageRules { MessageRules(218) }
@@ -1672,7 +1672,7 @@ extension ReplaceMemberRequest: @unsafe Carried {
   }
 }
 
-extension ReplaceMemberResponse: @unsafe Carried {
+extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
   public static var rules: MessageRules { MessageRules(219) }
@@ -1719,7 +1719,7 @@ extension ReplaceMemberResponse: @unsafe Carried {
   }
 }
 
-extension TransferLeadershipRequest: @unsafe Carried {
+extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
   public static var rules: MessageRules { MessageRules(220) }
@@ -1758,7 +1758,7 @@ extension TransferLeadershipRequest: @unsafe Carried {
   }
 }
 
-extension TransferLeadershipResponse: @unsafe Carried {
+extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
   public static var rules: MessageRules { MessageRules(221) }
@@ -1805,7 +1805,7 @@ extension TransferLeadershipResponse: @unsafe Carried {
   }
 }
 
-extension CheckConsistencyRequest: @unsafe Carried {
+extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
   public static var rules: MessageRules { MessageRules(222) }
@@ -1842,7 +1842,7 @@ extension CheckConsistencyRequest: @unsafe Carried {
   }
 }
 
-extension CheckConsistencyResponse: @unsafe Carried {
+extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
   public static var rules: MessageRules { MessageRules(223) }
@@ -1890,7 +1890,7 @@ extension CheckConsistencyResponse: @unsafe Carried {
   }
 }
 
-extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
+extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
   public static var rules: MessageRules { MessageRules(224) }
@@ -1947,7 +1947,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
   }
 }
 
-extension ReleaseRequest: @unsafe Carried {
+extension ReleaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
   public static var rules: MessageRules { MessageRules(225) }
@@ -1990,7 +1990,7 @@ extension ReleaseRequest: @unsafe Carried {
   }
 }
 
-extension ReleaseResponse: @unsafe Carried {
+extension ReleaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
   public static var rules: MessageRules { MessageRules(226) }
@@ -2050,7 +2050,7 @@ extension ReleaseResponse: @unsafe Carried {
   }
 }
 
-extension UpdateZonesRequest: @unsafe Carried {
+extension UpdateZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
   public static var rules: MessageRules { MessageRules(227) }
@@ -2095,7 +2095,7 @@ extension UpdateZonesRequest: @unsafe Carried {
   }
 }
 
-extension UpdateZonesResponse: @unsafe Carried {
+extension UpdateZonesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
   public static var rules: MessageRules { MessageRules(228) }
@@ -2144,7 +2144,7 @@ extension UpdateZonesResponse: @unsafe Carried {
   }
 }
 
-extension UpdateZonesResponse.Move: @unsafe Carried {
+extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
   public static var rules: MessageRules { MessageRules(229) }
@@ -2193,7 +2193,7 @@ extension UpdateZonesResponse.Move: @unsafe Carried {
   }
 }
 
-extension GetZonesRequest: @unsafe Carried {
+extension GetZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
   public static var rules: MessageRules { MessageRules(230) }
@@ -2227,7 +2227,7 @@ extension GetZonesRequest: @unsafe Carried {
   }
 }
 
-extension ZoneData: @unsafe Carried {
+extension ZoneData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
   public static var rules: MessageRules { MessageRules(231) }

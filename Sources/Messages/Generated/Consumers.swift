@@ -64,7 +64,7 @@ public struct Consumer: WireMessage {
   /// Deliveries before the dead letters; 0 is 10, or 1 with a job, which has retries of its own.
   public var maxDeliveries: UInt32 = 0
   /// To acknowledge in; 30 s where it is absent, and at least 100 ms.
-  public var acknowledgeTimeout: Timeout?
+  public var acknowledgeTimeout: TimeSpan?
   /// After a rejection: from 1 s, doubled each time, up to 5 min, where it is absent.
   public var backoff: RetryPolicy?
   public var description: String = ""
@@ -76,7 +76,7 @@ public struct Consumer: WireMessage {
   /// With a job: how often the same chain may come by here again.
   public var reenter: UInt32 = 0
   /// The consumer is lagging when its oldest pending event is older than this. The default is 10 minutes.
-  public var laggingAfter: Timeout?
+  public var laggingAfter: TimeSpan?
   public var createTime: Instant?
   public var updateTime: Instant?
   public var labels: [Label] = []
@@ -109,7 +109,7 @@ public struct Consumer: WireMessage {
   /// ListConsumers.
   public var lagging: Bool = false
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: Timeout? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, laggingAfter: Timeout? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0, counting: Bool = false, acknowledged: UInt64 = 0, coalesced: UInt64 = 0, waiting: String = "", lastDeliveryTime: Instant? = nil, lagging: Bool = false) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: TimeSpan? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, laggingAfter: TimeSpan? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0, counting: Bool = false, acknowledged: UInt64 = 0, coalesced: UInt64 = 0, waiting: String = "", lastDeliveryTime: Instant? = nil, lagging: Bool = false) {
     self.name = name
     self.id = id
     self.version = version
@@ -298,9 +298,9 @@ public struct FetchRequest: WireMessage {
   /// At most 1,000; 0 is 100.
   public var count: UInt32 = 0
   /// At most 5 min. Without it the call answers with what there is.
-  public var wait: Timeout?
+  public var wait: TimeSpan?
 
-  public init(consumer: String = "", count: UInt32 = 0, wait: Timeout? = nil) {
+  public init(consumer: String = "", count: UInt32 = 0, wait: TimeSpan? = nil) {
     self.consumer = consumer
     self.count = count
     self.wait = wait
@@ -374,12 +374,12 @@ public struct ConsumeRequest: WireMessage {
 
   public struct Rejection: WireMessage {
     public var marks: [DeliveryMark] = []
-    public var delay: Timeout?
+    public var delay: TimeSpan?
     public var reason: String = ""
     /// To the dead letters at once.
     public var final: Bool = false
 
-    public init(marks: [DeliveryMark] = [], delay: Timeout? = nil, reason: String = "", final: Bool = false) {
+    public init(marks: [DeliveryMark] = [], delay: TimeSpan? = nil, reason: String = "", final: Bool = false) {
       self.marks = marks
       self.delay = delay
       self.reason = reason
@@ -465,11 +465,11 @@ public struct AcknowledgeResponse: WireMessage {
 public struct RejectRequest: WireMessage {
   public var consumer: String = ""
   public var marks: [DeliveryMark] = []
-  public var delay: Timeout?
+  public var delay: TimeSpan?
   public var reason: String = ""
   public var final: Bool = false
 
-  public init(consumer: String = "", marks: [DeliveryMark] = [], delay: Timeout? = nil, reason: String = "", final: Bool = false) {
+  public init(consumer: String = "", marks: [DeliveryMark] = [], delay: TimeSpan? = nil, reason: String = "", final: Bool = false) {
     self.consumer = consumer
     self.marks = marks
     self.delay = delay
@@ -567,7 +567,7 @@ public struct DiscardDeadLettersRequest: WireMessage {
 }
 
 
-extension Consumer: @unsafe Carried {
+extension Consumer: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Consumer
   public static var typeName: String { "carillon.v1.Consumer" }
   public static var rules: MessageRules { MessageRules(258) }
@@ -773,7 +773,7 @@ extension Consumer: @unsafe Carried {
   }
 }
 
-extension CreateConsumerRequest: @unsafe Carried {
+extension CreateConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateConsumerRequest
   public static var typeName: String { "carillon.v1.CreateConsumerRequest" }
   public static var rules: MessageRules { MessageRules(259) }
@@ -817,7 +817,7 @@ extension CreateConsumerRequest: @unsafe Carried {
   }
 }
 
-extension GetConsumerRequest: @unsafe Carried {
+extension GetConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetConsumerRequest
   public static var typeName: String { "carillon.v1.GetConsumerRequest" }
   public static var rules: MessageRules { MessageRules(260) }
@@ -856,7 +856,7 @@ extension GetConsumerRequest: @unsafe Carried {
   }
 }
 
-extension ListConsumersRequest: @unsafe Carried {
+extension ListConsumersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListConsumersRequest
   public static var typeName: String { "carillon.v1.ListConsumersRequest" }
   public static var rules: MessageRules { MessageRules(261) }
@@ -908,7 +908,7 @@ extension ListConsumersRequest: @unsafe Carried {
   }
 }
 
-extension ListConsumersResponse: @unsafe Carried {
+extension ListConsumersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListConsumersResponse
   public static var typeName: String { "carillon.v1.ListConsumersResponse" }
   public static var rules: MessageRules { MessageRules(262) }
@@ -955,7 +955,7 @@ extension ListConsumersResponse: @unsafe Carried {
   }
 }
 
-extension UpdateConsumerRequest: @unsafe Carried {
+extension UpdateConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateConsumerRequest
   public static var typeName: String { "carillon.v1.UpdateConsumerRequest" }
   public static var rules: MessageRules { MessageRules(263) }
@@ -1007,7 +1007,7 @@ extension UpdateConsumerRequest: @unsafe Carried {
   }
 }
 
-extension DeleteConsumerRequest: @unsafe Carried {
+extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteConsumerRequest
   public static var typeName: String { "carillon.v1.DeleteConsumerRequest" }
   public static var rules: MessageRules { MessageRules(264) }
@@ -1052,7 +1052,7 @@ extension DeleteConsumerRequest: @unsafe Carried {
   }
 }
 
-extension PauseConsumerRequest: @unsafe Carried {
+extension PauseConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseConsumerRequest
   public static var typeName: String { "carillon.v1.PauseConsumerRequest" }
   public static var rules: MessageRules { MessageRules(265) }
@@ -1101,7 +1101,7 @@ extension PauseConsumerRequest: @unsafe Carried {
   }
 }
 
-extension ResumeConsumerRequest: @unsafe Carried {
+extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeConsumerRequest
   public static var typeName: String { "carillon.v1.ResumeConsumerRequest" }
   public static var rules: MessageRules { MessageRules(266) }
@@ -1140,7 +1140,7 @@ extension ResumeConsumerRequest: @unsafe Carried {
   }
 }
 
-extension SeekConsumerRequest: @unsafe Carried {
+extension SeekConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SeekConsumerRequest
   public static var typeName: String { "carillon.v1.SeekConsumerRequest" }
   public static var rules: MessageRules { MessageRules(267) }
@@ -1205,7 +1205,7 @@ extension SeekConsumerRequest: @unsafe Carried {
   }
 }
 
-extension Delivery: @unsafe Carried {
+extension Delivery: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Delivery
   public static var typeName: String { "carillon.v1.Delivery" }
   public static var rules: MessageRules { MessageRules(268) }
@@ -1257,7 +1257,7 @@ extension Delivery: @unsafe Carried {
   }
 }
 
-extension FetchRequest: @unsafe Carried {
+extension FetchRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FetchRequest
   public static var typeName: String { "carillon.v1.FetchRequest" }
   public static var rules: MessageRules { MessageRules(269) }
@@ -1304,7 +1304,7 @@ extension FetchRequest: @unsafe Carried {
   }
 }
 
-extension FetchResponse: @unsafe Carried {
+extension FetchResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FetchResponse
   public static var typeName: String { "carillon.v1.FetchResponse" }
   public static var rules: MessageRules { MessageRules(270) }
@@ -1353,7 +1353,7 @@ extension FetchResponse: @unsafe Carried {
   }
 }
 
-extension DeliveryMark: @unsafe Carried {
+extension DeliveryMark: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeliveryMark
   public static var typeName: String { "carillon.v1.DeliveryMark" }
   public static var rules: MessageRules { MessageRules(271) }
@@ -1393,7 +1393,7 @@ extension DeliveryMark: @unsafe Carried {
   }
 }
 
-extension ConsumeRequest: @unsafe Carried {
+extension ConsumeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest
   public static var typeName: String { "carillon.v1.ConsumeRequest" }
   public static var rules: MessageRules { MessageRules(272) }
@@ -1467,7 +1467,7 @@ extension ConsumeRequest: @unsafe Carried {
   }
 }
 
-extension ConsumeRequest.Open: @unsafe Carried {
+extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Open
   public static var typeName: String { "carillon.v1.ConsumeRequest.Open" }
   public static var rules: MessageRules { MessageRules(273) }
@@ -1506,7 +1506,7 @@ extension ConsumeRequest.Open: @unsafe Carried {
   }
 }
 
-extension ConsumeRequest.Credit: @unsafe Carried {
+extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Credit
   public static var typeName: String { "carillon.v1.ConsumeRequest.Credit" }
   public static var rules: MessageRules { MessageRules(274) }
@@ -1543,7 +1543,7 @@ extension ConsumeRequest.Credit: @unsafe Carried {
   }
 }
 
-extension ConsumeRequest.Marks: @unsafe Carried {
+extension ConsumeRequest.Marks: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Marks
   public static var typeName: String { "carillon.v1.ConsumeRequest.Marks" }
   public static var rules: MessageRules { MessageRules(275) }
@@ -1585,7 +1585,7 @@ extension ConsumeRequest.Marks: @unsafe Carried {
   }
 }
 
-extension ConsumeRequest.Rejection: @unsafe Carried {
+extension ConsumeRequest.Rejection: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Rejection
   public static var typeName: String { "carillon.v1.ConsumeRequest.Rejection" }
   public static var rules: MessageRules { MessageRules(276) }
@@ -1640,7 +1640,7 @@ extension ConsumeRequest.Rejection: @unsafe Carried {
   }
 }
 
-extension ConsumeResponse: @unsafe Carried {
+extension ConsumeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeResponse
   public static var typeName: String { "carillon.v1.ConsumeResponse" }
   public static var rules: MessageRules { MessageRules(277) }
@@ -1711,7 +1711,7 @@ extension ConsumeResponse: @unsafe Carried {
   }
 }
 
-extension ConsumeResponse.Result: @unsafe Carried {
+extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeResponse__Result
   public static var typeName: String { "carillon.v1.ConsumeResponse.Result" }
   public static var rules: MessageRules { MessageRules(278) }
@@ -1763,7 +1763,7 @@ extension ConsumeResponse.Result: @unsafe Carried {
   }
 }
 
-extension AcknowledgeRequest: @unsafe Carried {
+extension AcknowledgeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AcknowledgeRequest
   public static var typeName: String { "carillon.v1.AcknowledgeRequest" }
   public static var rules: MessageRules { MessageRules(279) }
@@ -1813,7 +1813,7 @@ extension AcknowledgeRequest: @unsafe Carried {
   }
 }
 
-extension AcknowledgeResponse: @unsafe Carried {
+extension AcknowledgeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AcknowledgeResponse
   public static var typeName: String { "carillon.v1.AcknowledgeResponse" }
   public static var rules: MessageRules { MessageRules(280) }
@@ -1858,7 +1858,7 @@ extension AcknowledgeResponse: @unsafe Carried {
   }
 }
 
-extension RejectRequest: @unsafe Carried {
+extension RejectRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RejectRequest
   public static var typeName: String { "carillon.v1.RejectRequest" }
   public static var rules: MessageRules { MessageRules(281) }
@@ -1918,7 +1918,7 @@ extension RejectRequest: @unsafe Carried {
   }
 }
 
-extension RejectResponse: @unsafe Carried {
+extension RejectResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RejectResponse
   public static var typeName: String { "carillon.v1.RejectResponse" }
   public static var rules: MessageRules { MessageRules(282) }
@@ -1960,7 +1960,7 @@ extension RejectResponse: @unsafe Carried {
   }
 }
 
-extension DeadLetter: @unsafe Carried {
+extension DeadLetter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeadLetter
   public static var typeName: String { "carillon.v1.DeadLetter" }
   public static var rules: MessageRules { MessageRules(283) }
@@ -2014,7 +2014,7 @@ extension DeadLetter: @unsafe Carried {
   }
 }
 
-extension ListDeadLettersRequest: @unsafe Carried {
+extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListDeadLettersRequest
   public static var typeName: String { "carillon.v1.ListDeadLettersRequest" }
   public static var rules: MessageRules { MessageRules(284) }
@@ -2071,7 +2071,7 @@ extension ListDeadLettersRequest: @unsafe Carried {
   }
 }
 
-extension ListDeadLettersResponse: @unsafe Carried {
+extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListDeadLettersResponse
   public static var typeName: String { "carillon.v1.ListDeadLettersResponse" }
   public static var rules: MessageRules { MessageRules(285) }
@@ -2118,7 +2118,7 @@ extension ListDeadLettersResponse: @unsafe Carried {
   }
 }
 
-extension RequeueDeadLettersRequest: @unsafe Carried {
+extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueDeadLettersRequest
   public static var typeName: String { "carillon.v1.RequeueDeadLettersRequest" }
   public static var rules: MessageRules { MessageRules(286) }
@@ -2167,7 +2167,7 @@ extension RequeueDeadLettersRequest: @unsafe Carried {
   }
 }
 
-extension DiscardDeadLettersRequest: @unsafe Carried {
+extension DiscardDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardDeadLettersRequest
   public static var typeName: String { "carillon.v1.DiscardDeadLettersRequest" }
   public static var rules: MessageRules { MessageRules(287) }

@@ -320,13 +320,13 @@ public struct TraceEventResponse: WireMessage {
   public struct TracedExecution: WireMessage {
     public var job: String = ""
     public var state: String = ""
-    public var duration: Timeout?
+    public var duration: TimeSpan?
     public var schedule: String = ""
     public var dueTime: Instant?
-    public var lateness: Timeout?
+    public var lateness: TimeSpan?
     public var error: String = ""
 
-    public init(job: String = "", state: String = "", duration: Timeout? = nil, schedule: String = "", dueTime: Instant? = nil, lateness: Timeout? = nil, error: String = "") {
+    public init(job: String = "", state: String = "", duration: TimeSpan? = nil, schedule: String = "", dueTime: Instant? = nil, lateness: TimeSpan? = nil, error: String = "") {
       self.job = job
       self.state = state
       self.duration = duration
@@ -523,7 +523,7 @@ public struct DeleteEventTypeRequest: WireMessage {
 }
 
 
-extension Event: @unsafe Carried {
+extension Event: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Event
   public static var typeName: String { "carillon.v1.Event" }
   public static var rules: MessageRules { MessageRules(232) }
@@ -664,7 +664,7 @@ extension Event: @unsafe Carried {
   }
 }
 
-extension PublishEventsRequest: @unsafe Carried {
+extension PublishEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PublishEventsRequest
   public static var typeName: String { "carillon.v1.PublishEventsRequest" }
   public static var rules: MessageRules { MessageRules(233) }
@@ -709,7 +709,7 @@ extension PublishEventsRequest: @unsafe Carried {
   }
 }
 
-extension PublishEventsResponse: @unsafe Carried {
+extension PublishEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PublishEventsResponse
   public static var typeName: String { "carillon.v1.PublishEventsResponse" }
   public static var rules: MessageRules { MessageRules(234) }
@@ -751,7 +751,7 @@ extension PublishEventsResponse: @unsafe Carried {
   }
 }
 
-extension PublishEventsResponse.Item: @unsafe Carried {
+extension PublishEventsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PublishEventsResponse__Item
   public static var typeName: String { "carillon.v1.PublishEventsResponse.Item" }
   public static var rules: MessageRules { MessageRules(235) }
@@ -804,7 +804,7 @@ extension PublishEventsResponse.Item: @unsafe Carried {
   }
 }
 
-extension GetEventRequest: @unsafe Carried {
+extension GetEventRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetEventRequest
   public static var typeName: String { "carillon.v1.GetEventRequest" }
   public static var rules: MessageRules { MessageRules(236) }
@@ -843,7 +843,7 @@ extension GetEventRequest: @unsafe Carried {
   }
 }
 
-extension CancelEventRequest: @unsafe Carried {
+extension CancelEventRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelEventRequest
   public static var typeName: String { "carillon.v1.CancelEventRequest" }
   public static var rules: MessageRules { MessageRules(237) }
@@ -882,7 +882,7 @@ extension CancelEventRequest: @unsafe Carried {
   }
 }
 
-extension EventFilter: @unsafe Carried {
+extension EventFilter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EventFilter
   public static var typeName: String { "carillon.v1.EventFilter" }
   public static var rules: MessageRules { MessageRules(238) }
@@ -942,7 +942,7 @@ extension EventFilter: @unsafe Carried {
   }
 }
 
-extension ListEventsRequest: @unsafe Carried {
+extension ListEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventsRequest
   public static var typeName: String { "carillon.v1.ListEventsRequest" }
   public static var rules: MessageRules { MessageRules(239) }
@@ -1010,7 +1010,7 @@ extension ListEventsRequest: @unsafe Carried {
   }
 }
 
-extension ListEventsResponse: @unsafe Carried {
+extension ListEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventsResponse
   public static var typeName: String { "carillon.v1.ListEventsResponse" }
   public static var rules: MessageRules { MessageRules(240) }
@@ -1081,7 +1081,7 @@ extension ListEventsResponse: @unsafe Carried {
   }
 }
 
-extension SubscribeRequest: @unsafe Carried {
+extension SubscribeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeRequest
   public static var typeName: String { "carillon.v1.SubscribeRequest" }
   public static var rules: MessageRules { MessageRules(241) }
@@ -1151,7 +1151,7 @@ extension SubscribeRequest: @unsafe Carried {
   }
 }
 
-extension SubscribeResponse: @unsafe Carried {
+extension SubscribeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeResponse
   public static var typeName: String { "carillon.v1.SubscribeResponse" }
   public static var rules: MessageRules { MessageRules(242) }
@@ -1215,7 +1215,7 @@ extension SubscribeResponse: @unsafe Carried {
   }
 }
 
-extension SubscribeResponse.Gap: @unsafe Carried {
+extension SubscribeResponse.Gap: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeResponse__Gap
   public static var typeName: String { "carillon.v1.SubscribeResponse.Gap" }
   public static var rules: MessageRules { MessageRules(243) }
@@ -1263,7 +1263,7 @@ extension SubscribeResponse.Gap: @unsafe Carried {
   }
 }
 
-extension SubscribeResponse.Mark: @unsafe Carried {
+extension SubscribeResponse.Mark: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeResponse__Mark
   public static var typeName: String { "carillon.v1.SubscribeResponse.Mark" }
   public static var rules: MessageRules { MessageRules(244) }
@@ -1303,7 +1303,7 @@ extension SubscribeResponse.Mark: @unsafe Carried {
   }
 }
 
-extension TraceEventRequest: @unsafe Carried {
+extension TraceEventRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventRequest
   public static var typeName: String { "carillon.v1.TraceEventRequest" }
   public static var rules: MessageRules { MessageRules(245) }
@@ -1348,7 +1348,7 @@ extension TraceEventRequest: @unsafe Carried {
   }
 }
 
-extension TraceEventResponse: @unsafe Carried {
+extension TraceEventResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse
   public static var typeName: String { "carillon.v1.TraceEventResponse" }
   public static var rules: MessageRules { MessageRules(246) }
@@ -1393,7 +1393,7 @@ extension TraceEventResponse: @unsafe Carried {
   }
 }
 
-extension TraceEventResponse.Node: @unsafe Carried {
+extension TraceEventResponse.Node: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse__Node
   public static var typeName: String { "carillon.v1.TraceEventResponse.Node" }
   public static var rules: MessageRules { MessageRules(247) }
@@ -1470,7 +1470,7 @@ extension TraceEventResponse.Node: @unsafe Carried {
   }
 }
 
-extension TraceEventResponse.TracedEvent: @unsafe Carried {
+extension TraceEventResponse.TracedEvent: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse__TracedEvent
   public static var typeName: String { "carillon.v1.TraceEventResponse.TracedEvent" }
   public static var rules: MessageRules { MessageRules(248) }
@@ -1522,7 +1522,7 @@ extension TraceEventResponse.TracedEvent: @unsafe Carried {
   }
 }
 
-extension TraceEventResponse.TracedExecution: @unsafe Carried {
+extension TraceEventResponse.TracedExecution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse__TracedExecution
   public static var typeName: String { "carillon.v1.TraceEventResponse.TracedExecution" }
   public static var rules: MessageRules { MessageRules(249) }
@@ -1591,7 +1591,7 @@ extension TraceEventResponse.TracedExecution: @unsafe Carried {
   }
 }
 
-extension ReplayEventsRequest: @unsafe Carried {
+extension ReplayEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplayEventsRequest
   public static var typeName: String { "carillon.v1.ReplayEventsRequest" }
   public static var rules: MessageRules { MessageRules(250) }
@@ -1678,7 +1678,7 @@ extension ReplayEventsRequest: @unsafe Carried {
   }
 }
 
-extension EventType: @unsafe Carried {
+extension EventType: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EventType
   public static var typeName: String { "carillon.v1.EventType" }
   public static var rules: MessageRules { MessageRules(251) }
@@ -1829,7 +1829,7 @@ extension EventType: @unsafe Carried {
   }
 }
 
-extension CreateEventTypeRequest: @unsafe Carried {
+extension CreateEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateEventTypeRequest
   public static var typeName: String { "carillon.v1.CreateEventTypeRequest" }
   public static var rules: MessageRules { MessageRules(252) }
@@ -1873,7 +1873,7 @@ extension CreateEventTypeRequest: @unsafe Carried {
   }
 }
 
-extension GetEventTypeRequest: @unsafe Carried {
+extension GetEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetEventTypeRequest
   public static var typeName: String { "carillon.v1.GetEventTypeRequest" }
   public static var rules: MessageRules { MessageRules(253) }
@@ -1912,7 +1912,7 @@ extension GetEventTypeRequest: @unsafe Carried {
   }
 }
 
-extension ListEventTypesRequest: @unsafe Carried {
+extension ListEventTypesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventTypesRequest
   public static var typeName: String { "carillon.v1.ListEventTypesRequest" }
   public static var rules: MessageRules { MessageRules(254) }
@@ -1964,7 +1964,7 @@ extension ListEventTypesRequest: @unsafe Carried {
   }
 }
 
-extension ListEventTypesResponse: @unsafe Carried {
+extension ListEventTypesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventTypesResponse
   public static var typeName: String { "carillon.v1.ListEventTypesResponse" }
   public static var rules: MessageRules { MessageRules(255) }
@@ -2011,7 +2011,7 @@ extension ListEventTypesResponse: @unsafe Carried {
   }
 }
 
-extension UpdateEventTypeRequest: @unsafe Carried {
+extension UpdateEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateEventTypeRequest
   public static var typeName: String { "carillon.v1.UpdateEventTypeRequest" }
   public static var rules: MessageRules { MessageRules(256) }
@@ -2063,7 +2063,7 @@ extension UpdateEventTypeRequest: @unsafe Carried {
   }
 }
 
-extension DeleteEventTypeRequest: @unsafe Carried {
+extension DeleteEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteEventTypeRequest
   public static var typeName: String { "carillon.v1.DeleteEventTypeRequest" }
   public static var rules: MessageRules { MessageRules(257) }

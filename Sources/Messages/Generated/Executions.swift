@@ -217,7 +217,7 @@ public struct Execution: WireMessage {
   public var dueTime: Instant?
   public var startTime: Instant?
   public var endTime: Instant?
-  public var duration: Timeout?
+  public var duration: TimeSpan?
   public var attempts: [Attempt] = []
   public var worker: String = ""
   /// Why it ended so, beside `error`: `POISONED`, `RESULT_TOO_LARGE` …
@@ -296,7 +296,7 @@ public struct Execution: WireMessage {
   /// Set while the execution is RUNNING on a worker that has stopped answering: when the cluster noticed that.
   public var workerLostTime: Instant?
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil) {
     self.id = id
     self.state = state
     self.job = job
@@ -486,9 +486,9 @@ public struct Waiting: WireMessage {
   public var behind: UInt64 = 0
   public var untilTime: Instant?
   /// It would be a guess: use `behind` and `until_time`.
-  public var estimate: Timeout?
+  public var estimate: TimeSpan?
 
-  public init(reason: Waiting.Reason = .unspecified, detail: String = "", on: [String] = [], behind: UInt64 = 0, untilTime: Instant? = nil, estimate: Timeout? = nil) {
+  public init(reason: Waiting.Reason = .unspecified, detail: String = "", on: [String] = [], behind: UInt64 = 0, untilTime: Instant? = nil, estimate: TimeSpan? = nil) {
     self.reason = reason
     self.detail = detail
     self.on = on
@@ -573,7 +573,7 @@ public struct Attempt: WireMessage {
   public var token: UInt64 = 0
   public var startTime: Instant?
   public var endTime: Instant?
-  public var duration: Timeout?
+  public var duration: TimeSpan?
   public var outcome: Attempt.Outcome = .unspecified
   public var error: String = ""
   public var exitCode: Int32?
@@ -582,24 +582,24 @@ public struct Attempt: WireMessage {
   public var logStart: UInt64 = 0
   public var logEnd: UInt64 = 0
   /// The wait before the next attempt, after one that failed or timed out.
-  public var retryDelay: Timeout?
+  public var retryDelay: TimeSpan?
   /// As its worker named it in `Hello`.
   public var handlerVersion: String = ""
   public var peakMemoryBytes: UInt64 = 0
-  public var cpuTime: Timeout?
+  public var cpuTime: TimeSpan?
   /// What the host could not enforce.
   public var unenforced: [String] = []
   /// Why it ended so, in its worker's words: the `reason` of `Fail`, or of the session's close.
   public var reason: String = ""
   /// How long the handler ran by its worker's clock, without the ways to and from the cluster.
-  public var handlerDuration: Timeout?
+  public var handlerDuration: TimeSpan?
   /// The log's size and what it lacks, as the worker counted them.
   public var logBytes: UInt64 = 0
   public var logDroppedBytes: UInt64 = 0
   /// The label `host` of its worker. For a library worker it is set only if the execution has a placement.
   public var host: String = ""
 
-  public init(number: UInt32 = 0, worker: String = "", session: String = "", token: UInt64 = 0, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, outcome: Attempt.Outcome = .unspecified, error: String = "", exitCode: Int32? = nil, signal: UInt32 = 0, logStart: UInt64 = 0, logEnd: UInt64 = 0, retryDelay: Timeout? = nil, handlerVersion: String = "", peakMemoryBytes: UInt64 = 0, cpuTime: Timeout? = nil, unenforced: [String] = [], reason: String = "", handlerDuration: Timeout? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, host: String = "") {
+  public init(number: UInt32 = 0, worker: String = "", session: String = "", token: UInt64 = 0, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, outcome: Attempt.Outcome = .unspecified, error: String = "", exitCode: Int32? = nil, signal: UInt32 = 0, logStart: UInt64 = 0, logEnd: UInt64 = 0, retryDelay: TimeSpan? = nil, handlerVersion: String = "", peakMemoryBytes: UInt64 = 0, cpuTime: TimeSpan? = nil, unenforced: [String] = [], reason: String = "", handlerDuration: TimeSpan? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, host: String = "") {
     self.number = number
     self.worker = worker
     self.session = session
@@ -769,7 +769,7 @@ public struct EnqueueRequest: WireMessage {
   public var fairnessKey: String = ""
   /// Not before; at most one of this and `delay`.
   public var notBeforeTime: Instant?
-  public var delay: Timeout?
+  public var delay: TimeSpan?
   public var labels: [Label] = []
   public var startByTime: Instant?
   /// Instead of `timeouts.finish_within`.
@@ -806,7 +806,7 @@ public struct EnqueueRequest: WireMessage {
   public var fairnessWeight: UInt32 = 0
   public var validateOnly: Bool = false
 
-  public init(job: String = "", payload: Bytes = [], contentType: String = "", queue: String = "", priority: UInt32 = 0, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", notBeforeTime: Instant? = nil, delay: Timeout? = nil, labels: [Label] = [], startByTime: Instant? = nil, finishByTime: Instant? = nil, deduplication: Deduplication? = nil, retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, placement: Placement? = nil, pools: [PoolClaim] = [], parent: String = "", children: [EnqueueRequest] = [], childPolicy: Execution.ChildPolicy = .unspecified, causation: String = "", correlation: String = "", target: Target? = nil, fairnessWeight: UInt32 = 0, validateOnly: Bool = false) {
+  public init(job: String = "", payload: Bytes = [], contentType: String = "", queue: String = "", priority: UInt32 = 0, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", notBeforeTime: Instant? = nil, delay: TimeSpan? = nil, labels: [Label] = [], startByTime: Instant? = nil, finishByTime: Instant? = nil, deduplication: Deduplication? = nil, retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, placement: Placement? = nil, pools: [PoolClaim] = [], parent: String = "", children: [EnqueueRequest] = [], childPolicy: Execution.ChildPolicy = .unspecified, causation: String = "", correlation: String = "", target: Target? = nil, fairnessWeight: UInt32 = 0, validateOnly: Bool = false) {
     self.job = job
     self.payload = payload
     self.contentType = contentType
@@ -1010,11 +1010,11 @@ public struct CancelExecutionRequest: WireMessage {
   public var reason: String = ""
   /// Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten
   /// it.
-  public var grace: Timeout?
+  public var grace: TimeSpan?
   /// Executions have no versions, and their ids are never used again: leave it out.
   public var expectedVersion: UInt64 = 0
 
-  public init(execution: String = "", reason: String = "", grace: Timeout? = nil, expectedVersion: UInt64 = 0) {
+  public init(execution: String = "", reason: String = "", grace: TimeSpan? = nil, expectedVersion: UInt64 = 0) {
     self.execution = execution
     self.reason = reason
     self.grace = grace
@@ -1139,10 +1139,10 @@ public struct CancelExecutionsRequest: WireMessage {
   public var reason: String = ""
   /// Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten
   /// it.
-  public var grace: Timeout?
+  public var grace: TimeSpan?
   public var validateOnly: Bool = false
 
-  public init(selection: Selection? = nil, reason: String = "", grace: Timeout? = nil, validateOnly: Bool = false) {
+  public init(selection: Selection? = nil, reason: String = "", grace: TimeSpan? = nil, validateOnly: Bool = false) {
     self.selection = selection
     self.reason = reason
     self.grace = grace
@@ -1443,7 +1443,7 @@ public struct RefuseExecutionRequest: WireMessage {
 }
 
 
-extension Execution: @unsafe Carried {
+extension Execution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Execution
   public static var typeName: String { "carillon.v1.Execution" }
   public static var rules: MessageRules { MessageRules(63) }
@@ -1823,7 +1823,7 @@ extension Execution: @unsafe Carried {
   }
 }
 
-extension Waiting: @unsafe Carried {
+extension Waiting: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Waiting
   public static var typeName: String { "carillon.v1.Waiting" }
   public static var rules: MessageRules { MessageRules(64) }
@@ -1886,7 +1886,7 @@ extension Waiting: @unsafe Carried {
   }
 }
 
-extension Attempt: @unsafe Carried {
+extension Attempt: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Attempt
   public static var typeName: String { "carillon.v1.Attempt" }
   public static var rules: MessageRules { MessageRules(65) }
@@ -2023,7 +2023,7 @@ extension Attempt: @unsafe Carried {
   }
 }
 
-extension DueTime: @unsafe Carried {
+extension DueTime: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DueTime
   public static var typeName: String { "carillon.v1.DueTime" }
   public static var rules: MessageRules { MessageRules(66) }
@@ -2108,7 +2108,7 @@ extension DueTime: @unsafe Carried {
   }
 }
 
-extension ExecutionProgress: @unsafe Carried {
+extension ExecutionProgress: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionProgress
   public static var typeName: String { "carillon.v1.ExecutionProgress" }
   public static var rules: MessageRules { MessageRules(67) }
@@ -2155,7 +2155,7 @@ extension ExecutionProgress: @unsafe Carried {
   }
 }
 
-extension ApprovalState: @unsafe Carried {
+extension ApprovalState: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApprovalState
   public static var typeName: String { "carillon.v1.ApprovalState" }
   public static var rules: MessageRules { MessageRules(68) }
@@ -2229,7 +2229,7 @@ extension ApprovalState: @unsafe Carried {
   }
 }
 
-extension EnqueueRequest: @unsafe Carried {
+extension EnqueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueRequest
   public static var typeName: String { "carillon.v1.EnqueueRequest" }
   public static var rules: MessageRules { MessageRules(69) }
@@ -2409,7 +2409,7 @@ extension EnqueueRequest: @unsafe Carried {
   }
 }
 
-extension EnqueueResponse: @unsafe Carried {
+extension EnqueueResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueResponse
   public static var typeName: String { "carillon.v1.EnqueueResponse" }
   public static var rules: MessageRules { MessageRules(70) }
@@ -2471,7 +2471,7 @@ extension EnqueueResponse: @unsafe Carried {
   }
 }
 
-extension EnqueueBatchRequest: @unsafe Carried {
+extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchRequest
   public static var typeName: String { "carillon.v1.EnqueueBatchRequest" }
   public static var rules: MessageRules { MessageRules(71) }
@@ -2514,7 +2514,7 @@ extension EnqueueBatchRequest: @unsafe Carried {
   }
 }
 
-extension EnqueueBatchResponse: @unsafe Carried {
+extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchResponse
   public static var typeName: String { "carillon.v1.EnqueueBatchResponse" }
   public static var rules: MessageRules { MessageRules(72) }
@@ -2557,7 +2557,7 @@ extension EnqueueBatchResponse: @unsafe Carried {
   }
 }
 
-extension GetExecutionRequest: @unsafe Carried {
+extension GetExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionRequest
   public static var typeName: String { "carillon.v1.GetExecutionRequest" }
   public static var rules: MessageRules { MessageRules(73) }
@@ -2602,7 +2602,7 @@ extension GetExecutionRequest: @unsafe Carried {
   }
 }
 
-extension ListExecutionsRequest: @unsafe Carried {
+extension ListExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsRequest
   public static var typeName: String { "carillon.v1.ListExecutionsRequest" }
   public static var rules: MessageRules { MessageRules(74) }
@@ -2678,7 +2678,7 @@ extension ListExecutionsRequest: @unsafe Carried {
   }
 }
 
-extension ListExecutionsResponse: @unsafe Carried {
+extension ListExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsResponse
   public static var typeName: String { "carillon.v1.ListExecutionsResponse" }
   public static var rules: MessageRules { MessageRules(75) }
@@ -2740,7 +2740,7 @@ extension ListExecutionsResponse: @unsafe Carried {
   }
 }
 
-extension AwaitExecutionRequest: @unsafe Carried {
+extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AwaitExecutionRequest
   public static var typeName: String { "carillon.v1.AwaitExecutionRequest" }
   public static var rules: MessageRules { MessageRules(76) }
@@ -2779,7 +2779,7 @@ extension AwaitExecutionRequest: @unsafe Carried {
   }
 }
 
-extension CancelExecutionRequest: @unsafe Carried {
+extension CancelExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionRequest
   public static var typeName: String { "carillon.v1.CancelExecutionRequest" }
   public static var rules: MessageRules { MessageRules(77) }
@@ -2831,7 +2831,7 @@ extension CancelExecutionRequest: @unsafe Carried {
   }
 }
 
-extension AbandonExecutionRequest: @unsafe Carried {
+extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AbandonExecutionRequest
   public static var typeName: String { "carillon.v1.AbandonExecutionRequest" }
   public static var rules: MessageRules { MessageRules(78) }
@@ -2884,7 +2884,7 @@ extension AbandonExecutionRequest: @unsafe Carried {
   }
 }
 
-extension DeleteExecutionRequest: @unsafe Carried {
+extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteExecutionRequest
   public static var typeName: String { "carillon.v1.DeleteExecutionRequest" }
   public static var rules: MessageRules { MessageRules(79) }
@@ -2926,7 +2926,7 @@ extension DeleteExecutionRequest: @unsafe Carried {
   }
 }
 
-extension RequeueExecutionsRequest: @unsafe Carried {
+extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsRequest
   public static var typeName: String { "carillon.v1.RequeueExecutionsRequest" }
   public static var rules: MessageRules { MessageRules(80) }
@@ -2986,7 +2986,7 @@ extension RequeueExecutionsRequest: @unsafe Carried {
   }
 }
 
-extension RequeueExecutionsResponse: @unsafe Carried {
+extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
   public static var rules: MessageRules { MessageRules(81) }
@@ -3046,7 +3046,7 @@ extension RequeueExecutionsResponse: @unsafe Carried {
   }
 }
 
-extension RequeueExecutionsResponse.Item: @unsafe Carried {
+extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
   public static var rules: MessageRules { MessageRules(82) }
@@ -3108,7 +3108,7 @@ extension RequeueExecutionsResponse.Item: @unsafe Carried {
   }
 }
 
-extension DiscardExecutionsRequest: @unsafe Carried {
+extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
   public static var rules: MessageRules { MessageRules(83) }
@@ -3152,7 +3152,7 @@ extension DiscardExecutionsRequest: @unsafe Carried {
   }
 }
 
-extension CancelExecutionsRequest: @unsafe Carried {
+extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
   public static var rules: MessageRules { MessageRules(84) }
@@ -3206,7 +3206,7 @@ extension CancelExecutionsRequest: @unsafe Carried {
   }
 }
 
-extension LogLine: @unsafe Carried {
+extension LogLine: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
   public static var rules: MessageRules { MessageRules(85) }
@@ -3262,7 +3262,7 @@ extension LogLine: @unsafe Carried {
   }
 }
 
-extension ListLogsRequest: @unsafe Carried {
+extension ListLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
   public static var rules: MessageRules { MessageRules(86) }
@@ -3318,7 +3318,7 @@ extension ListLogsRequest: @unsafe Carried {
   }
 }
 
-extension ListLogsResponse: @unsafe Carried {
+extension ListLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
   public static var rules: MessageRules { MessageRules(87) }
@@ -3384,7 +3384,7 @@ extension ListLogsResponse: @unsafe Carried {
   }
 }
 
-extension FollowExecutionRequest: @unsafe Carried {
+extension FollowExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
   public static var rules: MessageRules { MessageRules(88) }
@@ -3434,7 +3434,7 @@ extension FollowExecutionRequest: @unsafe Carried {
   }
 }
 
-extension FollowExecutionResponse: @unsafe Carried {
+extension FollowExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
   public static var rules: MessageRules { MessageRules(89) }
@@ -3516,7 +3516,7 @@ extension FollowExecutionResponse: @unsafe Carried {
   }
 }
 
-extension ListOutcomesRequest: @unsafe Carried {
+extension ListOutcomesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
   public static var rules: MessageRules { MessageRules(90) }
@@ -3560,7 +3560,7 @@ extension ListOutcomesRequest: @unsafe Carried {
   }
 }
 
-extension ListOutcomesResponse: @unsafe Carried {
+extension ListOutcomesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
   public static var rules: MessageRules { MessageRules(91) }
@@ -3602,7 +3602,7 @@ extension ListOutcomesResponse: @unsafe Carried {
   }
 }
 
-extension ListOutcomesResponse.Minute: @unsafe Carried {
+extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
   public static var rules: MessageRules { MessageRules(92) }
@@ -3656,7 +3656,7 @@ extension ListOutcomesResponse.Minute: @unsafe Carried {
   }
 }
 
-extension GetFlowRequest: @unsafe Carried {
+extension GetFlowRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
   public static var rules: MessageRules { MessageRules(93) }
@@ -3706,7 +3706,7 @@ extension GetFlowRequest: @unsafe Carried {
   }
 }
 
-extension FlowNode: @unsafe Carried {
+extension FlowNode: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
   public static var rules: MessageRules { MessageRules(94) }
@@ -3788,7 +3788,7 @@ extension FlowNode: @unsafe Carried {
   }
 }
 
-extension GetFlowResponse: @unsafe Carried {
+extension GetFlowResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
   public static var rules: MessageRules { MessageRules(95) }
@@ -3835,7 +3835,7 @@ extension GetFlowResponse: @unsafe Carried {
   }
 }
 
-extension ApproveExecutionRequest: @unsafe Carried {
+extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
   public static var rules: MessageRules { MessageRules(96) }
@@ -3882,7 +3882,7 @@ extension ApproveExecutionRequest: @unsafe Carried {
   }
 }
 
-extension RefuseExecutionRequest: @unsafe Carried {
+extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
   public static var rules: MessageRules { MessageRules(97) }

@@ -20,9 +20,9 @@ extension Google {
   }
 
   public struct RetryInfo: WireMessage {
-    public var retryDelay: Timeout?
+    public var retryDelay: TimeSpan?
 
-    public init(retryDelay: Timeout? = nil) {
+    public init(retryDelay: TimeSpan? = nil) {
       self.retryDelay = retryDelay
     }
 
@@ -137,7 +137,7 @@ extension Google {
 
 }
 
-extension Google.ErrorInfo: @unsafe Carried {
+extension Google.ErrorInfo: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__ErrorInfo
   public static var typeName: String { "google.rpc.ErrorInfo" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -192,7 +192,7 @@ extension Google.ErrorInfo: @unsafe Carried {
   }
 }
 
-extension Google.RetryInfo: @unsafe Carried {
+extension Google.RetryInfo: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__RetryInfo
   public static var typeName: String { "google.rpc.RetryInfo" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -230,7 +230,7 @@ extension Google.RetryInfo: @unsafe Carried {
   }
 }
 
-extension Google.QuotaFailure: @unsafe Carried {
+extension Google.QuotaFailure: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__QuotaFailure
   public static var typeName: String { "google.rpc.QuotaFailure" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -271,7 +271,7 @@ extension Google.QuotaFailure: @unsafe Carried {
   }
 }
 
-extension Google.QuotaFailure.Violation: @unsafe Carried {
+extension Google.QuotaFailure.Violation: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__QuotaFailure__Violation
   public static var typeName: String { "google.rpc.QuotaFailure.Violation" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -314,7 +314,7 @@ extension Google.QuotaFailure.Violation: @unsafe Carried {
   }
 }
 
-extension Google.PreconditionFailure: @unsafe Carried {
+extension Google.PreconditionFailure: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__PreconditionFailure
   public static var typeName: String { "google.rpc.PreconditionFailure" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -355,7 +355,7 @@ extension Google.PreconditionFailure: @unsafe Carried {
   }
 }
 
-extension Google.PreconditionFailure.Violation: @unsafe Carried {
+extension Google.PreconditionFailure.Violation: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__PreconditionFailure__Violation
   public static var typeName: String { "google.rpc.PreconditionFailure.Violation" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -403,7 +403,7 @@ extension Google.PreconditionFailure.Violation: @unsafe Carried {
   }
 }
 
-extension Google.BadRequest: @unsafe Carried {
+extension Google.BadRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__BadRequest
   public static var typeName: String { "google.rpc.BadRequest" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -444,7 +444,7 @@ extension Google.BadRequest: @unsafe Carried {
   }
 }
 
-extension Google.BadRequest.FieldViolation: @unsafe Carried {
+extension Google.BadRequest.FieldViolation: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__BadRequest__FieldViolation
   public static var typeName: String { "google.rpc.BadRequest.FieldViolation" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -487,7 +487,7 @@ extension Google.BadRequest.FieldViolation: @unsafe Carried {
   }
 }
 
-extension Google.ResourceInfo: @unsafe Carried {
+extension Google.ResourceInfo: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__ResourceInfo
   public static var typeName: String { "google.rpc.ResourceInfo" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -540,7 +540,7 @@ extension Google.ResourceInfo: @unsafe Carried {
   }
 }
 
-extension Google.Help: @unsafe Carried {
+extension Google.Help: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__Help
   public static var typeName: String { "google.rpc.Help" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -581,7 +581,7 @@ extension Google.Help: @unsafe Carried {
   }
 }
 
-extension Google.Help.Link: @unsafe Carried {
+extension Google.Help.Link: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__Help__Link
   public static var typeName: String { "google.rpc.Help.Link" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {

@@ -21,7 +21,7 @@ extension Google {
 
 }
 
-extension Google.Status: @unsafe Carried {
+extension Google.Status: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Rpc__Status
   public static var typeName: String { "google.rpc.Status" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {

@@ -70,7 +70,7 @@ extension Health {
 
 }
 
-extension Health.HealthCheckRequest: @unsafe Carried {
+extension Health.HealthCheckRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Grpc__Health__V1__HealthCheckRequest
   public static var typeName: String { "grpc.health.v1.HealthCheckRequest" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -108,7 +108,7 @@ extension Health.HealthCheckRequest: @unsafe Carried {
   }
 }
 
-extension Health.HealthCheckResponse: @unsafe Carried {
+extension Health.HealthCheckResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Grpc__Health__V1__HealthCheckResponse
   public static var typeName: String { "grpc.health.v1.HealthCheckResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {

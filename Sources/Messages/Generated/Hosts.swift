@@ -194,7 +194,7 @@ public struct ForgetHostResponse: WireMessage {
 }
 
 
-extension Host: @unsafe Carried {
+extension Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Host
   public static var typeName: String { "carillon.v1.Host" }
   public static var rules: MessageRules { MessageRules(288) }
@@ -298,7 +298,7 @@ extension Host: @unsafe Carried {
   }
 }
 
-extension ListHostsRequest: @unsafe Carried {
+extension ListHostsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsRequest
   public static var typeName: String { "carillon.v1.ListHostsRequest" }
   public static var rules: MessageRules { MessageRules(289) }
@@ -345,7 +345,7 @@ extension ListHostsRequest: @unsafe Carried {
   }
 }
 
-extension ListHostsResponse: @unsafe Carried {
+extension ListHostsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsResponse
   public static var typeName: String { "carillon.v1.ListHostsResponse" }
   public static var rules: MessageRules { MessageRules(290) }
@@ -407,7 +407,7 @@ extension ListHostsResponse: @unsafe Carried {
   }
 }
 
-extension GetHostRequest: @unsafe Carried {
+extension GetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetHostRequest
   public static var typeName: String { "carillon.v1.GetHostRequest" }
   public static var rules: MessageRules { MessageRules(291) }
@@ -446,7 +446,7 @@ extension GetHostRequest: @unsafe Carried {
   }
 }
 
-extension ForgetHostRequest: @unsafe Carried {
+extension ForgetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostRequest
   public static var typeName: String { "carillon.v1.ForgetHostRequest" }
   public static var rules: MessageRules { MessageRules(292) }
@@ -485,7 +485,7 @@ extension ForgetHostRequest: @unsafe Carried {
   }
 }
 
-extension ForgetHostResponse: @unsafe Carried {
+extension ForgetHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostResponse
   public static var typeName: String { "carillon.v1.ForgetHostResponse" }
   public static var rules: MessageRules { MessageRules(293) }

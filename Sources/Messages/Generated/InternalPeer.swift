@@ -578,7 +578,7 @@ extension Internal {
 
 }
 
-extension Internal.ProposeRequest: @unsafe Carried {
+extension Internal.ProposeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__ProposeRequest
   public static var typeName: String { "carillon.internal.v1.ProposeRequest" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -626,7 +626,7 @@ extension Internal.ProposeRequest: @unsafe Carried {
   }
 }
 
-extension Internal.ProposeResponse: @unsafe Carried {
+extension Internal.ProposeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__ProposeResponse
   public static var typeName: String { "carillon.internal.v1.ProposeResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -659,7 +659,7 @@ extension Internal.ProposeResponse: @unsafe Carried {
   }
 }
 
-extension Internal.LogPosition: @unsafe Carried {
+extension Internal.LogPosition: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__LogPosition
   public static var typeName: String { "carillon.internal.v1.LogPosition" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -698,7 +698,7 @@ extension Internal.LogPosition: @unsafe Carried {
   }
 }
 
-extension Internal.PeerMessage: @unsafe Carried {
+extension Internal.PeerMessage: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__PeerMessage
   public static var typeName: String { "carillon.internal.v1.PeerMessage" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -870,7 +870,7 @@ extension Internal.PeerMessage: @unsafe Carried {
   }
 }
 
-extension Internal.PeerAcknowledgement: @unsafe Carried {
+extension Internal.PeerAcknowledgement: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__PeerAcknowledgement
   public static var typeName: String { "carillon.internal.v1.PeerAcknowledgement" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -923,7 +923,7 @@ extension Internal.PeerAcknowledgement: @unsafe Carried {
   }
 }
 
-extension Internal.PeerHello: @unsafe Carried {
+extension Internal.PeerHello: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__PeerHello
   public static var typeName: String { "carillon.internal.v1.PeerHello" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -986,7 +986,7 @@ extension Internal.PeerHello: @unsafe Carried {
   }
 }
 
-extension Internal.Entry: @unsafe Carried {
+extension Internal.Entry: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__Entry
   public static var typeName: String { "carillon.internal.v1.Entry" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1033,7 +1033,7 @@ extension Internal.Entry: @unsafe Carried {
   }
 }
 
-extension Internal.AppendRequest: @unsafe Carried {
+extension Internal.AppendRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__AppendRequest
   public static var typeName: String { "carillon.internal.v1.AppendRequest" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1087,7 +1087,7 @@ extension Internal.AppendRequest: @unsafe Carried {
   }
 }
 
-extension Internal.EntriesWanted: @unsafe Carried {
+extension Internal.EntriesWanted: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__EntriesWanted
   public static var typeName: String { "carillon.internal.v1.EntriesWanted" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1128,7 +1128,7 @@ extension Internal.EntriesWanted: @unsafe Carried {
   }
 }
 
-extension Internal.EntriesFound: @unsafe Carried {
+extension Internal.EntriesFound: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__EntriesFound
   public static var typeName: String { "carillon.internal.v1.EntriesFound" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1169,7 +1169,7 @@ extension Internal.EntriesFound: @unsafe Carried {
   }
 }
 
-extension Internal.AppendResponse: @unsafe Carried {
+extension Internal.AppendResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__AppendResponse
   public static var typeName: String { "carillon.internal.v1.AppendResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1231,7 +1231,7 @@ extension Internal.AppendResponse: @unsafe Carried {
   }
 }
 
-extension Internal.AppendResponse.Accepted: @unsafe Carried {
+extension Internal.AppendResponse.Accepted: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__AppendResponse__Accepted
   public static var typeName: String { "carillon.internal.v1.AppendResponse.Accepted" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1270,7 +1270,7 @@ extension Internal.AppendResponse.Accepted: @unsafe Carried {
   }
 }
 
-extension Internal.AppendResponse.Rejected: @unsafe Carried {
+extension Internal.AppendResponse.Rejected: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__AppendResponse__Rejected
   public static var typeName: String { "carillon.internal.v1.AppendResponse.Rejected" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1313,7 +1313,7 @@ extension Internal.AppendResponse.Rejected: @unsafe Carried {
   }
 }
 
-extension Internal.Heartbeat: @unsafe Carried {
+extension Internal.Heartbeat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__Heartbeat
   public static var typeName: String { "carillon.internal.v1.Heartbeat" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1364,7 +1364,7 @@ extension Internal.Heartbeat: @unsafe Carried {
   }
 }
 
-extension Internal.HeartbeatResponse: @unsafe Carried {
+extension Internal.HeartbeatResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__HeartbeatResponse
   public static var typeName: String { "carillon.internal.v1.HeartbeatResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1421,7 +1421,7 @@ extension Internal.HeartbeatResponse: @unsafe Carried {
   }
 }
 
-extension Internal.ReadIndexRequest: @unsafe Carried {
+extension Internal.ReadIndexRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__ReadIndexRequest
   public static var typeName: String { "carillon.internal.v1.ReadIndexRequest" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1457,7 +1457,7 @@ extension Internal.ReadIndexRequest: @unsafe Carried {
   }
 }
 
-extension Internal.ReadIndexResponse: @unsafe Carried {
+extension Internal.ReadIndexResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__ReadIndexResponse
   public static var typeName: String { "carillon.internal.v1.ReadIndexResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1501,7 +1501,7 @@ extension Internal.ReadIndexResponse: @unsafe Carried {
   }
 }
 
-extension Internal.PreVoteRequest: @unsafe Carried {
+extension Internal.PreVoteRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__PreVoteRequest
   public static var typeName: String { "carillon.internal.v1.PreVoteRequest" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1544,7 +1544,7 @@ extension Internal.PreVoteRequest: @unsafe Carried {
   }
 }
 
-extension Internal.PreVoteResponse: @unsafe Carried {
+extension Internal.PreVoteResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__PreVoteResponse
   public static var typeName: String { "carillon.internal.v1.PreVoteResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1583,7 +1583,7 @@ extension Internal.PreVoteResponse: @unsafe Carried {
   }
 }
 
-extension Internal.VoteRequest: @unsafe Carried {
+extension Internal.VoteRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__VoteRequest
   public static var typeName: String { "carillon.internal.v1.VoteRequest" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1626,7 +1626,7 @@ extension Internal.VoteRequest: @unsafe Carried {
   }
 }
 
-extension Internal.VoteResponse: @unsafe Carried {
+extension Internal.VoteResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__VoteResponse
   public static var typeName: String { "carillon.internal.v1.VoteResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1662,7 +1662,7 @@ extension Internal.VoteResponse: @unsafe Carried {
   }
 }
 
-extension Internal.TimeoutNow: @unsafe Carried {
+extension Internal.TimeoutNow: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__TimeoutNow
   public static var typeName: String { "carillon.internal.v1.TimeoutNow" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1695,7 +1695,7 @@ extension Internal.TimeoutNow: @unsafe Carried {
   }
 }
 
-extension Internal.InstallSnapshotResponse: @unsafe Carried {
+extension Internal.InstallSnapshotResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__InstallSnapshotResponse
   public static var typeName: String { "carillon.internal.v1.InstallSnapshotResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1736,7 +1736,7 @@ extension Internal.InstallSnapshotResponse: @unsafe Carried {
   }
 }
 
-extension Internal.DigestReport: @unsafe Carried {
+extension Internal.DigestReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__DigestReport
   public static var typeName: String { "carillon.internal.v1.DigestReport" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1784,7 +1784,7 @@ extension Internal.DigestReport: @unsafe Carried {
   }
 }
 
-extension Internal.SnapshotFile: @unsafe Carried {
+extension Internal.SnapshotFile: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__SnapshotFile
   public static var typeName: String { "carillon.internal.v1.SnapshotFile" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1828,7 +1828,7 @@ extension Internal.SnapshotFile: @unsafe Carried {
   }
 }
 
-extension Internal.SnapshotHeader: @unsafe Carried {
+extension Internal.SnapshotHeader: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__SnapshotHeader
   public static var typeName: String { "carillon.internal.v1.SnapshotHeader" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1914,7 +1914,7 @@ extension Internal.SnapshotHeader: @unsafe Carried {
   }
 }
 
-extension Internal.SnapshotData: @unsafe Carried {
+extension Internal.SnapshotData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__SnapshotData
   public static var typeName: String { "carillon.internal.v1.SnapshotData" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -1961,7 +1961,7 @@ extension Internal.SnapshotData: @unsafe Carried {
   }
 }
 
-extension Internal.SnapshotChunk: @unsafe Carried {
+extension Internal.SnapshotChunk: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__SnapshotChunk
   public static var typeName: String { "carillon.internal.v1.SnapshotChunk" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -2024,7 +2024,7 @@ extension Internal.SnapshotChunk: @unsafe Carried {
   }
 }
 
-extension Internal.SnapshotEnd: @unsafe Carried {
+extension Internal.SnapshotEnd: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__SnapshotEnd
   public static var typeName: String { "carillon.internal.v1.SnapshotEnd" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -2060,7 +2060,7 @@ extension Internal.SnapshotEnd: @unsafe Carried {
   }
 }
 
-extension Internal.SnapshotProgress: @unsafe Carried {
+extension Internal.SnapshotProgress: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__SnapshotProgress
   public static var typeName: String { "carillon.internal.v1.SnapshotProgress" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -2110,7 +2110,7 @@ extension Internal.SnapshotProgress: @unsafe Carried {
   }
 }
 
-extension Internal.PeerAddress: @unsafe Carried {
+extension Internal.PeerAddress: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__PeerAddress
   public static var typeName: String { "carillon.internal.v1.PeerAddress" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -2162,7 +2162,7 @@ extension Internal.PeerAddress: @unsafe Carried {
   }
 }
 
-extension Internal.JoinRequest: @unsafe Carried {
+extension Internal.JoinRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__JoinRequest
   public static var typeName: String { "carillon.internal.v1.JoinRequest" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -2239,7 +2239,7 @@ extension Internal.JoinRequest: @unsafe Carried {
   }
 }
 
-extension Internal.JoinResponse: @unsafe Carried {
+extension Internal.JoinResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__Internal__V1__JoinResponse
   public static var typeName: String { "carillon.internal.v1.JoinResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {

@@ -118,7 +118,7 @@ public struct Job: WireMessage {
   public var bundle: String = ""
   public var counts: [Count] = []
   /// The median of the last five attempts that completed.
-  public var usualDuration: Timeout?
+  public var usualDuration: TimeSpan?
   /// What keeps it from running, such as a disabled module.
   public var warnings: [String] = []
   /// Who disabled it, and why: absent where its definition says so.
@@ -143,7 +143,7 @@ public struct Job: WireMessage {
   }
   private var healthBox: Box<JobHealth>?
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: Timeout? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil) {
     self.name = name
     self.id = id
     self.version = version
@@ -373,9 +373,9 @@ public struct JobSummary: WireMessage {
     public var state: Execution.State = .unspecified
     public var endTime: Instant?
     /// Of its last attempt; absent if it never started.
-    public var duration: Timeout?
+    public var duration: TimeSpan?
 
-    public init(execution: String = "", state: Execution.State = .unspecified, endTime: Instant? = nil, duration: Timeout? = nil) {
+    public init(execution: String = "", state: Execution.State = .unspecified, endTime: Instant? = nil, duration: TimeSpan? = nil) {
       self.execution = execution
       self.state = state
       self.endTime = endTime
@@ -402,7 +402,7 @@ public struct JobSummary: WireMessage {
   public var waiting: UInt64 = 0
   /// Its next execution, if that has no worker, is paused or disabled, or has waited for five minutes.
   public var stuck: Execution?
-  public var usualDuration: Timeout?
+  public var usualDuration: TimeSpan?
   public var lastRunTime: Instant?
   public var nextRunTime: Instant?
   public var nextRunSkipped: Bool = false
@@ -418,7 +418,7 @@ public struct JobSummary: WireMessage {
   }
   private var healthBox: Box<JobHealth>?
 
-  public init(name: String = "", module: String = "", queue: String = "", description: String = "", disabled: Bool = false, runs: [JobSummary.Run] = [], failingSince: Instant? = nil, failuresInARow: UInt64 = 0, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, deadLetters: UInt64 = 0, running: UInt64 = 0, waiting: UInt64 = 0, stuck: Execution? = nil, usualDuration: Timeout? = nil, lastRunTime: Instant? = nil, nextRunTime: Instant? = nil, nextRunSkipped: Bool = false, schedules: [Schedule] = [], scheduleCount: UInt32 = 0, events: [String] = [], atBoot: Bool = false, health: JobHealth? = nil) {
+  public init(name: String = "", module: String = "", queue: String = "", description: String = "", disabled: Bool = false, runs: [JobSummary.Run] = [], failingSince: Instant? = nil, failuresInARow: UInt64 = 0, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, deadLetters: UInt64 = 0, running: UInt64 = 0, waiting: UInt64 = 0, stuck: Execution? = nil, usualDuration: TimeSpan? = nil, lastRunTime: Instant? = nil, nextRunTime: Instant? = nil, nextRunSkipped: Bool = false, schedules: [Schedule] = [], scheduleCount: UInt32 = 0, events: [String] = [], atBoot: Bool = false, health: JobHealth? = nil) {
     self.name = name
     self.module = module
     self.queue = queue
@@ -470,11 +470,11 @@ public struct ListJobDaysResponse: WireMessage {
     public var failed: UInt64 = 0
     public var cancelled: UInt64 = 0
     /// Of the attempts that completed.
-    public var minDuration: Timeout?
-    public var meanDuration: Timeout?
-    public var maxDuration: Timeout?
+    public var minDuration: TimeSpan?
+    public var meanDuration: TimeSpan?
+    public var maxDuration: TimeSpan?
 
-    public init(startTime: Instant? = nil, completed: UInt64 = 0, failed: UInt64 = 0, cancelled: UInt64 = 0, minDuration: Timeout? = nil, meanDuration: Timeout? = nil, maxDuration: Timeout? = nil) {
+    public init(startTime: Instant? = nil, completed: UInt64 = 0, failed: UInt64 = 0, cancelled: UInt64 = 0, minDuration: TimeSpan? = nil, meanDuration: TimeSpan? = nil, maxDuration: TimeSpan? = nil) {
       self.startTime = startTime
       self.completed = completed
       self.failed = failed
@@ -726,7 +726,7 @@ public struct ApplyJobsResponse: WireMessage {
 }
 
 
-extension Job: @unsafe Carried {
+extension Job: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
   public static var rules: MessageRules { MessageRules(294) }
@@ -1140,7 +1140,7 @@ extension Job: @unsafe Carried {
   }
 }
 
-extension FlowStep: @unsafe Carried {
+extension FlowStep: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowStep
   public static var typeName: String { "carillon.v1.FlowStep" }
   public static var rules: MessageRules { MessageRules(295) }
@@ -1197,7 +1197,7 @@ extension FlowStep: @unsafe Carried {
   }
 }
 
-extension IndexedLabel: @unsafe Carried {
+extension IndexedLabel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
   public static var rules: MessageRules { MessageRules(296) }
@@ -1241,7 +1241,7 @@ extension IndexedLabel: @unsafe Carried {
   }
 }
 
-extension EndedExecution: @unsafe Carried {
+extension EndedExecution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
   public static var rules: MessageRules { MessageRules(297) }
@@ -1285,7 +1285,7 @@ extension EndedExecution: @unsafe Carried {
   }
 }
 
-extension CreateJobRequest: @unsafe Carried {
+extension CreateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
   public static var rules: MessageRules { MessageRules(298) }
@@ -1329,7 +1329,7 @@ extension CreateJobRequest: @unsafe Carried {
   }
 }
 
-extension GetJobRequest: @unsafe Carried {
+extension GetJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
   public static var rules: MessageRules { MessageRules(299) }
@@ -1368,7 +1368,7 @@ extension GetJobRequest: @unsafe Carried {
   }
 }
 
-extension ListJobsRequest: @unsafe Carried {
+extension ListJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
   public static var rules: MessageRules { MessageRules(300) }
@@ -1425,7 +1425,7 @@ extension ListJobsRequest: @unsafe Carried {
   }
 }
 
-extension ListJobsResponse: @unsafe Carried {
+extension ListJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
   public static var rules: MessageRules { MessageRules(301) }
@@ -1487,7 +1487,7 @@ extension ListJobsResponse: @unsafe Carried {
   }
 }
 
-extension SummarizeJobsRequest: @unsafe Carried {
+extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsRequest
   public static var typeName: String { "carillon.v1.SummarizeJobsRequest" }
   public static var rules: MessageRules { MessageRules(302) }
@@ -1552,7 +1552,7 @@ extension SummarizeJobsRequest: @unsafe Carried {
   }
 }
 
-extension SummarizeJobsResponse: @unsafe Carried {
+extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsResponse
   public static var typeName: String { "carillon.v1.SummarizeJobsResponse" }
   public static var rules: MessageRules { MessageRules(303) }
@@ -1612,7 +1612,7 @@ extension SummarizeJobsResponse: @unsafe Carried {
   }
 }
 
-extension JobSummary: @unsafe Carried {
+extension JobSummary: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary
   public static var typeName: String { "carillon.v1.JobSummary" }
   public static var rules: MessageRules { MessageRules(304) }
@@ -1762,7 +1762,7 @@ extension JobSummary: @unsafe Carried {
   }
 }
 
-extension JobSummary.Run: @unsafe Carried {
+extension JobSummary.Run: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary__Run
   public static var typeName: String { "carillon.v1.JobSummary.Run" }
   public static var rules: MessageRules { MessageRules(305) }
@@ -1814,7 +1814,7 @@ extension JobSummary.Run: @unsafe Carried {
   }
 }
 
-extension ListJobDaysRequest: @unsafe Carried {
+extension ListJobDaysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysRequest
   public static var typeName: String { "carillon.v1.ListJobDaysRequest" }
   public static var rules: MessageRules { MessageRules(306) }
@@ -1858,7 +1858,7 @@ extension ListJobDaysRequest: @unsafe Carried {
   }
 }
 
-extension ListJobDaysResponse: @unsafe Carried {
+extension ListJobDaysResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse
   public static var typeName: String { "carillon.v1.ListJobDaysResponse" }
   public static var rules: MessageRules { MessageRules(307) }
@@ -1907,7 +1907,7 @@ extension ListJobDaysResponse: @unsafe Carried {
   }
 }
 
-extension ListJobDaysResponse.Day: @unsafe Carried {
+extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse__Day
   public static var typeName: String { "carillon.v1.ListJobDaysResponse.Day" }
   public static var rules: MessageRules { MessageRules(308) }
@@ -1970,7 +1970,7 @@ extension ListJobDaysResponse.Day: @unsafe Carried {
   }
 }
 
-extension UpdateJobRequest: @unsafe Carried {
+extension UpdateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
   public static var rules: MessageRules { MessageRules(309) }
@@ -2022,7 +2022,7 @@ extension UpdateJobRequest: @unsafe Carried {
   }
 }
 
-extension DeleteJobRequest: @unsafe Carried {
+extension DeleteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
   public static var rules: MessageRules { MessageRules(310) }
@@ -2070,7 +2070,7 @@ extension DeleteJobRequest: @unsafe Carried {
   }
 }
 
-extension EnableJobRequest: @unsafe Carried {
+extension EnableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
   public static var rules: MessageRules { MessageRules(311) }
@@ -2112,7 +2112,7 @@ extension EnableJobRequest: @unsafe Carried {
   }
 }
 
-extension DisableJobRequest: @unsafe Carried {
+extension DisableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
   public static var rules: MessageRules { MessageRules(312) }
@@ -2159,7 +2159,7 @@ extension DisableJobRequest: @unsafe Carried {
   }
 }
 
-extension ExecuteJobRequest: @unsafe Carried {
+extension ExecuteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
   public static var rules: MessageRules { MessageRules(313) }
@@ -2251,7 +2251,7 @@ extension ExecuteJobRequest: @unsafe Carried {
   }
 }
 
-extension ApplyJobsRequest: @unsafe Carried {
+extension ApplyJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
   public static var rules: MessageRules { MessageRules(314) }
@@ -2304,7 +2304,7 @@ extension ApplyJobsRequest: @unsafe Carried {
   }
 }
 
-extension ApplyJobsResponse: @unsafe Carried {
+extension ApplyJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
   public static var rules: MessageRules { MessageRules(315) }
@@ -2346,7 +2346,7 @@ extension ApplyJobsResponse: @unsafe Carried {
   }
 }
 
-extension ApplyJobsResponse.Item: @unsafe Carried {
+extension ApplyJobsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
   public static var rules: MessageRules { MessageRules(316) }

@@ -165,9 +165,9 @@ public struct DiagnoseResponse: WireMessage {
   public var finding: String = ""
   /// What to do.
   public var remedy: String = ""
-  public var measured: Timeout?
+  public var measured: TimeSpan?
 
-  public init(node: String = "", check: String = "", verdict: DiagnoseResponse.Verdict = .unspecified, finding: String = "", remedy: String = "", measured: Timeout? = nil) {
+  public init(node: String = "", check: String = "", verdict: DiagnoseResponse.Verdict = .unspecified, finding: String = "", remedy: String = "", measured: TimeSpan? = nil) {
     self.node = node
     self.check = check
     self.verdict = verdict
@@ -183,9 +183,9 @@ public struct SetLogLevelRequest: WireMessage {
   public var level: String = ""
   /// A part of the daemon; empty is all.
   public var label: String = ""
-  public var expiresAfter: Timeout?
+  public var expiresAfter: TimeSpan?
 
-  public init(level: String = "", label: String = "", expiresAfter: Timeout? = nil) {
+  public init(level: String = "", label: String = "", expiresAfter: TimeSpan? = nil) {
     self.level = level
     self.label = label
     self.expiresAfter = expiresAfter
@@ -219,7 +219,7 @@ public struct CompactResponse: WireMessage {
 }
 
 
-extension SaveSnapshotRequest: @unsafe Carried {
+extension SaveSnapshotRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotRequest
   public static var typeName: String { "carillon.v1.SaveSnapshotRequest" }
   public static var rules: MessageRules { MessageRules(317) }
@@ -264,7 +264,7 @@ extension SaveSnapshotRequest: @unsafe Carried {
   }
 }
 
-extension SaveSnapshotResponse: @unsafe Carried {
+extension SaveSnapshotResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse" }
   public static var rules: MessageRules { MessageRules(318) }
@@ -321,7 +321,7 @@ extension SaveSnapshotResponse: @unsafe Carried {
   }
 }
 
-extension SaveSnapshotResponse.File: @unsafe Carried {
+extension SaveSnapshotResponse.File: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__File
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.File" }
   public static var rules: MessageRules { MessageRules(319) }
@@ -366,7 +366,7 @@ extension SaveSnapshotResponse.File: @unsafe Carried {
   }
 }
 
-extension SaveSnapshotResponse.Header: @unsafe Carried {
+extension SaveSnapshotResponse.Header: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__Header
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.Header" }
   public static var rules: MessageRules { MessageRules(320) }
@@ -460,7 +460,7 @@ extension SaveSnapshotResponse.Header: @unsafe Carried {
   }
 }
 
-extension SaveSnapshotResponse.Chunk: @unsafe Carried {
+extension SaveSnapshotResponse.Chunk: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__Chunk
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.Chunk" }
   public static var rules: MessageRules { MessageRules(321) }
@@ -505,7 +505,7 @@ extension SaveSnapshotResponse.Chunk: @unsafe Carried {
   }
 }
 
-extension DiagnoseRequest: @unsafe Carried {
+extension DiagnoseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiagnoseRequest
   public static var typeName: String { "carillon.v1.DiagnoseRequest" }
   public static var rules: MessageRules { MessageRules(322) }
@@ -544,7 +544,7 @@ extension DiagnoseRequest: @unsafe Carried {
   }
 }
 
-extension DiagnoseResponse: @unsafe Carried {
+extension DiagnoseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiagnoseResponse
   public static var typeName: String { "carillon.v1.DiagnoseResponse" }
   public static var rules: MessageRules { MessageRules(323) }
@@ -606,7 +606,7 @@ extension DiagnoseResponse: @unsafe Carried {
   }
 }
 
-extension SetLogLevelRequest: @unsafe Carried {
+extension SetLogLevelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SetLogLevelRequest
   public static var typeName: String { "carillon.v1.SetLogLevelRequest" }
   public static var rules: MessageRules { MessageRules(324) }
@@ -655,7 +655,7 @@ extension SetLogLevelRequest: @unsafe Carried {
   }
 }
 
-extension CompactRequest: @unsafe Carried {
+extension CompactRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompactRequest
   public static var typeName: String { "carillon.v1.CompactRequest" }
   public static var rules: MessageRules { MessageRules(325) }
@@ -694,7 +694,7 @@ extension CompactRequest: @unsafe Carried {
   }
 }
 
-extension CompactResponse: @unsafe Carried {
+extension CompactResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompactResponse
   public static var typeName: String { "carillon.v1.CompactResponse" }
   public static var rules: MessageRules { MessageRules(326) }

@@ -136,11 +136,11 @@ public struct Module: WireMessage {
     /// Use `Job.description`.
     public var description: String = ""
     public var schedule: String = ""
-    public var timeout: Timeout?
+    public var timeout: TimeSpan?
     public var retries: UInt32?
     public var job: String = ""
 
-    public init(name: String = "", path: String = "", description: String = "", schedule: String = "", timeout: Timeout? = nil, retries: UInt32? = nil, job: String = "") {
+    public init(name: String = "", path: String = "", description: String = "", schedule: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, job: String = "") {
       self.name = name
       self.path = path
       self.description = description
@@ -200,12 +200,12 @@ public struct Module: WireMessage {
     public var keyPointer: String = ""
     /// Calls with equal values here publish one event in `dedup_window`. Empty is the whole payload.
     public var dedupPointers: [String] = []
-    public var dedupWindow: Timeout?
+    public var dedupWindow: TimeSpan?
     /// The name of the secret with which each call is signed. The signature then stands for `role`.
     public var secret: String = ""
     public var signatureHeader: String = ""
 
-    public init(route: String = "", event: String = "", role: Access.Role = .unspecified, description: String = "", keyPointer: String = "", dedupPointers: [String] = [], dedupWindow: Timeout? = nil, secret: String = "", signatureHeader: String = "") {
+    public init(route: String = "", event: String = "", role: Access.Role = .unspecified, description: String = "", keyPointer: String = "", dedupPointers: [String] = [], dedupWindow: TimeSpan? = nil, secret: String = "", signatureHeader: String = "") {
       self.route = route
       self.event = event
       self.role = role
@@ -541,7 +541,7 @@ public struct CallHookRequest: WireMessage {
 }
 
 
-extension Bundle: @unsafe Carried {
+extension Bundle: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Bundle
   public static var typeName: String { "carillon.v1.Bundle" }
   public static var rules: MessageRules { MessageRules(327) }
@@ -594,7 +594,7 @@ extension Bundle: @unsafe Carried {
   }
 }
 
-extension UploadBundleRequest: @unsafe Carried {
+extension UploadBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UploadBundleRequest
   public static var typeName: String { "carillon.v1.UploadBundleRequest" }
   public static var rules: MessageRules { MessageRules(328) }
@@ -647,7 +647,7 @@ extension UploadBundleRequest: @unsafe Carried {
   }
 }
 
-extension UploadBundleResponse: @unsafe Carried {
+extension UploadBundleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UploadBundleResponse
   public static var typeName: String { "carillon.v1.UploadBundleResponse" }
   public static var rules: MessageRules { MessageRules(329) }
@@ -688,7 +688,7 @@ extension UploadBundleResponse: @unsafe Carried {
   }
 }
 
-extension GetBundleRequest: @unsafe Carried {
+extension GetBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetBundleRequest
   public static var typeName: String { "carillon.v1.GetBundleRequest" }
   public static var rules: MessageRules { MessageRules(330) }
@@ -727,7 +727,7 @@ extension GetBundleRequest: @unsafe Carried {
   }
 }
 
-extension DownloadBundleRequest: @unsafe Carried {
+extension DownloadBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DownloadBundleRequest
   public static var typeName: String { "carillon.v1.DownloadBundleRequest" }
   public static var rules: MessageRules { MessageRules(331) }
@@ -769,7 +769,7 @@ extension DownloadBundleRequest: @unsafe Carried {
   }
 }
 
-extension DownloadBundleResponse: @unsafe Carried {
+extension DownloadBundleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DownloadBundleResponse
   public static var typeName: String { "carillon.v1.DownloadBundleResponse" }
   public static var rules: MessageRules { MessageRules(332) }
@@ -817,7 +817,7 @@ extension DownloadBundleResponse: @unsafe Carried {
   }
 }
 
-extension Module: @unsafe Carried {
+extension Module: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module
   public static var typeName: String { "carillon.v1.Module" }
   public static var rules: MessageRules { MessageRules(333) }
@@ -977,7 +977,7 @@ extension Module: @unsafe Carried {
   }
 }
 
-extension Module.Handler: @unsafe Carried {
+extension Module.Handler: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Handler
   public static var typeName: String { "carillon.v1.Module.Handler" }
   public static var rules: MessageRules { MessageRules(334) }
@@ -1049,7 +1049,7 @@ extension Module.Handler: @unsafe Carried {
   }
 }
 
-extension Module.Listener: @unsafe Carried {
+extension Module.Listener: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Listener
   public static var typeName: String { "carillon.v1.Module.Listener" }
   public static var rules: MessageRules { MessageRules(335) }
@@ -1109,7 +1109,7 @@ extension Module.Listener: @unsafe Carried {
   }
 }
 
-extension Module.Emitter: @unsafe Carried {
+extension Module.Emitter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Emitter
   public static var typeName: String { "carillon.v1.Module.Emitter" }
   public static var rules: MessageRules { MessageRules(336) }
@@ -1158,7 +1158,7 @@ extension Module.Emitter: @unsafe Carried {
   }
 }
 
-extension Module.Route: @unsafe Carried {
+extension Module.Route: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Route
   public static var typeName: String { "carillon.v1.Module.Route" }
   public static var rules: MessageRules { MessageRules(337) }
@@ -1238,7 +1238,7 @@ extension Module.Route: @unsafe Carried {
   }
 }
 
-extension Module.Version: @unsafe Carried {
+extension Module.Version: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Version
   public static var typeName: String { "carillon.v1.Module.Version" }
   public static var rules: MessageRules { MessageRules(338) }
@@ -1292,7 +1292,7 @@ extension Module.Version: @unsafe Carried {
   }
 }
 
-extension ApplyModuleRequest: @unsafe Carried {
+extension ApplyModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleRequest
   public static var typeName: String { "carillon.v1.ApplyModuleRequest" }
   public static var rules: MessageRules { MessageRules(339) }
@@ -1357,7 +1357,7 @@ extension ApplyModuleRequest: @unsafe Carried {
   }
 }
 
-extension BundleFunctions: @unsafe Carried {
+extension BundleFunctions: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BundleFunctions
   public static var typeName: String { "carillon.v1.BundleFunctions" }
   public static var rules: MessageRules { MessageRules(340) }
@@ -1399,7 +1399,7 @@ extension BundleFunctions: @unsafe Carried {
   }
 }
 
-extension ApplyModuleResponse: @unsafe Carried {
+extension ApplyModuleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleResponse
   public static var typeName: String { "carillon.v1.ApplyModuleResponse" }
   public static var rules: MessageRules { MessageRules(341) }
@@ -1456,7 +1456,7 @@ extension ApplyModuleResponse: @unsafe Carried {
   }
 }
 
-extension ApplyModuleResponse.Change: @unsafe Carried {
+extension ApplyModuleResponse.Change: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleResponse__Change
   public static var typeName: String { "carillon.v1.ApplyModuleResponse.Change" }
   public static var rules: MessageRules { MessageRules(342) }
@@ -1534,7 +1534,7 @@ extension ApplyModuleResponse.Change: @unsafe Carried {
   }
 }
 
-extension GetModuleRequest: @unsafe Carried {
+extension GetModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetModuleRequest
   public static var typeName: String { "carillon.v1.GetModuleRequest" }
   public static var rules: MessageRules { MessageRules(343) }
@@ -1573,7 +1573,7 @@ extension GetModuleRequest: @unsafe Carried {
   }
 }
 
-extension ListModulesRequest: @unsafe Carried {
+extension ListModulesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListModulesRequest
   public static var typeName: String { "carillon.v1.ListModulesRequest" }
   public static var rules: MessageRules { MessageRules(344) }
@@ -1625,7 +1625,7 @@ extension ListModulesRequest: @unsafe Carried {
   }
 }
 
-extension ListModulesResponse: @unsafe Carried {
+extension ListModulesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListModulesResponse
   public static var typeName: String { "carillon.v1.ListModulesResponse" }
   public static var rules: MessageRules { MessageRules(345) }
@@ -1680,7 +1680,7 @@ extension ListModulesResponse: @unsafe Carried {
   }
 }
 
-extension EnableModuleRequest: @unsafe Carried {
+extension EnableModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableModuleRequest
   public static var typeName: String { "carillon.v1.EnableModuleRequest" }
   public static var rules: MessageRules { MessageRules(346) }
@@ -1722,7 +1722,7 @@ extension EnableModuleRequest: @unsafe Carried {
   }
 }
 
-extension DisableModuleRequest: @unsafe Carried {
+extension DisableModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableModuleRequest
   public static var typeName: String { "carillon.v1.DisableModuleRequest" }
   public static var rules: MessageRules { MessageRules(347) }
@@ -1769,7 +1769,7 @@ extension DisableModuleRequest: @unsafe Carried {
   }
 }
 
-extension RollbackModuleRequest: @unsafe Carried {
+extension RollbackModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RollbackModuleRequest
   public static var typeName: String { "carillon.v1.RollbackModuleRequest" }
   public static var rules: MessageRules { MessageRules(348) }
@@ -1819,7 +1819,7 @@ extension RollbackModuleRequest: @unsafe Carried {
   }
 }
 
-extension DeleteModuleRequest: @unsafe Carried {
+extension DeleteModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteModuleRequest
   public static var typeName: String { "carillon.v1.DeleteModuleRequest" }
   public static var rules: MessageRules { MessageRules(349) }
@@ -1864,7 +1864,7 @@ extension DeleteModuleRequest: @unsafe Carried {
   }
 }
 
-extension ValidateManifestRequest: @unsafe Carried {
+extension ValidateManifestRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestRequest
   public static var typeName: String { "carillon.v1.ValidateManifestRequest" }
   public static var rules: MessageRules { MessageRules(350) }
@@ -1908,7 +1908,7 @@ extension ValidateManifestRequest: @unsafe Carried {
   }
 }
 
-extension ValidateManifestResponse: @unsafe Carried {
+extension ValidateManifestResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestResponse
   public static var typeName: String { "carillon.v1.ValidateManifestResponse" }
   public static var rules: MessageRules { MessageRules(351) }
@@ -1957,7 +1957,7 @@ extension ValidateManifestResponse: @unsafe Carried {
   }
 }
 
-extension ValidateManifestResponse.Problem: @unsafe Carried {
+extension ValidateManifestResponse.Problem: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestResponse__Problem
   public static var typeName: String { "carillon.v1.ValidateManifestResponse.Problem" }
   public static var rules: MessageRules { MessageRules(352) }
@@ -2015,7 +2015,7 @@ extension ValidateManifestResponse.Problem: @unsafe Carried {
   }
 }
 
-extension CallHookRequest: @unsafe Carried {
+extension CallHookRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CallHookRequest
   public static var typeName: String { "carillon.v1.CallHookRequest" }
   public static var rules: MessageRules { MessageRules(353) }

@@ -20,7 +20,7 @@ public struct NoticeSettings: WireMessage {
   public var consoleUrl: String = ""
   /// A notice is sent once 3 s have passed without another for its recipient, or after this time. After three
   /// messages in a row, a recipient gets one in this time. 1 s to 1 day; absent is 1 minute.
-  public var digestWindow: Timeout?
+  public var digestWindow: TimeSpan?
   /// `smtp://` demands STARTTLS, except on loopback. This sends without TLS; not with `smtp_user`.
   public var allowPlaintext: Bool = false
   /// PEM. They are trusted beside the system's.
@@ -28,7 +28,7 @@ public struct NoticeSettings: WireMessage {
   /// The URL of a proxy for webhooks.
   public var proxy: String = ""
   /// For one try. 1 s to 5 minutes; absent is 30 s.
-  public var timeout: Timeout?
+  public var timeout: TimeSpan?
   /// A recipient that has no `@` and is not a channel, such as `root`, is mailed at this domain. Without it,
   /// notifications to such a recipient wait.
   public var mailDomain: String = ""
@@ -38,13 +38,13 @@ public struct NoticeSettings: WireMessage {
   /// The name of a secret that holds the heartbeat URL, instead of `heartbeat_url`.
   public var heartbeatUrlSecret: String = ""
   /// From 1 second to 1 day. The default is 1 minute.
-  public var heartbeatInterval: Timeout?
+  public var heartbeatInterval: TimeSpan?
   /// When the heartbeat URL last accepted a request.
   public var heartbeatSuccessTime: Instant?
   /// Why the last heartbeat failed. It is empty if the last heartbeat succeeded.
   public var heartbeatError: String = ""
 
-  public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: Timeout? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: Timeout? = nil, mailDomain: String = "", heartbeatUrl: String = "", heartbeatUrlSecret: String = "", heartbeatInterval: Timeout? = nil, heartbeatSuccessTime: Instant? = nil, heartbeatError: String = "") {
+  public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: TimeSpan? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: TimeSpan? = nil, mailDomain: String = "", heartbeatUrl: String = "", heartbeatUrlSecret: String = "", heartbeatInterval: TimeSpan? = nil, heartbeatSuccessTime: Instant? = nil, heartbeatError: String = "") {
     self.version = version
     self.smtpUrl = smtpUrl
     self.sender = sender
@@ -248,7 +248,7 @@ public struct JobNotice: WireMessage {
   public var error: String = ""
   public var exitCode: Int32 = 0
   /// The `longer_than`, `start_within` or `success_within` that has passed.
-  public var limit: Timeout?
+  public var limit: TimeSpan?
   public var lastSuccessTime: Instant?
   /// The problem that the notification is about. Absent for RECOVERED, APPROVAL_WANTED and OUTPUT.
   public var health: JobHealth? {
@@ -272,7 +272,7 @@ public struct JobNotice: WireMessage {
   /// The receiver rejected the full message, so the log, the error and the command were left out.
   public var shortened: Bool = false
 
-  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: Timeout? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "", shortened: Bool = false) {
+  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: TimeSpan? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "", shortened: Bool = false) {
     self.id = id
     self.kind = kind
     self.job = job
@@ -479,7 +479,7 @@ public struct TestNoticeResponse: WireMessage {
 }
 
 
-extension NoticeSettings: @unsafe Carried {
+extension NoticeSettings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeSettings
   public static var typeName: String { "carillon.v1.NoticeSettings" }
   public static var rules: MessageRules { MessageRules(354) }
@@ -602,7 +602,7 @@ extension NoticeSettings: @unsafe Carried {
   }
 }
 
-extension NoticeChannel: @unsafe Carried {
+extension NoticeChannel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeChannel
   public static var typeName: String { "carillon.v1.NoticeChannel" }
   public static var rules: MessageRules { MessageRules(355) }
@@ -754,7 +754,7 @@ extension NoticeChannel: @unsafe Carried {
   }
 }
 
-extension JobNotice: @unsafe Carried {
+extension JobNotice: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobNotice
   public static var typeName: String { "carillon.v1.JobNotice" }
   public static var rules: MessageRules { MessageRules(356) }
@@ -904,7 +904,7 @@ extension JobNotice: @unsafe Carried {
   }
 }
 
-extension GetNoticeSettingsRequest: @unsafe Carried {
+extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.GetNoticeSettingsRequest" }
   public static var rules: MessageRules { MessageRules(357) }
@@ -938,7 +938,7 @@ extension GetNoticeSettingsRequest: @unsafe Carried {
   }
 }
 
-extension UpdateNoticeSettingsRequest: @unsafe Carried {
+extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeSettingsRequest" }
   public static var rules: MessageRules { MessageRules(358) }
@@ -990,7 +990,7 @@ extension UpdateNoticeSettingsRequest: @unsafe Carried {
   }
 }
 
-extension CreateNoticeChannelRequest: @unsafe Carried {
+extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.CreateNoticeChannelRequest" }
   public static var rules: MessageRules { MessageRules(359) }
@@ -1034,7 +1034,7 @@ extension CreateNoticeChannelRequest: @unsafe Carried {
   }
 }
 
-extension GetNoticeChannelRequest: @unsafe Carried {
+extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeChannelRequest
   public static var typeName: String { "carillon.v1.GetNoticeChannelRequest" }
   public static var rules: MessageRules { MessageRules(360) }
@@ -1073,7 +1073,7 @@ extension GetNoticeChannelRequest: @unsafe Carried {
   }
 }
 
-extension ListNoticeChannelsRequest: @unsafe Carried {
+extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsRequest
   public static var typeName: String { "carillon.v1.ListNoticeChannelsRequest" }
   public static var rules: MessageRules { MessageRules(361) }
@@ -1115,7 +1115,7 @@ extension ListNoticeChannelsRequest: @unsafe Carried {
   }
 }
 
-extension ListNoticeChannelsResponse: @unsafe Carried {
+extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsResponse
   public static var typeName: String { "carillon.v1.ListNoticeChannelsResponse" }
   public static var rules: MessageRules { MessageRules(362) }
@@ -1162,7 +1162,7 @@ extension ListNoticeChannelsResponse: @unsafe Carried {
   }
 }
 
-extension UpdateNoticeChannelRequest: @unsafe Carried {
+extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeChannelRequest" }
   public static var rules: MessageRules { MessageRules(363) }
@@ -1214,7 +1214,7 @@ extension UpdateNoticeChannelRequest: @unsafe Carried {
   }
 }
 
-extension DeleteNoticeChannelRequest: @unsafe Carried {
+extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteNoticeChannelRequest
   public static var typeName: String { "carillon.v1.DeleteNoticeChannelRequest" }
   public static var rules: MessageRules { MessageRules(364) }
@@ -1259,7 +1259,7 @@ extension DeleteNoticeChannelRequest: @unsafe Carried {
   }
 }
 
-extension ListNoticesRequest: @unsafe Carried {
+extension ListNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesRequest
   public static var typeName: String { "carillon.v1.ListNoticesRequest" }
   public static var rules: MessageRules { MessageRules(365) }
@@ -1314,7 +1314,7 @@ extension ListNoticesRequest: @unsafe Carried {
   }
 }
 
-extension ListNoticesResponse: @unsafe Carried {
+extension ListNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesResponse
   public static var typeName: String { "carillon.v1.ListNoticesResponse" }
   public static var rules: MessageRules { MessageRules(366) }
@@ -1361,7 +1361,7 @@ extension ListNoticesResponse: @unsafe Carried {
   }
 }
 
-extension DiscardNoticesRequest: @unsafe Carried {
+extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesRequest
   public static var typeName: String { "carillon.v1.DiscardNoticesRequest" }
   public static var rules: MessageRules { MessageRules(367) }
@@ -1403,7 +1403,7 @@ extension DiscardNoticesRequest: @unsafe Carried {
   }
 }
 
-extension DiscardNoticesResponse: @unsafe Carried {
+extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesResponse
   public static var typeName: String { "carillon.v1.DiscardNoticesResponse" }
   public static var rules: MessageRules { MessageRules(368) }
@@ -1440,7 +1440,7 @@ extension DiscardNoticesResponse: @unsafe Carried {
   }
 }
 
-extension TestNoticeRequest: @unsafe Carried {
+extension TestNoticeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeRequest
   public static var typeName: String { "carillon.v1.TestNoticeRequest" }
   public static var rules: MessageRules { MessageRules(369) }
@@ -1479,7 +1479,7 @@ extension TestNoticeRequest: @unsafe Carried {
   }
 }
 
-extension TestNoticeResponse: @unsafe Carried {
+extension TestNoticeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeResponse
   public static var typeName: String { "carillon.v1.TestNoticeResponse" }
   public static var rules: MessageRules { MessageRules(370) }

@@ -148,7 +148,7 @@ public struct Operation: WireMessage {
   public var labels: [Label] = []
   public var creator: String = ""
   public var endTime: Instant?
-  public var estimate: Timeout?
+  public var estimate: TimeSpan?
   public var selection: Selection?
   /// What it is about: a schedule, a queue, a consumer.
   public var subject: String = ""
@@ -163,7 +163,7 @@ public struct Operation: WireMessage {
   /// About the request that started it.
   public var warnings: [String] = []
 
-  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", endTime: Instant? = nil, estimate: Timeout? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0, warnings: [String] = []) {
+  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", endTime: Instant? = nil, estimate: TimeSpan? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0, warnings: [String] = []) {
     self.id = id
     self.kind = kind
     self.state = state
@@ -256,7 +256,7 @@ public struct WaitOperationRequest: WireMessage {
 }
 
 
-extension Operation: @unsafe Carried {
+extension Operation: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Operation
   public static var typeName: String { "carillon.v1.Operation" }
   public static var rules: MessageRules { MessageRules(57) }
@@ -411,7 +411,7 @@ extension Operation: @unsafe Carried {
   }
 }
 
-extension GetOperationRequest: @unsafe Carried {
+extension GetOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetOperationRequest
   public static var typeName: String { "carillon.v1.GetOperationRequest" }
   public static var rules: MessageRules { MessageRules(58) }
@@ -450,7 +450,7 @@ extension GetOperationRequest: @unsafe Carried {
   }
 }
 
-extension ListOperationsRequest: @unsafe Carried {
+extension ListOperationsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOperationsRequest
   public static var typeName: String { "carillon.v1.ListOperationsRequest" }
   public static var rules: MessageRules { MessageRules(59) }
@@ -502,7 +502,7 @@ extension ListOperationsRequest: @unsafe Carried {
   }
 }
 
-extension ListOperationsResponse: @unsafe Carried {
+extension ListOperationsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOperationsResponse
   public static var typeName: String { "carillon.v1.ListOperationsResponse" }
   public static var rules: MessageRules { MessageRules(60) }
@@ -564,7 +564,7 @@ extension ListOperationsResponse: @unsafe Carried {
   }
 }
 
-extension CancelOperationRequest: @unsafe Carried {
+extension CancelOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelOperationRequest
   public static var typeName: String { "carillon.v1.CancelOperationRequest" }
   public static var rules: MessageRules { MessageRules(61) }
@@ -603,7 +603,7 @@ extension CancelOperationRequest: @unsafe Carried {
   }
 }
 
-extension WaitOperationRequest: @unsafe Carried {
+extension WaitOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WaitOperationRequest
   public static var typeName: String { "carillon.v1.WaitOperationRequest" }
   public static var rules: MessageRules { MessageRules(62) }

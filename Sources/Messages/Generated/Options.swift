@@ -65,7 +65,7 @@ public struct Access: WireMessage {
 }
 
 
-extension Access: @unsafe Carried {
+extension Access: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Access
   public static var typeName: String { "carillon.v1.Access" }
   public static var rules: MessageRules { MessageRules(1) }

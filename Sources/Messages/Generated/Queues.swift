@@ -48,7 +48,7 @@ public struct Queue: WireMessage {
   /// Waiting of one fairness key; 0 is without limit.
   public var depthLimitPerKey: UInt64 = 0
   /// Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.
-  public var aging: Timeout?
+  public var aging: TimeSpan?
   /// Running at once of one fairness key; 0 is without limit.
   public var concurrencyPerKey: UInt32 = 0
   public var createTime: Instant?
@@ -67,7 +67,7 @@ public struct Queue: WireMessage {
   /// Of its `windows`, the present one or else the next.
   public var nextWindow: TimeRange?
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", concurrency: UInt32 = 0, rate: RateLimit? = nil, pause: Pause? = nil, weights: [Queue.FairnessWeight] = [], windows: [ExclusionWindow] = [], depthLimit: UInt64 = 0, depthLimitPerKey: UInt64 = 0, aging: Timeout? = nil, concurrencyPerKey: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", pending: UInt64 = 0, running: UInt64 = 0, delayed: UInt64 = 0, blocked: UInt64 = 0, depths: [Queue.Depth] = [], oldestPendingTime: Instant? = nil, workers: UInt32 = 0, nextWindow: TimeRange? = nil) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", concurrency: UInt32 = 0, rate: RateLimit? = nil, pause: Pause? = nil, weights: [Queue.FairnessWeight] = [], windows: [ExclusionWindow] = [], depthLimit: UInt64 = 0, depthLimitPerKey: UInt64 = 0, aging: TimeSpan? = nil, concurrencyPerKey: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", pending: UInt64 = 0, running: UInt64 = 0, delayed: UInt64 = 0, blocked: UInt64 = 0, depths: [Queue.Depth] = [], oldestPendingTime: Instant? = nil, workers: UInt32 = 0, nextWindow: TimeRange? = nil) {
     self.name = name
     self.id = id
     self.version = version
@@ -535,7 +535,7 @@ public struct ListFreezesResponse: WireMessage {
 }
 
 
-extension Queue: @unsafe Carried {
+extension Queue: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue
   public static var typeName: String { "carillon.v1.Queue" }
   public static var rules: MessageRules { MessageRules(181) }
@@ -696,7 +696,7 @@ extension Queue: @unsafe Carried {
   }
 }
 
-extension Queue.FairnessWeight: @unsafe Carried {
+extension Queue.FairnessWeight: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue__FairnessWeight
   public static var typeName: String { "carillon.v1.Queue.FairnessWeight" }
   public static var rules: MessageRules { MessageRules(182) }
@@ -738,7 +738,7 @@ extension Queue.FairnessWeight: @unsafe Carried {
   }
 }
 
-extension Queue.Depth: @unsafe Carried {
+extension Queue.Depth: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue__Depth
   public static var typeName: String { "carillon.v1.Queue.Depth" }
   public static var rules: MessageRules { MessageRules(183) }
@@ -785,7 +785,7 @@ extension Queue.Depth: @unsafe Carried {
   }
 }
 
-extension GetQueueRequest: @unsafe Carried {
+extension GetQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetQueueRequest
   public static var typeName: String { "carillon.v1.GetQueueRequest" }
   public static var rules: MessageRules { MessageRules(184) }
@@ -824,7 +824,7 @@ extension GetQueueRequest: @unsafe Carried {
   }
 }
 
-extension ListQueuesRequest: @unsafe Carried {
+extension ListQueuesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListQueuesRequest
   public static var typeName: String { "carillon.v1.ListQueuesRequest" }
   public static var rules: MessageRules { MessageRules(185) }
@@ -876,7 +876,7 @@ extension ListQueuesRequest: @unsafe Carried {
   }
 }
 
-extension ListQueuesResponse: @unsafe Carried {
+extension ListQueuesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListQueuesResponse
   public static var typeName: String { "carillon.v1.ListQueuesResponse" }
   public static var rules: MessageRules { MessageRules(186) }
@@ -938,7 +938,7 @@ extension ListQueuesResponse: @unsafe Carried {
   }
 }
 
-extension UpdateQueueRequest: @unsafe Carried {
+extension UpdateQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateQueueRequest
   public static var typeName: String { "carillon.v1.UpdateQueueRequest" }
   public static var rules: MessageRules { MessageRules(187) }
@@ -990,7 +990,7 @@ extension UpdateQueueRequest: @unsafe Carried {
   }
 }
 
-extension PauseQueueRequest: @unsafe Carried {
+extension PauseQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseQueueRequest
   public static var typeName: String { "carillon.v1.PauseQueueRequest" }
   public static var rules: MessageRules { MessageRules(188) }
@@ -1039,7 +1039,7 @@ extension PauseQueueRequest: @unsafe Carried {
   }
 }
 
-extension ResumeQueueRequest: @unsafe Carried {
+extension ResumeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeQueueRequest
   public static var typeName: String { "carillon.v1.ResumeQueueRequest" }
   public static var rules: MessageRules { MessageRules(189) }
@@ -1078,7 +1078,7 @@ extension ResumeQueueRequest: @unsafe Carried {
   }
 }
 
-extension PurgeQueueRequest: @unsafe Carried {
+extension PurgeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PurgeQueueRequest
   public static var typeName: String { "carillon.v1.PurgeQueueRequest" }
   public static var rules: MessageRules { MessageRules(190) }
@@ -1125,7 +1125,7 @@ extension PurgeQueueRequest: @unsafe Carried {
   }
 }
 
-extension ReprioritizeQueueRequest: @unsafe Carried {
+extension ReprioritizeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReprioritizeQueueRequest
   public static var typeName: String { "carillon.v1.ReprioritizeQueueRequest" }
   public static var rules: MessageRules { MessageRules(191) }
@@ -1175,7 +1175,7 @@ extension ReprioritizeQueueRequest: @unsafe Carried {
   }
 }
 
-extension Pool: @unsafe Carried {
+extension Pool: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Pool
   public static var typeName: String { "carillon.v1.Pool" }
   public static var rules: MessageRules { MessageRules(192) }
@@ -1274,7 +1274,7 @@ extension Pool: @unsafe Carried {
   }
 }
 
-extension CreatePoolRequest: @unsafe Carried {
+extension CreatePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreatePoolRequest
   public static var typeName: String { "carillon.v1.CreatePoolRequest" }
   public static var rules: MessageRules { MessageRules(193) }
@@ -1318,7 +1318,7 @@ extension CreatePoolRequest: @unsafe Carried {
   }
 }
 
-extension GetPoolRequest: @unsafe Carried {
+extension GetPoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetPoolRequest
   public static var typeName: String { "carillon.v1.GetPoolRequest" }
   public static var rules: MessageRules { MessageRules(194) }
@@ -1357,7 +1357,7 @@ extension GetPoolRequest: @unsafe Carried {
   }
 }
 
-extension ListPoolsRequest: @unsafe Carried {
+extension ListPoolsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPoolsRequest
   public static var typeName: String { "carillon.v1.ListPoolsRequest" }
   public static var rules: MessageRules { MessageRules(195) }
@@ -1409,7 +1409,7 @@ extension ListPoolsRequest: @unsafe Carried {
   }
 }
 
-extension ListPoolsResponse: @unsafe Carried {
+extension ListPoolsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPoolsResponse
   public static var typeName: String { "carillon.v1.ListPoolsResponse" }
   public static var rules: MessageRules { MessageRules(196) }
@@ -1456,7 +1456,7 @@ extension ListPoolsResponse: @unsafe Carried {
   }
 }
 
-extension UpdatePoolRequest: @unsafe Carried {
+extension UpdatePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdatePoolRequest
   public static var typeName: String { "carillon.v1.UpdatePoolRequest" }
   public static var rules: MessageRules { MessageRules(197) }
@@ -1508,7 +1508,7 @@ extension UpdatePoolRequest: @unsafe Carried {
   }
 }
 
-extension DeletePoolRequest: @unsafe Carried {
+extension DeletePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeletePoolRequest
   public static var typeName: String { "carillon.v1.DeletePoolRequest" }
   public static var rules: MessageRules { MessageRules(198) }
@@ -1553,7 +1553,7 @@ extension DeletePoolRequest: @unsafe Carried {
   }
 }
 
-extension HoldRecord: @unsafe Carried {
+extension HoldRecord: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HoldRecord
   public static var typeName: String { "carillon.v1.HoldRecord" }
   public static var rules: MessageRules { MessageRules(199) }
@@ -1625,7 +1625,7 @@ extension HoldRecord: @unsafe Carried {
   }
 }
 
-extension ListHoldsRequest: @unsafe Carried {
+extension ListHoldsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHoldsRequest
   public static var typeName: String { "carillon.v1.ListHoldsRequest" }
   public static var rules: MessageRules { MessageRules(200) }
@@ -1672,7 +1672,7 @@ extension ListHoldsRequest: @unsafe Carried {
   }
 }
 
-extension ListHoldsResponse: @unsafe Carried {
+extension ListHoldsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHoldsResponse
   public static var typeName: String { "carillon.v1.ListHoldsResponse" }
   public static var rules: MessageRules { MessageRules(201) }
@@ -1719,7 +1719,7 @@ extension ListHoldsResponse: @unsafe Carried {
   }
 }
 
-extension ReleaseHoldRequest: @unsafe Carried {
+extension ReleaseHoldRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseHoldRequest
   public static var typeName: String { "carillon.v1.ReleaseHoldRequest" }
   public static var rules: MessageRules { MessageRules(202) }
@@ -1758,7 +1758,7 @@ extension ReleaseHoldRequest: @unsafe Carried {
   }
 }
 
-extension FreezeRequest: @unsafe Carried {
+extension FreezeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FreezeRequest
   public static var typeName: String { "carillon.v1.FreezeRequest" }
   public static var rules: MessageRules { MessageRules(203) }
@@ -1813,7 +1813,7 @@ extension FreezeRequest: @unsafe Carried {
   }
 }
 
-extension FreezeRecord: @unsafe Carried {
+extension FreezeRecord: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FreezeRecord
   public static var typeName: String { "carillon.v1.FreezeRecord" }
   public static var rules: MessageRules { MessageRules(204) }
@@ -1886,7 +1886,7 @@ extension FreezeRecord: @unsafe Carried {
   }
 }
 
-extension UnfreezeRequest: @unsafe Carried {
+extension UnfreezeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UnfreezeRequest
   public static var typeName: String { "carillon.v1.UnfreezeRequest" }
   public static var rules: MessageRules { MessageRules(205) }
@@ -1928,7 +1928,7 @@ extension UnfreezeRequest: @unsafe Carried {
   }
 }
 
-extension ListFreezesRequest: @unsafe Carried {
+extension ListFreezesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListFreezesRequest
   public static var typeName: String { "carillon.v1.ListFreezesRequest" }
   public static var rules: MessageRules { MessageRules(206) }
@@ -1973,7 +1973,7 @@ extension ListFreezesRequest: @unsafe Carried {
   }
 }
 
-extension ListFreezesResponse: @unsafe Carried {
+extension ListFreezesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListFreezesResponse
   public static var typeName: String { "carillon.v1.ListFreezesResponse" }
   public static var rules: MessageRules { MessageRules(207) }

@@ -114,7 +114,7 @@ extension Reflection {
 
 }
 
-extension Reflection.ServerReflectionRequest: @unsafe Carried {
+extension Reflection.ServerReflectionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Grpc__Reflection__V1__ServerReflectionRequest
   public static var typeName: String { "grpc.reflection.v1.ServerReflectionRequest" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -196,7 +196,7 @@ extension Reflection.ServerReflectionRequest: @unsafe Carried {
   }
 }
 
-extension Reflection.ExtensionRequest: @unsafe Carried {
+extension Reflection.ExtensionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Grpc__Reflection__V1__ExtensionRequest
   public static var typeName: String { "grpc.reflection.v1.ExtensionRequest" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -237,7 +237,7 @@ extension Reflection.ExtensionRequest: @unsafe Carried {
   }
 }
 
-extension Reflection.ServerReflectionResponse: @unsafe Carried {
+extension Reflection.ServerReflectionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Grpc__Reflection__V1__ServerReflectionResponse
   public static var typeName: String { "grpc.reflection.v1.ServerReflectionResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -319,7 +319,7 @@ extension Reflection.ServerReflectionResponse: @unsafe Carried {
   }
 }
 
-extension Reflection.FileDescriptorResponse: @unsafe Carried {
+extension Reflection.FileDescriptorResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Grpc__Reflection__V1__FileDescriptorResponse
   public static var typeName: String { "grpc.reflection.v1.FileDescriptorResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -360,7 +360,7 @@ extension Reflection.FileDescriptorResponse: @unsafe Carried {
   }
 }
 
-extension Reflection.ExtensionNumberResponse: @unsafe Carried {
+extension Reflection.ExtensionNumberResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Grpc__Reflection__V1__ExtensionNumberResponse
   public static var typeName: String { "grpc.reflection.v1.ExtensionNumberResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -406,7 +406,7 @@ extension Reflection.ExtensionNumberResponse: @unsafe Carried {
   }
 }
 
-extension Reflection.ListServiceResponse: @unsafe Carried {
+extension Reflection.ListServiceResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Grpc__Reflection__V1__ListServiceResponse
   public static var typeName: String { "grpc.reflection.v1.ListServiceResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -447,7 +447,7 @@ extension Reflection.ListServiceResponse: @unsafe Carried {
   }
 }
 
-extension Reflection.ServiceResponse: @unsafe Carried {
+extension Reflection.ServiceResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Grpc__Reflection__V1__ServiceResponse
   public static var typeName: String { "grpc.reflection.v1.ServiceResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
@@ -485,7 +485,7 @@ extension Reflection.ServiceResponse: @unsafe Carried {
   }
 }
 
-extension Reflection.ErrorResponse: @unsafe Carried {
+extension Reflection.ErrorResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Grpc__Reflection__V1__ErrorResponse
   public static var typeName: String { "grpc.reflection.v1.ErrorResponse" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {

@@ -136,17 +136,17 @@ public struct Schedule: WireMessage {
   /// Due times on the days and in the windows of these are left out. At most 8 names.
   public var calendars: [String] = []
   /// Drawn anew for each firing.
-  public var jitter: Timeout?
+  public var jitter: TimeSpan?
   /// Each due time is later by less than this. The id decides by how much, so it never changes.
-  public var spread: Timeout?
+  public var spread: TimeSpan?
   /// Of BUFFER_ALL; 0 is 1,000.
   public var bufferLimit: UInt32 = 0
   /// Due times older than this are never made up; 24 h where it is absent.
-  public var catchUpWindow: Timeout?
+  public var catchUpWindow: TimeSpan?
   /// Of EACH; 0 is 100.
   public var catchUpLimit: UInt32 = 0
   /// A due time decided within this is late, not missed; 60 s where it is absent.
-  public var lateness: Timeout?
+  public var lateness: TimeSpan?
   /// Pauses it when a run ends FAILED, TIMEOUT or EXPIRED.
   public var pauseOnFailure: Bool = false
   /// Empty is the job's.
@@ -182,7 +182,7 @@ public struct Schedule: WireMessage {
   /// The due time in `next_run_time` will be left out: SkipDueTimes.
   public var nextRunSkipped: Bool = false
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: Timeout? = nil, spread: Timeout? = nil, bufferLimit: UInt32 = 0, catchUpWindow: Timeout? = nil, catchUpLimit: UInt32 = 0, lateness: Timeout? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", lastState: Execution.State = .unspecified, runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, words: String = "", toBeComputed: Bool = false, lastSuccessTime: Instant? = nil, warnings: [String] = [], liveExecutions: UInt32 = 0, nextRunSkipped: Bool = false) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: TimeSpan? = nil, spread: TimeSpan? = nil, bufferLimit: UInt32 = 0, catchUpWindow: TimeSpan? = nil, catchUpLimit: UInt32 = 0, lateness: TimeSpan? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", lastState: Execution.State = .unspecified, runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, words: String = "", toBeComputed: Bool = false, lastSuccessTime: Instant? = nil, warnings: [String] = [], liveExecutions: UInt32 = 0, nextRunSkipped: Bool = false) {
     self.name = name
     self.id = id
     self.version = version
@@ -511,7 +511,7 @@ public struct ForecastResponse: WireMessage {
     public var schedule: String = ""
     public var job: String = ""
     public var dueTime: Instant?
-    public var usualDuration: Timeout?
+    public var usualDuration: TimeSpan?
     /// Why it will not run, or may not, and what a transition of the zone did to it.
     public var note: String = ""
     /// It is left out on request: SkipDueTimes.
@@ -519,7 +519,7 @@ public struct ForecastResponse: WireMessage {
     /// The schedule's zone.
     public var zone: String = ""
 
-    public init(schedule: String = "", job: String = "", dueTime: Instant? = nil, usualDuration: Timeout? = nil, note: String = "", skipped: Bool = false, zone: String = "") {
+    public init(schedule: String = "", job: String = "", dueTime: Instant? = nil, usualDuration: TimeSpan? = nil, note: String = "", skipped: Bool = false, zone: String = "") {
       self.schedule = schedule
       self.job = job
       self.dueTime = dueTime
@@ -593,9 +593,9 @@ public struct PreviewScheduleResponse: WireMessage {
     public var local: String = ""
     /// What a transition of the zone did to it.
     public var note: String = ""
-    public var utcOffset: Timeout?
+    public var utcOffset: TimeSpan?
 
-    public init(dueTime: Instant? = nil, local: String = "", note: String = "", utcOffset: Timeout? = nil) {
+    public init(dueTime: Instant? = nil, local: String = "", note: String = "", utcOffset: TimeSpan? = nil) {
       self.dueTime = dueTime
       self.local = local
       self.note = note
@@ -866,7 +866,7 @@ public struct DeleteCalendarRequest: WireMessage {
 }
 
 
-extension Schedule: @unsafe Carried {
+extension Schedule: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Schedule
   public static var typeName: String { "carillon.v1.Schedule" }
   public static var rules: MessageRules { MessageRules(98) }
@@ -1150,7 +1150,7 @@ extension Schedule: @unsafe Carried {
   }
 }
 
-extension Interval: @unsafe Carried {
+extension Interval: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Interval
   public static var typeName: String { "carillon.v1.Interval" }
   public static var rules: MessageRules { MessageRules(99) }
@@ -1195,7 +1195,7 @@ extension Interval: @unsafe Carried {
   }
 }
 
-extension Pause: @unsafe Carried {
+extension Pause: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Pause
   public static var typeName: String { "carillon.v1.Pause" }
   public static var rules: MessageRules { MessageRules(100) }
@@ -1249,7 +1249,7 @@ extension Pause: @unsafe Carried {
   }
 }
 
-extension CreateScheduleRequest: @unsafe Carried {
+extension CreateScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateScheduleRequest
   public static var typeName: String { "carillon.v1.CreateScheduleRequest" }
   public static var rules: MessageRules { MessageRules(101) }
@@ -1293,7 +1293,7 @@ extension CreateScheduleRequest: @unsafe Carried {
   }
 }
 
-extension GetScheduleRequest: @unsafe Carried {
+extension GetScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetScheduleRequest
   public static var typeName: String { "carillon.v1.GetScheduleRequest" }
   public static var rules: MessageRules { MessageRules(102) }
@@ -1332,7 +1332,7 @@ extension GetScheduleRequest: @unsafe Carried {
   }
 }
 
-extension ListSchedulesRequest: @unsafe Carried {
+extension ListSchedulesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSchedulesRequest
   public static var typeName: String { "carillon.v1.ListSchedulesRequest" }
   public static var rules: MessageRules { MessageRules(103) }
@@ -1389,7 +1389,7 @@ extension ListSchedulesRequest: @unsafe Carried {
   }
 }
 
-extension ListSchedulesResponse: @unsafe Carried {
+extension ListSchedulesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSchedulesResponse
   public static var typeName: String { "carillon.v1.ListSchedulesResponse" }
   public static var rules: MessageRules { MessageRules(104) }
@@ -1451,7 +1451,7 @@ extension ListSchedulesResponse: @unsafe Carried {
   }
 }
 
-extension UpdateScheduleRequest: @unsafe Carried {
+extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateScheduleRequest
   public static var typeName: String { "carillon.v1.UpdateScheduleRequest" }
   public static var rules: MessageRules { MessageRules(105) }
@@ -1503,7 +1503,7 @@ extension UpdateScheduleRequest: @unsafe Carried {
   }
 }
 
-extension DeleteScheduleRequest: @unsafe Carried {
+extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteScheduleRequest
   public static var typeName: String { "carillon.v1.DeleteScheduleRequest" }
   public static var rules: MessageRules { MessageRules(106) }
@@ -1548,7 +1548,7 @@ extension DeleteScheduleRequest: @unsafe Carried {
   }
 }
 
-extension PauseScheduleRequest: @unsafe Carried {
+extension PauseScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseScheduleRequest
   public static var typeName: String { "carillon.v1.PauseScheduleRequest" }
   public static var rules: MessageRules { MessageRules(107) }
@@ -1597,7 +1597,7 @@ extension PauseScheduleRequest: @unsafe Carried {
   }
 }
 
-extension ResumeScheduleRequest: @unsafe Carried {
+extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeScheduleRequest
   public static var typeName: String { "carillon.v1.ResumeScheduleRequest" }
   public static var rules: MessageRules { MessageRules(108) }
@@ -1636,7 +1636,7 @@ extension ResumeScheduleRequest: @unsafe Carried {
   }
 }
 
-extension TriggerScheduleRequest: @unsafe Carried {
+extension TriggerScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TriggerScheduleRequest
   public static var typeName: String { "carillon.v1.TriggerScheduleRequest" }
   public static var rules: MessageRules { MessageRules(109) }
@@ -1688,7 +1688,7 @@ extension TriggerScheduleRequest: @unsafe Carried {
   }
 }
 
-extension TriggerScheduleResponse: @unsafe Carried {
+extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TriggerScheduleResponse
   public static var typeName: String { "carillon.v1.TriggerScheduleResponse" }
   public static var rules: MessageRules { MessageRules(110) }
@@ -1735,7 +1735,7 @@ extension TriggerScheduleResponse: @unsafe Carried {
   }
 }
 
-extension SkipDueTimesRequest: @unsafe Carried {
+extension SkipDueTimesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SkipDueTimesRequest
   public static var typeName: String { "carillon.v1.SkipDueTimesRequest" }
   public static var rules: MessageRules { MessageRules(111) }
@@ -1788,7 +1788,7 @@ extension SkipDueTimesRequest: @unsafe Carried {
   }
 }
 
-extension ForecastRequest: @unsafe Carried {
+extension ForecastRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastRequest
   public static var typeName: String { "carillon.v1.ForecastRequest" }
   public static var rules: MessageRules { MessageRules(112) }
@@ -1842,7 +1842,7 @@ extension ForecastRequest: @unsafe Carried {
   }
 }
 
-extension ForecastResponse: @unsafe Carried {
+extension ForecastResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastResponse
   public static var typeName: String { "carillon.v1.ForecastResponse" }
   public static var rules: MessageRules { MessageRules(113) }
@@ -1889,7 +1889,7 @@ extension ForecastResponse: @unsafe Carried {
   }
 }
 
-extension ForecastResponse.Item: @unsafe Carried {
+extension ForecastResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastResponse__Item
   public static var typeName: String { "carillon.v1.ForecastResponse.Item" }
   public static var rules: MessageRules { MessageRules(114) }
@@ -1956,7 +1956,7 @@ extension ForecastResponse.Item: @unsafe Carried {
   }
 }
 
-extension BackfillScheduleRequest: @unsafe Carried {
+extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BackfillScheduleRequest
   public static var typeName: String { "carillon.v1.BackfillScheduleRequest" }
   public static var rules: MessageRules { MessageRules(115) }
@@ -2020,7 +2020,7 @@ extension BackfillScheduleRequest: @unsafe Carried {
   }
 }
 
-extension PreviewScheduleRequest: @unsafe Carried {
+extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleRequest
   public static var typeName: String { "carillon.v1.PreviewScheduleRequest" }
   public static var rules: MessageRules { MessageRules(116) }
@@ -2074,7 +2074,7 @@ extension PreviewScheduleRequest: @unsafe Carried {
   }
 }
 
-extension PreviewScheduleResponse: @unsafe Carried {
+extension PreviewScheduleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse" }
   public static var rules: MessageRules { MessageRules(117) }
@@ -2132,7 +2132,7 @@ extension PreviewScheduleResponse: @unsafe Carried {
   }
 }
 
-extension PreviewScheduleResponse.Item: @unsafe Carried {
+extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse__Item
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse.Item" }
   public static var rules: MessageRules { MessageRules(118) }
@@ -2186,7 +2186,7 @@ extension PreviewScheduleResponse.Item: @unsafe Carried {
   }
 }
 
-extension Skip: @unsafe Carried {
+extension Skip: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Skip
   public static var typeName: String { "carillon.v1.Skip" }
   public static var rules: MessageRules { MessageRules(119) }
@@ -2258,7 +2258,7 @@ extension Skip: @unsafe Carried {
   }
 }
 
-extension ListSkipsRequest: @unsafe Carried {
+extension ListSkipsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSkipsRequest
   public static var typeName: String { "carillon.v1.ListSkipsRequest" }
   public static var rules: MessageRules { MessageRules(120) }
@@ -2315,7 +2315,7 @@ extension ListSkipsRequest: @unsafe Carried {
   }
 }
 
-extension ListSkipsResponse: @unsafe Carried {
+extension ListSkipsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSkipsResponse
   public static var typeName: String { "carillon.v1.ListSkipsResponse" }
   public static var rules: MessageRules { MessageRules(121) }
@@ -2362,7 +2362,7 @@ extension ListSkipsResponse: @unsafe Carried {
   }
 }
 
-extension Calendar: @unsafe Carried {
+extension Calendar: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Calendar
   public static var typeName: String { "carillon.v1.Calendar" }
   public static var rules: MessageRules { MessageRules(122) }
@@ -2470,7 +2470,7 @@ extension Calendar: @unsafe Carried {
   }
 }
 
-extension CreateCalendarRequest: @unsafe Carried {
+extension CreateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateCalendarRequest
   public static var typeName: String { "carillon.v1.CreateCalendarRequest" }
   public static var rules: MessageRules { MessageRules(123) }
@@ -2514,7 +2514,7 @@ extension CreateCalendarRequest: @unsafe Carried {
   }
 }
 
-extension GetCalendarRequest: @unsafe Carried {
+extension GetCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetCalendarRequest
   public static var typeName: String { "carillon.v1.GetCalendarRequest" }
   public static var rules: MessageRules { MessageRules(124) }
@@ -2553,7 +2553,7 @@ extension GetCalendarRequest: @unsafe Carried {
   }
 }
 
-extension ListCalendarsRequest: @unsafe Carried {
+extension ListCalendarsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsRequest
   public static var typeName: String { "carillon.v1.ListCalendarsRequest" }
   public static var rules: MessageRules { MessageRules(125) }
@@ -2605,7 +2605,7 @@ extension ListCalendarsRequest: @unsafe Carried {
   }
 }
 
-extension ListCalendarsResponse: @unsafe Carried {
+extension ListCalendarsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsResponse
   public static var typeName: String { "carillon.v1.ListCalendarsResponse" }
   public static var rules: MessageRules { MessageRules(126) }
@@ -2652,7 +2652,7 @@ extension ListCalendarsResponse: @unsafe Carried {
   }
 }
 
-extension UpdateCalendarRequest: @unsafe Carried {
+extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateCalendarRequest
   public static var typeName: String { "carillon.v1.UpdateCalendarRequest" }
   public static var rules: MessageRules { MessageRules(127) }
@@ -2704,7 +2704,7 @@ extension UpdateCalendarRequest: @unsafe Carried {
   }
 }
 
-extension DeleteCalendarRequest: @unsafe Carried {
+extension DeleteCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteCalendarRequest
   public static var typeName: String { "carillon.v1.DeleteCalendarRequest" }
   public static var rules: MessageRules { MessageRules(128) }

@@ -271,7 +271,7 @@ public struct ResolveSecretsResponse: WireMessage {
 }
 
 
-extension Secret: @unsafe Carried {
+extension Secret: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Secret
   public static var typeName: String { "carillon.v1.Secret" }
   public static var rules: MessageRules { MessageRules(371) }
@@ -391,7 +391,7 @@ extension Secret: @unsafe Carried {
   }
 }
 
-extension CreateSecretRequest: @unsafe Carried {
+extension CreateSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateSecretRequest
   public static var typeName: String { "carillon.v1.CreateSecretRequest" }
   public static var rules: MessageRules { MessageRules(372) }
@@ -435,7 +435,7 @@ extension CreateSecretRequest: @unsafe Carried {
   }
 }
 
-extension GetSecretRequest: @unsafe Carried {
+extension GetSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSecretRequest
   public static var typeName: String { "carillon.v1.GetSecretRequest" }
   public static var rules: MessageRules { MessageRules(373) }
@@ -474,7 +474,7 @@ extension GetSecretRequest: @unsafe Carried {
   }
 }
 
-extension ListSecretsRequest: @unsafe Carried {
+extension ListSecretsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSecretsRequest
   public static var typeName: String { "carillon.v1.ListSecretsRequest" }
   public static var rules: MessageRules { MessageRules(374) }
@@ -526,7 +526,7 @@ extension ListSecretsRequest: @unsafe Carried {
   }
 }
 
-extension ListSecretsResponse: @unsafe Carried {
+extension ListSecretsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSecretsResponse
   public static var typeName: String { "carillon.v1.ListSecretsResponse" }
   public static var rules: MessageRules { MessageRules(375) }
@@ -573,7 +573,7 @@ extension ListSecretsResponse: @unsafe Carried {
   }
 }
 
-extension UpdateSecretRequest: @unsafe Carried {
+extension UpdateSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSecretRequest
   public static var typeName: String { "carillon.v1.UpdateSecretRequest" }
   public static var rules: MessageRules { MessageRules(376) }
@@ -625,7 +625,7 @@ extension UpdateSecretRequest: @unsafe Carried {
   }
 }
 
-extension DeleteSecretRequest: @unsafe Carried {
+extension DeleteSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSecretRequest
   public static var typeName: String { "carillon.v1.DeleteSecretRequest" }
   public static var rules: MessageRules { MessageRules(377) }
@@ -670,7 +670,7 @@ extension DeleteSecretRequest: @unsafe Carried {
   }
 }
 
-extension DeleteSecretResponse: @unsafe Carried {
+extension DeleteSecretResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSecretResponse
   public static var typeName: String { "carillon.v1.DeleteSecretResponse" }
   public static var rules: MessageRules { MessageRules(378) }
@@ -712,7 +712,7 @@ extension DeleteSecretResponse: @unsafe Carried {
   }
 }
 
-extension GetSecretKeysRequest: @unsafe Carried {
+extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSecretKeysRequest
   public static var typeName: String { "carillon.v1.GetSecretKeysRequest" }
   public static var rules: MessageRules { MessageRules(379) }
@@ -749,7 +749,7 @@ extension GetSecretKeysRequest: @unsafe Carried {
   }
 }
 
-extension SecretKeys: @unsafe Carried {
+extension SecretKeys: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys
   public static var typeName: String { "carillon.v1.SecretKeys" }
   public static var rules: MessageRules { MessageRules(380) }
@@ -807,7 +807,7 @@ extension SecretKeys: @unsafe Carried {
   }
 }
 
-extension SecretKeys.Key: @unsafe Carried {
+extension SecretKeys.Key: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys__Key
   public static var typeName: String { "carillon.v1.SecretKeys.Key" }
   public static var rules: MessageRules { MessageRules(381) }
@@ -852,7 +852,7 @@ extension SecretKeys.Key: @unsafe Carried {
   }
 }
 
-extension SecretKeys.Holder: @unsafe Carried {
+extension SecretKeys.Holder: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys__Holder
   public static var typeName: String { "carillon.v1.SecretKeys.Holder" }
   public static var rules: MessageRules { MessageRules(382) }
@@ -907,7 +907,7 @@ extension SecretKeys.Holder: @unsafe Carried {
   }
 }
 
-extension RotateSecretKeyRequest: @unsafe Carried {
+extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateSecretKeyRequest
   public static var typeName: String { "carillon.v1.RotateSecretKeyRequest" }
   public static var rules: MessageRules { MessageRules(383) }
@@ -949,7 +949,7 @@ extension RotateSecretKeyRequest: @unsafe Carried {
   }
 }
 
-extension RotateSecretKeyResponse: @unsafe Carried {
+extension RotateSecretKeyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateSecretKeyResponse
   public static var typeName: String { "carillon.v1.RotateSecretKeyResponse" }
   public static var rules: MessageRules { MessageRules(384) }
@@ -999,7 +999,7 @@ extension RotateSecretKeyResponse: @unsafe Carried {
   }
 }
 
-extension ResolveSecretsRequest: @unsafe Carried {
+extension ResolveSecretsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsRequest
   public static var typeName: String { "carillon.v1.ResolveSecretsRequest" }
   public static var rules: MessageRules { MessageRules(385) }
@@ -1054,7 +1054,7 @@ extension ResolveSecretsRequest: @unsafe Carried {
   }
 }
 
-extension ResolveSecretsResponse: @unsafe Carried {
+extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse" }
   public static var rules: MessageRules { MessageRules(386) }
@@ -1096,7 +1096,7 @@ extension ResolveSecretsResponse: @unsafe Carried {
   }
 }
 
-extension ResolveSecretsResponse.Value: @unsafe Carried {
+extension ResolveSecretsResponse.Value: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse__Value
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse.Value" }
   public static var rules: MessageRules { MessageRules(387) }

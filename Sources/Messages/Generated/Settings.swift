@@ -21,7 +21,7 @@ public struct Settings: WireMessage {
   /// A record has up to 64 labels of 256 bytes: put larger data into the payload.
   public var labelValueBytes: UInt32 = 0
   public var idempotencyKeys: UInt64 = 0
-  public var idempotencyAge: Timeout?
+  public var idempotencyAge: TimeSpan?
   public var queueDepth: UInt64 = 0
   public var logBytesPerAttempt: UInt64 = 0
   public var flowDepth: UInt32 = 0
@@ -31,12 +31,12 @@ public struct Settings: WireMessage {
   public var sessions: UInt32 = 0
   public var schedules: UInt32 = 0
   public var consumers: UInt32 = 0
-  public var sessionTtl: Timeout?
-  public var killGrace: Timeout?
+  public var sessionTtl: TimeSpan?
+  public var killGrace: TimeSpan?
   /// It would change all jobs at once: use `timeouts.attempt` of a job.
-  public var attemptTimeout: Timeout?
-  public var lateness: Timeout?
-  public var catchUpWindow: Timeout?
+  public var attemptTimeout: TimeSpan?
+  public var lateness: TimeSpan?
+  public var catchUpWindow: TimeSpan?
   public var retention: Retention? {
     get { retentionBox?.value }
     set { retentionBox = newValue.map { Box($0) } }
@@ -57,10 +57,10 @@ public struct Settings: WireMessage {
   /// It would change all jobs at once: use `retry.lost_limit` of a job.
   public var lostLimit: UInt32 = 0
   /// Use `retention`.
-  public var historyAge: Timeout?
+  public var historyAge: TimeSpan?
   /// Use `retention`.
   public var historyCount: UInt64 = 0
-  public var auditAge: Timeout?
+  public var auditAge: TimeSpan?
   /// Regular expressions for what workers mask in the logs of all jobs.
   public var redactionRules: [String] = []
   public var eventsMustBeDeclared: Bool = false
@@ -73,7 +73,7 @@ public struct Settings: WireMessage {
   /// Keeps narrowed roles from the events and queues of others.
   public var confineRoles: Bool = false
 
-  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: Timeout? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: Timeout? = nil, killGrace: Timeout? = nil, attemptTimeout: Timeout? = nil, lateness: Timeout? = nil, catchUpWindow: Timeout? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: Timeout? = nil, historyCount: UInt64 = 0, auditAge: Timeout? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false) {
+  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: TimeSpan? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: TimeSpan? = nil, killGrace: TimeSpan? = nil, attemptTimeout: TimeSpan? = nil, lateness: TimeSpan? = nil, catchUpWindow: TimeSpan? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: TimeSpan? = nil, historyCount: UInt64 = 0, auditAge: TimeSpan? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false) {
     self.version = version
     self.updateTime = updateTime
     self.author = author
@@ -170,7 +170,7 @@ public struct ListSettingsHistoryResponse: WireMessage {
 }
 
 
-extension Settings: @unsafe Carried {
+extension Settings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Settings
   public static var typeName: String { "carillon.v1.Settings" }
   public static var rules: MessageRules { MessageRules(388) }
@@ -374,7 +374,7 @@ extension Settings: @unsafe Carried {
   }
 }
 
-extension GetSettingsRequest: @unsafe Carried {
+extension GetSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
   public static var rules: MessageRules { MessageRules(389) }
@@ -408,7 +408,7 @@ extension GetSettingsRequest: @unsafe Carried {
   }
 }
 
-extension UpdateSettingsRequest: @unsafe Carried {
+extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
   public static var rules: MessageRules { MessageRules(390) }
@@ -460,7 +460,7 @@ extension UpdateSettingsRequest: @unsafe Carried {
   }
 }
 
-extension ListSettingsHistoryRequest: @unsafe Carried {
+extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
   public static var rules: MessageRules { MessageRules(391) }
@@ -502,7 +502,7 @@ extension ListSettingsHistoryRequest: @unsafe Carried {
   }
 }
 
-extension ListSettingsHistoryResponse: @unsafe Carried {
+extension ListSettingsHistoryResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
   public static var rules: MessageRules { MessageRules(392) }

@@ -138,8 +138,8 @@ public struct RetryPolicy: WireMessage {
 
   public var retries: UInt32?
   public var backoff: RetryPolicy.Backoff = .unspecified
-  public var delay: Timeout?
-  public var maxDelay: Timeout?
+  public var delay: TimeSpan?
+  public var maxDelay: TimeSpan?
   /// Percent of the delay, 0 to 100, drawn by the leader and carried in the log.
   public var jitterPercent: UInt32 = 0
   /// The factor between two exponential waits, in thousandths: 1,000 to 100,000; 0 is 2,000.
@@ -151,7 +151,7 @@ public struct RetryPolicy: WireMessage {
   /// For attempts that end LOST, INTERRUPTED or MEMORY.
   public var onLost: RetryPolicy.OnLost = .unspecified
 
-  public init(retries: UInt32? = nil, backoff: RetryPolicy.Backoff = .unspecified, delay: Timeout? = nil, maxDelay: Timeout? = nil, jitterPercent: UInt32 = 0, multiplierPermille: UInt32 = 0, lostLimit: UInt32 = 0, finalExitCodes: [Int32] = [], onLost: RetryPolicy.OnLost = .unspecified) {
+  public init(retries: UInt32? = nil, backoff: RetryPolicy.Backoff = .unspecified, delay: TimeSpan? = nil, maxDelay: TimeSpan? = nil, jitterPercent: UInt32 = 0, multiplierPermille: UInt32 = 0, lostLimit: UInt32 = 0, finalExitCodes: [Int32] = [], onLost: RetryPolicy.OnLost = .unspecified) {
     self.retries = retries
     self.backoff = backoff
     self.delay = delay
@@ -168,22 +168,22 @@ public struct RetryPolicy: WireMessage {
 
 public struct Timeouts: WireMessage {
   /// Of each attempt; 300 s where it is absent.
-  public var attempt: Timeout?
+  public var attempt: TimeSpan?
   /// From when the execution could first start to its end, waits and retries included: then TIMEOUT.
-  public var total: Timeout?
+  public var total: TimeSpan?
   /// The worker ends an attempt that shows neither progress nor output for this long, as TIMEOUT.
-  public var progress: Timeout?
+  public var progress: TimeSpan?
   /// Not started this long after it was due: EXPIRED.
-  public var startWithin: Timeout?
+  public var startWithin: TimeSpan?
   /// Not ended this long after it could first start: the event `execution.late` and a notice. It goes on.
-  public var finishWithin: Timeout?
+  public var finishWithin: TimeSpan?
   /// Between SIGTERM and SIGKILL; if it is absent, the cluster's setting `kill_grace` applies.
-  public var killGrace: Timeout?
+  public var killGrace: TimeSpan?
   /// How much longer than the setting `session_ttl` an attempt goes on while its worker has no contact with
   /// the cluster. The execution is not granted again meanwhile.
-  public var withoutContact: Timeout?
+  public var withoutContact: TimeSpan?
 
-  public init(attempt: Timeout? = nil, total: Timeout? = nil, progress: Timeout? = nil, startWithin: Timeout? = nil, finishWithin: Timeout? = nil, killGrace: Timeout? = nil, withoutContact: Timeout? = nil) {
+  public init(attempt: TimeSpan? = nil, total: TimeSpan? = nil, progress: TimeSpan? = nil, startWithin: TimeSpan? = nil, finishWithin: TimeSpan? = nil, killGrace: TimeSpan? = nil, withoutContact: TimeSpan? = nil) {
     self.attempt = attempt
     self.total = total
     self.progress = progress
@@ -218,14 +218,14 @@ public struct Concurrency: WireMessage {
 public struct RateLimit: WireMessage {
   public var permits: UInt32 = 0
   /// Absent is a second.
-  public var period: Timeout?
+  public var period: TimeSpan?
   /// How many may start at once after a quiet time; 0 is what a tenth of a second brings, and at least 1.
   /// Only for jobs and queues.
   public var burst: UInt32 = 0
   /// Where the key is in the payload: each has its own bucket. Only for jobs.
   public var keyPointer: String = ""
 
-  public init(permits: UInt32 = 0, period: Timeout? = nil, burst: UInt32 = 0, keyPointer: String = "") {
+  public init(permits: UInt32 = 0, period: TimeSpan? = nil, burst: UInt32 = 0, keyPointer: String = "") {
     self.permits = permits
     self.period = period
     self.burst = burst
@@ -299,9 +299,9 @@ public struct Deduplication: WireMessage {
   /// Where the payload has the key, unless the request has a `dedup_key`.
   public var keyPointer: String = ""
   /// For THROTTLE and DEBOUNCE, up to 31 days.
-  public var window: Timeout?
+  public var window: TimeSpan?
 
-  public init(conflict: Deduplication.Conflict = .unspecified, keyPointer: String = "", window: Timeout? = nil) {
+  public init(conflict: Deduplication.Conflict = .unspecified, keyPointer: String = "", window: TimeSpan? = nil) {
     self.conflict = conflict
     self.keyPointer = keyPointer
     self.window = window
@@ -372,15 +372,15 @@ public struct Target: WireMessage {
   public var count: UInt32 = 0
   /// Hosts at a time; 0 is all. A wave begins `wave_pause` after the one before it has ended.
   public var wave: UInt32 = 0
-  public var wavePause: Timeout?
+  public var wavePause: TimeSpan?
   /// Failures after which no further wave begins; 0 is never.
   public var stopAfter: UInt32 = 0
   /// How long a host may be away when it has its turn; 5 minutes if absent.
-  public var waitForHost: Timeout?
+  public var waitForHost: TimeSpan?
   /// A host without a worker counts if it had one this recently; 24 hours if absent.
-  public var seenWithin: Timeout?
+  public var seenWithin: TimeSpan?
 
-  public init(mode: Target.Mode = .unspecified, count: UInt32 = 0, wave: UInt32 = 0, wavePause: Timeout? = nil, stopAfter: UInt32 = 0, waitForHost: Timeout? = nil, seenWithin: Timeout? = nil) {
+  public init(mode: Target.Mode = .unspecified, count: UInt32 = 0, wave: UInt32 = 0, wavePause: TimeSpan? = nil, stopAfter: UInt32 = 0, waitForHost: TimeSpan? = nil, seenWithin: TimeSpan? = nil) {
     self.mode = mode
     self.count = count
     self.wave = wave
@@ -410,7 +410,7 @@ public struct PoolClaim: WireMessage {
 /// Per attempt; 0 is without limit of its own.
 public struct ResourceLimits: WireMessage {
   public var memoryBytes: UInt64 = 0
-  public var cpuTime: Timeout?
+  public var cpuTime: TimeSpan?
   public var processes: UInt32 = 0
   public var openFiles: UInt32 = 0
   public var fileBytes: UInt64 = 0
@@ -421,7 +421,7 @@ public struct ResourceLimits: WireMessage {
   /// Run only on a host that enforces all of these limits.
   public var strict: Bool = false
 
-  public init(memoryBytes: UInt64 = 0, cpuTime: Timeout? = nil, processes: UInt32 = 0, openFiles: UInt32 = 0, fileBytes: UInt64 = 0, scratchBytes: UInt64 = 0, cpuPermille: UInt32 = 0, network: Bool = false, strict: Bool = false) {
+  public init(memoryBytes: UInt64 = 0, cpuTime: TimeSpan? = nil, processes: UInt32 = 0, openFiles: UInt32 = 0, fileBytes: UInt64 = 0, scratchBytes: UInt64 = 0, cpuPermille: UInt32 = 0, network: Bool = false, strict: Bool = false) {
     self.memoryBytes = memoryBytes
     self.cpuTime = cpuTime
     self.processes = processes
@@ -443,9 +443,9 @@ public struct Approval: WireMessage {
   /// Who asked for the execution cannot approve it. Without access control all callers are one.
   public var notSelf: Bool = false
   /// EXPIRED without a decision this long after its due time. Absent is never.
-  public var expiresAfter: Timeout?
+  public var expiresAfter: TimeSpan?
 
-  public init(by: Access.Role = .unspecified, notSelf: Bool = false, expiresAfter: Timeout? = nil) {
+  public init(by: Access.Role = .unspecified, notSelf: Bool = false, expiresAfter: TimeSpan? = nil) {
     self.by = by
     self.notSelf = notSelf
     self.expiresAfter = expiresAfter
@@ -458,11 +458,11 @@ public struct Approval: WireMessage {
 public struct Retention: WireMessage {
   /// The strictest of the three bounds applies.
   public struct Rule: WireMessage {
-    public var age: Timeout?
+    public var age: TimeSpan?
     public var count: UInt64 = 0
     public var bytes: UInt64 = 0
 
-    public init(age: Timeout? = nil, count: UInt64 = 0, bytes: UInt64 = 0) {
+    public init(age: TimeSpan? = nil, count: UInt64 = 0, bytes: UInt64 = 0) {
       self.age = age
       self.count = count
       self.bytes = bytes
@@ -642,15 +642,15 @@ public struct NotifyPolicy: WireMessage {
   /// If it is empty, every kind except OUTPUT is sent.
   public var on: [NotifyPolicy.Kind] = []
   /// How long an attempt may run before the job is overdue. By default, the limit follows from its recent runs.
-  public var longerThan: Timeout?
+  public var longerThan: TimeSpan?
   /// How long an execution may wait after it was due before DID_NOT_START is sent. The default is 15 minutes.
-  public var startWithin: Timeout?
+  public var startWithin: TimeSpan?
   /// How old the last success may be before the job is stale. By default there is no limit.
-  public var successWithin: Timeout?
+  public var successWithin: TimeSpan?
   /// Repeats a notification at this interval while the job stays unhealthy. By default there are no reminders.
-  public var remindEvery: Timeout?
+  public var remindEvery: TimeSpan?
 
-  public init(to: [String] = [], on: [NotifyPolicy.Kind] = [], longerThan: Timeout? = nil, startWithin: Timeout? = nil, successWithin: Timeout? = nil, remindEvery: Timeout? = nil) {
+  public init(to: [String] = [], on: [NotifyPolicy.Kind] = [], longerThan: TimeSpan? = nil, startWithin: TimeSpan? = nil, successWithin: TimeSpan? = nil, remindEvery: TimeSpan? = nil) {
     self.to = to
     self.on = on
     self.longerThan = longerThan
@@ -799,8 +799,8 @@ public struct JobHealth: WireMessage {
   public var execution: String = ""
   public var host: String = ""
   public var count: UInt64 = 0
-  public var limit: Timeout?
-  public var usualDuration: Timeout?
+  public var limit: TimeSpan?
+  public var usualDuration: TimeSpan?
   /// A code that narrows the reason down.
   public var detail: String = ""
   /// The step of a flow that is waiting or has lost its worker.
@@ -808,7 +808,7 @@ public struct JobHealth: WireMessage {
   /// The error of the failed run, or why the execution waits.
   public var cause: String = ""
 
-  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: Timeout? = nil, usualDuration: Timeout? = nil, detail: String = "", step: String = "", cause: String = "") {
+  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: TimeSpan? = nil, usualDuration: TimeSpan? = nil, detail: String = "", step: String = "", cause: String = "") {
     self.state = state
     self.reason = reason
     self.message = message
@@ -883,12 +883,12 @@ public struct ExclusionWindow: WireMessage {
   /// When it begins.
   public var cron: String = ""
   /// How long it lasts, in elapsed time: 1 s to 366 days.
-  public var span: Timeout?
+  public var span: TimeSpan?
   /// Empty is the zone of its calendar or schedule, and UTC for a queue.
   public var zone: String = ""
   public var note: String = ""
 
-  public init(cron: String = "", span: Timeout? = nil, zone: String = "", note: String = "") {
+  public init(cron: String = "", span: TimeSpan? = nil, zone: String = "", note: String = "") {
     self.cron = cron
     self.span = span
     self.zone = zone
@@ -949,9 +949,9 @@ public struct ItemError: WireMessage {
   public var reason: String = ""
   public var message: String = ""
   public var field: String = ""
-  public var retryAfter: Timeout?
+  public var retryAfter: TimeSpan?
 
-  public init(code: UInt32 = 0, reason: String = "", message: String = "", field: String = "", retryAfter: Timeout? = nil) {
+  public init(code: UInt32 = 0, reason: String = "", message: String = "", field: String = "", retryAfter: TimeSpan? = nil) {
     self.code = code
     self.reason = reason
     self.message = message
@@ -963,7 +963,7 @@ public struct ItemError: WireMessage {
 }
 
 
-extension Selection: @unsafe Carried {
+extension Selection: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Selection
   public static var typeName: String { "carillon.v1.Selection" }
   public static var rules: MessageRules { MessageRules(2) }
@@ -1010,7 +1010,7 @@ extension Selection: @unsafe Carried {
   }
 }
 
-extension Count: @unsafe Carried {
+extension Count: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Count
   public static var typeName: String { "carillon.v1.Count" }
   public static var rules: MessageRules { MessageRules(3) }
@@ -1052,7 +1052,7 @@ extension Count: @unsafe Carried {
   }
 }
 
-extension ListNote: @unsafe Carried {
+extension ListNote: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNote
   public static var typeName: String { "carillon.v1.ListNote" }
   public static var rules: MessageRules { MessageRules(4) }
@@ -1092,7 +1092,7 @@ extension ListNote: @unsafe Carried {
   }
 }
 
-extension TimeRange: @unsafe Carried {
+extension TimeRange: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TimeRange
   public static var typeName: String { "carillon.v1.TimeRange" }
   public static var rules: MessageRules { MessageRules(5) }
@@ -1136,7 +1136,7 @@ extension TimeRange: @unsafe Carried {
   }
 }
 
-extension RetryPolicy: @unsafe Carried {
+extension RetryPolicy: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RetryPolicy
   public static var typeName: String { "carillon.v1.RetryPolicy" }
   public static var rules: MessageRules { MessageRules(6) }
@@ -1211,7 +1211,7 @@ extension RetryPolicy: @unsafe Carried {
   }
 }
 
-extension Timeouts: @unsafe Carried {
+extension Timeouts: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Timeouts
   public static var typeName: String { "carillon.v1.Timeouts" }
   public static var rules: MessageRules { MessageRules(7) }
@@ -1280,7 +1280,7 @@ extension Timeouts: @unsafe Carried {
   }
 }
 
-extension Concurrency: @unsafe Carried {
+extension Concurrency: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Concurrency
   public static var typeName: String { "carillon.v1.Concurrency" }
   public static var rules: MessageRules { MessageRules(8) }
@@ -1325,7 +1325,7 @@ extension Concurrency: @unsafe Carried {
   }
 }
 
-extension RateLimit: @unsafe Carried {
+extension RateLimit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RateLimit
   public static var typeName: String { "carillon.v1.RateLimit" }
   public static var rules: MessageRules { MessageRules(9) }
@@ -1375,7 +1375,7 @@ extension RateLimit: @unsafe Carried {
   }
 }
 
-extension Deduplication: @unsafe Carried {
+extension Deduplication: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Deduplication
   public static var typeName: String { "carillon.v1.Deduplication" }
   public static var rules: MessageRules { MessageRules(10) }
@@ -1422,7 +1422,7 @@ extension Deduplication: @unsafe Carried {
   }
 }
 
-extension Placement: @unsafe Carried {
+extension Placement: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Placement
   public static var typeName: String { "carillon.v1.Placement" }
   public static var rules: MessageRules { MessageRules(11) }
@@ -1466,7 +1466,7 @@ extension Placement: @unsafe Carried {
   }
 }
 
-extension Target: @unsafe Carried {
+extension Target: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Target
   public static var typeName: String { "carillon.v1.Target" }
   public static var rules: MessageRules { MessageRules(12) }
@@ -1527,7 +1527,7 @@ extension Target: @unsafe Carried {
   }
 }
 
-extension PoolClaim: @unsafe Carried {
+extension PoolClaim: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PoolClaim
   public static var typeName: String { "carillon.v1.PoolClaim" }
   public static var rules: MessageRules { MessageRules(13) }
@@ -1569,7 +1569,7 @@ extension PoolClaim: @unsafe Carried {
   }
 }
 
-extension ResourceLimits: @unsafe Carried {
+extension ResourceLimits: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResourceLimits
   public static var typeName: String { "carillon.v1.ResourceLimits" }
   public static var rules: MessageRules { MessageRules(14) }
@@ -1632,7 +1632,7 @@ extension ResourceLimits: @unsafe Carried {
   }
 }
 
-extension Approval: @unsafe Carried {
+extension Approval: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Approval
   public static var typeName: String { "carillon.v1.Approval" }
   public static var rules: MessageRules { MessageRules(15) }
@@ -1677,7 +1677,7 @@ extension Approval: @unsafe Carried {
   }
 }
 
-extension Retention: @unsafe Carried {
+extension Retention: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Retention
   public static var typeName: String { "carillon.v1.Retention" }
   public static var rules: MessageRules { MessageRules(16) }
@@ -1740,7 +1740,7 @@ extension Retention: @unsafe Carried {
   }
 }
 
-extension Retention.Rule: @unsafe Carried {
+extension Retention.Rule: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Retention__Rule
   public static var typeName: String { "carillon.v1.Retention.Rule" }
   public static var rules: MessageRules { MessageRules(17) }
@@ -1785,7 +1785,7 @@ extension Retention.Rule: @unsafe Carried {
   }
 }
 
-extension SecretReference: @unsafe Carried {
+extension SecretReference: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretReference
   public static var typeName: String { "carillon.v1.SecretReference" }
   public static var rules: MessageRules { MessageRules(18) }
@@ -1854,7 +1854,7 @@ extension SecretReference: @unsafe Carried {
   }
 }
 
-extension Isolation: @unsafe Carried {
+extension Isolation: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Isolation
   public static var typeName: String { "carillon.v1.Isolation" }
   public static var rules: MessageRules { MessageRules(19) }
@@ -1888,7 +1888,7 @@ extension Isolation: @unsafe Carried {
   }
 }
 
-extension MaskingPolicy: @unsafe Carried {
+extension MaskingPolicy: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__MaskingPolicy
   public static var typeName: String { "carillon.v1.MaskingPolicy" }
   public static var rules: MessageRules { MessageRules(20) }
@@ -1938,7 +1938,7 @@ extension MaskingPolicy: @unsafe Carried {
   }
 }
 
-extension NotifyPolicy: @unsafe Carried {
+extension NotifyPolicy: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NotifyPolicy
   public static var typeName: String { "carillon.v1.NotifyPolicy" }
   public static var rules: MessageRules { MessageRules(21) }
@@ -2008,7 +2008,7 @@ extension NotifyPolicy: @unsafe Carried {
   }
 }
 
-extension JobHealth: @unsafe Carried {
+extension JobHealth: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobHealth
   public static var typeName: String { "carillon.v1.JobHealth" }
   public static var rules: MessageRules { MessageRules(22) }
@@ -2101,7 +2101,7 @@ extension JobHealth: @unsafe Carried {
   }
 }
 
-extension LogPolicy: @unsafe Carried {
+extension LogPolicy: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogPolicy
   public static var typeName: String { "carillon.v1.LogPolicy" }
   public static var rules: MessageRules { MessageRules(23) }
@@ -2141,7 +2141,7 @@ extension LogPolicy: @unsafe Carried {
   }
 }
 
-extension ExclusionWindow: @unsafe Carried {
+extension ExclusionWindow: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExclusionWindow
   public static var typeName: String { "carillon.v1.ExclusionWindow" }
   public static var rules: MessageRules { MessageRules(24) }
@@ -2195,7 +2195,7 @@ extension ExclusionWindow: @unsafe Carried {
   }
 }
 
-extension TraceContext: @unsafe Carried {
+extension TraceContext: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceContext
   public static var typeName: String { "carillon.v1.TraceContext" }
   public static var rules: MessageRules { MessageRules(25) }
@@ -2239,7 +2239,7 @@ extension TraceContext: @unsafe Carried {
   }
 }
 
-extension EventDraft: @unsafe Carried {
+extension EventDraft: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EventDraft
   public static var typeName: String { "carillon.v1.EventDraft" }
   public static var rules: MessageRules { MessageRules(26) }
@@ -2325,7 +2325,7 @@ extension EventDraft: @unsafe Carried {
   }
 }
 
-extension ItemError: @unsafe Carried {
+extension ItemError: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ItemError
   public static var typeName: String { "carillon.v1.ItemError" }
   public static var rules: MessageRules { MessageRules(27) }

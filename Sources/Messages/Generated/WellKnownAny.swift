@@ -129,7 +129,7 @@ extension Google {
 
 }
 
-extension Google.AnyMessage: @unsafe Carried {
+extension Google.AnyMessage: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Protobuf__Any
   public static var typeName: String { "google.protobuf.Any" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {

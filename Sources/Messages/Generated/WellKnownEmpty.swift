@@ -17,7 +17,7 @@ public struct Empty: WireMessage {
 }
 
 
-extension Empty: @unsafe Carried {
+extension Empty: @unsafe ProtobufCBacked {
   typealias Carrier = Google__Protobuf__Empty
   public static var typeName: String { "google.protobuf.Empty" }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {

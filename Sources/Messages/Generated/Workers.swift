@@ -55,7 +55,7 @@ public struct Hello: WireMessage {
   public var unanswered: [UInt64] = []
   /// What this host enforces: `namespaces`, `cgroups`, `network` …
   public var isolation: [String] = []
-  public var ttl: Timeout?
+  public var ttl: TimeSpan?
   /// Any handler of the modules that it can fetch, not only those named.
   public var anyHandler: Bool = false
   public var host: String = ""
@@ -66,7 +66,7 @@ public struct Hello: WireMessage {
   }
   private var capabilitiesBox: Box<Capabilities>?
 
-  public init(name: String = "", version: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, labels: [Label] = [], session: String = "", lastGrant: UInt64 = 0, held: [HeldLease] = [], unanswered: [UInt64] = [], isolation: [String] = [], ttl: Timeout? = nil, anyHandler: Bool = false, host: String = "", process: UInt32 = 0, capabilities: Capabilities? = nil) {
+  public init(name: String = "", version: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, labels: [Label] = [], session: String = "", lastGrant: UInt64 = 0, held: [HeldLease] = [], unanswered: [UInt64] = [], isolation: [String] = [], ttl: TimeSpan? = nil, anyHandler: Bool = false, host: String = "", process: UInt32 = 0, capabilities: Capabilities? = nil) {
     self.name = name
     self.version = version
     self.queues = queues
@@ -147,7 +147,7 @@ public struct Launch: WireMessage {
 
 public struct Welcome: WireMessage {
   public var session: String = ""
-  public var ttl: Timeout?
+  public var ttl: TimeSpan?
   public var node: String = ""
   public var leader: String = ""
   /// Of those that `Hello` named, the ones that are still its own.
@@ -155,7 +155,7 @@ public struct Welcome: WireMessage {
   public var epoch: UInt64 = 0
   /// Send unanswered changes again: none is applied twice.
   public var lastAnswered: UInt64 = 0
-  public var killGrace: Timeout?
+  public var killGrace: TimeSpan?
   public var draining: Bool = false
   /// Pace logs by the results of their chunks.
   public var logBudgetBytes: UInt64 = 0
@@ -164,7 +164,7 @@ public struct Welcome: WireMessage {
   /// About the `Hello`.
   public var warnings: [String] = []
 
-  public init(session: String = "", ttl: Timeout? = nil, node: String = "", leader: String = "", stillHeld: [HeldLease] = [], epoch: UInt64 = 0, lastAnswered: UInt64 = 0, killGrace: Timeout? = nil, draining: Bool = false, logBudgetBytes: UInt64 = 0, capabilities: Capabilities? = nil, warnings: [String] = []) {
+  public init(session: String = "", ttl: TimeSpan? = nil, node: String = "", leader: String = "", stillHeld: [HeldLease] = [], epoch: UInt64 = 0, lastAnswered: UInt64 = 0, killGrace: TimeSpan? = nil, draining: Bool = false, logBudgetBytes: UInt64 = 0, capabilities: Capabilities? = nil, warnings: [String] = []) {
     self.session = session
     self.ttl = ttl
     self.node = node
@@ -194,7 +194,7 @@ public struct Lease: WireMessage {
   public var contentType: String = ""
   public var attempt: UInt32 = 0
   public var maxAttempts: UInt32 = 0
-  public var timeout: Timeout?
+  public var timeout: TimeSpan?
   public var bundle: String = ""
   public var module: String = ""
   public var jobVersion: UInt64 = 0
@@ -213,9 +213,9 @@ public struct Lease: WireMessage {
   /// Of the last attempt.
   public var lastOutcome: Attempt.Outcome = .unspecified
   public var lastError: String = ""
-  public var killGrace: Timeout?
+  public var killGrace: TimeSpan?
   /// `Timeouts.progress`, which the worker enforces.
-  public var progressTimeout: Timeout?
+  public var progressTimeout: TimeSpan?
   public var origin: Execution.Origin = .unspecified
   public var requeuedFrom: String = ""
   public var logs: LogPolicy?
@@ -231,7 +231,7 @@ public struct Lease: WireMessage {
   public var correlation: String = ""
   /// How much longer than the session's `ttl` the attempt may go on after the last confirmed renewal. The
   /// cluster keeps the session and this lease for as long.
-  public var withoutContact: Timeout?
+  public var withoutContact: TimeSpan?
   public var launch: Launch? {
     get { launchBox?.value }
     set { launchBox = newValue.map { Box($0) } }
@@ -243,7 +243,7 @@ public struct Lease: WireMessage {
   public var childrenPageToken: String = ""
   public var step: String = ""
 
-  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: Timeout? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: Timeout? = nil, progressTimeout: Timeout? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: Timeout? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "") {
+  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "") {
     self.execution = execution
     self.token = token
     self.grant = grant
@@ -375,11 +375,11 @@ public struct Complete: WireMessage {
 public struct Fail: WireMessage {
   public enum Next: Hashable, Sendable {
     /// Instead of the backoff.
-    case retryAfter(Timeout)
+    case retryAfter(TimeSpan)
     /// Do not retry.
     case final(Bool)
     /// Later, uncounted.
-    case snooze(Timeout)
+    case snooze(TimeSpan)
     /// Later, uncounted; and nothing else of its key, job, queue or pool starts meanwhile.
     case hold(Hold)
   }
@@ -467,9 +467,9 @@ public struct Hold: WireMessage {
   /// Empty is the execution's own; another's is refused.
   public var name: String = ""
   /// At most 24 hours.
-  public var span: Timeout?
+  public var span: TimeSpan?
 
-  public init(scope: Hold.Scope = .unspecified, name: String = "", span: Timeout? = nil) {
+  public init(scope: Hold.Scope = .unspecified, name: String = "", span: TimeSpan? = nil) {
     self.scope = scope
     self.name = name
     self.span = span
@@ -480,8 +480,8 @@ public struct Hold: WireMessage {
 
 /// What the supervisor saw.
 public struct AttemptReport: WireMessage {
-  public var duration: Timeout?
-  public var cpuTime: Timeout?
+  public var duration: TimeSpan?
+  public var cpuTime: TimeSpan?
   public var peakMemoryBytes: UInt64 = 0
   public var unenforced: [String] = []
   public var logBytes: UInt64 = 0
@@ -489,7 +489,7 @@ public struct AttemptReport: WireMessage {
   /// The log has only the worker's own messages, which cause no OUTPUT notification.
   public var noOutput: Bool = false
 
-  public init(duration: Timeout? = nil, cpuTime: Timeout? = nil, peakMemoryBytes: UInt64 = 0, unenforced: [String] = [], logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, noOutput: Bool = false) {
+  public init(duration: TimeSpan? = nil, cpuTime: TimeSpan? = nil, peakMemoryBytes: UInt64 = 0, unenforced: [String] = [], logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, noOutput: Bool = false) {
     self.duration = duration
     self.cpuTime = cpuTime
     self.peakMemoryBytes = peakMemoryBytes
@@ -582,9 +582,9 @@ public struct LogLines: WireMessage {
 public struct Extend: WireMessage {
   public var execution: String = ""
   public var token: UInt64 = 0
-  public var by: Timeout?
+  public var by: TimeSpan?
 
-  public init(execution: String = "", token: UInt64 = 0, by: Timeout? = nil) {
+  public init(execution: String = "", token: UInt64 = 0, by: TimeSpan? = nil) {
     self.execution = execution
     self.token = token
     self.by = by
@@ -690,11 +690,11 @@ public struct WorkResponse: WireMessage {
     public var execution: String = ""
     public var token: UInt64 = 0
     public var reason: String = ""
-    public var grace: Timeout?
+    public var grace: TimeSpan?
     /// Not the worker's any more: kill it at once and report nothing.
     public var void: Bool = false
 
-    public init(execution: String = "", token: UInt64 = 0, reason: String = "", grace: Timeout? = nil, void: Bool = false) {
+    public init(execution: String = "", token: UInt64 = 0, reason: String = "", grace: TimeSpan? = nil, void: Bool = false) {
       self.execution = execution
       self.token = token
       self.reason = reason
@@ -820,11 +820,11 @@ public struct KeepAliveRequest: WireMessage {
 
 public struct KeepAliveResponse: WireMessage {
   /// From when this was sent.
-  public var ttl: Timeout?
+  public var ttl: TimeSpan?
   public var cancels: [WorkResponse.Cancel] = []
   public var drain: WorkResponse.Drain?
 
-  public init(ttl: Timeout? = nil, cancels: [WorkResponse.Cancel] = [], drain: WorkResponse.Drain? = nil) {
+  public init(ttl: TimeSpan? = nil, cancels: [WorkResponse.Cancel] = [], drain: WorkResponse.Drain? = nil) {
     self.ttl = ttl
     self.cancels = cancels
     self.drain = drain
@@ -842,9 +842,9 @@ public struct LeaseExecutionsRequest: WireMessage {
   /// have been lost.
   public var held: [HeldLease] = []
   /// How long to wait for the first; the call's deadline where it is absent.
-  public var wait: Timeout?
+  public var wait: TimeSpan?
 
-  public init(session: String = "", count: UInt32 = 0, lastGrant: UInt64 = 0, held: [HeldLease] = [], wait: Timeout? = nil) {
+  public init(session: String = "", count: UInt32 = 0, lastGrant: UInt64 = 0, held: [HeldLease] = [], wait: TimeSpan? = nil) {
     self.session = session
     self.count = count
     self.lastGrant = lastGrant
@@ -1155,14 +1155,14 @@ public struct Worker: WireMessage {
   public var failed: UInt64 = 0
   public var host: String = ""
   public var process: UInt32 = 0
-  public var ttl: Timeout?
+  public var ttl: TimeSpan?
   public var capabilities: Capabilities? {
     get { capabilitiesBox?.value }
     set { capabilitiesBox = newValue.map { Box($0) } }
   }
   private var capabilitiesBox: Box<Capabilities>?
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, state: Worker.State = .unspecified, softwareVersion: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, busy: UInt32 = 0, leases: [HeldLease] = [], node: String = "", seenTime: Instant? = nil, isolation: [String] = [], drain: WorkResponse.Drain? = nil, completed: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", failed: UInt64 = 0, host: String = "", process: UInt32 = 0, ttl: Timeout? = nil, capabilities: Capabilities? = nil) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, state: Worker.State = .unspecified, softwareVersion: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, busy: UInt32 = 0, leases: [HeldLease] = [], node: String = "", seenTime: Instant? = nil, isolation: [String] = [], drain: WorkResponse.Drain? = nil, completed: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", failed: UInt64 = 0, host: String = "", process: UInt32 = 0, ttl: TimeSpan? = nil, capabilities: Capabilities? = nil) {
     self.name = name
     self.id = id
     self.version = version
@@ -1237,11 +1237,11 @@ public struct GetWorkerRequest: WireMessage {
 
 public struct DrainWorkerRequest: WireMessage {
   public var worker: String = ""
-  public var deadline: Timeout?
+  public var deadline: TimeSpan?
   public var note: String = ""
   public var undo: Bool = false
 
-  public init(worker: String = "", deadline: Timeout? = nil, note: String = "", undo: Bool = false) {
+  public init(worker: String = "", deadline: TimeSpan? = nil, note: String = "", undo: Bool = false) {
     self.worker = worker
     self.deadline = deadline
     self.note = note
@@ -1252,7 +1252,7 @@ public struct DrainWorkerRequest: WireMessage {
 }
 
 
-extension HeldLease: @unsafe Carried {
+extension HeldLease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HeldLease
   public static var typeName: String { "carillon.v1.HeldLease" }
   public static var rules: MessageRules { MessageRules(129) }
@@ -1297,7 +1297,7 @@ extension HeldLease: @unsafe Carried {
   }
 }
 
-extension HandlerName: @unsafe Carried {
+extension HandlerName: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HandlerName
   public static var typeName: String { "carillon.v1.HandlerName" }
   public static var rules: MessageRules { MessageRules(130) }
@@ -1351,7 +1351,7 @@ extension HandlerName: @unsafe Carried {
   }
 }
 
-extension Hello: @unsafe Carried {
+extension Hello: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Hello
   public static var typeName: String { "carillon.v1.Hello" }
   public static var rules: MessageRules { MessageRules(131) }
@@ -1481,7 +1481,7 @@ extension Hello: @unsafe Carried {
   }
 }
 
-extension Capabilities: @unsafe Carried {
+extension Capabilities: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Capabilities
   public static var typeName: String { "carillon.v1.Capabilities" }
   public static var rules: MessageRules { MessageRules(132) }
@@ -1549,7 +1549,7 @@ extension Capabilities: @unsafe Carried {
   }
 }
 
-extension Launch: @unsafe Carried {
+extension Launch: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Launch
   public static var typeName: String { "carillon.v1.Launch" }
   public static var rules: MessageRules { MessageRules(133) }
@@ -1645,7 +1645,7 @@ extension Launch: @unsafe Carried {
   }
 }
 
-extension Welcome: @unsafe Carried {
+extension Welcome: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Welcome
   public static var typeName: String { "carillon.v1.Welcome" }
   public static var rules: MessageRules { MessageRules(134) }
@@ -1739,7 +1739,7 @@ extension Welcome: @unsafe Carried {
   }
 }
 
-extension Lease: @unsafe Carried {
+extension Lease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Lease
   public static var typeName: String { "carillon.v1.Lease" }
   public static var rules: MessageRules { MessageRules(135) }
@@ -1984,7 +1984,7 @@ extension Lease: @unsafe Carried {
   }
 }
 
-extension ChildResult: @unsafe Carried {
+extension ChildResult: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ChildResult
   public static var typeName: String { "carillon.v1.ChildResult" }
   public static var rules: MessageRules { MessageRules(136) }
@@ -2059,7 +2059,7 @@ extension ChildResult: @unsafe Carried {
   }
 }
 
-extension ListChildResultsRequest: @unsafe Carried {
+extension ListChildResultsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListChildResultsRequest
   public static var typeName: String { "carillon.v1.ListChildResultsRequest" }
   public static var rules: MessageRules { MessageRules(137) }
@@ -2111,7 +2111,7 @@ extension ListChildResultsRequest: @unsafe Carried {
   }
 }
 
-extension ListChildResultsResponse: @unsafe Carried {
+extension ListChildResultsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListChildResultsResponse
   public static var typeName: String { "carillon.v1.ListChildResultsResponse" }
   public static var rules: MessageRules { MessageRules(138) }
@@ -2158,7 +2158,7 @@ extension ListChildResultsResponse: @unsafe Carried {
   }
 }
 
-extension Complete: @unsafe Carried {
+extension Complete: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Complete
   public static var typeName: String { "carillon.v1.Complete" }
   public static var rules: MessageRules { MessageRules(139) }
@@ -2237,7 +2237,7 @@ extension Complete: @unsafe Carried {
   }
 }
 
-extension Fail: @unsafe Carried {
+extension Fail: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Fail
   public static var typeName: String { "carillon.v1.Fail" }
   public static var rules: MessageRules { MessageRules(140) }
@@ -2365,7 +2365,7 @@ extension Fail: @unsafe Carried {
   }
 }
 
-extension Hold: @unsafe Carried {
+extension Hold: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Hold
   public static var typeName: String { "carillon.v1.Hold" }
   public static var rules: MessageRules { MessageRules(141) }
@@ -2412,7 +2412,7 @@ extension Hold: @unsafe Carried {
   }
 }
 
-extension AttemptReport: @unsafe Carried {
+extension AttemptReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AttemptReport
   public static var typeName: String { "carillon.v1.AttemptReport" }
   public static var rules: MessageRules { MessageRules(142) }
@@ -2476,7 +2476,7 @@ extension AttemptReport: @unsafe Carried {
   }
 }
 
-extension LogChunk: @unsafe Carried {
+extension LogChunk: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogChunk
   public static var typeName: String { "carillon.v1.LogChunk" }
   public static var rules: MessageRules { MessageRules(143) }
@@ -2541,7 +2541,7 @@ extension LogChunk: @unsafe Carried {
   }
 }
 
-extension LogLines: @unsafe Carried {
+extension LogLines: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLines
   public static var typeName: String { "carillon.v1.LogLines" }
   public static var rules: MessageRules { MessageRules(144) }
@@ -2583,7 +2583,7 @@ extension LogLines: @unsafe Carried {
   }
 }
 
-extension Extend: @unsafe Carried {
+extension Extend: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Extend
   public static var typeName: String { "carillon.v1.Extend" }
   public static var rules: MessageRules { MessageRules(145) }
@@ -2630,7 +2630,7 @@ extension Extend: @unsafe Carried {
   }
 }
 
-extension ProgressReport: @unsafe Carried {
+extension ProgressReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ProgressReport
   public static var typeName: String { "carillon.v1.ProgressReport" }
   public static var rules: MessageRules { MessageRules(146) }
@@ -2680,7 +2680,7 @@ extension ProgressReport: @unsafe Carried {
   }
 }
 
-extension WorkRequest: @unsafe Carried {
+extension WorkRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest
   public static var typeName: String { "carillon.v1.WorkRequest" }
   public static var rules: MessageRules { MessageRules(147) }
@@ -2800,7 +2800,7 @@ extension WorkRequest: @unsafe Carried {
   }
 }
 
-extension WorkRequest.Credit: @unsafe Carried {
+extension WorkRequest.Credit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Credit
   public static var typeName: String { "carillon.v1.WorkRequest.Credit" }
   public static var rules: MessageRules { MessageRules(148) }
@@ -2837,7 +2837,7 @@ extension WorkRequest.Credit: @unsafe Carried {
   }
 }
 
-extension WorkRequest.Beat: @unsafe Carried {
+extension WorkRequest.Beat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Beat
   public static var typeName: String { "carillon.v1.WorkRequest.Beat" }
   public static var rules: MessageRules { MessageRules(149) }
@@ -2879,7 +2879,7 @@ extension WorkRequest.Beat: @unsafe Carried {
   }
 }
 
-extension WorkRequest.Goodbye: @unsafe Carried {
+extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Goodbye
   public static var typeName: String { "carillon.v1.WorkRequest.Goodbye" }
   public static var rules: MessageRules { MessageRules(150) }
@@ -2926,7 +2926,7 @@ extension WorkRequest.Goodbye: @unsafe Carried {
   }
 }
 
-extension WorkResponse: @unsafe Carried {
+extension WorkResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse
   public static var typeName: String { "carillon.v1.WorkResponse" }
   public static var rules: MessageRules { MessageRules(151) }
@@ -3018,7 +3018,7 @@ extension WorkResponse: @unsafe Carried {
   }
 }
 
-extension WorkResponse.Cancel: @unsafe Carried {
+extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Cancel
   public static var typeName: String { "carillon.v1.WorkResponse.Cancel" }
   public static var rules: MessageRules { MessageRules(152) }
@@ -3073,7 +3073,7 @@ extension WorkResponse.Cancel: @unsafe Carried {
   }
 }
 
-extension WorkResponse.Result: @unsafe Carried {
+extension WorkResponse.Result: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Result
   public static var typeName: String { "carillon.v1.WorkResponse.Result" }
   public static var rules: MessageRules { MessageRules(153) }
@@ -3128,7 +3128,7 @@ extension WorkResponse.Result: @unsafe Carried {
   }
 }
 
-extension WorkResponse.Results: @unsafe Carried {
+extension WorkResponse.Results: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Results
   public static var typeName: String { "carillon.v1.WorkResponse.Results" }
   public static var rules: MessageRules { MessageRules(154) }
@@ -3170,7 +3170,7 @@ extension WorkResponse.Results: @unsafe Carried {
   }
 }
 
-extension WorkResponse.Beat: @unsafe Carried {
+extension WorkResponse.Beat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Beat
   public static var typeName: String { "carillon.v1.WorkResponse.Beat" }
   public static var rules: MessageRules { MessageRules(155) }
@@ -3214,7 +3214,7 @@ extension WorkResponse.Beat: @unsafe Carried {
   }
 }
 
-extension WorkResponse.Drain: @unsafe Carried {
+extension WorkResponse.Drain: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Drain
   public static var typeName: String { "carillon.v1.WorkResponse.Drain" }
   public static var rules: MessageRules { MessageRules(156) }
@@ -3258,7 +3258,7 @@ extension WorkResponse.Drain: @unsafe Carried {
   }
 }
 
-extension WorkResponse.Redirect: @unsafe Carried {
+extension WorkResponse.Redirect: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Redirect
   public static var typeName: String { "carillon.v1.WorkResponse.Redirect" }
   public static var rules: MessageRules { MessageRules(157) }
@@ -3307,7 +3307,7 @@ extension WorkResponse.Redirect: @unsafe Carried {
   }
 }
 
-extension OpenSessionRequest: @unsafe Carried {
+extension OpenSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionRequest
   public static var typeName: String { "carillon.v1.OpenSessionRequest" }
   public static var rules: MessageRules { MessageRules(158) }
@@ -3348,7 +3348,7 @@ extension OpenSessionRequest: @unsafe Carried {
   }
 }
 
-extension OpenSessionResponse: @unsafe Carried {
+extension OpenSessionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionResponse
   public static var typeName: String { "carillon.v1.OpenSessionResponse" }
   public static var rules: MessageRules { MessageRules(159) }
@@ -3389,7 +3389,7 @@ extension OpenSessionResponse: @unsafe Carried {
   }
 }
 
-extension KeepAliveRequest: @unsafe Carried {
+extension KeepAliveRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveRequest
   public static var typeName: String { "carillon.v1.KeepAliveRequest" }
   public static var rules: MessageRules { MessageRules(160) }
@@ -3439,7 +3439,7 @@ extension KeepAliveRequest: @unsafe Carried {
   }
 }
 
-extension KeepAliveResponse: @unsafe Carried {
+extension KeepAliveResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveResponse
   public static var typeName: String { "carillon.v1.KeepAliveResponse" }
   public static var rules: MessageRules { MessageRules(161) }
@@ -3493,7 +3493,7 @@ extension KeepAliveResponse: @unsafe Carried {
   }
 }
 
-extension LeaseExecutionsRequest: @unsafe Carried {
+extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsRequest
   public static var typeName: String { "carillon.v1.LeaseExecutionsRequest" }
   public static var rules: MessageRules { MessageRules(162) }
@@ -3551,7 +3551,7 @@ extension LeaseExecutionsRequest: @unsafe Carried {
   }
 }
 
-extension LeaseExecutionsResponse: @unsafe Carried {
+extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsResponse
   public static var typeName: String { "carillon.v1.LeaseExecutionsResponse" }
   public static var rules: MessageRules { MessageRules(163) }
@@ -3608,7 +3608,7 @@ extension LeaseExecutionsResponse: @unsafe Carried {
   }
 }
 
-extension ExtendLeaseRequest: @unsafe Carried {
+extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseRequest
   public static var typeName: String { "carillon.v1.ExtendLeaseRequest" }
   public static var rules: MessageRules { MessageRules(164) }
@@ -3657,7 +3657,7 @@ extension ExtendLeaseRequest: @unsafe Carried {
   }
 }
 
-extension ExtendLeaseResponse: @unsafe Carried {
+extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseResponse
   public static var typeName: String { "carillon.v1.ExtendLeaseResponse" }
   public static var rules: MessageRules { MessageRules(165) }
@@ -3696,7 +3696,7 @@ extension ExtendLeaseResponse: @unsafe Carried {
   }
 }
 
-extension CompleteExecutionRequest: @unsafe Carried {
+extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionRequest
   public static var typeName: String { "carillon.v1.CompleteExecutionRequest" }
   public static var rules: MessageRules { MessageRules(166) }
@@ -3746,7 +3746,7 @@ extension CompleteExecutionRequest: @unsafe Carried {
   }
 }
 
-extension CompleteExecutionResponse: @unsafe Carried {
+extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionResponse
   public static var typeName: String { "carillon.v1.CompleteExecutionResponse" }
   public static var rules: MessageRules { MessageRules(167) }
@@ -3791,7 +3791,7 @@ extension CompleteExecutionResponse: @unsafe Carried {
   }
 }
 
-extension FailExecutionRequest: @unsafe Carried {
+extension FailExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionRequest
   public static var typeName: String { "carillon.v1.FailExecutionRequest" }
   public static var rules: MessageRules { MessageRules(168) }
@@ -3840,7 +3840,7 @@ extension FailExecutionRequest: @unsafe Carried {
   }
 }
 
-extension FailExecutionResponse: @unsafe Carried {
+extension FailExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionResponse
   public static var typeName: String { "carillon.v1.FailExecutionResponse" }
   public static var rules: MessageRules { MessageRules(169) }
@@ -3882,7 +3882,7 @@ extension FailExecutionResponse: @unsafe Carried {
   }
 }
 
-extension AppendLogsRequest: @unsafe Carried {
+extension AppendLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsRequest
   public static var typeName: String { "carillon.v1.AppendLogsRequest" }
   public static var rules: MessageRules { MessageRules(170) }
@@ -3931,7 +3931,7 @@ extension AppendLogsRequest: @unsafe Carried {
   }
 }
 
-extension AppendLogsResponse: @unsafe Carried {
+extension AppendLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsResponse
   public static var typeName: String { "carillon.v1.AppendLogsResponse" }
   public static var rules: MessageRules { MessageRules(171) }
@@ -3971,7 +3971,7 @@ extension AppendLogsResponse: @unsafe Carried {
   }
 }
 
-extension ReportProgressRequest: @unsafe Carried {
+extension ReportProgressRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressRequest
   public static var typeName: String { "carillon.v1.ReportProgressRequest" }
   public static var rules: MessageRules { MessageRules(172) }
@@ -4020,7 +4020,7 @@ extension ReportProgressRequest: @unsafe Carried {
   }
 }
 
-extension ReportProgressResponse: @unsafe Carried {
+extension ReportProgressResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressResponse
   public static var typeName: String { "carillon.v1.ReportProgressResponse" }
   public static var rules: MessageRules { MessageRules(173) }
@@ -4057,7 +4057,7 @@ extension ReportProgressResponse: @unsafe Carried {
   }
 }
 
-extension CloseSessionRequest: @unsafe Carried {
+extension CloseSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CloseSessionRequest
   public static var typeName: String { "carillon.v1.CloseSessionRequest" }
   public static var rules: MessageRules { MessageRules(174) }
@@ -4119,7 +4119,7 @@ extension CloseSessionRequest: @unsafe Carried {
   }
 }
 
-extension CrashReport: @unsafe Carried {
+extension CrashReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CrashReport
   public static var typeName: String { "carillon.v1.CrashReport" }
   public static var rules: MessageRules { MessageRules(175) }
@@ -4169,7 +4169,7 @@ extension CrashReport: @unsafe Carried {
   }
 }
 
-extension Worker: @unsafe Carried {
+extension Worker: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
   public static var rules: MessageRules { MessageRules(176) }
@@ -4332,7 +4332,7 @@ extension Worker: @unsafe Carried {
   }
 }
 
-extension ListWorkersRequest: @unsafe Carried {
+extension ListWorkersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
   public static var rules: MessageRules { MessageRules(177) }
@@ -4384,7 +4384,7 @@ extension ListWorkersRequest: @unsafe Carried {
   }
 }
 
-extension ListWorkersResponse: @unsafe Carried {
+extension ListWorkersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
   public static var rules: MessageRules { MessageRules(178) }
@@ -4446,7 +4446,7 @@ extension ListWorkersResponse: @unsafe Carried {
   }
 }
 
-extension GetWorkerRequest: @unsafe Carried {
+extension GetWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
   public static var rules: MessageRules { MessageRules(179) }
@@ -4485,7 +4485,7 @@ extension GetWorkerRequest: @unsafe Carried {
   }
 }
 
-extension DrainWorkerRequest: @unsafe Carried {
+extension DrainWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
   public static var rules: MessageRules { MessageRules(180) }

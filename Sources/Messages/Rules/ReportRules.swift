@@ -10,9 +10,9 @@ public enum ReportRules {
   public static let longestEventKey = 256
   public static let longestProgressMessage = 512
   /// The longest delay of the next attempt.
-  public static let longestDelay = Timeout.hours(24 * 31)
+  public static let longestDelay = TimeSpan.hours(24 * 31)
   /// With a shorter delay, a handler would be restarted over and over.
-  public static let shortestSnooze = Timeout.seconds(1)
+  public static let shortestSnooze = TimeSpan.seconds(1)
 
   /// Parts of letters, digits, `_` and `-`, separated by dots.
   public static func isEventName(_ name: String) -> Bool {

@@ -22,7 +22,7 @@ struct AccessWork {
 extension Node {
   /// A token is accepted for at most this long after its end.
   private static let accessTick = TimeAmount.milliseconds(250)
-  private static let adminNotice = Timeout.hours(30 * 24)
+  private static let adminNotice = TimeSpan.hours(30 * 24)
 
   func updateAccess() {
     let directory = pipeline.directory

@@ -21,7 +21,7 @@ struct PendingAudit {
   static let mostSums = (anonymous: 64, known: 256)
   static let burst = 32
   /// Between two events after a burst, by rank.
-  private static let intervals: [Timeout] = [.milliseconds(1), .seconds(1), .seconds(10)]
+  private static let intervals: [TimeSpan] = [.milliseconds(1), .seconds(1), .seconds(10)]
 
   var isEmpty: Bool { sums.isEmpty }
 

@@ -17,7 +17,7 @@ struct RecentCallers {
   private var run = (caller: RecentCallers.others, period: UInt64(0), count: UInt64(0))
   private var prunedIn: UInt64 = 0
 
-  private static let period = UInt64(Timeout.minutes(5).nanoseconds)
+  private static let period = UInt64(TimeSpan.minutes(5).nanoseconds)
   private static let periods: UInt64 = 12
   static let most = 1_000
   /// Stands for those beyond `most`.

@@ -10,7 +10,7 @@ public struct MethodCounts: Sendable {
   public private(set) var byStatus: [UInt64]
   /// From the request's headers to the end of the call, summed up over these calls. The clock is
   /// read once in each turn of the loop, so a call that is answered in one turn adds nothing.
-  public private(set) var time = Timeout.zero
+  public private(set) var time = TimeSpan.zero
 
   init(_ method: Messages.Method) {
     self.method = method

@@ -18,7 +18,7 @@ struct Quota {
 
     init(_ perSecond: UInt64) { self.perSecond = perSecond }
 
-    func wait(now: Monotonic) -> Timeout? {
+    func wait(now: Monotonic) -> TimeSpan? {
       guard perSecond > 0 else { return nil }
       // There has to be room for one more.
       let horizon = Monotonic(
@@ -66,12 +66,12 @@ struct Quota {
   }
 
   /// Counts a message of a stream, and returns how long the next one has to wait.
-  mutating func countMessage(bytes size: Int, now: Monotonic) -> Timeout? {
+  mutating func countMessage(bytes size: Int, now: Monotonic) -> TimeSpan? {
     bytes.use(size, now: now)
     return bytes.wait(now: now)
   }
 
-  private func refusal(_ quota: String, _ limit: UInt64, _ what: String, _ wait: Timeout) -> Failure
+  private func refusal(_ quota: String, _ limit: UInt64, _ what: String, _ wait: TimeSpan) -> Failure
   {
     Failure(
       .resourceExhausted, .rateLimited,

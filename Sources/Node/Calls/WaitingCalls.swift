@@ -34,11 +34,11 @@ struct WaitingCalls {
 
   /// When a call stops waiting: after 90 % of the time that its caller allows, so that the answer
   /// still arrives in time, and after `longest` at the latest.
-  static func waitEnd(_ start: Monotonic, _ deadline: Monotonic, _ longest: Timeout) -> Monotonic {
+  static func waitEnd(_ start: Monotonic, _ deadline: Monotonic, _ longest: TimeSpan) -> Monotonic {
     let latest = start + longest
     guard deadline != .distantFuture else { return latest }
     let given = deadline - start
-    return min(latest, start + Timeout(microseconds: given.microseconds / 10 * 9))
+    return min(latest, start + TimeSpan(microseconds: given.microseconds / 10 * 9))
   }
 
   mutating func removeAll() -> Deque<Entry> {

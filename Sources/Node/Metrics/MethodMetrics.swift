@@ -24,7 +24,7 @@ final class MethodMetrics {
   }
 
   /// - Parameter duration: nil for a call that stays open as long as its client likes.
-  func count(_ code: Status.Code, duration: Timeout?) {
+  func count(_ code: Status.Code, duration: TimeSpan?) {
     if counters.isEmpty {
       counters = Array(repeating: nil, count: Status.Code.allCases.count)
       for code in MethodMetrics.expected { _ = counter(code) }

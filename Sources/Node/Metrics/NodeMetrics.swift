@@ -60,5 +60,5 @@ final class NodeMetrics {
 }
 
 extension Timer {
-  func record(_ span: Timeout) { recordNanoseconds(span.nanoseconds) }
+  func record(_ span: TimeSpan) { recordNanoseconds(span.nanoseconds) }
 }

@@ -22,7 +22,7 @@ extension NodeReading {
     writeNode(to: &text)
   }
 
-  private func age(of time: Instant) -> Timeout { max(.zero, clock - time) }
+  private func age(of time: Instant) -> TimeSpan { max(.zero, clock - time) }
 
   private func writeNotices(to text: inout MetricsText) {
     for (job, time) in lastSuccesses { text.add(Family.lastSuccess, [job], count: time.seconds) }

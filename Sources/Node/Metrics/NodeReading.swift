@@ -12,7 +12,7 @@ struct NodeReading: Sendable {
   var isReady: Bool
   var machineVersion: (inForce: UInt32?, newest: UInt32)
   var turns: UInt64
-  var unsyncedFor: Timeout
+  var unsyncedFor: TimeSpan
   var gauge: DiskGauge
   var outcomes: JobOutcomes
   var namedJobs: [(id: RecordID, name: String)]
@@ -30,7 +30,7 @@ struct NodeReading: Sendable {
     var isVoter: Bool
     var isUp: Bool
     var lag: UInt64
-    var clockOffset: Timeout?
+    var clockOffset: TimeSpan?
   }
 }
 
@@ -56,7 +56,7 @@ extension Node {
   }
 
   /// As in the cluster's status, a member is down after this silence.
-  private static let silenceOfDownMember = Timeout.seconds(3)
+  private static let silenceOfDownMember = TimeSpan.seconds(3)
 
   private func read(_ member: MemberStatus, in status: NodeStatus) -> NodeReading.MemberReading {
     let commit = status.commitIndex.rawValue

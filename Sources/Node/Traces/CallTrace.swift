@@ -72,7 +72,7 @@ final class CallTrace {
   }
 
   private func span(
-    of call: NodeCall, _ code: Status.Code, _ status: Status, _ duration: Timeout
+    of call: NodeCall, _ code: Status.Code, _ status: Status, _ duration: TimeSpan
   ) -> TraceSpan {
     let (name, end) = (String(call.method.path.dropFirst()), Clock.now)
     var span = TraceSpan(name, .server, context, parent: parent, from: end - duration, to: end)
@@ -88,7 +88,7 @@ final class CallTrace {
     return span
   }
 
-  private func fields(of call: NodeCall, _ code: Status.Code, _ duration: Timeout)
+  private func fields(of call: NodeCall, _ code: Status.Code, _ duration: TimeSpan)
     -> Logger.Metadata
   {
     var fields = context.logFields

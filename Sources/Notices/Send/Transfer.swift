@@ -13,7 +13,7 @@ final class Transfer: Sendable {
   }
 
   /// How long a thread gets to end by itself.
-  private static let grace = Timeout.milliseconds(250)
+  private static let grace = TimeSpan.milliseconds(250)
 
   let request: TransferRequest
   private let sockets = TransferSockets()
@@ -99,7 +99,7 @@ final class Transfer: Sendable {
     }
   }
 
-  func after(_ delay: Timeout, _ action: @escaping @Sendable (Transfer) -> Void) {
+  func after(_ delay: TimeSpan, _ action: @escaping @Sendable (Transfer) -> Void) {
     let deadline = DispatchTime.now() + .milliseconds(Int(delay.milliseconds))
     DispatchQueue.global().asyncAfter(deadline: deadline) { [weak self] in
       if let self { action(self) }

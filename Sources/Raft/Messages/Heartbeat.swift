@@ -13,12 +13,12 @@ public struct Heartbeat: Hashable, Sendable {
   /// The receiver's place in the order of succession, from 0: by match index, then by node id.
   public var rank: UInt16
   /// The longest smoothed round trip to an active voter.
-  public var roundTrip: Timeout
+  public var roundTrip: TimeSpan
   /// As in `AppendRequest`.
   public var epoch: UInt32
 
   public init(
-    commit: LogIndex, round: UInt64, sentAt: Monotonic, rank: UInt16, roundTrip: Timeout,
+    commit: LogIndex, round: UInt64, sentAt: Monotonic, rank: UInt16, roundTrip: TimeSpan,
     epoch: UInt32 = 0
   ) {
     self.commit = commit
@@ -90,7 +90,7 @@ extension Raft {
     if mutations.contains(.skipsPeriodicWork) {
       leaderState.periodicWorkAt = leaderState.heartbeatAt
     }
-    var roundTrip = Timeout.zero
+    var roundTrip = TimeSpan.zero
     for peer in tracker.peers where peer.isVoter {
       if peer.isActive(at: now, within: limits.electionTimeout), let measured = peer.roundTrip {
         roundTrip = max(roundTrip, measured)

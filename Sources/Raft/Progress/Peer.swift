@@ -36,7 +36,7 @@ struct Peer: Sendable {
   /// Responses with an earlier epoch do not count: see `FollowerReport`.
   var epoch: UInt32 = 0
   /// Smoothed over about eight heartbeats.
-  var roundTrip: Timeout?
+  var roundTrip: TimeSpan?
   /// When the newest heartbeat with a measured response was sent, so that a duplicated response is
   /// not measured.
   var measuredAt = Monotonic.zero
@@ -108,11 +108,11 @@ struct Peer: Sendable {
       roundTrip = sample
       return
     }
-    roundTrip = Timeout(
+    roundTrip = TimeSpan(
       microseconds: smoothed.microseconds + (sample.microseconds - smoothed.microseconds) / 8)
   }
 
-  func isActive(at now: Monotonic, within span: Timeout) -> Bool {
+  func isActive(at now: Monotonic, within span: TimeSpan) -> Bool {
     guard let lastMessageAt else { return false }
     return now < lastMessageAt + span
   }
@@ -130,5 +130,5 @@ public struct PeerStatus: Hashable, Sendable {
   public var match: LogIndex
   public var next: LogIndex
   public var isActive: Bool
-  public var roundTrip: Timeout?
+  public var roundTrip: TimeSpan?
 }

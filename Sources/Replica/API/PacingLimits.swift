@@ -11,17 +11,17 @@ public struct PacingLimits: Hashable, Sendable {
   /// RocksDB takes them in one piece.
   public var overlayChanges = 64
   /// For how long after a small call other work yields.
-  public var span = Timeout.seconds(1)
+  public var span = TimeSpan.seconds(1)
   /// Meanwhile, under a light load: the most grants to streams in an entry, and after so many a stream's
   /// pause for each grant that it got.
   public var grants = 12
-  public var grantPause = Timeout.microseconds(300)
+  public var grantPause = TimeSpan.microseconds(300)
   /// Such entries are one burst if less than `burstGap` lies between them. After `longestBurst` the
   /// load counts as heavy.
-  public var burstGap = Timeout.milliseconds(50)
-  public var longestBurst = Timeout.milliseconds(120)
+  public var burstGap = TimeSpan.milliseconds(50)
+  public var longestBurst = TimeSpan.milliseconds(120)
   /// Meanwhile: how long after an entry with definitions no entry is written for definitions alone.
-  public var definitionPause = Timeout.milliseconds(5)
+  public var definitionPause = TimeSpan.milliseconds(5)
 
   public init() {}
 }

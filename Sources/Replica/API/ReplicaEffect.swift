@@ -67,7 +67,7 @@ public enum ReplicaEffect: Sendable {
   /// Send an encoded `carillon.v1.Lease` and the number of its grant to the session's stream.
   case lease(session: RecordID, Bytes, grant: UInt64)
   case cancelLease(
-    session: RecordID, execution: RecordID, token: RecordID, reason: CancelReason, grace: Timeout)
+    session: RecordID, execution: RecordID, token: RecordID, reason: CancelReason, grace: TimeSpan)
   /// A lease ended without a report from its worker.
   case leaseEnded(session: RecordID, execution: RecordID, token: RecordID)
   /// The worker takes no new work and finishes by the deadline; nil sets none.

@@ -18,7 +18,7 @@ public enum ReplicaInput: Sendable {
   /// Messages to the peer may have been dropped.
   case peerUnreachable(NodeID)
   /// A turn of the event loop took this long, and this node received no messages meanwhile.
-  case stalled(Timeout)
+  case stalled(TimeSpan)
   /// The newest machine version that the peer's build knows, as its connection states. Delivered
   /// before the connection's messages.
   case peerVersion(NodeID, UInt32)

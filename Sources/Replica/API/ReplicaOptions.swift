@@ -25,7 +25,7 @@ public struct ReplicaLimits: Hashable, Sendable {
   /// Entries of commands in flight. While there are so many, further commands join the next batch.
   public var entriesInFlight = 4
   /// For this long after any other call, only one of them holds large batches of executions.
-  public var bulkYield = Timeout.seconds(1)
+  public var bulkYield = TimeSpan.seconds(1)
   /// The highest total `Command.weight` of one entry.
   public var batchCommands = 512
   /// Commands applied in one turn before it yields.
@@ -40,10 +40,10 @@ public struct ReplicaLimits: Hashable, Sendable {
   public var overlayChanges = 200_000
   public var overlayBytes = ByteCount.mebibytes(16)
   /// The age at which collected changes are written even if they are few.
-  public var overlayAge = Timeout.seconds(3)
+  public var overlayAge = TimeSpan.seconds(3)
   /// Bytes written, or time passed, before the store is flushed.
   public var flushBytes = ByteCount.mebibytes(64)
-  public var flushAge = Timeout.seconds(30)
+  public var flushAge = TimeSpan.seconds(30)
   /// Bytes of entries applied before the store is flushed, whatever they changed: records that are
   /// overwritten again and again make much log and little state.
   public var flushLogBytes = ByteCount.mebibytes(256)
@@ -62,24 +62,24 @@ public struct ReplicaLimits: Hashable, Sendable {
   /// Bytes of entries that a follower accepts while its disk is critical.
   public var criticalBytes = ByteCount.mebibytes(1)
   /// How long a read waits for a leader, or for its index, before it fails.
-  public var readTimeout = Timeout.seconds(2)
+  public var readTimeout = TimeSpan.seconds(2)
   /// How much longer a list may wait for other lists.
-  public var listWait = Timeout.seconds(8)
+  public var listWait = TimeSpan.seconds(8)
   /// A member that is silent for this long may be replaced by a node with its name.
-  public var replaceAfter = Timeout.seconds(10)
+  public var replaceAfter = TimeSpan.seconds(10)
   /// How far the leader's clock may be from the voters' median.
-  public var clockTolerance = Timeout.milliseconds(500)
+  public var clockTolerance = TimeSpan.milliseconds(500)
   /// Clock samples older than this are ignored.
-  public var clockSampleAge = Timeout.seconds(5)
+  public var clockSampleAge = TimeSpan.seconds(5)
   /// The time between two steps of retention: if nothing was due, if the last one did all that was due,
   /// and while more is due.
-  public var retentionInterval = Timeout.seconds(5)
-  public var retentionRest = Timeout.seconds(1)
-  public var retentionPause = Timeout.milliseconds(5)
+  public var retentionInterval = TimeSpan.seconds(5)
+  public var retentionRest = TimeSpan.seconds(1)
+  public var retentionPause = TimeSpan.milliseconds(5)
   /// The pause between two steps of operations, which leaves time for other work.
-  public var operationPause = Timeout.milliseconds(5)
+  public var operationPause = TimeSpan.milliseconds(5)
   /// How long another member has to answer a request for entries that this node lost.
-  public var repairTimeout = Timeout.milliseconds(500)
+  public var repairTimeout = TimeSpan.milliseconds(500)
   /// Entries between two digests that voters compare.
   public var digestInterval: UInt64 = 1_024
 
@@ -105,7 +105,7 @@ public struct ReplicaStatus: Hashable, Sendable {
   public var time: Instant
   public var digest: Hash128
   /// On a leader with enough samples: its clock minus the voters' median.
-  public var clockOffset: Timeout?
+  public var clockOffset: TimeSpan?
   /// Calls that wait for an answer.
   public var waitingCalls: Int
   /// Changes not yet in the store.

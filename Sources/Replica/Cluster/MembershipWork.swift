@@ -35,7 +35,7 @@ extension Failure {
     Failure(.failedPrecondition, .quorumAtRisk, why)
   }
 
-  static func notYet(_ reason: Reason, _ why: String, after: Timeout = .seconds(1)) -> Failure {
+  static func notYet(_ reason: Reason, _ why: String, after: TimeSpan = .seconds(1)) -> Failure {
     Failure(.unavailable, reason, why, retryAfter: after)
   }
 }

@@ -19,7 +19,7 @@ struct LeaderClock: Sendable {
   mutating func record(_ clock: Instant, of node: NodeID, sentAt: Monotonic, now: Monotonic) {
     let roundTrip = max(.zero, now - sentAt)
     let sample = Sample(
-      node: node, clock: clock + Timeout(microseconds: roundTrip.microseconds / 2), taken: now)
+      node: node, clock: clock + TimeSpan(microseconds: roundTrip.microseconds / 2), taken: now)
     if let place = samples.firstIndex(where: { $0.node == node }) {
       samples[place] = sample
     } else {
@@ -34,15 +34,15 @@ struct LeaderClock: Sendable {
     /// The time to stamp with.
     var time: Instant
     /// The own clock minus the median.
-    var offset: Timeout
+    var offset: TimeSpan
     /// Whether the own clock may be trusted.
     var isRight: Bool
   }
 
   /// Nil without recent clocks from a majority of the voters, this node included.
   mutating func read(
-    own: NodeID, clock: Instant, voters: [NodeID], now: Monotonic, tolerance: Timeout,
-    age: Timeout
+    own: NodeID, clock: Instant, voters: [NodeID], now: Monotonic, tolerance: TimeSpan,
+    age: TimeSpan
   ) -> Reading? {
     var clocks: [Instant] = []
     for voter in voters {
@@ -56,7 +56,7 @@ struct LeaderClock: Sendable {
     clocks.sort()
     let median = clocks[(clocks.count - 1) / 2]
     let offset = clock - median
-    let isRight = offset <= tolerance && Timeout.zero - offset <= tolerance
+    let isRight = offset <= tolerance && TimeSpan.zero - offset <= tolerance
     if isRight {
       offSince = nil
     } else if offSince == nil {
@@ -67,13 +67,13 @@ struct LeaderClock: Sendable {
 
   /// How far a voter's clock is from `time`, in either direction; nil without a recent sample.
   func distance(
-    of voter: NodeID, from time: Instant, now: Monotonic, age: Timeout
-  ) -> Timeout? {
+    of voter: NodeID, from time: Instant, now: Monotonic, age: TimeSpan
+  ) -> TimeSpan? {
     self.time(of: voter, now: now, age: age).map { max($0, time) - min($0, time) }
   }
 
   /// What the voter's clock shows at `now`; nil without a recent sample.
-  func time(of voter: NodeID, now: Monotonic, age: Timeout) -> Instant? {
+  func time(of voter: NodeID, now: Monotonic, age: TimeSpan) -> Instant? {
     guard let sample = samples.first(where: { $0.node == voter }), now < sample.taken + age else {
       return nil
     }

@@ -85,7 +85,7 @@ struct Leadership: Sendable {
 
   private init() {}
 
-  init(term: Term, noop: LogIndex, at now: Monotonic, retention: Timeout) {
+  init(term: Term, noop: LogIndex, at now: Monotonic, retention: TimeSpan) {
     isLeading = true
     self.term = term
     self.noop = noop
@@ -116,7 +116,7 @@ struct Leadership: Sendable {
   }
 
   /// How long a member has been silent, counted from the start of the term at the earliest.
-  func silence(of node: NodeID, at now: Monotonic) -> Timeout {
+  func silence(of node: NodeID, at now: Monotonic) -> TimeSpan {
     now - (other(node)?.lastMessageAt ?? since)
   }
 
@@ -184,10 +184,10 @@ private struct OtherNode: Sendable {
 
 /// The pause after a failed snapshot before the same node is sent another.
 struct SnapshotBackoff: Sendable {
-  static let first = Timeout.milliseconds(50)
-  static let most = Timeout.seconds(2)
+  static let first = TimeSpan.milliseconds(50)
+  static let most = TimeSpan.seconds(2)
 
-  private var span = Timeout.zero
+  private var span = TimeSpan.zero
   private(set) var end = Monotonic.zero
 
   /// Doubles the pause, from `first` up to `most`.

@@ -36,7 +36,7 @@ extension Replica {
   private func successor(near median: Instant) -> NodeID? {
     // Half the tolerance, so that the successor does not find its own clock off by a small
     // difference between two measurements.
-    let most = Timeout(microseconds: limits.clockTolerance.microseconds / 2)
+    let most = TimeSpan(microseconds: limits.clockTolerance.microseconds / 2)
     var best: PeerStatus?
     for peer in raft.peers
     where mayTakeOver(peer) && leadership.level(of: peer.id) ?? .critical <= space.level {

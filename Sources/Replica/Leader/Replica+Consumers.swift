@@ -5,7 +5,7 @@ import Units
 /// get their events through `Services`.
 extension Replica {
   /// How often the leader looks for a step while entries come and none leads to one.
-  private static let consumerPoll = Timeout.milliseconds(10)
+  private static let consumerPoll = TimeSpan.milliseconds(10)
 
   mutating func continueConsumers() {
     leadership.nextConsumerStepAt = nil

@@ -6,9 +6,9 @@ import Units
 extension Replica {
   /// How long a session may be silent: its time to live, the grace for a kill, and the drift of two
   /// clocks over both.
-  private var expirySpan: Timeout {
-    let span = Timeout.milliseconds(Int64(clamping: machine.settings.sessionTTL)) + killGrace
-    return span + max(.milliseconds(100), Timeout(microseconds: span.microseconds / 100))
+  private var expirySpan: TimeSpan {
+    let span = TimeSpan.milliseconds(Int64(clamping: machine.settings.sessionTTL)) + killGrace
+    return span + max(.milliseconds(100), TimeSpan(microseconds: span.microseconds / 100))
   }
 
   /// Expires silent sessions. The leader may have been paused itself, so it first reads what
@@ -81,7 +81,7 @@ extension Replica {
       }
       let silentSince = leadership.sessions[place].lastMessageAt + expirySpan
       // Two clocks may drift apart by a hundredth.
-      let overdue = Timeout(microseconds: (now - silentSince).microseconds / 101 * 100)
+      let overdue = TimeSpan(microseconds: (now - silentSince).microseconds / 101 * 100)
       // The first command takes no lease yet. It records the silence, so that somebody is notified.
       if overdue >= shortest || machine.version >= .health && !machine.isSilent(session: session) {
         command.overdue = max(overdue, .microseconds(1))

@@ -4,9 +4,9 @@ public import Units
 /// Finds workers that have free capacity and request no work. A healthy worker requests work at
 /// once, so the others are reported to operators.
 extension Replica {
-  private static let idleCheckInterval = Timeout.seconds(1)
+  private static let idleCheckInterval = TimeSpan.seconds(1)
   /// Shorter spans are the pause between two polls, or a reconnect.
-  private static let minimumIdleSpan = Timeout.seconds(5)
+  private static let minimumIdleSpan = TimeSpan.seconds(5)
 
   /// O(sessions), once a second.
   mutating func watchIdleWorkers() {
@@ -23,7 +23,7 @@ extension Replica {
 
   /// Workers that are silent for longer than a session lasts, and keep theirs only for attempts with
   /// `without_contact`. Empty on other nodes than the leader.
-  public var silentWorkers: [(session: RecordID, name: String, span: Timeout)] {
+  public var silentWorkers: [(session: RecordID, name: String, span: TimeSpan)] {
     guard isLeader, leadership.isReady else { return [] }
     return leadership.sessions.sessions.compactMap { session in
       let span = now - session.lastMessageAt
@@ -35,7 +35,7 @@ extension Replica {
   }
 
   /// Idle workers as this leader sees them; empty on other nodes.
-  public var idleWorkers: [(session: RecordID, name: String, span: Timeout)] {
+  public var idleWorkers: [(session: RecordID, name: String, span: TimeSpan)] {
     guard isLeader, leadership.isReady else { return [] }
     return leadership.sessions.sessions.compactMap { session in
       guard let since = session.idleSince, now - since >= Replica.minimumIdleSpan else {

@@ -154,7 +154,7 @@ extension Replica {
       leadership.wakeAt = .distantFuture
       return
     }
-    let span = time <= stamp ? Timeout.milliseconds(20) : max(.milliseconds(1), time - stamp)
+    let span = time <= stamp ? TimeSpan.milliseconds(20) : max(.milliseconds(1), time - stamp)
     leadership.wakeAt = now + span
   }
 

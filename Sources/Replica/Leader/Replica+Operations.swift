@@ -6,7 +6,7 @@ import Units
 /// state, so that the next leader continues where this one has ended.
 extension Replica {
   /// How soon operations that all have to wait are looked at again.
-  private static let operationPoll = Timeout.milliseconds(20)
+  private static let operationPoll = TimeSpan.milliseconds(20)
 
   mutating func continueOperations() {
     guard isLeader, !leadership.isStepBeingRead, !leadership.tasksInProgress.contains(.operation)

@@ -114,7 +114,7 @@ extension Replica {
   }
 
   /// The longest time between flushes of the state: the log cannot be compacted before a flush.
-  var flushAge: Timeout {
+  var flushAge: TimeSpan {
     space.level == .normal ? limits.flushAge : min(limits.flushAge, .seconds(2))
   }
 }

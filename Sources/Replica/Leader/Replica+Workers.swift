@@ -110,7 +110,7 @@ extension Replica {
     propose(Command(CommandHeader(.returnLeases), body: ReturnCommand(leases: leases).encoded()))
   }
 
-  var killGrace: Timeout {
+  var killGrace: TimeSpan {
     .milliseconds(Int64(clamping: machine.settings.killGrace))
   }
 

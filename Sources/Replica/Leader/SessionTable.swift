@@ -91,7 +91,7 @@ struct SessionTable: Sendable {
   }
 
   /// The sessions that sent nothing for `span`; sets `nextExpiry`. O(sessions), but rarely called.
-  mutating func silent(for span: Timeout, at now: Monotonic) -> [RecordID] {
+  mutating func silent(for span: TimeSpan, at now: Monotonic) -> [RecordID] {
     var found: [RecordID] = []
     var next = Monotonic.distantFuture
     for session in sessions {

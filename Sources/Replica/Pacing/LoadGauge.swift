@@ -4,7 +4,7 @@ import Units
 /// work, which is therefore done in small pieces. Under a heavy one large pieces cost less, and every
 /// call gains from that.
 struct LoadGauge: Sendable {
-  static let window = Timeout.milliseconds(250)
+  static let window = TimeSpan.milliseconds(250)
 
   /// Commands in one window from which on the load is heavy.
   private let threshold: Int

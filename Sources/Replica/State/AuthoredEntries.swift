@@ -31,7 +31,7 @@ extension Replica {
   package var commitIndex: LogIndex { committed.index }
 
   /// At the leader: a voter's clock minus the median of the voters' clocks, if both are known.
-  package func clockOffset(of voter: NodeID) -> Timeout? {
+  package func clockOffset(of voter: NodeID) -> TimeSpan? {
     var clocks = leadership.clock
     guard isLeader, let own = read(&clocks)?.offset else { return nil }
     if voter == identity.node { return own }

@@ -73,7 +73,7 @@ struct ConsumerService {
   }
 
   /// A client that sends its "now" may be this far ahead of the leader.
-  private static let clockTolerance = Timeout.seconds(5)
+  private static let clockTolerance = TimeSpan.seconds(5)
 
   private func findOffset(
     at time: Instant, _ field: String, for call: NodeCall, then: @escaping (UInt64) -> Void

@@ -18,9 +18,9 @@ final class FetchPoll: GroupMember {
   private var hasLooked = false
 
   private static let defaultCount = 100
-  private static let maxWait = Timeout.seconds(300)
+  private static let maxWait = TimeSpan.seconds(300)
   /// How long a call that does not wait lets the leader read past the events of others.
-  private static let maxSearch = Timeout.seconds(10)
+  private static let maxSearch = TimeSpan.seconds(10)
 
   init(_ call: NodeCall, _ node: Node) throws(Failure) {
     self.call = call
@@ -36,7 +36,7 @@ final class FetchPoll: GroupMember {
     }
   }
 
-  private var wait: Timeout { request.wait ?? .zero }
+  private var wait: TimeSpan { request.wait ?? .zero }
 
   var isReady: Bool { group != nil }
   var demand: Int {

@@ -12,7 +12,7 @@ struct Diagnosis {
   let probe: HostProbe
 
   /// How long the other members have to report their status.
-  static let memberPatience = Timeout.seconds(2)
+  static let memberPatience = TimeSpan.seconds(2)
   /// How long another member has for its own diagnosis.
   static let relayPatience = HostProbe.patience + .seconds(2)
 
@@ -149,7 +149,7 @@ struct Diagnosis {
       $0.id == member.id.rawValue && $0.incarnation == member.incarnation.rawValue
     }
     guard let found, found.uptime != nil, let time = status.time else { return nil }
-    let half = Timeout.microseconds(max(0, (node.wallClock - sent).microseconds / 2))
+    let half = TimeSpan.microseconds(max(0, (node.wallClock - sent).microseconds / 2))
     return Facts.Report(
       release: found.version, applied: found.applied, committed: found.committed,
       clockOffset: time - (sent + half), clockError: half)

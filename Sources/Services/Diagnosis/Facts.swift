@@ -27,8 +27,8 @@ struct Facts {
     var applied: UInt64 = 0
     var committed: UInt64 = 0
     /// Its clock minus this node's, give or take `clockError`.
-    var clockOffset = Timeout.zero
-    var clockError = Timeout.zero
+    var clockOffset = TimeSpan.zero
+    var clockError = TimeSpan.zero
   }
 
   struct Certificate {

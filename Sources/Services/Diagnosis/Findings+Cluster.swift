@@ -4,8 +4,8 @@ internal import Units
 /// Checks that compare the members.
 extension Findings {
   /// A leader that is further from the voters' median fires nothing (docs/schedules.md).
-  static let badClock = Timeout.milliseconds(500)
-  static let doubtfulClock = Timeout.milliseconds(100)
+  static let badClock = TimeSpan.milliseconds(500)
+  static let doubtfulClock = TimeSpan.milliseconds(100)
   /// By default a leader keeps 16,384 entries for members that lag.
   static let badLag: UInt64 = 16_384
   static let doubtfulLag: UInt64 = 1_000
@@ -65,7 +65,7 @@ extension Findings {
       !voters.isEmpty
     else { return nil }
     let (low, high) = (voters[(voters.count - 1) / 2], voters[voters.count / 2])
-    let median = Timeout.microseconds(
+    let median = TimeSpan.microseconds(
       low.clockOffset.microseconds / 2 + high.clockOffset.microseconds / 2)
     let offset = report.clockOffset - median
     let error = report.clockError + max(low.clockError, high.clockError)

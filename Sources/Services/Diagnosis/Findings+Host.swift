@@ -4,8 +4,8 @@ internal import Units
 
 /// Checks of the node that answers, and of its machine.
 extension Findings {
-  static let badSync = Timeout.milliseconds(250)
-  static let doubtfulSync = Timeout.milliseconds(20)
+  static let badSync = TimeSpan.milliseconds(250)
+  static let doubtfulSync = TimeSpan.milliseconds(20)
   /// 384 files for the node itself, and a thousand connections.
   static let fewFiles = 1_384
 

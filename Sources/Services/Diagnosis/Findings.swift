@@ -38,7 +38,7 @@ struct Findings {
   }
 
   /// `0.3 ms`, `12 ms`, `4.2 s`.
-  static func text(_ span: Timeout) -> String {
+  static func text(_ span: TimeSpan) -> String {
     let count = span.microseconds.magnitude
     if count < 10_000 { return "\(count / 1_000).\(count / 100 % 10) ms" }
     if count < 1_000_000 { return "\(count / 1_000) ms" }
@@ -51,9 +51,9 @@ struct Finding {
   var verdict: DiagnoseResponse.Verdict
   var text: String
   var remedy = ""
-  var measured: Timeout?
+  var measured: TimeSpan?
 
-  static func good(_ text: String, measured: Timeout? = nil) -> Finding {
+  static func good(_ text: String, measured: TimeSpan? = nil) -> Finding {
     Finding(verdict: .good, text: text, measured: measured)
   }
 

@@ -12,7 +12,7 @@ final class HostProbe {
   private var isRunning = false
   private var isOverdue = false
 
-  static let patience = Timeout.seconds(3)
+  static let patience = TimeSpan.seconds(3)
 
   init(node: Node) { self.node = node }
 

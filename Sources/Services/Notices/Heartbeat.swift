@@ -9,9 +9,9 @@ internal import Units
 /// Requests the heartbeat URL while this node leads. Each request follows an entry that was committed
 /// just before it, so the requests stop when the cluster loses its quorum or can no longer write.
 final class Heartbeat {
-  private static let defaultInterval = Timeout.minutes(1)
+  private static let defaultInterval = TimeSpan.minutes(1)
   /// One lost request should not look like a dead cluster to a monitor with a long interval.
-  private static let retryDelay = Timeout.seconds(15)
+  private static let retryDelay = TimeSpan.seconds(15)
 
   private let node: Node
   private let transfers: NoticeTransfers

@@ -13,7 +13,7 @@ struct OperationStart {
   private let began: Monotonic
 
   /// How long a call counts. A dry run then answers a lower bound; else the leader counts on.
-  private static let countTime = (dryRun: Timeout.seconds(10), start: Timeout.seconds(1))
+  private static let countTime = (dryRun: TimeSpan.seconds(10), start: TimeSpan.seconds(1))
 
   init(
     _ kind: OperationSpec.Kind, _ call: NodeCall, _ method: Messages.Method,

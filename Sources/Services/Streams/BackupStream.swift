@@ -104,7 +104,7 @@ final class BackupStream {
     sendNext()
   }
 
-  private func pause(for span: Timeout) {
+  private func pause(for span: TimeSpan) {
     isPaused = true
     node.turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(span.microseconds)) {
       [self] in

@@ -16,7 +16,7 @@ struct Waiter {
   /// How long before the deadline the call is answered with the execution as it is. Stock clients
   /// round the timeout that they send up by as much as a hundredth, and give up by their own,
   /// shorter one.
-  private static func margin(_ left: Timeout) -> Timeout {
+  private static func margin(_ left: TimeSpan) -> TimeSpan {
     .microseconds(min(left.microseconds / 4, 50_000 + left.microseconds / 100))
   }
 

@@ -102,8 +102,8 @@ extension AlertReport {
   }
 
   /// Rounds down to two units at most: `42s`, `3h20m`, `1d23h`.
-  private static func text(_ duration: Timeout) -> String {
-    let unit: Timeout =
+  private static func text(_ duration: TimeSpan) -> String {
+    let unit: TimeSpan =
       duration < .minutes(1) ? .seconds(1) : duration < .hours(24) ? .minutes(1) : .hours(1)
     return (unit * max(0, duration.microseconds / unit.microseconds)).exactText
   }

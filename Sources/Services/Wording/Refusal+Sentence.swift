@@ -48,8 +48,8 @@ extension Refusal {
     case .tooMany(_, let count, let most): "\(count) are given, at most \(most) may be"
     case .outOfRange(let field, let value, let least, let most)
     where Refusal.isSpanSetting(field) || field.hasSuffix("rate.period"):
-      "it is \(Timeout.milliseconds(least).exactText) to \(Timeout.milliseconds(most).exactText), "
-        + "not \(Timeout.milliseconds(value).exactText)"
+      "it is \(TimeSpan.milliseconds(least).exactText) to \(TimeSpan.milliseconds(most).exactText), "
+        + "not \(TimeSpan.milliseconds(value).exactText)"
     case .outOfRange(_, let value, let least, let most):
       "it is \(least) to \(most), not \(value)"
     case .spanOutOfRange(_, let value, let most):

@@ -23,7 +23,7 @@ final class LeasePoll {
 
   /// The most leases for one poll, and the longest wait.
   static let leaseLimit = 1_000
-  static let longestWait = Timeout.seconds(60)
+  static let longestWait = TimeSpan.seconds(60)
   /// The most bytes of several leases in one answer: stock clients accept messages of 4 MiB.
   static let byteLimit = 3 << 20
 

@@ -36,7 +36,7 @@ extension Node {
   }
 
   func cancelMessage(
-    _ execution: RecordID, _ token: RecordID, _ reason: CancelReason, grace: Timeout?
+    _ execution: RecordID, _ token: RecordID, _ reason: CancelReason, grace: TimeSpan?
   ) -> WorkResponse.Cancel {
     let note = reason == .timeout ? "" : readMachine { $0.cancelNote(of: execution) } ?? ""
     return WorkResponse.Cancel(

@@ -11,7 +11,7 @@ struct WorkerList {
   private var node: Node { context.node }
 
   /// How long the leader has to answer that.
-  private static let leaderTimeout = Timeout.milliseconds(500)
+  private static let leaderTimeout = TimeSpan.milliseconds(500)
 
   func register(_ router: inout Router) {
     let method = Methods.WorkerService.listWorkers

@@ -12,7 +12,7 @@ struct WorkerLookup {
   private var node: Node { context.node }
 
   /// How long a follower waits for the leader before it answers that the name is ambiguous.
-  private static let leaderTimeout = Timeout.seconds(2)
+  private static let leaderTimeout = TimeSpan.seconds(2)
 
   func register(_ router: inout Router) {
     let method = Methods.WorkerService.drainWorker

@@ -17,7 +17,7 @@ enum ClientCommands {
       body: body)
   }
 
-  static func settings(ttl: Timeout, grace: Timeout) -> Command {
+  static func settings(ttl: TimeSpan, grace: TimeSpan) -> Command {
     var settings = Settings()
     settings.sessionTtl = ttl
     settings.killGrace = grace

@@ -9,7 +9,7 @@ import Workload
 /// The clients, workers and subscribers of the cluster, and what they know about it.
 struct Clients {
   static let capacity = 4
-  static let ttl = Timeout.seconds(1)
+  static let ttl = TimeSpan.seconds(1)
   /// Jobs that the workload runs.
   static let work = "work"
   static let tick = "tick"

@@ -49,7 +49,7 @@ struct ConsumerGroups {
   static let event = "order.placed"
   /// The filter's bound. The publisher's other markers begin at half of it, above the workload's.
   static let minMarker: UInt64 = 2_000_000_000
-  static let timeout = Timeout.milliseconds(250)
+  static let timeout = TimeSpan.milliseconds(250)
 
   /// Empty until the cluster's machine version has consumers.
   var groups: [Group] = []

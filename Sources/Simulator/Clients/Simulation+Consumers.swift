@@ -53,7 +53,7 @@ extension Simulation {
   }
 
   func schedule(_ event: ConsumerGroups.Event, in milliseconds: ClosedRange<UInt64>) {
-    let pause = Timeout.milliseconds(Int64(random.consumers.draw(milliseconds)))
+    let pause = TimeSpan.milliseconds(Int64(random.consumers.draw(milliseconds)))
     queue.add(.client(.consumers(event)), at: now + pause)
   }
 

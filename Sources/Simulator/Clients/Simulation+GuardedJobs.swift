@@ -6,7 +6,7 @@ import Units
 /// Jobs behind limits and an approval, and a flow of some of them.
 enum GuardedJobs {
   static let pool = Pool(name: "units", units: 3)
-  static let interval = Timeout.milliseconds(150)
+  static let interval = TimeSpan.milliseconds(150)
 
   static let all = [
     job("small") { $0.pools = [PoolClaim(pool: pool.name, units: 1)] },

@@ -5,7 +5,7 @@ import Units
 
 extension Simulation {
   /// Longer than some silences of workers and outages of the cluster, and shorter than others.
-  private static let withoutContact = Timeout.milliseconds(1_500)
+  private static let withoutContact = TimeSpan.milliseconds(1_500)
 
   /// In half of the runs an operator lets the workload's job go on without contact, forbids to start it
   /// twice, or both. Scheduled executions keep short leases, so that sessions hold both kinds.

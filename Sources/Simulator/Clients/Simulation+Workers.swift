@@ -16,7 +16,7 @@ struct Worker {
     /// The attempt has ended and is being reported. The lease is held until that is answered.
     var isEnded = false
     /// How much longer than the session's time to live it goes on without a renewal.
-    var withoutContact = Timeout.zero
+    var withoutContact = TimeSpan.zero
     /// The supervisor has killed it, or has refused to start it.
     var isInterrupted = false
     /// It went on while the session's time to live had passed.

@@ -6,7 +6,7 @@ import Units
 /// ms. Rates are parts of 1,000 for each injection, and zero for kinds that the seed left out.
 struct FaultMix: Sendable {
   var nodes = 3
-  var duration = Timeout.seconds(8)
+  var duration = TimeSpan.seconds(8)
   var kinds: FaultKinds = []
   var rates = [UInt64](repeating: 0, count: FaultKind.allCases.count)
   /// Microseconds that a message takes.
@@ -26,7 +26,7 @@ struct FaultMix: Sendable {
   /// How many of 1,000 leases a worker loses after receiving them.
   var drops: UInt64 = 20
   /// Offsets of the first nodes' wall clocks; drawn if there are none.
-  var skews: [Timeout] = []
+  var skews: [TimeSpan] = []
   /// Faults affect only one follower, so that the leader must stay.
   var isSteady = false
   /// How many of 1,000 injections target the current leader.
@@ -38,7 +38,7 @@ struct FaultMix: Sendable {
   /// Groups of clients use durable consumers. Few seeds have them: they double the cost of a run.
   var consumes = false
   /// From the end of the faults until clients start no new calls.
-  var busySpan: Timeout { staysBusy ? .seconds(6) : .milliseconds(1_500) }
+  var busySpan: TimeSpan { staysBusy ? .seconds(6) : .milliseconds(1_500) }
 
   func rate(_ kind: FaultKind) -> UInt64 { rates[kind.rawValue] }
 

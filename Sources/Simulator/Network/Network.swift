@@ -63,7 +63,7 @@ struct Network {
     links[from * Network.most + to].slowUntil = end
   }
 
-  mutating func flap(_ from: Int, _ to: Int, until end: Monotonic, period: Timeout) {
+  mutating func flap(_ from: Int, _ to: Int, until end: Monotonic, period: TimeSpan) {
     hasLinkFaults = true
     links[from * Network.most + to].flapsUntil = end
     links[from * Network.most + to].period = UInt64(max(1, period.nanoseconds))

@@ -43,7 +43,7 @@ public struct Shrinker: Sendable {
 
   /// Ends the faults at the violation, then repeatedly a third earlier.
   private mutating func shorten() {
-    let end = Timeout.milliseconds(max(1, outcome.violatedAt.milliseconds - 1_000))
+    let end = TimeSpan.milliseconds(max(1, outcome.violatedAt.milliseconds - 1_000))
     attempt { $0.duration = end }
     while let duration = options.duration, duration > .milliseconds(200) {
       guard attempt({ $0.duration = .milliseconds(duration.milliseconds * 2 / 3) }) else { return }

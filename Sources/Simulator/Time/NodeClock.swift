@@ -6,7 +6,7 @@ struct NodeClock {
   /// Parts per million by which it runs fast.
   private(set) var drift: Int64 = 0
   /// The offset of the wall clock from `start` plus the monotonic time passed.
-  var skew = Timeout.zero
+  var skew = TimeSpan.zero
   private var anchor = Monotonic.zero
   private var localAtAnchor = Monotonic.zero
 
@@ -36,8 +36,8 @@ struct NodeClock {
   /// The monotonic time that it shows at the simulation's time `now`.
   func monotonic(_ now: Monotonic) -> Monotonic {
     let passed = (now - anchor).microseconds
-    if drift == 0 { return localAtAnchor + Timeout(microseconds: passed) }
-    return localAtAnchor + Timeout(microseconds: passed * (1_000_000 + drift) / 1_000_000)
+    if drift == 0 { return localAtAnchor + TimeSpan(microseconds: passed) }
+    return localAtAnchor + TimeSpan(microseconds: passed * (1_000_000 + drift) / 1_000_000)
   }
 
   func wall(_ now: Monotonic) -> Instant {
@@ -50,6 +50,6 @@ struct NodeClock {
     if passed > .hours(24) { return .distantFuture }
     if drift == 0 { return anchor + passed }
     return anchor
-      + Timeout(microseconds: passed.microseconds * 1_000_000 / (1_000_000 + drift) + 1)
+      + TimeSpan(microseconds: passed.microseconds * 1_000_000 / (1_000_000 + drift) + 1)
   }
 }

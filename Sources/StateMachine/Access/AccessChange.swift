@@ -47,7 +47,7 @@ struct AccessChange {
 
 extension StateMachine {
   /// A change must not leave admins less time than this, which is too short to notice a warning.
-  private static let shortestAdminTerm = Timeout.hours(1)
+  private static let shortestAdminTerm = TimeSpan.hours(1)
 
   mutating func commit(_ change: AccessChange, _ output: inout ApplyOutput) throws(Refusal) {
     guard !change.writes.isEmpty || change.table.isOn != access.isOn else { return }

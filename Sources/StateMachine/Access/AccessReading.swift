@@ -3,8 +3,8 @@ import Units
 
 /// Reads tokens and bindings from requests, and checks all that needs no state.
 enum AccessReading {
-  static let defaultLifetime = Timeout.hours(24 * 90)
-  static let longestLifetime = Timeout.hours(24 * 3_660)
+  static let defaultLifetime = TimeSpan.hours(24 * 90)
+  static let longestLifetime = TimeSpan.hours(24 * 3_660)
   /// Of modules, queues or patterns in one binding.
   static let mostItems = 64
   /// Leaves room for the role in the default name of a binding.
@@ -27,7 +27,7 @@ enum AccessReading {
   }
 
   /// Nil for the default.
-  static func lifetime(_ span: Timeout?) throws(Refusal) -> Timeout? {
+  static func lifetime(_ span: TimeSpan?) throws(Refusal) -> TimeSpan? {
     try Bounds.check(span: span == .zero ? nil : span, "lifetime", longestLifetime)
   }
 

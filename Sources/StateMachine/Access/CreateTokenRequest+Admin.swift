@@ -4,7 +4,7 @@ public import Units
 extension CreateTokenRequest {
   /// Makes a principal, by default `admin`, an admin of everything, with a token for a year.
   public static func admin(
-    _ principal: String = "", hash: Bytes, lifetime: Timeout? = nil
+    _ principal: String = "", hash: Bytes, lifetime: TimeSpan? = nil
   ) -> CreateTokenRequest {
     let name = principal.isEmpty ? "admin" : principal
     return CreateTokenRequest(

@@ -8,7 +8,7 @@ extension StateMachine {
   /// Each call of a principal may be compared with all of its bindings.
   static let mostBindingsOfOne = 64
   /// For this long the holder of an ended token is told that it has ended.
-  private static let endedTokenAge = Timeout.hours(24 * 30)
+  private static let endedTokenAge = TimeSpan.hours(24 * 30)
 
   mutating func enableAccess(
     _ request: EnableAccessRequest, _ command: Invocation, _ output: inout ApplyOutput

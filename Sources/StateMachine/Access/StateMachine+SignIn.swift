@@ -3,8 +3,8 @@ import Units
 
 /// Short-lived tokens that a principal makes for itself, so that a browser need not keep its own.
 extension StateMachine {
-  static let signInLifetime = Timeout.hours(12)
-  static let ticketLifetime = Timeout.minutes(2)
+  static let signInLifetime = TimeSpan.hours(12)
+  static let ticketLifetime = TimeSpan.minutes(2)
   /// Tickets included. Beyond either bound the oldest gives way.
   static let mostSignInsOfOne = 32
   static let mostSignIns = 10_000

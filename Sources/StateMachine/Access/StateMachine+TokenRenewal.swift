@@ -45,7 +45,7 @@ extension AccessTable {
     guard let token = token(.token(secretHash)), token.secretHash == secretHash else {
       return false
     }
-    let dueTime = token.validSince + Timeout(microseconds: token.lifetime.microseconds / 3)
+    let dueTime = token.validSince + TimeSpan(microseconds: token.lifetime.microseconds / 3)
     return time >= dueTime && isRenewable(token, at: time)
   }
 }

@@ -37,7 +37,7 @@ struct TokenRecord: Hashable, Sendable {
   var renewed: Instant?
 
   var validSince: Instant { renewed ?? issued }
-  var lifetime: Timeout { end - validSince }
+  var lifetime: TimeSpan { end - validSince }
 
   struct SignIn: Hashable, Sendable {
     /// The token or certificate that it ends with; never another sign-in.

@@ -69,7 +69,7 @@ extension Rendering {
   }
 
   /// A worker with room would have taken the execution within this time.
-  private static let usualStartDelay = Timeout.seconds(5)
+  private static let usualStartDelay = TimeSpan.seconds(5)
 
   private static func noCapacity(
     _ machine: StateMachine, _ live: LiveExecution, _ workers: Admission.Workers

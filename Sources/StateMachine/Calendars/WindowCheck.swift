@@ -4,7 +4,7 @@ import Units
 /// The bounds of exclusion windows. `Services` checks their expressions and zones.
 public enum WindowCheck {
   public static let maxCount = 16
-  private static let maxSpan = Timeout.hours(24 * 366)
+  private static let maxSpan = TimeSpan.hours(24 * 366)
   private static let maxNoteBytes = 256
 
   static let manifestKeys = [

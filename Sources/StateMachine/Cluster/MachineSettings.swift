@@ -151,6 +151,6 @@ public struct MachineSettings: Hashable, Sendable {
     if record.isDamaged { return nil }
   }
 
-  public var killGracePeriod: Timeout { .milliseconds(Int64(killGrace)) }
-  public var ttl: Timeout { .milliseconds(Int64(sessionTTL)) }
+  public var killGracePeriod: TimeSpan { .milliseconds(Int64(killGrace)) }
+  public var ttl: TimeSpan { .milliseconds(Int64(sessionTTL)) }
 }

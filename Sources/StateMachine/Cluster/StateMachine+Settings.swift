@@ -37,7 +37,7 @@ extension StateMachine {
 
 extension Rendering {
   static func settings(_ own: MachineSettings, at version: UInt32) -> Settings {
-    func span(_ value: UInt64) -> Timeout { .milliseconds(Int64(clamping: value)) }
+    func span(_ value: UInt64) -> TimeSpan { .milliseconds(Int64(clamping: value)) }
     var settings = Settings(version: own.number)
     settings.updateTime = time(own.updated)
     settings.author = own.author

@@ -9,14 +9,14 @@ struct ConsumerDefinition: Sendable {
   let matcher: EventMatcher
 
   static let maxInFlight: UInt32 = 10_000
-  static let maxSpan = Timeout.hours(24)
-  static let defaultLaggingAfter = Timeout.minutes(10)
-  static let maxLaggingAfter = Timeout.hours(24 * 366)
+  static let maxSpan = TimeSpan.hours(24)
+  static let defaultLaggingAfter = TimeSpan.minutes(10)
+  static let maxLaggingAfter = TimeSpan.hours(24 * 366)
 
   var isPaused: Bool { message.pause != nil }
 
   /// The default is not stored, because consumers of earlier machine versions do not have it.
-  var laggingAfter: Timeout {
+  var laggingAfter: TimeSpan {
     message.laggingAfter.flatMap { $0 > .zero ? $0 : nil } ?? ConsumerDefinition.defaultLaggingAfter
   }
 

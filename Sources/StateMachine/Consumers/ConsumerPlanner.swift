@@ -13,7 +13,7 @@ public struct ConsumerPlanner: Sendable {
   private var hasJustCounted = false
 
   /// How old a consumer's lag may be in lists and metrics.
-  private static let countInterval = Timeout.seconds(1)
+  private static let countInterval = TimeSpan.seconds(1)
 
   public init() {}
 

@@ -127,7 +127,7 @@ extension StateMachine {
   ///
   /// - Parameter delay: nil for the consumer's backoff.
   private mutating func fail(
-    _ item: PendingEvent, of index: Int, reason: String, delay: Timeout?, isFinal: Bool,
+    _ item: PendingEvent, of index: Int, reason: String, delay: TimeSpan?, isFinal: Bool,
     _ output: inout ApplyOutput
   ) {
     if isFinal || item.deliveries >= consumers[index].definition.message.maxDeliveries,

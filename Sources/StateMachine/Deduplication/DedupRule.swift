@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension Deduplication {
-  static let maxWindow = Timeout.hours(24 * 31)
+  static let maxWindow = TimeSpan.hours(24 * 31)
   /// Of a job whose rule has no pointer.
   static let sharedKey = "*"
 

@@ -17,7 +17,7 @@ struct DedupDecision {
   var other = RecordID.none
   var isRefused = false
   /// Of the throttle that its creation begins.
-  var window = Timeout.zero
+  var window = TimeSpan.zero
 
   var creates: Bool { disposition == .created || disposition == .after }
   var replaces: Bool { disposition == .replaced || disposition == .debounced }

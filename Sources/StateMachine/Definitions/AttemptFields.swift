@@ -58,8 +58,8 @@ extension FieldTable<Job> {
       "whether more output is left out, or fails the attempt"),
   ]
 
-  private static func spanCheck(max: Timeout)
-    -> @Sendable (Timeout?, String) throws(Refusal) -> Void
+  private static func spanCheck(max: TimeSpan)
+    -> @Sendable (TimeSpan?, String) throws(Refusal) -> Void
   {
     { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, max) }
   }

@@ -12,7 +12,7 @@ extension FieldTable<Job> {
       startLimits, attemptRules, requestRules,
     ].flatMap { $0 })
 
-  static let maxSpan = Timeout.hours(24 * 30)
+  static let maxSpan = TimeSpan.hours(24 * 30)
 
   private static let general: [JobField] = [
     JobField("module", \.module),

@@ -4,7 +4,7 @@ import Units
 /// The checks of rates, claims and weights that need no state.
 enum LimitCheck {
   static let maxCount: UInt32 = 1_000_000
-  static let maxPeriod = Timeout.hours(24 * 31)
+  static let maxPeriod = TimeSpan.hours(24 * 31)
   static let maxWeights = 1_000
 
   static func count(_ value: UInt32, _ field: String, min: UInt32 = 0, max: UInt32 = maxCount)

@@ -5,7 +5,7 @@ import Units
 extension FieldTable<Job> {
   static let requestRules = deduplication + approval
 
-  private static let maxApprovalWait = Timeout.hours(24 * 366)
+  private static let maxApprovalWait = TimeSpan.hours(24 * 366)
 
   private static let deduplication: [JobField] = [
     row(

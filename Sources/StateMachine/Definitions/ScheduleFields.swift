@@ -7,7 +7,7 @@ extension FieldTable<Schedule> {
   /// Every field of a schedule that an update may change; see `FieldTable.job`.
   static let schedule = FieldTable(timing + policies + contents + options)
 
-  private static let day = Timeout.hours(24)
+  private static let day = TimeSpan.hours(24)
 
   private static let timing: [ScheduleField] = [
     timing(

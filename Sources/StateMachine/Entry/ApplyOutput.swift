@@ -29,7 +29,7 @@ public enum Notice: Hashable, Sendable {
   indirect case granted(Grant)
   /// The session's worker is asked to end an attempt.
   case cancelRequested(
-    session: RecordID, execution: RecordID, token: RecordID, reason: CancelReason, grace: Timeout)
+    session: RecordID, execution: RecordID, token: RecordID, reason: CancelReason, grace: TimeSpan)
   /// A lease ended without a report of its worker: its slot at the session is free.
   case leaseEnded(session: RecordID, execution: RecordID, token: RecordID)
   /// An execution changed: inform those who follow it.

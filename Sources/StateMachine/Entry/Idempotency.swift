@@ -15,7 +15,7 @@ extension StateMachine {
     idempotency.find(key.scope)?.body == key.body
   }
 
-  private var keyWindow: Timeout { .milliseconds(Int64(settings.idempotencyWindow)) }
+  private var keyWindow: TimeSpan { .milliseconds(Int64(settings.idempotencyWindow)) }
 
   /// The expired keys that one entry removes from a lane, rounded up to whole records. That is more
   /// than an entry usually adds, so that they do not pile up.

@@ -15,7 +15,7 @@ struct KeyLane: Hashable, Sendable {
   var reserve: KeyLane { KeyLane(number: number | 1) }
 
   /// - Parameter window: the cluster's setting, which bounds every life.
-  func life(within window: Timeout) -> Timeout {
+  func life(within window: TimeSpan) -> TimeSpan {
     number < 2 ? window : min(window, .seconds(Int64(KeyLane.shortLives[Int(number / 2) - 1])))
   }
 }
@@ -93,7 +93,7 @@ struct IdempotencyWindow: Sendable {
   }
 
   /// When the first key's life ends; nil if there is none.
-  func soonestEnd(within window: Timeout) -> Instant? {
+  func soonestEnd(within window: TimeSpan) -> Instant? {
     var soonest: Instant?
     for lane in lanes {
       guard let oldest = ages[Int(lane.number)].first else { continue }

@@ -13,7 +13,7 @@ private enum TimerSource: CaseIterable {
 extension StateMachine {
   /// The time between two entries that a leader writes only to continue work that is split over
   /// several entries.
-  static let pauseBetweenSteps = Timeout.milliseconds(5)
+  static let pauseBetweenSteps = TimeSpan.milliseconds(5)
 
   /// Whether work that is split over several entries is unfinished.
   var hasUnfinishedSteps: Bool { !sweeps.isEmpty || !batches.isEmpty || !removals.isEmpty }

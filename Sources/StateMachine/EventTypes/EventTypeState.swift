@@ -44,7 +44,7 @@ struct EventTypeState: StoredResource, Hashable {
     return bound
   }
 
-  func age(_ settings: MachineSettings) -> Timeout {
+  func age(_ settings: MachineSettings) -> TimeSpan {
     definition.retention?.age ?? settings.eventAge
   }
 
@@ -78,5 +78,5 @@ struct EventTypeState: StoredResource, Hashable {
 }
 
 extension MachineSettings {
-  var eventAge: Timeout { .milliseconds(Int64(clamping: keepEvents)) }
+  var eventAge: TimeSpan { .milliseconds(Int64(clamping: keepEvents)) }
 }

@@ -49,9 +49,9 @@ extension StateMachine {
   }
 
   /// The shortest age at which retention removes such events; nil if consumers win for all of them.
-  func eventAge(of matcher: EventMatcher) -> Timeout? {
+  func eventAge(of matcher: EventMatcher) -> TimeSpan? {
     guard !eventTypes.rules.isEmpty else { return settings.eventAge }
-    var ages: [Timeout] = []
+    var ages: [TimeSpan] = []
     selecting: for wanted in matcher.typePatterns {
       for rule in eventTypes.rules where rule.overlaps(wanted) {
         guard let type = eventTypes[rule.text],

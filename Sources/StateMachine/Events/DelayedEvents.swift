@@ -4,7 +4,7 @@ import Units
 struct DelayedEvents: Sendable {
   static let maxCount = 100_000
   static let maxBytes = 64 << 20
-  static let maxDelay = Timeout.hours(24 * 366)
+  static let maxDelay = TimeSpan.hours(24 * 366)
 
   private var events = PartitionedDictionary<RecordID, EventRecord>()
   /// Its first item is never stale.

@@ -6,8 +6,8 @@ struct AttemptDetails: Hashable, Sendable {
   var signal: UInt32 = 0
   var reason = ""
   var handlerVersion = ""
-  var duration = Timeout.zero
-  var cpuTime = Timeout.zero
+  var duration = TimeSpan.zero
+  var cpuTime = TimeSpan.zero
   var peakMemory: UInt64 = 0
   var unenforced: [String] = []
   var logBytes: UInt64 = 0
@@ -15,7 +15,7 @@ struct AttemptDetails: Hashable, Sendable {
   /// Whether the log has only messages of the worker; from machine version 10 on.
   var hasNoOutput = false
   var host = ""
-  var retryDelay = Timeout.zero
+  var retryDelay = TimeSpan.zero
 
   /// A bit in the byte of an attempt's outcome: the details follow at the end of the attempt.
   static let mark: UInt8 = 0x80

@@ -12,7 +12,7 @@ struct AttemptOptions: Sendable, Hashable {
   /// Those two times are acted on up to this one.
   var handled = Instant.epoch
   /// From a client's request to cancel it.
-  var cancelGrace: Timeout?
+  var cancelGrace: TimeSpan?
 
   init() {}
 

@@ -6,9 +6,9 @@ struct AttemptPolicy: Hashable, Sendable {
   var multiplierPermille = Backoff.usualMultiplierPermille
   var lostLimit: UInt32 = 3
   var finalExitCodes: [Int32] = []
-  var total = Timeout.zero
-  var finishWithin = Timeout.zero
-  var killGrace: Timeout?
+  var total = TimeSpan.zero
+  var finishWithin = TimeSpan.zero
+  var killGrace: TimeSpan?
   var logs = LogPolicy()
 
   /// Nil if the job sets none of them.
@@ -32,9 +32,9 @@ struct AttemptPolicy: Hashable, Sendable {
 struct AttemptRules {
   var attempts: UInt32
   var backoff: Backoff
-  var timeout: Timeout
+  var timeout: TimeSpan
   var failsOnLost: Bool
-  var withoutContact: Timeout
+  var withoutContact: TimeSpan
   var policy: AttemptPolicy
 
   init(_ definition: JobDefinition, _ own: AttemptOptions?) {
@@ -68,7 +68,7 @@ extension StateMachine {
   }
 
   /// The time between SIGTERM and SIGKILL.
-  func killGrace(of slot: Int32) -> Timeout {
+  func killGrace(of slot: Int32) -> TimeSpan {
     executions[slot].options.attempts?.cancelGrace ?? rules(of: slot).policy.killGrace
       ?? settings.killGracePeriod
   }

@@ -33,7 +33,7 @@ public struct EnqueueItemsCommand: Sendable {
     var dedupKey = ""
     var refusesDuplicate = false
     var notBefore: Instant?
-    var delay: Timeout?
+    var delay: TimeSpan?
     var startBy = Instant.epoch
     var cause = RecordID.none
     var root = RecordID.none

@@ -14,7 +14,7 @@ struct ExecutionDraft {
   var labels: [Label] = []
   var notBefore: Instant?
   /// Counts from the entry's time.
-  var delay: Timeout?
+  var delay: TimeSpan?
   var startBy = Instant.epoch
   var cause = RecordID.none
   var root = RecordID.none

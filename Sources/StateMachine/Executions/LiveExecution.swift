@@ -115,7 +115,7 @@ struct LiveExecution: Sendable, Hashable {
 
   /// Begins an attempt under the lease `token`.
   mutating func start(
-    _ token: RecordID, _ session: RecordID, at time: Instant, for timeout: Timeout
+    _ token: RecordID, _ session: RecordID, at time: Instant, for timeout: TimeSpan
   ) {
     phase = .running
     isReady = false

@@ -33,7 +33,7 @@ extension StateMachine {
 
   /// Gives a running execution the grace that a client asks for. Once the worker has been told one, only
   /// a shorter one counts.
-  mutating func setCancelGrace(_ grace: Timeout, of slot: Int32, _ output: inout ApplyOutput) {
+  mutating func setCancelGrace(_ grace: TimeSpan, of slot: Int32, _ output: inout ApplyOutput) {
     let reason = executions[slot].cancelling
     guard executions[slot].phase == .running, reason == nil || grace < killGrace(of: slot) else {
       return
@@ -45,7 +45,7 @@ extension StateMachine {
   }
 
   private mutating func tellWorker(
-    toEnd slot: Int32, _ reason: CancelReason, grace: Timeout, _ output: inout ApplyOutput
+    toEnd slot: Int32, _ reason: CancelReason, grace: TimeSpan, _ output: inout ApplyOutput
   ) {
     putLive(slot, &output)
     let execution = executions[slot]
@@ -169,7 +169,7 @@ extension StateMachine {
       finish(slot, .failed, reason: "POISONED", after: attempt, &output)
       return
     }
-    var wait = Timeout.zero
+    var wait = TimeSpan.zero
     if waits {
       var generator = entry.generator()
       wait = Backoff().delay(afterAttempt: Int(executions[slot].lost), &generator)
@@ -191,7 +191,7 @@ extension StateMachine {
       return
     }
     let again = Int64(attempt.number) - StateMachine.handedBackAtOnce
-    let wait = again > 0 ? min(Timeout.seconds(1 << min(again, 10)), .minutes(1)) : .zero
+    let wait = again > 0 ? min(TimeSpan.seconds(1 << min(again, 10)), .minutes(1)) : .zero
     output.insert(Keys.attempt(executions[slot].id, attempt.number), attempt.encoded())
     returnToQueue(slot, notBefore: time + wait, &output)
   }
@@ -202,7 +202,7 @@ extension StateMachine {
 
   /// FAILED and TIMEOUT: waits for another attempt if one is left, else ends the execution.
   mutating func endAttempt(
-    _ slot: Int32, _ attempt: AttemptRecord, retryAfter: Timeout?, isFinal: Bool,
+    _ slot: Int32, _ attempt: AttemptRecord, retryAfter: TimeSpan?, isFinal: Bool,
     reason: String, _ output: inout ApplyOutput
   ) {
     executions[slot].used &+= 1

@@ -125,7 +125,7 @@ extension StateMachine {
 
   /// Cancels at a client's request. The first reason that is given stays.
   mutating func cancel(
-    _ slot: Int32, because note: String, grace: Timeout? = nil, _ output: inout ApplyOutput
+    _ slot: Int32, because note: String, grace: TimeSpan? = nil, _ output: inout ApplyOutput
   ) {
     let before = executions[slot]
     if version >= .functions, !note.isEmpty || before.cancelling == .timeout,

@@ -29,7 +29,7 @@ extension StateMachine {
   }
 
   /// How long an attempt that starts in this entry may run.
-  func attemptTimeout(of slot: Int32, version: Int32) -> Timeout {
+  func attemptTimeout(of slot: Int32, version: Int32) -> TimeSpan {
     let own = executions[slot].options.attempts
     let timeout = AttemptRules(jobs[version: version].definition, own).timeout
     return totalEnd(of: slot).map { min(timeout, $0 - time) } ?? timeout

@@ -5,9 +5,9 @@ package import Units
 package struct EntryReport: Sendable {
   package private(set) var ends: [(job: RecordID, state: ExecutionState)] = []
   /// From a due time, or the first of a missed range, to the entry that decided it.
-  package private(set) var lateness: [Timeout] = []
+  package private(set) var lateness: [TimeSpan] = []
   /// From a due time to the first grant of its execution.
-  package private(set) var startDelays: [Timeout] = []
+  package private(set) var startDelays: [TimeSpan] = []
   package private(set) var missed: UInt64 = 0
 
   package init() {}

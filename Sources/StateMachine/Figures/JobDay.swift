@@ -9,9 +9,9 @@ struct JobDay: Sendable, Hashable {
   private var failed: UInt64 = 0
   private var cancelled: UInt64 = 0
   /// Of the attempts that completed.
-  private var total = Timeout.zero
-  private var shortest = Timeout.zero
-  private var longest = Timeout.zero
+  private var total = TimeSpan.zero
+  private var shortest = TimeSpan.zero
+  private var longest = TimeSpan.zero
 
   /// A day takes the key of the one this many before it, so nothing has to delete old ones.
   static let kept: UInt64 = 64

@@ -17,7 +17,7 @@ struct JobFigures: Sendable, Hashable {
   private(set) var minute = OutcomeMinute()
   var history = JobHistory()
   /// Of the last attempts that completed, oldest first.
-  private var durations: [Timeout] = []
+  private var durations: [TimeSpan] = []
 
   private static let mostDurations = 5
 
@@ -32,7 +32,7 @@ struct JobFigures: Sendable, Hashable {
   }
 
   /// The median, because one run that hung says little about the next.
-  var usualDuration: Timeout? {
+  var usualDuration: TimeSpan? {
     durations.isEmpty ? nil : durations.sorted()[durations.count / 2]
   }
 

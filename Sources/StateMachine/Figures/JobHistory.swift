@@ -8,7 +8,7 @@ struct JobHistory: Sendable, Hashable {
     var execution: RecordID
     var state: ExecutionState
     var ended: Instant
-    var duration: Timeout
+    var duration: TimeSpan
 
     var message: JobSummary.Run {
       JobSummary.Run(

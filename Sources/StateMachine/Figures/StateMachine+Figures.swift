@@ -3,7 +3,7 @@ public import Units
 
 extension StateMachine {
   /// How long an attempt of the job takes; nil until one has completed.
-  public func usualDuration(ofJob id: RecordID) -> Timeout? {
+  public func usualDuration(ofJob id: RecordID) -> TimeSpan? {
     jobs.slot(of: id).flatMap { jobs[job: $0].counts.figures.usualDuration }
   }
 

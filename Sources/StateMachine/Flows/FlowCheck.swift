@@ -10,7 +10,7 @@ enum FlowCheck {
   /// The greatest values of the settings.
   static let maxDepth = 16
   static let maxWidth = 10_000
-  static let maxSpan = Timeout.hours(24 * 30)
+  static let maxSpan = TimeSpan.hours(24 * 30)
 
   /// Earlier releases accepted any values beside the mode ONE.
   static func target(_ target: Target?, _ field: String) throws(Refusal) {

@@ -42,11 +42,11 @@ extension Target {
     }
   }
 
-  var pause: Timeout { Self.bounded(wavePause ?? .zero) }
-  var hostWait: Timeout { Self.bounded(waitForHost ?? .minutes(5)) }
-  var hostAge: Timeout { Self.bounded(seenWithin ?? .hours(24)) }
+  var pause: TimeSpan { Self.bounded(wavePause ?? .zero) }
+  var hostWait: TimeSpan { Self.bounded(waitForHost ?? .minutes(5)) }
+  var hostAge: TimeSpan { Self.bounded(seenWithin ?? .hours(24)) }
 
-  private static func bounded(_ span: Timeout) -> Timeout {
+  private static func bounded(_ span: TimeSpan) -> TimeSpan {
     min(max(span, .zero), FlowCheck.maxSpan)
   }
 

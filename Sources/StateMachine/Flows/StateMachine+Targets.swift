@@ -4,7 +4,7 @@ import Units
 /// The hosts of a target, and their waves.
 extension StateMachine {
   /// A host is away for many reasons (session, drain, rights, capabilities), so a wave looks this often.
-  private static let hostCheckInterval = Timeout.seconds(5)
+  private static let hostCheckInterval = TimeSpan.seconds(5)
 
   private struct TargetHost {
     var name: Bytes
@@ -111,7 +111,7 @@ extension StateMachine {
   }
 
   private mutating func checkHosts(
-    of id: RecordID, wait: Timeout, _ budget: inout Int, _ output: inout ApplyOutput
+    of id: RecordID, wait: TimeSpan, _ budget: inout Int, _ output: inout ApplyOutput
   ) {
     for place in places(in: id, where: { $0.status == .open }) where mayWork(budget) {
       guard let member = flows[id]?.members[place], let slot = executions.slot(of: member.execution)

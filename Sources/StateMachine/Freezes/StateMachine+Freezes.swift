@@ -5,7 +5,7 @@ import Units
 extension StateMachine {
   static let mostFreezes = 16
   static let mostEndedFreezes = 100
-  static let longestFreeze = Timeout.hours(24 * 366)
+  static let longestFreeze = TimeSpan.hours(24 * 366)
   /// In bytes. Every status and every waiting execution shows the note.
   static let longestFreezeNote = 1_024
 

@@ -107,7 +107,7 @@ extension StateMachine {
 }
 
 extension TokenRecord {
-  private static let day = Timeout.hours(24)
+  private static let day = TimeSpan.hours(24)
   /// The shortest warning lasts over a weekend.
   private static let warningBounds = (day * 3)...(day * 14)
   /// An alert that ended with the token would go away just when its user is locked out.
@@ -122,7 +122,7 @@ extension TokenRecord {
       now - end <= TokenRecord.alertAfterExpiry
     else { return false }
     let (bounds, quarter) = (
-      TokenRecord.warningBounds, Timeout.microseconds(lifetime.microseconds / 4)
+      TokenRecord.warningBounds, TimeSpan.microseconds(lifetime.microseconds / 4)
     )
     return end - now
       <= min(bounds.upperBound, isBeingRenewed ? quarter : max(quarter, bounds.lowerBound))

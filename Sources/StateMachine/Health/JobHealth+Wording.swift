@@ -117,8 +117,8 @@ extension JobHealth {
   }
 
   /// Rounds down to what people compare: `88ms`, `4m12s`, `2h5m`.
-  private static func text(_ duration: Timeout) -> String {
-    let unit: Timeout =
+  private static func text(_ duration: TimeSpan) -> String {
+    let unit: TimeSpan =
       duration < .seconds(1) ? .milliseconds(1) : duration < .hours(1) ? .seconds(1) : .minutes(1)
     return (unit * max(1, duration.microseconds / unit.microseconds)).exactText
   }

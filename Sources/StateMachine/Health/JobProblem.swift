@@ -9,11 +9,11 @@ struct JobProblem: Sendable {
   /// The job is unhealthy from this time on.
   var begins = Instant.epoch
   /// How much later its recipients are notified; nil if they are not.
-  var grace: Timeout? = .zero
+  var grace: TimeSpan? = .zero
   var execution = RecordID.none
   var count: UInt64 = 0
-  var limit: Timeout?
-  var usualDuration: Timeout?
+  var limit: TimeSpan?
+  var usualDuration: TimeSpan?
   var detail = ""
   var step = ""
   var host = ""

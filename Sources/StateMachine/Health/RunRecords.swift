@@ -79,7 +79,7 @@ struct MissedRuns: Hashable, Sendable {
   static let maxInARow: UInt64 = 3
   /// One is enough if the run that was in the way is older than this. A nightly job cannot wait for
   /// three.
-  static let maxGap = Timeout.minutes(90)
+  static let maxGap = TimeSpan.minutes(90)
 
   var schedule: RecordID
   var since: Instant

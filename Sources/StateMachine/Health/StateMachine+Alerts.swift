@@ -6,7 +6,7 @@ import Units
 /// runs.
 extension StateMachine {
   /// The members of a flow change without touching its job, so a flow is checked at least this often.
-  private static let flowCheckInterval = Timeout.minutes(1)
+  private static let flowCheckInterval = TimeSpan.minutes(1)
 
   /// Makes the next entry check the job.
   mutating func checkSoon(_ job: Int32, _ output: inout ApplyOutput) {
@@ -17,7 +17,7 @@ extension StateMachine {
   }
 
   /// How soon a job with live executions can have a problem that its last check did not foresee.
-  func checkInterval(of job: Int32, _ policy: NotifyPolicy) -> Timeout {
+  func checkInterval(of job: Int32, _ policy: NotifyPolicy) -> TimeSpan {
     if !flows.isEmpty, flows.running[jobs[job: job].id] != nil || flows.hasLine(jobs[job: job].id) {
       return min(policy.startLimit, policy.longerThan ?? .hours(1), StateMachine.flowCheckInterval)
     }
@@ -87,7 +87,7 @@ extension StateMachine {
 
   /// Sends each recipient the most urgent problem that it subscribes to. Returns when to do so again.
   private mutating func remind(
-    of problems: [JobProblem], every interval: Timeout, _ job: Int32, _ policy: NotifyPolicy,
+    of problems: [JobProblem], every interval: TimeSpan, _ job: Int32, _ policy: NotifyPolicy,
     _ output: inout ApplyOutput
   ) -> Instant {
     var watch = noticeState.watches[jobs[job: job].id]

@@ -5,13 +5,13 @@ import Units
 /// console, `status`, `doctor`, metrics and notifications cannot disagree.
 extension StateMachine {
   /// No run is overdue before this time, unless its job sets `longer_than`.
-  static let minRunLimit = Timeout.minutes(5)
+  static let minRunLimit = TimeSpan.minutes(5)
   /// The limit of a job that has never completed.
-  private static let firstRunLimit = Timeout.hours(24)
+  private static let firstRunLimit = TimeSpan.hours(24)
   /// A shorter wait for a free worker is a queue at work.
-  private static let usualWaitLimit = Timeout.minutes(5)
+  private static let usualWaitLimit = TimeSpan.minutes(5)
   /// A worker may be cut off for a moment; `without_contact` exists for that.
-  private static let silenceGrace = Timeout.seconds(30)
+  private static let silenceGrace = TimeSpan.seconds(30)
   /// How many executions are examined for one job, besides those that run.
   private static let maxExamined = 256
 
@@ -80,7 +80,7 @@ extension StateMachine {
   // MARK: Runs under way
 
   /// How long a run of the job may take; nil if there is no limit.
-  func runLimit(of job: Int32) -> Timeout? {
+  func runLimit(of job: Int32) -> TimeSpan? {
     if let limit = ownNotifyPolicy(of: job)?.longerThan { return limit }
     guard let usual = jobs[job: job].counts.figures.usualDuration else {
       // A command that starts at boot may be a daemon.
@@ -95,7 +95,7 @@ extension StateMachine {
 
   private func problemsOfRuns(of job: Int32, _ reader: inout HealthReader) -> [JobProblem] {
     var found: [JobProblem] = []
-    var limits: [Int32: Timeout?] = [:]
+    var limits: [Int32: TimeSpan?] = [:]
     for (slot, step) in parts(of: job, work: &reader.work) {
       let live = executions[slot]
       if live.options.attempts?.isLate == true {

@@ -3,8 +3,8 @@ import Units
 
 /// The bounds of retries, timeouts and logs, which jobs and single executions share.
 enum AttemptCheck {
-  static let maxTotal = Timeout.hours(24 * 366)
-  static let maxGrace = Timeout.hours(1)
+  static let maxTotal = TimeSpan.hours(24 * 366)
+  static let maxGrace = TimeSpan.hours(1)
   static let multipliers: ClosedRange<Int64> = 1_000...100_000
   static let lostLimits: ClosedRange<Int64> = 1...100
   static let exitCodes: ClosedRange<Int64> = 1...255

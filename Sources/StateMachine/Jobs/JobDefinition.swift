@@ -8,8 +8,8 @@ public struct Backoff: Hashable, Sendable {
   }
 
   public var kind = Kind.exponential
-  public var initial = Timeout.seconds(1)
-  public var cap = Timeout.minutes(5)
+  public var initial = TimeSpan.seconds(1)
+  public var cap = TimeSpan.minutes(5)
   /// The random deviation of each wait, in percent: 20 means from 80 % to 120 %.
   public var jitterPercent: UInt32 = 20
   /// Not in a definition's record: `AttemptRules` sets it.
@@ -21,7 +21,7 @@ public struct Backoff: Hashable, Sendable {
 
   /// The wait after the `used`-th attempt that counted: initial, 2 × initial, 4 × initial, … up to
   /// the cap, then moved by the jitter. Integers only, so that every node computes the same.
-  func delay(afterAttempt used: Int, _ generator: inout SeededGenerator) -> Timeout {
+  func delay(afterAttempt used: Int, _ generator: inout SeededGenerator) -> TimeSpan {
     var wait = initial
     if kind == .exponential && used > 1 { wait = grown(times: used - 1) }
     wait = max(.zero, min(wait, cap))
@@ -29,16 +29,16 @@ public struct Backoff: Hashable, Sendable {
     let span = min(wait, .hours(24 * 365)).microseconds / 100 * Int64(min(jitterPercent, 100))
     guard span > 0 else { return wait }
     let moved = Int64(generator.below(UInt64(2 * span + 1))) - span
-    return wait + Timeout(microseconds: moved)
+    return wait + TimeSpan(microseconds: moved)
   }
 
-  private func grown(times: Int) -> Timeout {
+  private func grown(times: Int) -> TimeSpan {
     guard multiplierPermille != Backoff.usualMultiplierPermille else {
       return initial * (Int64(1) << Int64(min(times, 40)))
     }
     var wait = initial
     for _ in 0..<min(times, 1_000) where wait < cap {
-      wait = Timeout(microseconds: (wait * Int64(multiplierPermille)).microseconds / 1_000)
+      wait = TimeSpan(microseconds: (wait * Int64(multiplierPermille)).microseconds / 1_000)
     }
     return wait
   }
@@ -47,7 +47,7 @@ public struct Backoff: Hashable, Sendable {
 /// One version of a job's definition, as far as decisions need it; `resource` has the rest.
 public struct JobDefinition: Hashable, Sendable {
   /// The timeout of a command that has none. Every lease has a deadline, and this one overflows no clock.
-  static let noTimeout = Timeout.hours(24 * 3_650)
+  static let noTimeout = TimeSpan.hours(24 * 3_650)
 
   public var name = ""
   /// The module that declares the handler; empty for a handler that is built into workers.
@@ -59,9 +59,9 @@ public struct JobDefinition: Hashable, Sendable {
   /// 1 (highest) to 9.
   public var priority: UInt8 = 5
   /// Per attempt.
-  public var timeout = Timeout.milliseconds(300_000)
+  public var timeout = TimeSpan.milliseconds(300_000)
   /// EXPIRED if it has not started this long after it was due. Zero means never.
-  public var startWithin = Timeout.zero
+  public var startWithin = TimeSpan.zero
   /// The first one included.
   public var attempts: UInt32 = 4
   public var backoff = Backoff()
@@ -81,7 +81,7 @@ public struct JobDefinition: Hashable, Sendable {
   public init() {}
 
   /// As answers show it.
-  var statedTimeout: Timeout? { timeout == JobDefinition.noTimeout ? nil : timeout }
+  var statedTimeout: TimeSpan? { timeout == JobDefinition.noTimeout ? nil : timeout }
 
   func write(to record: inout RecordWriter) {
     record.text(name)

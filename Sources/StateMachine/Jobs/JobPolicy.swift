@@ -5,7 +5,7 @@ public import Units
 /// message once, so that no decision decodes it.
 public struct JobPolicy: Hashable, Sendable {
   /// How much longer than its session's time to live an attempt goes on without a renewal.
-  public var withoutContact = Timeout.zero
+  public var withoutContact = TimeSpan.zero
   /// Whether an attempt that was cut off ends its execution.
   public var failsOnLost = false
   public var retention: Retention?

@@ -60,7 +60,7 @@ struct Gate {
 
 /// A `RateLimit` as the time between two starts.
 struct Rate: Hashable, Sendable {
-  var interval = Timeout.zero
+  var interval = TimeSpan.zero
   var burst: Int64 = 0
 }
 

@@ -4,7 +4,7 @@ import Units
 /// A gate that a handler has closed for a while.
 struct ActiveHold: Sendable, Hashable {
   static let maxCount = 10_000
-  static let maxSpan = Timeout.hours(24)
+  static let maxSpan = TimeSpan.hours(24)
 
   var gate: GateID
   var name: String

@@ -166,9 +166,9 @@ struct ManifestObject {
   }
 
   /// A whole number of milliseconds, or a text with its unit: `60s`.
-  func span(_ name: String, min: Timeout) throws(Refusal) -> Timeout? {
+  func span(_ name: String, min: TimeSpan) throws(Refusal) -> TimeSpan? {
     guard case .span(let most) = part.value(of: name), let value = value(name) else { return nil }
-    let span = value.integer.map { .milliseconds($0) } ?? value.text.flatMap { Timeout(text: $0) }
+    let span = value.integer.map { .milliseconds($0) } ?? value.text.flatMap { TimeSpan(text: $0) }
     guard let span, span >= min else { throw .wrongType(field(name), expected: .span) }
     guard span <= most else { throw .spanOutOfRange(field(name), value: span, most: most) }
     return span

@@ -144,14 +144,14 @@ extension ManifestValue<[SecretReference]> {
   }
 }
 
-extension ManifestValue<Timeout?> {
-  static func span(max: Timeout) -> Self { span(min: .milliseconds(1), max: max) }
+extension ManifestValue<TimeSpan?> {
+  static func span(max: TimeSpan) -> Self { span(min: .milliseconds(1), max: max) }
 
-  static func spanOrZero(max: Timeout) -> Self { span(min: .zero, max: max) }
+  static func spanOrZero(max: TimeSpan) -> Self { span(min: .zero, max: max) }
 
-  private static func span(min: Timeout, max: Timeout) -> Self {
+  private static func span(min: TimeSpan, max: TimeSpan) -> Self {
     .optional(
-      ManifestValue<Timeout>(kind: .span(most: max)) { object, key throws(Refusal) in
+      ManifestValue<TimeSpan>(kind: .span(most: max)) { object, key throws(Refusal) in
         try object.span(key, min: min)
       })
   }

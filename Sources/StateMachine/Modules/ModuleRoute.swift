@@ -12,7 +12,7 @@ struct ModuleRoute: Sendable, Hashable {
   /// The values that tell a repeat; empty for the whole payload.
   var dedupPointers: [String] = []
   /// Zero if every call publishes.
-  var dedupWindow = Timeout.zero
+  var dedupWindow = TimeSpan.zero
   /// The name of the secret that signs its calls; empty if they need `role` instead.
   var secret = ""
   var signatureHeader = ""

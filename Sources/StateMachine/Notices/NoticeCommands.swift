@@ -108,11 +108,11 @@ public struct SettleNoticesCommand: Hashable, Sendable {
   /// Nil if the receiver took the message.
   public var error: String?
   /// What the receiver asked for.
-  public var retryAfter = Timeout.zero
+  public var retryAfter = TimeSpan.zero
   /// Whether the receiver refused this message in particular, and might take another.
   public var isRejected = false
 
-  var retryDelay: Timeout { max(.zero, min(retryAfter, .hours(1))) }
+  var retryDelay: TimeSpan { max(.zero, min(retryAfter, .hours(1))) }
 
   public init(_ message: OutgoingNotices) {
     recipient = message.seal.recipient

@@ -11,7 +11,7 @@ extension NoticeSettings {
     "mail_domain", "heartbeat_url", "heartbeat_url_secret", "heartbeat_interval",
   ]
 
-  var window: Timeout { digestWindow ?? .minutes(1) }
+  var window: TimeSpan { digestWindow ?? .minutes(1) }
 
   public var hasHeartbeat: Bool { !heartbeatUrl.isEmpty || !heartbeatUrlSecret.isEmpty }
 

@@ -4,7 +4,7 @@ import Units
 /// Checks `Job.notify`, and the parts that channels have in common with it.
 enum NotifyCheck {
   static let maxRecipients = 16
-  static let maxLimit = Timeout.hours(24 * 400)
+  static let maxLimit = TimeSpan.hours(24 * 400)
 
   static func check(_ policy: NotifyPolicy?, _ field: String) throws(Refusal) {
     guard let policy else { return }
@@ -53,7 +53,7 @@ enum NotifyCheck {
     }
   }
 
-  static func check(span: Timeout?, _ field: String, max: Timeout) throws(Refusal) {
+  static func check(span: TimeSpan?, _ field: String, max: TimeSpan) throws(Refusal) {
     guard let span, span < .seconds(1) || span > max else { return }
     throw .outOfRange(field, value: span.milliseconds, least: 1_000, most: max.milliseconds)
   }
@@ -88,5 +88,5 @@ enum NotifyCheck {
 }
 
 extension NotifyPolicy {
-  var startLimit: Timeout { startWithin ?? .minutes(15) }
+  var startLimit: TimeSpan { startWithin ?? .minutes(15) }
 }

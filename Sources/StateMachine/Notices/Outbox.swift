@@ -19,7 +19,7 @@ struct Outbox: Sendable {
   }
 
   /// A storm has ended when no notice has come for this long.
-  static let quietTime = Timeout.seconds(3)
+  static let quietTime = TimeSpan.seconds(3)
   /// The messages that may follow each other within one window.
   static let burst: Int64 = 3
 
@@ -58,7 +58,7 @@ struct Outbox: Sendable {
   /// When the leader has to seal or to send; nil if there is nothing to send.
   ///
   /// - Parameter isSeparate: whether the recipient gets no digests.
-  func due(window: Timeout, isSeparate: Bool) -> Instant? {
+  func due(window: TimeSpan, isSeparate: Bool) -> Instant? {
     guard sending.isEmpty else { return nextTry }
     guard !waiting.isEmpty else { return nil }
     if isSeparate || waiting.keys.contains(where: \.isOutput) { return firstArrival }
@@ -66,7 +66,7 @@ struct Outbox: Sendable {
   }
 
   /// When the waiting alerts have been gathered for long enough, and the pace allows another digest.
-  func digestTime(window: Timeout) -> Instant {
+  func digestTime(window: TimeSpan) -> Instant {
     let gathered = min(lastArrival + Outbox.quietTime, firstArrival + window)
     return max(gathered, rested - .microseconds(window.microseconds * (Outbox.burst - 1)))
   }

@@ -83,7 +83,7 @@ struct OutboxTable: Sendable {
   ///
   /// - Parameter isSeparate: whether the recipient gets no digests.
   mutating func seal(
-    _ command: SealNoticesCommand, id: String, at time: Instant, window: Timeout, isSeparate: Bool,
+    _ command: SealNoticesCommand, id: String, at time: Instant, window: TimeSpan, isSeparate: Bool,
     _ output: inout ApplyOutput
   ) {
     var outbox = self[command.recipient]
@@ -109,7 +109,7 @@ struct OutboxTable: Sendable {
 
   /// - Parameter delay: until the next try, if this one failed.
   mutating func settle(
-    _ command: SettleNoticesCommand, at time: Instant, delay: Timeout, _ output: inout ApplyOutput
+    _ command: SettleNoticesCommand, at time: Instant, delay: TimeSpan, _ output: inout ApplyOutput
   ) {
     let recipient = command.recipient
     guard let outbox = byRecipient[recipient], outbox.messageID == command.messageID else { return }

@@ -9,7 +9,7 @@ extension StateMachine {
   private static let maxPausedSchedules = 1_000
   /// A freeze or a queue's pause that ended earlier than this before a success was due is no excuse.
   /// Else a short daily freeze would hide a weekly job's failure for ever.
-  private static let maxExcuseAge = Timeout.hours(1)
+  private static let maxExcuseAge = TimeSpan.hours(1)
 
   var soonestNoticeCheck: Instant? {
     guard let overrun = noticeState.watches.overruns.soonest else {
@@ -101,7 +101,7 @@ extension StateMachine {
 
   /// Returns when to check again. What gets ready later cannot be late before `limit` has passed.
   private mutating func checkStart(
-    of job: Int32, within limit: Timeout, _ output: inout ApplyOutput
+    of job: Int32, within limit: TimeSpan, _ output: inout ApplyOutput
   ) -> Instant {
     guard jobs[job: job].live > 0 else { return .distantFuture }
     guard let (slot, since) = longestWait(of: job) else { return time + limit }
@@ -114,7 +114,7 @@ extension StateMachine {
 
   /// Returns when to check again.
   private mutating func checkSuccess(
-    of job: Int32, within limit: Timeout, _ output: inout ApplyOutput
+    of job: Int32, within limit: TimeSpan, _ output: inout ApplyOutput
   ) -> Instant {
     guard let since = successExpectedSince(of: job, within: limit, at: time) else {
       return time + limit
@@ -129,7 +129,7 @@ extension StateMachine {
 
   /// From when the time without a success counts; nil if it has run out while somebody has stopped the
   /// job.
-  func successExpectedSince(of job: Int32, within limit: Timeout, at now: Instant) -> Instant? {
+  func successExpectedSince(of job: Int32, within limit: TimeSpan, at now: Instant) -> Instant? {
     let (watch, queue) = (
       noticeState.watches[jobs[job: job].id], jobs[version: jobs[job: job].current].queue
     )

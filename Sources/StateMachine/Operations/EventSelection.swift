@@ -19,7 +19,7 @@ struct EventSelection: Hashable, Sendable {
   var start = Instant.epoch
   var end = Instant.epoch
   /// The time from one replayed event to the next.
-  var spacing = Timeout.zero
+  var spacing = TimeSpan.zero
   /// Dead letters as the request names them, and their offsets in ascending order.
   var named: [String] = []
   var offsets: [UInt64] = []
@@ -120,7 +120,7 @@ extension OperationSpec {
   }
 
   /// The time between two items at a rate; zero without one.
-  public static func spacing(of rate: RateLimit?) throws(Failure) -> Timeout {
+  public static func spacing(of rate: RateLimit?) throws(Failure) -> TimeSpan {
     guard let rate else { return .zero }
     guard rate.burst == 0, rate.keyPointer.isEmpty else {
       throw .field(

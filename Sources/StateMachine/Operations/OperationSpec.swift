@@ -42,7 +42,7 @@ public struct OperationSpec: Hashable, Sendable {
   /// Why, in the caller's words.
   public var reason = ""
   /// Of a cancel: between SIGTERM and SIGKILL.
-  public var grace: Timeout?
+  public var grace: TimeSpan?
   public var priority: UInt8 = 0
   public var failedOnly = false
   public var keepsDefinition = false
@@ -57,7 +57,7 @@ public struct OperationSpec: Hashable, Sendable {
     public var end = Instant.epoch
     public var overlap = OverlapPolicy.bufferAll
     /// The time from one due time's execution to the next.
-    public var spacing = Timeout.zero
+    public var spacing = TimeSpan.zero
     /// Whether it runs the due times that calendars and windows exclude, instead of the others.
     public var runsExcluded = false
 
@@ -75,7 +75,7 @@ public struct OperationSpec: Hashable, Sendable {
   public var grows: Bool { kind == .requeue || kind == .backfill || kind == .replay }
 
   /// The time from one item to the next.
-  var spacing: Timeout { events?.spacing ?? backfill.spacing }
+  var spacing: TimeSpan { events?.spacing ?? backfill.spacing }
 
   /// Refuses a filter that cannot be read.
   public func checkFilter() throws(Failure) { _ = try selection(.all) }

@@ -54,7 +54,7 @@ extension StateMachine {
   }
 
   /// What a rate allows in 20 ms, since steps cannot follow each other much faster.
-  static func maxPerStep(spacedBy spacing: Timeout) -> Int {
+  static func maxPerStep(spacedBy spacing: TimeSpan) -> Int {
     spacing > .zero ? max(1, Int(20_000 / spacing.microseconds)) : .max
   }
 

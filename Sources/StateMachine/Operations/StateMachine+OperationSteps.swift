@@ -5,7 +5,7 @@ import Units
 /// since the leader found it.
 extension StateMachine {
   /// How long an operation waits for room in a full queue before it tries again.
-  private static let pauseForRoom = Timeout.seconds(1)
+  private static let pauseForRoom = TimeSpan.seconds(1)
 
   mutating func stepOperation(
     _ step: OperationStepCommand, _ output: inout ApplyOutput

@@ -16,7 +16,7 @@ extension SessionState {
 /// to show once it has none.
 extension StateMachine {
   /// A host without a chosen name stays listed for as long as it was there, within these bounds.
-  private static let timeListedWhileAway = Timeout.hours(1)...Timeout.hours(7 * 24)
+  private static let timeListedWhileAway = TimeSpan.hours(1)...TimeSpan.hours(7 * 24)
 
   /// The indexes of the host's sessions, oldest first.
   func sessions(onHost name: String) -> [Int] {

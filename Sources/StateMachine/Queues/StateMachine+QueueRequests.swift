@@ -3,7 +3,7 @@ import Units
 
 extension StateMachine {
   static let mostQueues = 10_000
-  private static let maxQueuePause = Timeout.hours(24 * 366)
+  private static let maxQueuePause = TimeSpan.hours(24 * 366)
 
   /// The queue of this name, which is created if it does not exist.
   mutating func queue(named name: String, _ output: inout ApplyOutput) -> Int32 {

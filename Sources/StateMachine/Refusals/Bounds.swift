@@ -45,8 +45,8 @@ enum Bounds {
   }
 
   /// Refuses a negative span and one above the limit.
-  static func check(span: Timeout?, _ field: @autoclosure () -> String, _ most: Timeout)
-    throws(Refusal) -> Timeout?
+  static func check(span: TimeSpan?, _ field: @autoclosure () -> String, _ most: TimeSpan)
+    throws(Refusal) -> TimeSpan?
   {
     guard let span else { return nil }
     guard span >= .zero, span <= most else {

@@ -159,7 +159,7 @@ extension Refusal {
   }
 
   /// How long to wait before the call may succeed; nil if it never will.
-  var retryAfter: Timeout? {
+  var retryAfter: TimeSpan? {
     switch self {
     case .entryFull: .milliseconds(10)
     case .secret(let refusal) where refusal.rule == .keyChanged: .milliseconds(50)

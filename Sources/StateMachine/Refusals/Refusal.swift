@@ -15,7 +15,7 @@ public enum Refusal: Error, Hashable, Sendable {
   case tooMany(String, count: Int, most: Int)
   case outOfRange(String, value: Int64, least: Int64, most: Int64)
   /// The range of a span starts at zero.
-  case spanOutOfRange(String, value: Timeout, most: Timeout)
+  case spanOutOfRange(String, value: TimeSpan, most: TimeSpan)
   case timeOutOfRange(String, after: Instant, latest: Instant)
   /// A value of an enumeration that is unknown, or not allowed here.
   case unknownValue(String, value: Int32)

@@ -59,7 +59,7 @@ package struct Volume: Hashable, Sendable {
 /// What one job keeps of one group of outcomes: its own `Retention` over the cluster's settings.
 /// The cluster's count and bytes are not part of it, because they bound the sum of all jobs.
 struct RetentionRule: Hashable, Sendable {
-  var age: Timeout
+  var age: TimeSpan
   var bound = Volume()
   var keepLast: UInt64 = 0
   /// How many stay above `bound`. That is the job's own, so only a chosen `keep_last` overrides it.
@@ -67,7 +67,7 @@ struct RetentionRule: Hashable, Sendable {
 
   static let defaultKeepLast: UInt64 = 3
   /// Whoever sets a shorter age wants the data gone, so the default of `keep_last` does not apply.
-  static let minAgeForDefault = Timeout.hours(1)
+  static let minAgeForDefault = TimeSpan.hours(1)
 
   /// The rule for what a deleted job has left. It has no last runs to keep.
   init(_ group: OutcomeGroup, _ settings: MachineSettings) { age = settings.age(of: group) }
@@ -96,7 +96,7 @@ extension MachineSettings {
   /// Nil unless somebody has set it.
   var keepLast: UInt32? { keepLastPlusOne == 0 ? nil : UInt32(clamping: keepLastPlusOne - 1) }
 
-  func age(of group: OutcomeGroup) -> Timeout {
+  func age(of group: OutcomeGroup) -> TimeSpan {
     let span =
       switch group {
       case .completed: keepCompleted

@@ -3,7 +3,7 @@ import Units
 
 /// Checks the `Retention` of a job.
 enum RetentionValidation {
-  static let maxAge = Timeout.hours(3_660 * 24)
+  static let maxAge = TimeSpan.hours(3_660 * 24)
   static let maxKeepLast: UInt32 = 1_000
 
   /// - Parameter path: of the message, such as `job.retention`.

@@ -49,7 +49,7 @@ enum ScheduleReading {
         "\(path).catch_up_limit", value: Int64(message.catchUpLimit), least: 0, most: 200)
     }
     schedule.catchUpLimit = message.catchUpLimit == 0 ? 100 : message.catchUpLimit
-    let year = Timeout.hours(24 * 366)
+    let year = TimeSpan.hours(24 * 366)
     schedule.catchUpWindow =
       try Bounds.check(span: message.catchUpWindow, "\(path).catch_up_window", year)
       ?? .milliseconds(Int64(settings.catchUpWindow))

@@ -75,7 +75,7 @@ public struct JobOutlook: Hashable, Sendable {
   /// Until when freezes leave out its due times, and until when they keep its runs waiting.
   public var frozenUntil: Instant
   public var runsFrozenUntil: Instant
-  public var usualDuration: Timeout?
+  public var usualDuration: TimeSpan?
 }
 
 extension StateMachine {

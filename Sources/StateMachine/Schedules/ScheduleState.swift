@@ -35,7 +35,7 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var anchor = Instant.epoch
   /// The range over which schedules are spread. The id decides how much later within it a schedule
   /// is due.
-  public internal(set) var spread = Timeout.zero
+  public internal(set) var spread = TimeSpan.zero
   /// The one due time of a schedule without an expression.
   public internal(set) var once = Instant.epoch
   public internal(set) var zone = "UTC"
@@ -50,9 +50,9 @@ public struct ScheduleState: Sendable, Hashable {
   /// The most missed due times that `CatchUpPolicy.all` still runs.
   public internal(set) var catchUpLimit: UInt32 = 100
   /// The age up to which missed due times still run.
-  public internal(set) var catchUpWindow = Timeout.hours(24)
+  public internal(set) var catchUpWindow = TimeSpan.hours(24)
   /// A due time that is decided within this time is late, not missed.
-  public internal(set) var lateness = Timeout.seconds(60)
+  public internal(set) var lateness = TimeSpan.seconds(60)
   /// The limit of BUFFER_ALL.
   public internal(set) var bufferLimit: UInt32 = 1_000
   public internal(set) var contentType = ""
@@ -61,7 +61,7 @@ public struct ScheduleState: Sendable, Hashable {
   /// JSON.
   public internal(set) var payload: Bytes = []
   /// The most that a fire may be delayed; the delay is drawn from the entry's seed.
-  public internal(set) var jitter = Timeout.zero
+  public internal(set) var jitter = TimeSpan.zero
   /// The encoded `carillon.v1.Schedule` with the fields that have no property here.
   public internal(set) var resource: Bytes = []
   var storedOptions: Boxed<Options>?

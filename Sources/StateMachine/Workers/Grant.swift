@@ -23,7 +23,7 @@ public struct Grant: Hashable, Sendable {
   /// The most attempts that the execution has.
   public var attempts: Int
   public var granted: Instant
-  public var timeout: Timeout
+  public var timeout: TimeSpan
   public var deadline: Instant
   /// When it was first due.
   public var due: Instant
@@ -34,10 +34,10 @@ public struct Grant: Hashable, Sendable {
   public var trace: String
   public var limits: AttemptLimits
   /// Between SIGTERM and SIGKILL.
-  public var killGrace: Timeout
+  public var killGrace: TimeSpan
   /// Bytes of the attempt's log; zero means the worker's own default.
   public var logLimit: UInt64 = 0
-  public var withoutContact = Timeout.zero
+  public var withoutContact = TimeSpan.zero
   /// Configuration of the job, JSON.
   public var config: Bytes
   /// The encoded `carillon.v1.Job`, if it says anything about the process.
@@ -50,9 +50,9 @@ public struct Grant: Hashable, Sendable {
   public init(
     execution: RecordID, token: RecordID, session: RecordID, job: RecordID,
     jobName: String, jobVersion: UInt64, module: String, handler: String, bundle: ContentHash,
-    attempt: Int, attempts: Int, granted: Instant, timeout: Timeout, due: Instant,
+    attempt: Int, attempts: Int, granted: Instant, timeout: TimeSpan, due: Instant,
     schedule: String, created: Instant, requeuedFrom: RecordID, trace: String,
-    limits: AttemptLimits, killGrace: Timeout, config: Bytes
+    limits: AttemptLimits, killGrace: TimeSpan, config: Bytes
   ) {
     self.execution = execution
     self.token = token

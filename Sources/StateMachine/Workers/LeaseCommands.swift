@@ -122,9 +122,9 @@ public struct SessionLostCommand: Hashable, Sendable {
   public var term: Term
   /// How much longer than necessary the silence has lasted. Leases that outlast this stay, and so does
   /// their session. It has to be zero before `MachineVersion.functions`.
-  public var overdue: Timeout
+  public var overdue: TimeSpan
 
-  public init(session: RecordID, term: Term, overdue: Timeout = .zero) {
+  public init(session: RecordID, term: Term, overdue: TimeSpan = .zero) {
     self.session = session
     self.term = term
     self.overdue = overdue

@@ -57,7 +57,7 @@ extension StateMachine {
   /// - Parameter overdue: attempts that may go on for longer without contact stay, with the session.
   ///   Apply decides that, because the leader may not have known of the last grants.
   private mutating func endSession(
-    at place: Int, _ outcome: AttemptOutcome, overdue: Timeout? = nil, _ event: String,
+    at place: Int, _ outcome: AttemptOutcome, overdue: TimeSpan? = nil, _ event: String,
     details: AttemptDetails = AttemptDetails(), _ output: inout ApplyOutput
   ) {
     let session = sessions[place]

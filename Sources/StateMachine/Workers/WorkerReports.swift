@@ -33,7 +33,7 @@ struct FailureReport: Sendable {
   var outcome = AttemptOutcome.failed
   var error = ""
   var exitCode: Int32 = 0
-  var retryAfter: Timeout?
+  var retryAfter: TimeSpan?
   /// Not to be retried.
   var isFinal = false
   var result: Boxed<FailureResult>?

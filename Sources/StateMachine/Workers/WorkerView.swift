@@ -13,9 +13,9 @@ public struct LeaseState: Hashable, Sendable {
   /// Why the worker was asked to end it.
   public var cancelling: CancelReason?
   /// How much longer than its session it lasts without a renewal.
-  public var withoutContact = Timeout.zero
+  public var withoutContact = TimeSpan.zero
   /// Between SIGTERM and SIGKILL, if the worker was asked to end it.
-  public var grace = Timeout.zero
+  public var grace = TimeSpan.zero
 
   public var name: LeaseID { LeaseID(execution: execution, token: token) }
 }

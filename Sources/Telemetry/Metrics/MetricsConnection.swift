@@ -142,7 +142,7 @@ final class MetricsConnection: ChannelInboundHandler {
     }
   }
 
-  private func after(_ span: Timeout, _ body: @escaping () -> Void) {
+  private func after(_ span: TimeSpan, _ body: @escaping () -> Void) {
     let loop = channel.eventLoop.assumeIsolated()
     timers.append(loop.scheduleTask(in: .microseconds(span.microseconds), body))
   }

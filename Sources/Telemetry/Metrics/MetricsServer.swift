@@ -30,11 +30,11 @@ public final class MetricsServer: Sendable {
     public var connections = 64
     public var headerBytes = 8 << 10
     /// For a connection's one request and its answer.
-    public var connectionTime = Timeout.seconds(10)
+    public var connectionTime = TimeSpan.seconds(10)
     /// How long a request waits for the source before it gets 503.
-    public var sourceTime = Timeout.seconds(3)
+    public var sourceTime = TimeSpan.seconds(3)
     /// The least time between two readings of the source, and between two probes.
-    public var pause = Timeout.milliseconds(100)
+    public var pause = TimeSpan.milliseconds(100)
 
     public init() {}
   }

@@ -31,7 +31,7 @@ public struct MetricsText: Sendable {
   }
 
   /// In seconds.
-  public mutating func add(_ family: MetricFamily, _ labels: [String] = [], span: Timeout) {
+  public mutating func add(_ family: MetricFamily, _ labels: [String] = [], span: TimeSpan) {
     add(family, labels, Double(span.microseconds) / 1e6)
   }
 

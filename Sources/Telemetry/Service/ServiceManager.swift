@@ -8,12 +8,12 @@ public import Units
 public final class ServiceManager: Sendable {
   private let socket: DatagramSocket
   /// After this much silence the manager kills the process; nil without a watchdog.
-  let watchdog: Timeout?
+  let watchdog: TimeSpan?
   private let shown = Mutex((status: "", isStopping: false))
 
   /// A start is given more time in steps, and not for ever: it may hang on a dead disk.
-  private static let startStep = Timeout.seconds(5)
-  private static let longestStart = Timeout.minutes(30)
+  private static let startStep = TimeSpan.seconds(5)
+  private static let longestStart = TimeSpan.minutes(30)
 
   /// Nil if NOTIFY_SOCKET names no local socket.
   ///
@@ -54,7 +54,7 @@ public final class ServiceManager: Sendable {
   }
 
   /// - Parameter span: the longest that the stop takes.
-  public func stopping(within span: Timeout) {
+  public func stopping(within span: TimeSpan) {
     shown.withLock { $0.isStopping = true }
     socket.send(
       Bytes("STOPPING=1\nEXTEND_TIMEOUT_USEC=\(span.microseconds)\n".utf8)

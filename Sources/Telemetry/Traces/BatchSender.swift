@@ -76,16 +76,16 @@ final class BatchSender {
 
   /// Random in its upper half, so that the nodes of a cluster do not return together. The collector
   /// may ask for more, up to ten times the longest backoff.
-  static func backoff(after failures: Int, asked: Timeout?, _ options: SpanExporter.Options)
-    -> Timeout
+  static func backoff(after failures: Int, asked: TimeSpan?, _ options: SpanExporter.Options)
+    -> TimeSpan
   {
     let doubled = options.firstBackoff * (Int64(1) << min(failures - 1, 20))
     let most = min(doubled, options.longestBackoff).microseconds
-    let own = Timeout.microseconds(.random(in: most / 2...most))
+    let own = TimeSpan.microseconds(.random(in: most / 2...most))
     return max(own, min(asked ?? .zero, options.longestBackoff * 10))
   }
 
-  private func pause(_ span: Timeout) {
+  private func pause(_ span: TimeSpan) {
     timer = loop.assumeIsolated().scheduleTask(in: .microseconds(span.microseconds)) { [self] in
       sendNext()
     }
@@ -93,7 +93,7 @@ final class BatchSender {
 
   // MARK: The end
 
-  func stop(within span: Timeout, then: @escaping () -> Void) {
+  func stop(within span: TimeSpan, then: @escaping () -> Void) {
     onStopped = then
     stopTimer = loop.assumeIsolated().scheduleTask(in: .microseconds(span.microseconds)) { [self] in
       finish()

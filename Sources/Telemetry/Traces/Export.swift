@@ -9,7 +9,7 @@ import Units
 enum ExportResult: Hashable, Sendable {
   /// The collector has taken all spans but `rejected`, which must not be sent again.
   case accepted(rejected: Int)
-  case retryable(String, after: Timeout?)
+  case retryable(String, after: TimeSpan?)
   case refused(String)
 
   init(_ head: HTTPResponseHead, _ body: Bytes) {
@@ -40,7 +40,7 @@ final class Export: ChannelInboundHandler {
 
   /// Sends `body`. `completion` is called once, within `timeout`.
   init(
-    _ body: Bytes, to collector: Collector, on loop: any EventLoop, timeout: Timeout,
+    _ body: Bytes, to collector: Collector, on loop: any EventLoop, timeout: TimeSpan,
     completion: @escaping (ExportResult) -> Void
   ) {
     self.completion = completion

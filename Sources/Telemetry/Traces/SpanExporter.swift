@@ -6,18 +6,18 @@ public import Units
 public struct SpanExporter: Sendable {
   public struct Options: Sendable {
     /// How often spans that wait are looked for.
-    public var interval = Timeout.milliseconds(500)
+    public var interval = TimeSpan.milliseconds(500)
     /// The most spans in a request.
     public var batch = 1_024
     /// Of one request, from connecting to the end of the answer.
-    public var timeout = Timeout.seconds(10)
+    public var timeout = TimeSpan.seconds(10)
     /// The pause before a retry doubles from the first to the longest.
-    public var firstBackoff = Timeout.milliseconds(500)
-    public var longestBackoff = Timeout.seconds(30)
+    public var firstBackoff = TimeSpan.milliseconds(500)
+    public var longestBackoff = TimeSpan.seconds(30)
     /// A batch is given up after this many requests.
     public var attempts = 8
     /// The least time between two warnings.
-    public var warningInterval = Timeout.minutes(1)
+    public var warningInterval = TimeSpan.minutes(1)
 
     public init() {}
   }
@@ -40,7 +40,7 @@ public struct SpanExporter: Sendable {
   }
 
   /// Sends what waits, without retries, and returns after `span` at the latest. Call it once.
-  public func stop(within span: Timeout) async {
+  public func stop(within span: TimeSpan) async {
     let stopped = loop.makePromise(of: Void.self)
     sender.map { $0.value.stop(within: span) { stopped.succeed() } }.cascadeFailure(to: stopped)
     _ = try? await stopped.futureResult.get()

@@ -20,7 +20,7 @@ final class AttemptRequests {
     let deadline: Monotonic
     let completion: Completion<Bytes>
     var call: UnaryCall?
-    var pause = Timeout.milliseconds(50)
+    var pause = TimeSpan.milliseconds(50)
   }
 
   private let channel: ClusterChannel

@@ -6,10 +6,10 @@ struct BundleLedger {
   struct Limits: Sendable {
     var maxCount = 128
     var maxSize = ByteCount.gibibytes(1)
-    var maxIdleTime = Timeout.hours(48)
+    var maxIdleTime = TimeSpan.hours(48)
     /// How long a lease or an answer counts as proof that the cluster still has a bundle.
-    var checkInterval = Timeout.minutes(5)
-    var sweepInterval = Timeout.minutes(1)
+    var checkInterval = TimeSpan.minutes(5)
+    var sweepInterval = TimeSpan.minutes(1)
   }
 
   /// A bundle as it is on the disk.

@@ -28,7 +28,7 @@ final class Compilations {
     var output: Bytes = []
   }
 
-  private static let timeout = Timeout.minutes(2)
+  private static let timeout = TimeSpan.minutes(2)
 
   private let supervisor: SupervisorLink
   private let store: BundleStore

@@ -26,12 +26,12 @@ final class CrashRecovery {
   private var lock: LockedFile?
   /// The tokens of the attempts whose handlers are recorded.
   private var handlers: Set<UInt64> = []
-  private var ttl = Timeout.seconds(10)
+  private var ttl = TimeSpan.seconds(10)
   private var isClosed = false
 
-  private static let firstPause = Timeout.milliseconds(100)
+  private static let firstPause = TimeSpan.milliseconds(100)
   /// The pause stops growing here, and the reason for the delay is logged.
-  private static let maxPause = Timeout.seconds(5)
+  private static let maxPause = TimeSpan.seconds(5)
 
   /// Blocks on the disk.
   init(
@@ -98,7 +98,7 @@ final class CrashRecovery {
 
   // MARK: Earlier sessions
 
-  private func examine(_ name: String, pause: Timeout) {
+  private func examine(_ name: String, pause: TimeSpan) {
     guard !isClosed else { return }
     // Not on the worker's own thread, since reading about a process that is stuck in the kernel can
     // block.
@@ -114,7 +114,7 @@ final class CrashRecovery {
       }
   }
 
-  private func send(_ request: CloseSessionRequest, _ name: String, pause: Timeout) {
+  private func send(_ request: CloseSessionRequest, _ name: String, pause: TimeSpan) {
     var options = CallOptions()
     // The leader may wait for one time-to-live before it believes in a reboot.
     options.timeout = ttl + .seconds(10)
@@ -137,7 +137,7 @@ final class CrashRecovery {
     }
   }
 
-  private func retry(_ name: String, after pause: Timeout, because reason: String) {
+  private func retry(_ name: String, after pause: TimeSpan, because reason: String) {
     let next = min(pause * 2, CrashRecovery.maxPause)
     if pause < next, next == CrashRecovery.maxPause {
       logger.notice("an earlier session cannot be closed yet: \(reason)")

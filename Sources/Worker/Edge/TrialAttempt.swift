@@ -16,7 +16,7 @@ public struct TrialFailure: Error, CustomStringConvertible {
 struct TrialAttempt: Sendable {
   /// Tokens count up from 1, and compilations count down from the maximum.
   static let number: UInt64 = 1 << 63
-  static let timeout = Timeout.minutes(1)
+  static let timeout = TimeSpan.minutes(1)
 
   private var start: HandlerStart
   private var output: Bytes = []

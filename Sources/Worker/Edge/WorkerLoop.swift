@@ -107,7 +107,7 @@ public final class WorkerLoop {
   public func start() throws { try supervisor.start(options) }
 
   /// Takes no new work, and ends after `span` what still runs. Then calls `onFinish`.
-  public func drain(within span: Timeout) { feed(.drain(until: BootClock.now + span)) }
+  public func drain(within span: TimeSpan) { feed(.drain(until: BootClock.now + span)) }
 
   /// Ends everything at once: the supervisor kills what runs, and the cluster loses the session.
   public func close() {

@@ -17,7 +17,7 @@ public struct WorkerOptions: Sendable {
   /// Replaces the kernel's. The worker's start then counts as the time of the boot.
   public var bootID: String?
   /// How long a worker may be silent before the cluster gives its leases to others.
-  public var ttl = Timeout.seconds(10)
+  public var ttl = TimeSpan.seconds(10)
   /// An absolute path that only this worker uses, for bundles and scratch directories.
   public var directory: String
   /// The directory of handlers that belong to no module; nil if there are none.

@@ -64,7 +64,7 @@ package final class InProcessLoop {
   }
 
   /// Takes no new work, and cancels after `span` what still runs.
-  package func drain(within span: Timeout) { feed(.drain(until: BootClock.now + span)) }
+  package func drain(within span: TimeSpan) { feed(.drain(until: BootClock.now + span)) }
 
   // MARK: Inputs
 

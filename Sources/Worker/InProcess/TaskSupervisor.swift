@@ -15,8 +15,8 @@ final class TaskSupervisor {
     let attempt: InProcessAttempt
     let task: Task<Void, Never>
     let start: Monotonic
-    let grace: Timeout
-    let withoutContact: Timeout
+    let grace: TimeSpan
+    let withoutContact: TimeSpan
     /// The timeout, and once it is cancelled the end of its grace period.
     var deadline: Monotonic
     var reason = HandlerEndReason.exited
@@ -102,7 +102,7 @@ final class TaskSupervisor {
     }
   }
 
-  private func cancel(_ token: UInt64, _ reason: HandlerEndReason, grace: Timeout) {
+  private func cancel(_ token: UInt64, _ reason: HandlerEndReason, grace: TimeSpan) {
     guard var one = running[token] else { return }
     if one.reason == .exited {
       (one.reason, one.deadline) = (reason, .distantFuture)

@@ -11,13 +11,13 @@ struct AttemptLog: Sendable {
   /// Longer lines are split into pieces of this many bytes.
   static let longestLine = 16 << 10
   /// A line that is redrawn again and again, like a progress bar, is sent as it is after this time.
-  static let redrawing = Timeout.seconds(1)
+  static let redrawing = TimeSpan.seconds(1)
 
   /// After a gap, this much of a stream is masked but not shown, so that the masker knows whether the
   /// rest begins inside a secret or a private key.
   static let maskingContext = 64 << 10
   /// A log whose newest lines have been held back for this long says so, for those who follow it.
-  static let tailNoticeDelay = Timeout.seconds(2)
+  static let tailNoticeDelay = TimeSpan.seconds(2)
   /// The room that is set aside for the line about a gap.
   private static let maxGapLineBytes: UInt64 = 112
 

@@ -4,8 +4,8 @@ import Units
 /// What an attempt used, and under which protection it ran.
 struct AttemptUsage: Hashable, Sendable {
   /// The times are nil if the handler never started, or if its supervisor was killed.
-  var wall: Timeout?
-  var cpu: Timeout?
+  var wall: TimeSpan?
+  var cpu: TimeSpan?
   var peakMemory = ByteCount.zero
   /// What should have held for this attempt and did not, as text for people.
   var unenforced: [String] = []

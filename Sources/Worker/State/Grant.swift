@@ -10,12 +10,12 @@ struct Grant: Hashable, Sendable {
   var attempt: UInt32 = 1
   /// Hash of the module's bundle; empty if the handler is the worker's own.
   var bundle = ""
-  var timeout = Timeout.seconds(300)
-  var killGrace = Timeout.seconds(10)
+  var timeout = TimeSpan.seconds(300)
+  var killGrace = TimeSpan.seconds(10)
   /// An attempt without output, progress or event for this long is ended; zero: never.
-  var progressTimeout = Timeout.zero
+  var progressTimeout = TimeSpan.zero
   /// How much longer than the session's time to live it goes on without a renewal.
-  var withoutContact = Timeout.zero
+  var withoutContact = TimeSpan.zero
   var logLimit = ByteCount.mebibytes(16)
   /// Whether output above the limit ends the attempt.
   var failsAtLogLimit = false
@@ -46,16 +46,16 @@ enum Outcome: Hashable, Sendable {
 
 /// What a handler asks for on descriptor 4; the last request counts.
 enum RetryRequest: Hashable, Sendable {
-  case retryAfter(Timeout)
+  case retryAfter(TimeSpan)
   case final
-  case snooze(Timeout)
+  case snooze(TimeSpan)
   case hold(Hold)
 
   struct Hold: Hashable, Sendable {
     enum Scope: String, Hashable, Sendable, CaseIterable { case key, queue, pool, job }
     var scope: Scope
     var name: String
-    var span: Timeout
+    var span: TimeSpan
     /// Whether it counts whatever the exit code. Else it counts only if the attempt fails.
     var snoozes = false
   }

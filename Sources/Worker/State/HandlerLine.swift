@@ -163,16 +163,16 @@ enum HandlerLine: Hashable, Sendable {
   }
 
   /// Seconds, to the microsecond, or a text with a unit.
-  private static func readSpan(_ value: JSON, _ name: String) throws(Problem) -> Timeout {
+  private static func readSpan(_ value: JSON, _ name: String) throws(Problem) -> TimeSpan {
     let most = Double(ReportRules.longestDelay.microseconds / 1_000_000)
-    if let span = value.text.flatMap({ Timeout(text: $0) }), span <= ReportRules.longestDelay {
+    if let span = value.text.flatMap({ TimeSpan(text: $0) }), span <= ReportRules.longestDelay {
       return span
     }
     guard let seconds = decimal(value), (0...most).contains(seconds) else {
       throw Problem(
         "\(name) is a number of seconds from 0 to \(Int(most)), or a text such as '10m'")
     }
-    return Timeout(microseconds: Int64((seconds * 1_000_000).rounded()))
+    return TimeSpan(microseconds: Int64((seconds * 1_000_000).rounded()))
   }
 
   private static func decimal(_ value: JSON) -> Double? {

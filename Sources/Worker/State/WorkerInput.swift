@@ -7,7 +7,7 @@ enum WorkerInput: Hashable, Sendable {
   // From the server.
   case welcome(Welcome)
   case lease(Grant)
-  case cancel(token: UInt64, reason: String, grace: Timeout?, isVoid: Bool)
+  case cancel(token: UInt64, reason: String, grace: TimeSpan?, isVoid: Bool)
   case results([ChangeResult])
   /// A quorum has confirmed the beat with that number.
   case confirmed(beat: UInt64)
@@ -39,7 +39,7 @@ enum WorkerInput: Hashable, Sendable {
 
   struct Welcome: Hashable, Sendable {
     var session: String
-    var ttl: Timeout
+    var ttl: TimeSpan
     /// Tokens of the leases in `Hello` that this worker still holds.
     var stillHeld: Set<UInt64> = []
     var lastAnswered: UInt64 = 0
@@ -61,6 +61,6 @@ enum WorkerInput: Hashable, Sendable {
     var message: String
     /// The field that is wrong, in the names of the proto: `complete.events[3].payload`.
     var field = ""
-    var retryAfter: Timeout?
+    var retryAfter: TimeSpan?
   }
 }

@@ -79,7 +79,7 @@ extension WorkerState {
   // MARK: Stopping
 
   mutating func cancel(
-    _ token: UInt64, _ reason: String, _ grace: Timeout?, _ isVoid: Bool, _ now: Monotonic,
+    _ token: UInt64, _ reason: String, _ grace: TimeSpan?, _ isVoid: Bool, _ now: Monotonic,
     _ actions: inout [WorkerAction]
   ) {
     guard let place = place(token) else { return }
@@ -104,7 +104,7 @@ extension WorkerState {
 
   /// Sends SIGTERM, and SIGKILL after `grace`. Only the first cause is reported.
   mutating func end(
-    _ place: Int, _ stop: Attempt.Stop, _ grace: Timeout, _ actions: inout [WorkerAction]
+    _ place: Int, _ stop: Attempt.Stop, _ grace: TimeSpan, _ actions: inout [WorkerAction]
   ) {
     if attempts[place].stop == nil { attempts[place].stop = stop }
     actions.append(.command(.terminate(attempt: attempts[place].grant.token, grace: grace)))

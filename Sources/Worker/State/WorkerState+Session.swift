@@ -32,11 +32,11 @@ extension WorkerState {
     if welcome.logBudget > 0 { logBudget = welcome.logBudget }
     beats = []
     knownCredit = 0
-    nextBeatTime = now + Timeout(microseconds: ttl.microseconds / 3)
+    nextBeatTime = now + TimeSpan(microseconds: ttl.microseconds / 3)
     // `Hello` has renewed the session, so the lease counts from when it was sent.
     renew(until: since + ttl, &actions)
     // A late `Welcome` leaves too little of it.
-    if leaseUntil <= nextBeatTime + Timeout(microseconds: ttl.microseconds / 3) {
+    if leaseUntil <= nextBeatTime + TimeSpan(microseconds: ttl.microseconds / 3) {
       nextBeatTime = now
     }
 
@@ -90,12 +90,12 @@ extension WorkerState {
     _ reason: String, _ now: Monotonic, _ actions: inout [WorkerAction]
   ) {
     let wait = backoff
-    backoff = min(settings.longestBackoff, Timeout(microseconds: backoff.microseconds * 8 / 5))
+    backoff = min(settings.longestBackoff, TimeSpan(microseconds: backoff.microseconds * 8 / 5))
     reportEnd(reason, now, &actions)
     waitToReconnect(wait, now)
   }
 
-  mutating func waitToReconnect(_ wait: Timeout, _ now: Monotonic) {
+  mutating func waitToReconnect(_ wait: TimeSpan, _ now: Monotonic) {
     link = .backingOff(until: now + wait)
     for place in changes.indices { changes[place].isSent = false }
     beats = []
@@ -170,7 +170,7 @@ extension WorkerState {
       actions.append(.send(message(.beat(held), sequence: nextBeatNumber)))
       beats.append((number: nextBeatNumber, sent: now))
       nextBeatNumber += 1
-      nextBeatTime = now + Timeout(microseconds: ttl.microseconds / 3)
+      nextBeatTime = now + TimeSpan(microseconds: ttl.microseconds / 3)
     }
     for place in attempts.indices {
       guard case .fetching(let retryTime) = attempts[place].phase, now >= retryTime else {

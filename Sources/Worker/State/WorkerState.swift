@@ -15,14 +15,14 @@ struct WorkerState: Sendable {
     /// The most attempts at once.
     var capacity = 4
     /// How long to wait for a `Welcome` before another address is tried.
-    var welcomeTimeout = Timeout.seconds(2)
-    var firstBackoff = Timeout.milliseconds(20)
-    var longestBackoff = Timeout.seconds(1)
+    var welcomeTimeout = TimeSpan.seconds(2)
+    var firstBackoff = TimeSpan.milliseconds(20)
+    var longestBackoff = TimeSpan.seconds(1)
     /// How long no session may last before that is a warning. An election, or the first start of the
     /// worker's own node, takes less.
-    var longestOutage = Timeout.seconds(5)
+    var longestOutage = TimeSpan.seconds(5)
     /// The longest time that a line waits for others to be sent with it.
-    var logDelay = Timeout.milliseconds(100)
+    var logDelay = TimeSpan.milliseconds(100)
     /// How much of a log is sent together, in bytes on the wire.
     var logPart: UInt64 = 16 << 10
     /// How many bytes of logs may be in flight, unless the server says otherwise. With four times
@@ -32,9 +32,9 @@ struct WorkerState: Sendable {
     /// A longer log pauses after each part for as long as the part took, at most for
     /// `longestLogPause`. That leaves half of the time to other writes.
     var longLog: UInt64 = 256 << 10
-    var longestLogPause = Timeout.milliseconds(10)
+    var longestLogPause = TimeSpan.milliseconds(10)
     /// How long to wait before a change or a bundle that was refused for now is tried again.
-    var retryDelay = Timeout.milliseconds(200)
+    var retryDelay = TimeSpan.milliseconds(200)
     /// While more changes than this are unanswered, the worker asks for no more leases.
     var mostChanges = 1_024
   }
@@ -122,7 +122,7 @@ struct WorkerState: Sendable {
   let settings: Settings
   var link = Link.waiting
   var session = ""
-  var ttl = Timeout.seconds(10)
+  var ttl = TimeSpan.seconds(10)
   var lastGrant: UInt64 = 0
   /// In the order of their grants.
   var attempts: [Attempt] = []
@@ -144,7 +144,7 @@ struct WorkerState: Sendable {
   var beats: [(number: UInt64, sent: Monotonic)] = []
   var nextBeatNumber: UInt64 = 1
   var nextBeatTime = Monotonic.distantFuture
-  var backoff: Timeout
+  var backoff: TimeSpan
   /// Since when no session lasts: when the first stream ended after the server's last answer.
   var failingSince: Monotonic?
   /// The reasons that were warnings since then.
@@ -259,7 +259,7 @@ struct WorkerState: Sendable {
 
   /// How long a beat may be unconfirmed before the stream is given up. This leaves time to try
   /// another node before the lease ends.
-  var beatTimeout: Timeout { Timeout(microseconds: ttl.microseconds / 2) }
+  var beatTimeout: TimeSpan { TimeSpan(microseconds: ttl.microseconds / 2) }
 
   var held: [HeldLease] {
     attempts.filter { $0.stop != .void }.map {

@@ -31,7 +31,7 @@ final class MeasuredClient {
   private var hasEnded = false
 
   /// An execution that has not ended this long after the last due time is an error.
-  private static let completionTimeout = Timeout.seconds(30)
+  private static let completionTimeout = TimeSpan.seconds(30)
 
   /// - Parameter leader: the address that the worker connects to.
   init(

@@ -26,7 +26,7 @@ struct Faults {
   var wipe: Bool
   /// Per 1,000 crashes: how many also lose the end of the log, though it was durable.
   var lostLogEnds: UInt64
-  var duration: Timeout
+  var duration: TimeSpan
   var limits = Limits()
 
   init(_ generator: inout SeededGenerator) {

@@ -297,10 +297,10 @@ final class FakeCluster: Sendable {
       if let value = try await on(find) { return value }
       try await Task.sleep(for: .milliseconds(10))
     }
-    throw Timeout()
+    throw TimedOut()
   }
 
-  struct Timeout: Error {}
+  struct TimedOut: Error {}
 
   func completion(_ token: UInt64) async throws -> Complete {
     try await self.await { $0.completed.first { $0.token == token } }

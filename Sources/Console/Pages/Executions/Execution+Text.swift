@@ -25,7 +25,7 @@ extension Execution {
   }
 
   /// How long it ran, has run, or has waited.
-  func age(at now: Instant) -> Timeout? {
+  func age(at now: Instant) -> TimeSpan? {
     if state.hasEnded { return duration }
     return (state == .running ? startTime : state == .pending ? dueTime : nil).map { now - $0 }
   }

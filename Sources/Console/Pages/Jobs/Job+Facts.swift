@@ -62,7 +62,7 @@ extension Job {
       size(all.scratchBytes, "in its directory"), all.strict ? "only where all are enforced" : nil)
   }
 
-  private static func exact(_ span: Timeout?) -> HTML? {
+  private static func exact(_ span: TimeSpan?) -> HTML? {
     span.flatMap { $0 > .zero ? .text($0.exact) : nil }
   }
 

@@ -111,7 +111,7 @@ extension JSON {
       return .array(items.map { $0.withTypedSpans() })
     case .string(let text) where JSON.spanKeys.contains(key):
       let parts: [String] = text.dropLast().split(separator: ".").map(String.init) + ["0", "0"]
-      let span = Timeout(text: "\(parts[0])s\((parts[1] + "00000").prefix(6))us")
+      let span = TimeSpan(text: "\(parts[0])s\((parts[1] + "00000").prefix(6))us")
       return .string(span?.exact ?? text)
     default: return self
     }

@@ -162,7 +162,7 @@ extension Schedule {
       let units: [Interval.Unit: Int64] = [
         .second: 1, .minute: 60, .hour: 3_600, .day: 86_400, .week: 604_800,
       ]
-      guard let span = Timeout(text: text.replacing("@every ", with: "")) else {
+      guard let span = TimeSpan(text: text.replacing("@every ", with: "")) else {
         return text.split(separator: " ").count < 5
       }
       return units[own.unit].map { $0 * Int64(own.every) } == span.milliseconds / 1_000

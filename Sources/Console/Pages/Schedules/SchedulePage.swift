@@ -184,7 +184,7 @@ enum SchedulePage {
   }
 
   private static func definition(_ schedule: Schedule) -> HTML {
-    func exact(_ span: Timeout?) -> HTML? { span.map { .text($0.exact) } }
+    func exact(_ span: TimeSpan?) -> HTML? { span.map { .text($0.exact) } }
     return .facts([
       ("Expression", .code(schedule.expression)), ("Once at", .time(schedule.onceTime)),
       ("Time zone", .text(schedule.zone)), ("Counted from", .time(schedule.anchorTime)),

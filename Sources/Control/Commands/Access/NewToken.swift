@@ -14,7 +14,7 @@ struct NewToken {
     token = AccessToken(using: &generator)
   }
 
-  static func lifetime(days: Int?) throws(Problem) -> Timeout? {
+  static func lifetime(days: Int?) throws(Problem) -> TimeSpan? {
     guard let days else { return nil }
     guard (1...3_660).contains(days) else {
       throw Problem("--days \(days) is not possible", hint: "from 1 to 3660", status: .usage)

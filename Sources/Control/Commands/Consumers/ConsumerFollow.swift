@@ -18,9 +18,9 @@ struct ConsumerFollow: ClusterCommand {
 
   private static let maxBatch = 100
   /// A signal is noticed between fetches, so that no event stays in flight.
-  private static let maxWait = Timeout.seconds(1)
+  private static let maxWait = TimeSpan.seconds(1)
   /// A long `--timeout` must not keep it at a silent node.
-  private static let callTimeout = Timeout.seconds(5)
+  private static let callTimeout = TimeSpan.seconds(5)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String

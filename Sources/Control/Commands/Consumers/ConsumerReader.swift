@@ -7,7 +7,7 @@ struct ConsumerReader {
   let cluster: Cluster
 
   /// It is not hedged: the events in the answer that loses would be in flight with nobody.
-  func fetch(_ count: UInt32, wait: Timeout?) async throws -> [Delivery] {
+  func fetch(_ count: UInt32, wait: TimeSpan?) async throws -> [Delivery] {
     let answer: FetchResponse = try await cluster.change(
       Methods.ConsumerService.fetch, FetchRequest(consumer: consumer, count: count, wait: wait),
       timeout: cluster.timeout + min(wait ?? .zero, .hours(1)))

@@ -44,7 +44,7 @@ struct FlowFollower: Sendable {
   /// Returns the summary, unless the execution has a handler that has the last word.
   private func followMembers() async throws -> String? {
     var (progress, answered) = (FlowProgress(), TimeText.now())
-    var pause = Timeout.milliseconds(50)
+    var pause = TimeSpan.milliseconds(50)
     var isAnnounced = false
     defer { show(current: "") }
     while true {

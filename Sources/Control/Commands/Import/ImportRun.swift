@@ -9,7 +9,7 @@ struct ImportRun {
   let global: GlobalOptions
 
   /// A dry run works without a cluster, so it does not wait long for one.
-  private static let dryRunTimeout = Timeout.seconds(3)
+  private static let dryRunTimeout = TimeSpan.seconds(3)
 
   /// - Parameter switchOff: what has to be done before the jobs are enabled.
   func finish(_ read: Import, switchOff: String) async throws {

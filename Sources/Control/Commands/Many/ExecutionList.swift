@@ -61,14 +61,14 @@ struct ExecutionList: ClusterCommand {
 /// executions or those pages have taken too long.
 struct ExecutionSearch {
   let limit: Int
-  let patience: Timeout
+  let patience: TimeSpan
   var token = ""
   private(set) var found: [Execution] = []
   private(set) var scanned: UInt64 = 0
-  private var searchTime = Timeout.zero
+  private var searchTime = TimeSpan.zero
   private var isComplete = false
 
-  init(limit: Int, patience: Timeout) {
+  init(limit: Int, patience: TimeSpan) {
     self.limit = limit
     self.patience = patience
   }
@@ -79,7 +79,7 @@ struct ExecutionSearch {
     "\(NumberText.grouped(scanned)) examined, \(NumberText.grouped(UInt64(found.count))) found"
   }
 
-  mutating func add(_ page: ListExecutionsResponse, took span: Timeout) {
+  mutating func add(_ page: ListExecutionsResponse, took span: TimeSpan) {
     found += page.executions
     token = page.nextPageToken
     isComplete = token.isEmpty || found.count >= limit

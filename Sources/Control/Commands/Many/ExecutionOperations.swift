@@ -59,7 +59,7 @@ struct ExecutionCancel: ClusterCommand {
     }
   }
 
-  private func cancel(_ id: String, grace: Timeout?, on cluster: Cluster) async throws {
+  private func cancel(_ id: String, grace: TimeSpan?, on cluster: Cluster) async throws {
     let state: Execution = try await cluster.write(
       Methods.ExecutionService.cancelExecution,
       CancelExecutionRequest(execution: id, reason: reason, grace: grace))

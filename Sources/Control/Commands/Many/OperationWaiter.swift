@@ -5,7 +5,7 @@ internal import Units
 /// that was given.
 enum OperationWaiter {
   /// How long the cluster may be without an answer.
-  private static let patience = Timeout.seconds(30)
+  private static let patience = TimeSpan.seconds(30)
 
   /// Prints how it ended, and throws unless all went well.
   static func finish(_ operation: Operation, on cluster: Cluster) async throws {
@@ -26,7 +26,7 @@ enum OperationWaiter {
     var operation = begun
     let start = TimeText.now()
     var answered = start
-    var pause = Timeout.milliseconds(20)
+    var pause = TimeSpan.milliseconds(20)
     while operation.state == .running {
       line.show(OperationText.progress(operation))
       if let limit = cluster.limit, TimeText.now() - start >= limit {
@@ -36,7 +36,7 @@ enum OperationWaiter {
       }
       // WaitOperation would answer only at the end, without the progress on the way.
       try await Task.sleep(for: .microseconds(pause.microseconds))
-      pause = min(.milliseconds(500), Timeout(microseconds: pause.microseconds * 3 / 2))
+      pause = min(.milliseconds(500), TimeSpan(microseconds: pause.microseconds * 3 / 2))
       do {
         operation = try await cluster.read(
           Methods.OperationService.getOperation, GetOperationRequest(operation: id))

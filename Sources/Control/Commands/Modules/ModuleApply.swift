@@ -135,7 +135,7 @@ struct ModuleApply: ClusterCommand {
 
   /// Repeats an upload that a change of leader has broken off, for `limit` after the first break. The
   /// client repeats no stream by itself; the cluster keeps the chunks that it has stored.
-  static func resuming(for limit: Timeout, _ upload: () async throws -> Void) async throws {
+  static func resuming(for limit: TimeSpan, _ upload: () async throws -> Void) async throws {
     var deadline: Instant?
     while true {
       do {

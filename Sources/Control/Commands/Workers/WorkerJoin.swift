@@ -114,7 +114,7 @@ struct WorkerJoin: ClusterCommand {
     return members.isEmpty ? cluster.context.addresses : members
   }
 
-  private func makeToken(for lifetime: Timeout?, _ cluster: Cluster) async throws -> AccessToken {
+  private func makeToken(for lifetime: TimeSpan?, _ cluster: Cluster) async throws -> AccessToken {
     let who = "worker-\(host.lowercased())"
     // A token has all roles of its principal.
     if let other = try await cluster.bindings(of: who).first(where: { $0.role != .worker }) {

@@ -1,48 +1,48 @@
 /// A duration in microseconds, the unit of `Instant`.
-public struct Timeout: Hashable, Comparable, Sendable, CustomStringConvertible {
+public struct TimeSpan: Hashable, Comparable, Sendable, CustomStringConvertible {
   public var microseconds: Int64
 
   public init(microseconds: Int64) { self.microseconds = microseconds }
 
-  @inlinable public static var zero: Timeout { Timeout(microseconds: 0) }
+  @inlinable public static var zero: TimeSpan { TimeSpan(microseconds: 0) }
 
-  public static func microseconds(_ count: Int64) -> Timeout { Timeout(microseconds: count) }
-  public static func milliseconds(_ count: Int64) -> Timeout {
-    Timeout(microseconds: saturating(count, 1_000))
+  public static func microseconds(_ count: Int64) -> TimeSpan { TimeSpan(microseconds: count) }
+  public static func milliseconds(_ count: Int64) -> TimeSpan {
+    TimeSpan(microseconds: saturating(count, 1_000))
   }
-  public static func seconds(_ count: Int64) -> Timeout {
-    Timeout(microseconds: saturating(count, 1_000_000))
+  public static func seconds(_ count: Int64) -> TimeSpan {
+    TimeSpan(microseconds: saturating(count, 1_000_000))
   }
-  public static func minutes(_ count: Int64) -> Timeout {
-    Timeout(microseconds: saturating(count, 60_000_000))
+  public static func minutes(_ count: Int64) -> TimeSpan {
+    TimeSpan(microseconds: saturating(count, 60_000_000))
   }
-  public static func hours(_ count: Int64) -> Timeout {
-    Timeout(microseconds: saturating(count, 3_600_000_000))
+  public static func hours(_ count: Int64) -> TimeSpan {
+    TimeSpan(microseconds: saturating(count, 3_600_000_000))
   }
 
   /// Whole milliseconds, rounded towards zero.
   public var milliseconds: Int64 { microseconds / 1_000 }
 
   /// Nanoseconds, saturating.
-  public var nanoseconds: Int64 { Timeout.saturating(microseconds, 1_000) }
+  public var nanoseconds: Int64 { TimeSpan.saturating(microseconds, 1_000) }
 
-  public static func < (left: Timeout, right: Timeout) -> Bool {
+  public static func < (left: TimeSpan, right: TimeSpan) -> Bool {
     left.microseconds < right.microseconds
   }
 
-  public static func + (left: Timeout, right: Timeout) -> Timeout {
+  public static func + (left: TimeSpan, right: TimeSpan) -> TimeSpan {
     let (sum, overflow) = left.microseconds.addingReportingOverflow(right.microseconds)
-    return Timeout(microseconds: overflow ? (right.microseconds > 0 ? .max : .min) : sum)
+    return TimeSpan(microseconds: overflow ? (right.microseconds > 0 ? .max : .min) : sum)
   }
 
-  public static func - (left: Timeout, right: Timeout) -> Timeout {
+  public static func - (left: TimeSpan, right: TimeSpan) -> TimeSpan {
     let (difference, overflow) = left.microseconds.subtractingReportingOverflow(right.microseconds)
-    return Timeout(microseconds: overflow ? (right.microseconds < 0 ? .max : .min) : difference)
+    return TimeSpan(microseconds: overflow ? (right.microseconds < 0 ? .max : .min) : difference)
   }
 
   /// Saturates.
-  public static func * (left: Timeout, right: Int64) -> Timeout {
-    Timeout(microseconds: saturating(left.microseconds, right))
+  public static func * (left: TimeSpan, right: Int64) -> TimeSpan {
+    TimeSpan(microseconds: saturating(left.microseconds, right))
   }
 
   private static func saturating(_ left: Int64, _ right: Int64) -> Int64 {
@@ -76,7 +76,7 @@ public struct Monotonic: Hashable, Comparable, Sendable {
   }
 
   /// Saturates at both ends of the range.
-  public static func + (left: Monotonic, right: Timeout) -> Monotonic {
+  public static func + (left: Monotonic, right: TimeSpan) -> Monotonic {
     let span = right.nanoseconds
     if span >= 0 {
       let (sum, overflow) = left.nanoseconds.addingReportingOverflow(UInt64(span))
@@ -87,7 +87,10 @@ public struct Monotonic: Hashable, Comparable, Sendable {
   }
 
   /// The time from `right` to `left`; negative if `left` is earlier.
-  public static func - (left: Monotonic, right: Monotonic) -> Timeout {
-    Timeout(microseconds: Int64(bitPattern: left.nanoseconds &- right.nanoseconds) / 1_000)
+  public static func - (left: Monotonic, right: Monotonic) -> TimeSpan {
+    TimeSpan(microseconds: Int64(bitPattern: left.nanoseconds &- right.nanoseconds) / 1_000)
   }
 }
+
+/// The earlier name of `TimeSpan`, which programs that use the library may still use.
+public typealias Timeout = TimeSpan
