@@ -8,7 +8,7 @@ enum BatchConversion {
     _ body: Bytes, _ version: UInt32
   ) throws(Failure) -> ServiceContext.ConvertedRequest {
     var warnings = BatchWarnings()
-    guard version >= .longWork else {
+    guard version >= .v4 else {
       for (place, request) in try EnqueueBatchRequest(decoding: body).requests.enumerated() {
         try check(request, place)
         warnings.add(request, at: place)
@@ -29,7 +29,7 @@ enum BatchConversion {
       try check(request, place)
       warnings.add(request, at: place)
       // Earlier machine versions ignore these, and their builds cannot read a command that has them.
-      if version < .functions {
+      if version < .v9 {
         (request.target, request.childPolicy) = (nil, .unspecified)
         let refuses = request.deduplication?.conflict == .refuse && !request.dedupKey.isEmpty
         request.deduplication = refuses ? Deduplication(conflict: .refuse) : nil

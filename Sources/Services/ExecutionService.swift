@@ -138,7 +138,7 @@ struct ExecutionService {
     node.serve(into: &router, method, .write) { call in
       do throws(Failure) {
         let request = try RequeueExecutionsRequest(decoding: call.request)
-        if request.selection?.ids.isEmpty != false, node.machineVersion >= .lists {
+        if request.selection?.ids.isEmpty != false, node.machineVersion >= .v6 {
           let (spec, isDryRun) = try OperationRequests.requeue(request)
           return try OperationStart(.requeue, call, method, context).run(spec, isDryRun: isDryRun)
         }
@@ -154,7 +154,7 @@ struct ExecutionService {
         try Checks.json(request.payload, request.contentType, at: "payload")
         let header = try context.header(.requeue, call, method)
         let isPlain = !request.validateOnly && !request.keepDefinition && !request.failedOnly
-        guard isPlain || node.machineVersion >= .decisions else {
+        guard isPlain || node.machineVersion >= .v3 else {
           throw Failure(
             .unimplemented, .unimplemented,
             "validate_only, keep_definition and failed_only are acted on since machine version "
@@ -220,7 +220,7 @@ struct ExecutionService {
     _ found: [RequeueCandidate], _ filter: RequeueFilter, _ request: RequeueExecutionsRequest,
     version: UInt32
   ) -> RequeueCommand {
-    guard version >= .decisions else {
+    guard version >= .v3 else {
       return RequeueCommand(sources: found.map(\.source).filter { filter.keeps($0.execution) })
     }
     var command = RequeueCommand(sources: [])

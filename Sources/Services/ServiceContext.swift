@@ -251,7 +251,7 @@ struct ServiceContext {
         if node.isAnswered(earlier) { idempotency = earlier }
       }
       let ttl = try ServiceContext.keyTTL(call.metadata["idempotency-ttl"])
-      if node.machineVersion >= .functions { idempotency?.ttl = ttl }
+      if node.machineVersion >= .v9 { idempotency?.ttl = ttl }
     }
     let refusal =
       if let versionCheck { versionCheck.refusal } else { refusal(of: call.request, method) }

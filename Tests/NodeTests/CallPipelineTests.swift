@@ -34,7 +34,7 @@ struct CallPipelineTests {
   ) async throws {
     let leader = try await cluster.leader()
     try await cluster.eventually("the machine version") {
-      await cluster.machineVersion(leader) >= .access
+      await cluster.machineVersion(leader) >= .v5
     }
     func hash(_ name: String) -> Bytes { ContentHash(of: Bytes(name.utf8)).bytes }
     let tokens =

@@ -11,7 +11,7 @@ extension Leader {
     _ requests: [EnqueueRequest], expecting rule: String? = nil, file: String = #fileID,
     line: UInt = #line
   ) {
-    guard machine.version >= .longWork else {
+    guard machine.version >= .v4 else {
       let body = EnqueueBatchRequest(requests: requests).encoded()
       expect(rule, .enqueueBatch, bytes: body, file: file, line: line)
       return

@@ -116,7 +116,7 @@ extension Scripts {
   static func mixedRandom(_ leader: inout Leader, seed: UInt64, steps: Int) {
     var random = SeededGenerator(seed: seed)
     for _ in 0..<steps {
-      if leader.machine.version >= .lists, random.below(5) == 0 {
+      if leader.machine.version >= .v6, random.below(5) == 0 {
         laterStep(&leader, &random)
       } else {
         step(&leader, &random)
@@ -136,7 +136,7 @@ extension Scripts {
     case 4:
       guard let schedule else { return }
       leader.send(.skipDueTimes, SkipDueTimesRequest(schedule: schedule.id.text, count: 1))
-    case 5 where leader.machine.version >= .freezes:
+    case 5 where leader.machine.version >= .v7:
       let scope = pick([FreezeRequest.Scope.schedules, .queues, .everything], &random) ?? .queues
       let until = leader.clock + .seconds(Int64(1 + random.below(30)))
       leader.send(.freeze, FreezeRequest(scope: scope, untilTime: until))

@@ -117,13 +117,13 @@ extension Scripts {
       leader.expectAccepted(.deleteJob, DeleteJobRequest(job: "b", liveExecutions: .cancel))
       leader.finishSteps()
     }
-    if version >= .access {
+    if version >= .v5 {
       // Access control stays on from here.
       leader.expectAccepted(
         .enableAccess, EnableAccessRequest(principal: "ann", secretHash: secret("ann")))
       addPrincipal(&leader, name, Binding(role: .viewer))
     }
-    if version >= .freezes { signIn(&leader, by: "ann", as: name) }
+    if version >= .v7 { signIn(&leader, by: "ann", as: name) }
     leader.beginTerm()
   }
 }

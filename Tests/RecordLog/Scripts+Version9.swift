@@ -60,7 +60,7 @@ extension Scripts {
     guard grants.count == 4 else { return leader.check(false) }
     leader.fail(grants[0])
     leader.enqueue("attached") { ($0.delay, $0.dedupKey) = (.minutes(1), "k") }
-    if version >= .lists { leader.start(.requeue) { $0.failedOnly = true } }
+    if version >= .v6 { leader.start(.requeue) { $0.failedOnly = true } }
 
     let enqueue = Leader.command(.enqueue, EnqueueRequest(job: "across").encoded(), key: "across")
     let later = Leader.command(.enqueue, enqueue.body, key: "later")

@@ -292,7 +292,7 @@ extension Scripts {
     }
     expectRefused { $0.events = Array(repeating: EventDraft(), count: 1_001) }
     expectRefused { $0.enqueues = Array(repeating: EnqueueRequest(), count: 1_001) }
-    if leader.machine.version < .functions {
+    if leader.machine.version < .v9 {
       expectRefused { $0.enqueues = [EnqueueRequest(job: "told", priority: 1)] }
     }
     expectRefused { $0.enqueues = [EnqueueRequest(job: "nobody")] }
@@ -319,7 +319,7 @@ extension Scripts {
       change(&report)
       // From version 9 on, a failure may have a result and events. It would end the attempt here.
       let hasOutput = !report.result.isEmpty || !report.events.isEmpty
-      if hasOutput, leader.machine.version >= .functions { continue }
+      if hasOutput, leader.machine.version >= .v9 { continue }
       leader.expectRefused(.fail, FailExecutionRequest(fail: report), session: grant.session)
     }
   }

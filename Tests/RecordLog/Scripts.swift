@@ -76,7 +76,7 @@ enum Scripts {
 
   private static func unreadable(_ leader: inout Leader) {
     var known = leader.isVersion2 ? ReleasedKinds.version2 : ReleasedKinds.version8
-    if leader.machine.version >= .functions { known = ReleasedKinds.version9 }
+    if leader.machine.version >= .v9 { known = ReleasedKinds.version9 }
     for kind in known where kind != .tick && kind != .claimSession {
       leader.expectRefused(kind, bytes: [0xFF])
     }

@@ -14,13 +14,13 @@ import Units
   /// A leader of release 0.2.0 would refuse every payload of such a job.
   @Test(arguments: [#"{"discriminator":{}}"#, #"{"pattern":"(?!a)"}"#, #"{"items":[true]}"#])
   func newFeaturesWaitForTheEndOfAnUpgrade(_ text: String) {
-    #expect(refusal(text, at: .lists)?.contains("once all nodes run release 0.3.0") == true)
-    #expect(refusal(text, at: .functions) == nil)
+    #expect(refusal(text, at: .v6)?.contains("once all nodes run release 0.3.0") == true)
+    #expect(refusal(text, at: .v9) == nil)
   }
 
   @Test func storedSchemaOfAnotherDialectIsStillEnforced() {
     let text = #"{"$schema":"https://example.com/own","required":["a"]}"#
-    #expect(refusal(text, at: .functions)?.hasPrefix("s/$schema: ") == true)
+    #expect(refusal(text, at: .v9)?.hasPrefix("s/$schema: ") == true)
     var budget = PayloadSchema.budget
     let stored = PayloadSchema(job: "j", source: Bytes(text.utf8))
     #expect(

@@ -43,7 +43,7 @@ import Units
     node.send(.fail, FailExecutionRequest(fail: fail), session: grant.session)
     let attempt = try #require(shown(grant.execution, node).attempts.first)
     #expect(attempt.exitCode == 137)
-    guard version >= .functions else {
+    guard version >= .v9 else {
       #expect(attempt.signal == 0 && attempt.cpuTime == nil && attempt.handlerVersion.isEmpty)
       return
     }
@@ -56,7 +56,7 @@ import Units
 
   @Test(arguments: versions) func firstReasonOfACancelStays(version: UInt32) throws {
     var (node, grant) = try running(version)
-    let expected = version >= .functions ? "wrong rack" : ""
+    let expected = version >= .v9 ? "wrong rack" : ""
     for reason in ["", "wrong rack", "later"] {
       node.send(
         .cancelExecution, CancelExecutionRequest(execution: grant.execution.text, reason: reason))
@@ -65,7 +65,7 @@ import Units
     #expect(try node.reloaded().cancelNote(of: grant.execution) ?? "" == expected)
     node.fail(grant, .cancelled)
     #expect(try shown(grant.execution, node).cancelReason == expected)
-    #expect(payloads("execution.cancelled", node).contains("wrong rack") == (version >= .functions))
+    #expect(payloads("execution.cancelled", node).contains("wrong rack") == (version >= .v9))
   }
 
   @Test(arguments: versions) func cancelAfterTheTimeoutEndsTheRetries(version: UInt32) throws {
@@ -75,7 +75,7 @@ import Units
     try node.expectSameAfterRestart()
     node.fail(grant, .timeout)
     let execution = try shown(grant.execution, node)
-    #expect(execution.state == (version >= .functions ? .cancelled : .delayed))
+    #expect(execution.state == (version >= .v9 ? .cancelled : .delayed))
     #expect(execution.attempts.map(\.outcome) == [.timeout])
   }
 
@@ -96,7 +96,7 @@ import Units
   @Test(arguments: versions) func closeGivesItsReasonToItsAttempts(version: UInt32) throws {
     var (node, grant) = try running(version)
     node.send(.closeSession, CloseSessionRequest(reason: "reboot"), session: grant.session)
-    let isKept = version >= .functions
+    let isKept = version >= .v9
     #expect(try shown(grant.execution, node).attempts.map(\.reason) == [isKept ? "reboot" : ""])
     #expect(payloads("worker.disconnected", node).contains("reboot") == isKept)
   }
@@ -120,7 +120,7 @@ import Units
       .setNextDue, NextDueCommand(zones: node.machine.zones.hash, items: [due]).encoded())
     #expect(node.shownJob("a")?.nextRunTime != nil)
     node.send(.disableJob, DisableJobRequest(job: "a"))
-    #expect((node.shownJob("a")?.nextRunTime == nil) == (version >= .functions))
+    #expect((node.shownJob("a")?.nextRunTime == nil) == (version >= .v9))
   }
 
   @Test(arguments: versions) func nobodyPassesForTheRuntime(version: UInt32) throws {
@@ -134,7 +134,7 @@ import Units
       let ids = answer.message(PublishEventsResponse.self)?.items.first?.executions ?? []
       return ids.compactMap { RecordID(text: $0).flatMap(node.machine.liveExecution)?.job }.sorted()
     }
-    let isGuarded = version >= .functions
+    let isGuarded = version >= .v9
     #expect(started(by: "execution.failed") == (isGuarded ? ["all"] : ["all", "family", "own"]))
     #expect(started(by: "execution.reviewed") == ["family"])
     #expect(payloads("listener.stopped", node).contains("NOT_FROM_RUNTIME") == isGuarded)

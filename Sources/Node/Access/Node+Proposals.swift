@@ -38,7 +38,7 @@ extension Node {
   private func submit(
     _ request: Internal.ProposeRequest, from host: String, completion: @escaping (Failure?) -> Void
   ) {
-    guard machineVersion >= .access else {
+    guard machineVersion >= .v5 else {
       let why = "access control works once all nodes run the newer release"
       return turn.atEnd { completion(Failure(.unimplemented, .unimplemented, why)) }
     }

@@ -83,7 +83,7 @@ extension Replica {
       // Two clocks may drift apart by a hundredth.
       let overdue = TimeSpan(microseconds: (now - silentSince).microseconds / 101 * 100)
       // The first command takes no lease yet. It records the silence, so that somebody is notified.
-      if overdue >= shortest || machine.version >= .health && !machine.isSilent(session: session) {
+      if overdue >= shortest || machine.version >= .v10 && !machine.isSilent(session: session) {
         command.overdue = max(overdue, .microseconds(1))
         expired.append(command)
       } else {

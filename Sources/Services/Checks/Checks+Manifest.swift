@@ -53,7 +53,7 @@ extension Checks {
         for (field, failure) in failures { add(field, failure.reason, failure.message) }
       }
     }
-    if version >= .functions, case .array(let items) = tree["capabilities"]?["events"]?["emitters"]
+    if version >= .v9, case .array(let items) = tree["capabilities"]?["events"]?["emitters"]
     {
       for (place, emitter) in items.prefix(ManifestCheck.maxItems).enumerated() {
         guard let schema = emitter["schema"], schema != .null else { continue }
@@ -128,7 +128,7 @@ extension Checks {
   /// A schema does not suit the manifest's schedule unless it takes an empty payload. That is left to
   /// the apply, because an operator may have given the schedule a payload.
   private func schemaRefusal(of handler: JSON, at path: String) -> Failure? {
-    guard version >= .lists, let schema = handler["payloadSchema"] else {
+    guard version >= .v6, let schema = handler["payloadSchema"] else {
       return nil
     }
     return PayloadSchema(job: "", source: Bytes(schema.encoded.utf8))

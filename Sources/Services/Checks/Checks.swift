@@ -60,7 +60,7 @@ struct Checks: Sendable {
 
   /// Whether apply reads this schedule of a job as `at_boot`.
   func meansBoot(_ schedule: String?) -> Bool {
-    schedule == Job.bootSchedule && version >= .functions
+    schedule == Job.bootSchedule && version >= .v9
   }
 
   func schedule(_ schedule: Schedule?, at path: String) throws(Failure) {
@@ -114,7 +114,7 @@ struct Checks: Sendable {
       // Before that version a node of release 0.1.0 may lead, and must be able to read it.
       return try Recurrence(
         checking: text, anchor: anchor,
-        allowsWraparound: version >= .decisions)
+        allowsWraparound: version >= .v3)
     } catch {
       throw Checks.failure(error, at: field)
     }

@@ -22,7 +22,7 @@ enum VersionCheck {
     }
     // Release 0.1.0 ignored unknown fields, so they are still ignored at the versions that it knows.
     let fields = method.requestRules.unsupportedFields(
-      in: request, at: version, countsUnknown: version >= .decisions)
+      in: request, at: version, countsUnknown: version >= .v3)
     if fields.first?.cause == .malformed {
       return Failure(
         .invalidArgument, .messageMalformed,

@@ -28,7 +28,7 @@ struct ModuleDeploys {
         }
         let handlers = handlers(of: request)
         var request = request
-        if node.machineVersion >= .functions {
+        if node.machineVersion >= .v9 {
           request.functions = contents.functions
         } else if command.header.idempotency.map(node.isAnswered) != true,
           let first = handlers.declared.first(where: { contents.isFunction($0.handler) })

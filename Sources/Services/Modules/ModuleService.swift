@@ -117,7 +117,7 @@ extension Checks {
     if case .object = manifest, manifest["name"] == nil {
       throw Failure.field("manifest/name", .nameInvalid, Checks.missingName)
     }
-    if version >= .functions,
+    if version >= .v9,
       case .array(let listeners) = manifest["capabilities"]?["events"]?["listeners"]
     {
       for place in listeners.indices.prefix(ManifestCheck.maxItems) {
@@ -130,7 +130,7 @@ extension Checks {
       case .array(let handlers) = list
     else { return }
     for (place, handler) in handlers.enumerated() {
-      if handler["timeout"]?.text != nil, version < .decisions {
+      if handler["timeout"]?.text != nil, version < .v3 {
         throw Failure.field(
           "manifest.capabilities.jobs.handlers[\(place)].timeout", .fieldInvalid,
           "a unit is understood once all nodes run the newer release: write a whole number of "

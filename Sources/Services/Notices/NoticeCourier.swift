@@ -90,7 +90,7 @@ final class NoticeCourier {
       result.retryAfter = failure?.retryAfter ?? .zero
       let isSuspect = !outgoing.isShortened && outgoing.tries >= NoticeCourier.maxUnclearTries
       result.isRejected =
-        node.machineVersion >= .health
+        node.machineVersion >= .v10
         && (failure?.scope == .message || (failure?.scope == .unclear && isSuspect))
       if let failure, outgoing.tries == 0 || result.isRejected, isActive {
         node.logger.warning(

@@ -44,7 +44,7 @@ final class NoticeDetails {
     func finish(_ excerpt: @escaping @Sendable () -> LogExcerpt) {
       node.runInBackground(excerpt) { [self] excerpt in
         command.details[index].log = excerpt.text
-        command.details[index].logPart = node.machineVersion >= .health ? excerpt.part : .end
+        command.details[index].logPart = node.machineVersion >= .v10 ? excerpt.part : .end
         done()
       }
     }

@@ -85,7 +85,7 @@ extension PayloadSchema {
     do throws(SchemaError) {
       let schema = try schema()
       if let conflict = schema.dialectConflict { throw conflict }
-      guard version < .functions, var feature = schema.firstNewFeature else { return nil }
+      guard version < .v9, var feature = schema.firstNewFeature else { return nil }
       feature.message += " works once all nodes run release 0.3.0 or a newer one"
       throw feature
     } catch {

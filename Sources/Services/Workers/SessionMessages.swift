@@ -26,7 +26,7 @@ extension Node {
 
   /// Nil while the machine version in force has none.
   func capabilities(of session: RecordID) -> Capabilities? {
-    guard machineVersion >= .functions else { return nil }
+    guard machineVersion >= .v9 else { return nil }
     return readMachine { $0.session(session)?.capabilities } ?? Capabilities()
   }
 

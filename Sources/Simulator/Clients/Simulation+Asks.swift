@@ -203,7 +203,7 @@ extension Simulation {
     guard !clients.isClosing else { return }
     queue.add(.client(.freeze), at: now + .seconds(3))
     guard let leader, let version = nodes[leader].replicaBox?.summary.version,
-      version >= .freezes
+      version >= .v7
     else { return }
     let request = FreezeRequest(scope: .queues, untilTime: latestTimestamp + .milliseconds(500))
     ask(Command(CommandHeader(.freeze, principal: "test"), body: request.encoded()), .freeze)

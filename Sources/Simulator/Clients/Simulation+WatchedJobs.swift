@@ -37,7 +37,7 @@ extension Simulation {
   func driveWatchedJobs() {
     queue.add(.client(.watchedJobs), at: now + .milliseconds(isHealed ? 200 : 500))
     guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine }),
-      machine.version >= .health
+      machine.version >= .v10
     else { return }
     let jobs = (WatchedJobs.scheduled + [WatchedJobs.step]).compactMap {
       machine.answer(.getJob, GetJobRequest(job: $0), as: Job.self)

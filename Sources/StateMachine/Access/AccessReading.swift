@@ -69,7 +69,7 @@ enum AccessReading {
       }
       // No event has a queue, and only that of a route has a module: the binding would permit nothing.
       let fitsEvents =
-        field == "binding.names" || field == "binding.modules" && version >= .functions
+        field == "binding.names" || field == "binding.modules" && version >= .v9
       if message.role == .publisher, !fitsEvents, !list.isEmpty {
         throw .publisherScope(field)
       }

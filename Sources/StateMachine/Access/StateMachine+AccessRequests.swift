@@ -49,7 +49,7 @@ extension StateMachine {
     token.creator = command.principal
     // A certificate's grant is never renewed.
     token.hasFixedExpiry =
-      version >= .health && token.secretHash != nil && request.token?.fixedExpiry == true
+      version >= .v10 && token.secretHash != nil && request.token?.fixedExpiry == true
     var response = CreateTokenResponse()
     if let binding = request.binding {
       response.binding = try add(binding, command, to: &change).message

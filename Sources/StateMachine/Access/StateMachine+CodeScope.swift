@@ -25,7 +25,7 @@ extension StateMachine {
 
   /// The modules that the caller must be able to apply; a job that moves has two.
   func codeItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
-    guard version >= .functions else { return [] }
+    guard version >= .v9 else { return [] }
     let approval = approvalItems(from: old, to: new)
     let new = namingModule(new)
     let old = old ?? Job(module: new.module)

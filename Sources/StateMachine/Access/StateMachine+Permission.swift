@@ -40,7 +40,7 @@ extension StateMachine {
       throw .denied(Denial(principal, rights, method: method.name, needs: method.role))
     }
     var scope = try scope(of: command)
-    if version >= .functions, !rights.hasEverywhere(method.role) {
+    if version >= .v9, !rights.hasEverywhere(method.role) {
       scope = scope.adding(try flowScope(of: command, beside: scope).items)
     }
     try check(scope, for: principal, method)

@@ -289,7 +289,7 @@ extension StateMachine {
     let target = jobs.directory.target(of: place.map { schedules[$0].job } ?? .none)
     // A schedule's own queue takes the same right as an enqueue into it.
     let named =
-      place.map { [schedules[$0].options.queue, version >= .functions ? queue : ""] } ?? []
+      place.map { [schedules[$0].options.queue, version >= .v9 ? queue : ""] } ?? []
     return CommandScope(
       [Item(kind: .schedule, name: text, target: target)]
         + named.flatMap { running(target.name, in: $0).dropFirst() },
@@ -333,7 +333,7 @@ extension StateMachine {
   private func subject(_ request: FreezeRequest) -> String {
     let scope = request.scope == .queues ? "queues" : request.scope == .schedules ? "schedules" : ""
     let span = request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""
-    let other = request.scope == .modules && version >= .functions ? "modules" : "everything"
+    let other = request.scope == .modules && version >= .v9 ? "modules" : "everything"
     let filter = request.filter.isEmpty ? "" : " \(request.filter.prefix(bytes: 256))"
     return "scope=\(scope.isEmpty ? other : scope)\(span)\(filter)"
   }

@@ -14,7 +14,7 @@ public enum SessionStanding: Hashable, Sendable {
 extension StateMachine {
   /// A session that does not exist is `permitted`, because there is nothing to do in it.
   public func standing(of principal: String, in session: RecordID) -> SessionStanding {
-    guard version >= .access, let place = sessions.place(of: session),
+    guard version >= .v5, let place = sessions.place(of: session),
       sessions[place].principal != principal
     else { return .permitted }
     if sessions[place].principal == BuiltInPrincipal.anonymous, mayHoldLeases(principal, place) {
@@ -77,7 +77,7 @@ extension StateMachine {
       try check(job: followUp.job)
       if !followUp.queue.isEmpty { try check(job: followUp.job, in: followUp.queue) }
     }
-    guard version >= .functions else { return }
+    guard version >= .v9 else { return }
     for item in flowItems(of: followUps.map(\.job), followUps.compactMap { $0.draft?.options.flow })
     {
       // A parent may run in another queue than its job's.

@@ -26,7 +26,7 @@ extension StateMachine {
 
   /// Why a principal made a change, in its own words.
   func auditNote(of command: Invocation) throws(Refusal) -> String {
-    guard version >= .functions else { return "" }
+    guard version >= .v9 else { return "" }
     let note: String =
       switch command.kind {
       case .approveExecution: try (command.request() as ApproveExecutionRequest).note

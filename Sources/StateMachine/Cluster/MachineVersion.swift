@@ -11,32 +11,32 @@ public import Units
 ///
 /// What a released build applies never changes: versions 1 and 2 are `Version2`, which nobody
 /// edits. A later version may change until a build that knows it is released; from then on the next
-/// change takes the next number, and `version >= .name` guards it where it is applied or encoded. A
+/// change takes the next number, and `version >= .v10` guards it where it is applied or encoded. A
 /// new command kind, record or field is proposed only once its version is in force.
 public enum MachineVersion: UInt32, Sendable, CaseIterable {
   /// Every build knows it, and a new cluster starts with it.
-  case first = 1
+  case v1 = 1
   /// Attempts record how they ended, so that a repeated report is answered. Release 0.1.0.
-  case attemptEnds = 2
+  case v2 = 2
   /// What operators disabled outlasts a deploy, modules have a history, requeues have options, and
   /// unknown fields are refused.
-  case decisions = 3
+  case v3 = 3
   /// Large batches and removals are applied in steps; queues and schedules have limits.
-  case longWork = 4
+  case v4 = 4
   /// Tokens, bindings and audit events.
-  case access = 5
+  case v5 = 5
   /// Indexes of ended executions, operations, figures, payload schemas and skipped due times.
-  case lists = 6
+  case v6 = 6
   /// Freezes, sign-ins and the history of skipped due times.
-  case freezes = 7
+  case v7 = 7
   /// The leader may ask for a small step of a large batch. Release 0.2.0.
-  case smallSteps = 8
+  case v8 = 8
   /// Handlers that are functions, the capabilities of workers, and jobs that follow their module.
   /// Release 0.3.0.
-  case functions = 9
+  case v9 = 9
   /// The health of jobs, hosts as resources, and notifications that cannot block each other.
   /// Release 0.4.0.
-  case health = 10
+  case v10 = 10
 
   // The version in force is a number, since a log may name one that this build does not know.
 
@@ -55,7 +55,7 @@ extension StateMachine {
   public static let newestVersion = MachineVersion.health.rawValue
 
   /// Whether large batches are created, and schedules removed, in steps.
-  var splitsLongWork: Bool { version >= .longWork }
+  var splitsLongWork: Bool { version >= .v4 }
 
   mutating func raiseVersion(
     _ command: RaiseVersionCommand, _ invocation: Invocation, _ output: inout ApplyOutput
@@ -65,7 +65,7 @@ extension StateMachine {
       output.unknown = .version(command.version, source: invocation.principal)
       return .success([])
     }
-    if version < .lists, command.version >= .lists {
+    if version < .v6, command.version >= .v6 {
       searchIndex.since = RecordID(index: index.next(), position: 0)
     }
     version = command.version

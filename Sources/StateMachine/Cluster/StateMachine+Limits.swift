@@ -9,7 +9,7 @@ extension StateMachine {
   ///   - added: by how many the number of schedules grows.
   func checkLimits(queues names: [String], schedules added: Int = 0) throws(Refusal) {
     // Earlier versions only check requests that create a queue or a schedule by itself.
-    guard version >= .longWork else { return }
+    guard version >= .v4 else { return }
     let new = Set(names.filter { !$0.isEmpty && queues.slot(named: $0) == nil })
     guard new.isEmpty || queues.queues.count + new.count <= StateMachine.mostQueues else {
       throw .quota(.queue, count: queues.queues.count)

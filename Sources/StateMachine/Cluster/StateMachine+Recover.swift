@@ -24,7 +24,7 @@ extension StateMachine {
     }
     members = [command.member]
     if command.holds { heldSince = time }
-    if command.holds, version >= .functions {
+    if command.holds, version >= .v9 {
       restore.running = Array(
         sessions.sessions.flatMap(\.leases).sorted().prefix(RestoreRecord.maxRunning))
       restore.write(&output)
@@ -53,12 +53,12 @@ extension StateMachine {
   mutating func release(
     _ request: ReleaseRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let isDryRun = request.validateOnly && version >= .functions
+    let isDryRun = request.validateOnly && version >= .v9
     guard request.rerunRunning || isDryRun else {
       throw .rerunNotConfirmed
     }
     let choice: CatchUpPolicy? =
-      switch version >= .functions ? request.makeUp : .unspecified {
+      switch version >= .v9 ? request.makeUp : .unspecified {
       case .unspecified: nil
       case .nothing: CatchUpPolicy.none
       case .latest: .latest
@@ -67,7 +67,7 @@ extension StateMachine {
       }
     var response = ReleaseResponse(held: false, snapshotTime: heldSince)
     guard let since = heldSince else { return .success(response.encoded()) }
-    if version >= .functions {
+    if version >= .v9 {
       response.held = isDryRun
       response.running = restore.running.map(\.text)
       response.range = TimeRange(startTime: since, endTime: time)
@@ -78,7 +78,7 @@ extension StateMachine {
       restore.write(&output)
     }
     heldSince = nil
-    noticeState.watches.markReleased(at: time, always: version >= .health, &output)
+    noticeState.watches.markReleased(at: time, always: version >= .v10, &output)
     var text = JSONText()
     text.member("snapshot_time", since)
     announce("cluster.released", key: "", text, principal: command.principal, &output)

@@ -217,6 +217,6 @@ extension StateMachine {
     output.delete(Keys.key(.payload, item.execution))
     output.delete(Keys.key(.result, item.execution))
     output.delete(Keys.key(.requeued, item.execution))
-    if version >= .functions { forgetFlow(item.execution, &output) }
+    if version >= .v9 { forgetFlow(item.execution, &output) }
   }
 }

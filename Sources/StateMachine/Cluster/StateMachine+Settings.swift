@@ -68,8 +68,8 @@ extension Rendering {
       cancelled: rule(own.keepCancelled, own.cancelledBound), keepLast: own.keepLast)
     settings.eventRetention = rule(own.keepEvents, own.eventBound)
     // A client that sends back what it has read must not be refused.
-    if version >= .access { settings.auditAge = span(own.keepAudit) }
-    if version >= .functions {
+    if version >= .v5 { settings.auditAge = span(own.keepAudit) }
+    if version >= .v9 {
       settings.consumers = UInt32(clamping: own.consumers)
       settings.flowDepth = UInt32(clamping: own.flowDepth)
       settings.flowWidth = UInt32(clamping: own.flowWidth)

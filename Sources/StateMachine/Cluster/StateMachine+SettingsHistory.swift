@@ -7,7 +7,7 @@ extension StateMachine {
 
   /// Call it before `settings` is replaced.
   func keepEarlierSettings(_ output: inout ApplyOutput) {
-    guard version >= .functions else { return }
+    guard version >= .v9 else { return }
     output.put(Keys.key(.earlierSettings, settings.number), settings.encoded())
     guard settings.number > StateMachine.maxEarlierSettings else { return }
     output.delete(Keys.key(.earlierSettings, settings.number - StateMachine.maxEarlierSettings))

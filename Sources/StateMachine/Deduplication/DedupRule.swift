@@ -40,7 +40,7 @@ extension StateMachine {
 
   /// Refuses a request's rule that its job does not complete.
   func checkDedupRule(of new: NewExecution, _ path: String) throws(Refusal) {
-    guard version >= .functions, let own = new.options.deduplication else { return }
+    guard version >= .v9, let own = new.options.deduplication else { return }
     let ofJob = requestRules(of: new.job)?.deduplication
     try own.over(ofJob).checkWindow("\(path)deduplication.window")
     if !own.keyPointer.isEmpty {

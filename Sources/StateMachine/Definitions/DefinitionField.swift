@@ -40,7 +40,7 @@ struct DefinitionField<Message: WireMessage>: Sendable {
 extension DefinitionField {
   init<Value: Equatable & Sendable>(
     _ path: String, _ member: any WritableKeyPath<Message, Value> & Sendable,
-    since: MachineVersion = .first, manifest: ManifestEntry<Value>? = nil,
+    since: MachineVersion = .v1, manifest: ManifestEntry<Value>? = nil,
     check: (@Sendable (Value, _ field: String) throws(Refusal) -> Void)? = nil
   ) {
     self.init(

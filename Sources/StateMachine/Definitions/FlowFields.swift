@@ -54,8 +54,8 @@ extension FieldTable<Job> {
     _ value: ManifestValue<Value>, _ defaultValue: String, _ meaning: String
   ) -> JobField {
     JobField(
-      path, member, since: .functions,
-      manifest: ManifestEntry(key, value, defaultValue, meaning, since: .functions))
+      path, member, since: .v9,
+      manifest: ManifestEntry(key, value, defaultValue, meaning, since: .v9))
   }
 }
 

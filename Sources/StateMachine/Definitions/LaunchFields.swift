@@ -34,7 +34,7 @@ extension FieldTable<Job> {
     var field = row(
       "keep_background", \.keepBackground, "keepBackground", .flag, "false",
       "whether background processes keep running after the command has exited, as under cron",
-      since: .health)
+      since: .v10)
     field.check = LaunchCheck.keepBackground(of:_:)
     return field
   }
@@ -44,7 +44,7 @@ extension FieldTable<Job> {
       "success_exit_codes", \.successExitCodes, "successExitCodes",
       .numbers(AttemptCheck.exitCodes), "none",
       "exit codes that count as success, in addition to 0",
-      since: .health)
+      since: .v10)
     field.check = LaunchCheck.successExitCodes(of:_:)
     return field
   }
@@ -100,7 +100,7 @@ extension FieldTable<Job> {
       "notify", \.notify, "notify", .object(.notify), "nobody",
       "who is [notified](notices.md) when it is unhealthy", check: NotifyCheck.check(_:_:))
     field.earlierCheck = (
-      .health, { job, path throws(Refusal) in try NotifyCheck.checkUpToVersion9(job.notify, path) }
+      .v10, { job, path throws(Refusal) in try NotifyCheck.checkUpToVersion9(job.notify, path) }
     )
     return field
   }
@@ -111,7 +111,7 @@ extension FieldTable<Job> {
       "notify.to", \.notify.orEmpty.to, "notify/to", .texts, "nobody",
       "mail addresses, and names of channels"),
     row(
-      "notify.on", \.notify.orEmpty.on, "notify/on", .choices { $0 >= .health ? .max : 6 },
+      "notify.on", \.notify.orEmpty.on, "notify/on", .choices { $0 >= .v10 ? .max : 6 },
       "all but `output`", "which notifications are sent"),
     row(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify/longerThan",
@@ -128,13 +128,13 @@ extension FieldTable<Job> {
     row(
       "notify.remind_every", \.notify.orEmpty.remindEvery, "notify/remindEvery",
       .span(max: NotifyCheck.maxLimit), "never",
-      "how often a notification is repeated while the job stays unhealthy", since: .health),
+      "how often a notification is repeated while the job stays unhealthy", since: .v10),
   ]
 
   static func row<Value: Equatable & Sendable>(
     _ path: String, _ member: any WritableKeyPath<Job, Value> & Sendable, _ key: String,
     _ value: ManifestValue<Value>, _ defaultValue: String, _ meaning: String,
-    since: MachineVersion = .functions,
+    since: MachineVersion = .v9,
     check: (@Sendable (Value, _ field: String) throws(Refusal) -> Void)? = nil
   ) -> JobField {
     JobField(

@@ -87,25 +87,25 @@ extension FieldTable<Schedule> {
 
   private static let options: [ScheduleField] = [
     ScheduleField(
-      "calendars", \.calendars, since: .functions,
+      "calendars", \.calendars, since: .v9,
       manifest: .init(
         "calendars", .texts, "none", "the [calendars](calendars.md) on whose days it does not fire"),
       check: checkCalendars),
     ScheduleField(
-      "exclusions", \.exclusions, since: .functions,
+      "exclusions", \.exclusions, since: .v9,
       manifest: .init("exclusions", .windows, "none", "windows in which it does not fire"),
       check: WindowCheck.check),
     ScheduleField(
-      "pause_on_failure", \.pauseOnFailure, since: .functions,
+      "pause_on_failure", \.pauseOnFailure, since: .v9,
       manifest: .init("pauseOnFailure", .flag, "false", "whether a failed run pauses it")),
     ScheduleField(
-      "queue", \.queue, since: .functions,
+      "queue", \.queue, since: .v9,
       manifest: .init("queue", .name, "the job's", "of its runs"),
       check: { name, field throws(Refusal) in
         if !name.isEmpty, let refusal = Names.refuse(name, field) { throw refusal }
       }),
     ScheduleField(
-      "priority", \.priority, since: .functions,
+      "priority", \.priority, since: .v9,
       manifest: .init("priority", .number(1...9), "the job's", "of its runs"),
       check: { value, field throws(Refusal) in
         if value > 9 { throw .outOfRange(field, value: Int64(value), least: 1, most: 9) }
@@ -129,7 +129,7 @@ extension FieldTable<Schedule> {
   ) -> ScheduleField {
     let field = ScheduleField(path, member, manifest: manifest)
     return ScheduleField(
-      path: path, since: .first, copy: { $1.timing = $0.timing }, isSame: field.isSame,
+      path: path, since: .v1, copy: { $1.timing = $0.timing }, isSame: field.isSame,
       manifest: field.manifest)
   }
 }

@@ -11,7 +11,7 @@ public struct CommandHeader: Hashable, Sendable {
   /// A W3C `traceparent`, empty if none came; at most 255 bytes.
   public var trace: String
   /// The caller's host, for the audit event; at most 255 bytes. It has to be empty before
-  /// `MachineVersion.access`, because older builds cannot read an entry that has one.
+  /// `MachineVersion.v5`, because older builds cannot read an entry that has one.
   public var origin = ""
 
   /// Identifies one request of one principal, so that a repeat is recognized.
@@ -21,7 +21,7 @@ public struct CommandHeader: Hashable, Sendable {
     /// Hash of the request's bytes.
     public var body: Hash128
     /// For how many seconds the client needs the key; 0 for as long as the cluster keeps keys. It has
-    /// to be 0 before `MachineVersion.functions`, because older builds cannot read an entry that has one.
+    /// to be 0 before `MachineVersion.v9`, because older builds cannot read an entry that has one.
     public var ttl: UInt16 = 0
 
     public init(scope: Hash128, body: Hash128) {

@@ -27,7 +27,7 @@ extension StateMachine {
 
   /// The lane for a new key; nil if it has no room. Keys are never removed early to make room.
   func lane(for key: CommandHeader.Idempotency, of kind: CommandKind) -> KeyLane? {
-    guard version >= .functions else { return keyUsage.isFull ? nil : KeyLane() }
+    guard version >= .v9 else { return keyUsage.isFull ? nil : KeyLane() }
     let lane = KeyLane(ttl: key.ttl)
     guard keyUsage.isFull else { return lane }
     guard !kind.has(.floods), idempotency.count(in: lane.reserve) < StateMachine.maxReservedKeys
@@ -38,7 +38,7 @@ extension StateMachine {
   /// When a leader writes an entry only to remove expired keys, which a quiet cluster would go on
   /// counting. It waits some seconds, so that one entry removes many.
   var keyCleanupTime: Instant? {
-    guard version >= .functions, let end = idempotency.soonestEnd(within: keyWindow) else {
+    guard version >= .v9, let end = idempotency.soonestEnd(within: keyWindow) else {
       return nil
     }
     return max(end + .seconds(10), time + StateMachine.pauseBetweenSteps)
@@ -52,7 +52,7 @@ extension StateMachine {
     switch outcome {
     case .success(var bytes):
       // This count includes stale items of the ready index, which a restarted node does not have.
-      if version >= .functions, kind.answerRules == Execution.rules,
+      if version >= .v9, kind.answerRules == Execution.rules,
         var execution = try? Execution(decoding: bytes), execution.waiting?.reason == .behind
       {
         execution.waiting?.behind = 0
@@ -73,7 +73,7 @@ extension StateMachine {
     let stored = keyRecords.add(key, answer, in: lane, id: entry.nextID())
     idempotency.insert(key.scope, stored, at: time)
     // A refusal's encoding does not tell where it ends, so nothing may follow it.
-    if case .success = answer, version >= .functions { return }
+    if case .success = answer, version >= .v9 { return }
     keyRecords.write(at: time, &output)
   }
 

@@ -106,7 +106,7 @@ extension StateMachine {
   private mutating func enforceDeadlines(_ output: inout ApplyOutput) {
     for _ in 0..<StateMachine.endsPerEntry {
       // Stale timers must not count, because a node that has restarted lacks them.
-      while version >= .functions, let item = deadlines.first, !executions.isDue(item) {
+      while version >= .v9, let item = deadlines.first, !executions.isDue(item) {
         deadlines.removeFirst()
       }
       guard let item = deadlines.first, item.when <= time, entry.room > 1_024 else { break }

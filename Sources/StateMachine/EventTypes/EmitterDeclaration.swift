@@ -11,13 +11,13 @@ struct EmitterDeclaration: Sendable, Hashable {
     ManifestKey(
       "schema", .json(most: JobReading.mostSchemaBytes), "none",
       "a JSON Schema that the event's payloads have to satisfy, whoever publishes it",
-      since: .functions),
+      since: .v9),
     ManifestKey(
       "retention", .object(.retentionRule), "the cluster's",
-      "how long these events are kept, and how many", since: .functions),
+      "how long these events are kept, and how many", since: .v9),
     ManifestKey(
       "owner", .text(most: EventTypeReading.maxOwnerBytes), "the module", "whom to ask about it",
-      since: .functions),
+      since: .v9),
   ]
 
   init() {}

@@ -39,13 +39,13 @@ struct ListenerOptions: Sendable, Hashable {
   static let keys = [
     ManifestKey(
       "filter", .text(most: Filter.mostBytes), "all events",
-      "which of the events start it: `payload.size > 10`", since: .functions),
+      "which of the events start it: `payload.size > 10`", since: .v9),
     ManifestKey(
       "coalesce", .flag, "`false`", "at most one live execution for each key of the events",
-      since: .functions),
+      since: .v9),
     ManifestKey(
       "reenter", .number(0...1_000), "0", "how often its own chain of causes may start it again",
-      since: .functions),
+      since: .v9),
   ]
 
   init() {}

@@ -44,12 +44,12 @@ extension StateMachine {
   /// Whether a listener is for the runtime's own events, and this one only has the name of one. A
   /// pattern that begins with a wildcard is for the events of everybody.
   func isImitation(_ event: EventRecord, for listener: Listener) -> Bool {
-    version >= .functions && event.source != StateMachine.systemSource
+    version >= .v9 && event.source != StateMachine.systemSource
       && listener.pattern.utf8.first != UInt8(ascii: "*") && RuntimeEvents.contains(event.name)
   }
 
   /// The source of an event that names none. A job or a principal may have the runtime's name.
   func defaultSource(_ name: String, kind: String) -> String {
-    version >= .functions && name == StateMachine.systemSource ? "\(kind):\(name)" : name
+    version >= .v9 && name == StateMachine.systemSource ? "\(kind):\(name)" : name
   }
 }

@@ -63,7 +63,7 @@ extension StateMachine {
       if !draft.correlation.isEmpty {
         new.root = try id(draft.correlation, "\(path)[\(place)].correlation")
       }
-      if version >= .functions, let notBefore = draft.notBeforeTime, notBefore > time {
+      if version >= .v9, let notBefore = draft.notBeforeTime, notBefore > time {
         let latest = time + DelayedEvents.maxDelay
         guard notBefore <= latest else {
           throw .timeOutOfRange("\(path)[\(place)].not_before_time", after: time, latest: latest)

@@ -40,7 +40,7 @@ public struct RequeueSource: Hashable, Sendable {
       execution: execution, job: creation.job, payload: creation.payload ?? separate ?? [],
       contentType: creation.contentType, priority: creation.priority, root: creation.root,
       labels: creation.labels)
-    if version >= .functions { cause = creation.firstCause }
+    if version >= .v9 { cause = creation.firstCause }
     placement = creation.placement
     options = creation.options
   }

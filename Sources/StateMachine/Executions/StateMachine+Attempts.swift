@@ -110,7 +110,7 @@ extension StateMachine {
     attempt.exitCode = exitCode
     attempt.logged = execution.logged
     attempt.logDropped = execution.logDropped
-    if version >= .functions {
+    if version >= .v9 {
       attempt.details = details
       attempt.details.handlerVersion = handlerVersion(of: slot)
       attempt.details.host = host(of: slot)
@@ -232,7 +232,7 @@ extension StateMachine {
         slot, .timeout, reason: StateMachine.totalTimeoutReason, after: attempt, &output)
     }
     var attempt = attempt
-    if version >= .functions { attempt.details.retryDelay = wait }
+    if version >= .v9 { attempt.details.retryDelay = wait }
     output.insert(Keys.attempt(executions[slot].id, attempt.number), attempt.encoded())
     let start = mutations.contains(.retriesAtOnce) ? time : time + max(wait, .zero)
     returnToQueue(slot, notBefore: start, &output)

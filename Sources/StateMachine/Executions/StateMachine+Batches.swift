@@ -19,7 +19,7 @@ extension StateMachine {
 
   /// Whether the leader may mark its next entry, and that can have an effect.
   public var mayTakeSmallStep: Bool {
-    version >= .smallSteps && !batches.isEmpty
+    version >= .v8 && !batches.isEmpty
   }
 
   /// Whether a batch, named by the id of its first execution, still has executions to create.

@@ -112,7 +112,7 @@ extension StateMachine {
       live.dedup = dedupHash(new.job, new.dedupKey)
       if !claim(key: live.dedup, for: id) { live.blocks.insert(.predecessor) }
     }
-    if version >= .lists {
+    if version >= .v6 {
       live.labelHashes = indexLabels(of: &new, id, version: current, &output)
     }
     if ledger.isOpen { live.footprint = Footprint(payloadBytes: UInt32(new.payload.count)) }

@@ -57,10 +57,10 @@ extension StateMachine {
       deadLetters.insert(letter)
       output.put(Keys.key(.deadLetter, before.id), letter.encoded())
     }
-    if version >= .lists {
+    if version >= .v6 {
       ended.priority = before.priority
       ended.labelHashes = before.labelHashes
-      if version >= .health, !ended.last.details.host.isEmpty {
+      if version >= .v10, !ended.last.details.host.isEmpty {
         ended.labelHashes.append(
           searchIndex.note(host: ended.last.details.host, in: index, &output))
       }
@@ -74,7 +74,7 @@ extension StateMachine {
     // Most chains of causes are one execution and its completion. They need no index: the record names
     // that event, and so is written after it.
     let namesEvent =
-      version >= .functions && state == .completed && before.root == before.id
+      version >= .v9 && state == .completed && before.root == before.id
       && events.listeners(of: state.eventName).isEmpty
     if !namesEvent { output.insert(.finished, before.id) { ended.write(to: &$0) } }
     enter(before, ended, &output)
@@ -128,7 +128,7 @@ extension StateMachine {
     _ slot: Int32, because note: String, grace: TimeSpan? = nil, _ output: inout ApplyOutput
   ) {
     let before = executions[slot]
-    if version >= .functions, !note.isEmpty || before.cancelling == .timeout,
+    if version >= .v9, !note.isEmpty || before.cancelling == .timeout,
       before.cancelNote ?? "" == ""
     {
       executions[slot].cancelNote = note

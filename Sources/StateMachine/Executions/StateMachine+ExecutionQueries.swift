@@ -82,7 +82,7 @@ extension StateMachine {
         .failedPrecondition, .executionLive,
         "the execution \(id) is \(executions[slot].state(at: time).name): cancel it first")
     }
-    let hasLedger = version >= .functions
+    let hasLedger = version >= .v9
     return .read(
       [.get(Keys.key(.finished, id))] + RetentionReads.parts(from: id, through: id),
       QueryRun { found throws(Failure) in

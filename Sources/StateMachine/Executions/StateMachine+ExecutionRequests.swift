@@ -101,7 +101,7 @@ extension StateMachine {
   func checkCreation(of new: NewExecution, in queue: String) throws(Refusal) {
     if let refusal = checkCapacity(new.job, queue: new.queue) { throw refusal }
     if !queue.isEmpty && new.queue == nil { try checkLimits(queues: [queue]) }
-    guard mayHaveFlow(new) || jobs[job: new.job].limits != nil, version >= .functions else {
+    guard mayHaveFlow(new) || jobs[job: new.job].limits != nil, version >= .v9 else {
       return
     }
     try checkLimits(of: [new])
@@ -137,7 +137,7 @@ extension StateMachine {
     } else {
       answered.state = .cancelled
       answered.endTime = time
-      if version >= .functions { answered.cancelReason = request.reason }
+      if version >= .v9 { answered.cancelReason = request.reason }
     }
     return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
   }

@@ -45,7 +45,7 @@ extension StateMachine {
       new.options.flow = try flowOptions(repeating: source)
       planned.append(new)
     }
-    if version >= .functions { try checkLimits(of: planned) }
+    if version >= .v9 { try checkLimits(of: planned) }
     try executions.placements.checkRoom(for: command.sources.compactMap(\.placement))
     if command.options?.isDryRun == true { return [] }
     var created: [RecordID] = []
@@ -56,7 +56,7 @@ extension StateMachine {
       new.priority = source.priority
       new.requeuedFrom = source.execution
       // It is told of the schedule, but is none of its runs: overlap and counts do not see it.
-      if version >= .functions { new.inherited = source.cause }
+      if version >= .v9 { new.inherited = source.cause }
       new.cause = source.execution
       new.root = source.root
       new.labels = source.labels

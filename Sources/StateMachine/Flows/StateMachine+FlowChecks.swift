@@ -31,7 +31,7 @@ extension StateMachine {
 
   /// Whether a request's target without a mode acts depends on its job, so `Services` cannot warn.
   func warnings(about target: Target, of job: Int32) -> [String] {
-    guard version >= .functions, target.mode == .unspecified else { return [] }
+    guard version >= .v9, target.mode == .unspecified else { return [] }
     return target.over(flowDefinition(of: job)?.target).idleWarnings
   }
 
@@ -77,7 +77,7 @@ extension StateMachine {
   }
 
   func checkFlows(of planned: [NewExecution]) throws(Refusal) {
-    guard version >= .functions, planned.contains(where: { mayHaveFlow($0) }) else { return }
+    guard version >= .v9, planned.contains(where: { mayHaveFlow($0) }) else { return }
     var demand = Demand(
       walk: StepWalk(maxDepth: Int(settings.flowDepth), maxWidth: Int(settings.flowWidth)) { name in
         (try? job(name, "")).map { jobs[version: jobs[job: $0].current].definition }

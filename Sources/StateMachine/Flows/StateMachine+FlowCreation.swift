@@ -6,7 +6,7 @@ extension StateMachine {
   /// Part of `createExecution`: joins the parent that the execution names, and opens its own flow.
   mutating func enterFlows(_ new: inout NewExecution, _ id: RecordID, _ output: inout ApplyOutput) {
     // Earlier machine versions accept a policy and a target, and ignore them.
-    guard version >= .functions else {
+    guard version >= .v9 else {
       new.options.flow = nil
       return
     }

@@ -59,7 +59,7 @@ extension StateMachine {
 
   /// For an operation, whose steps have no principal.
   func mayRepeatFlow(of source: RequeueSource, _ principal: String) -> Bool {
-    guard access.isOn, version >= .functions else { return true }
+    guard access.isOn, version >= .v9 else { return true }
     let rights = access.rights(of: principal)
     return flowItems(of: [source.job.text], [source.archivedFlow]).allSatisfy {
       rights.has(.operator, over: $0.target)

@@ -13,10 +13,10 @@ extension StateMachine {
     _ request: FreezeRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     var freeze = FreezeState(note: request.note, author: command.principal, start: time)
-    guard let scope = FreezeState.Scope(request.scope), scope != .modules || version >= .functions
+    guard let scope = FreezeState.Scope(request.scope), scope != .modules || version >= .v9
     else { throw .unknownValue("scope", value: request.scope.rawValue) }
     freeze.scope = scope
-    if version >= .functions {
+    if version >= .v9 {
       guard let filter = try? scope.filter(request.filter) else { throw .badFilter("filter") }
       if !filter.isEmpty { (freeze.filter, freeze.filterText) = (filter, request.filter) }
     }
@@ -66,7 +66,7 @@ extension StateMachine {
       throw .notFound(.freeze, name: request.freeze)
     }
     if freeze.ended == nil { end(&freeze, at: time, by: command.principal, &output) }
-    if request.makeUp, version >= .functions, freeze.stopsSchedules {
+    if request.makeUp, version >= .v9, freeze.stopsSchedules {
       (freeze.makesUp, freeze.makeUpFrom) = (true, RecordID(1))
       freezes.put(freeze)
       output.put(Keys.key(.freeze, freeze.id), freeze.encoded())

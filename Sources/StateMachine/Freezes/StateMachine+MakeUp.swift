@@ -26,7 +26,7 @@ extension StateMachine {
       let room = max(0, Int(schedules[place].catchUpLimit) - kept[known].times.count)
       kept[known].times += command.madeUp.prefix(room)
     }
-    guard version >= .functions else { return }
+    guard version >= .v9 else { return }
     kept.removeAll { item in
       !covering.contains(item.freeze)
         && freezes[item.freeze].map { $0.ended != nil && !$0.makesUp } ?? true

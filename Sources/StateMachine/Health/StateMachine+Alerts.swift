@@ -191,7 +191,7 @@ extension StateMachine {
   /// The recipients of a flow are asked to approve its steps too, since the flow cannot go on without
   /// that.
   mutating func notifyFlow(ofApproval step: LiveExecution, _ output: inout ApplyOutput) {
-    guard version >= .health, let parent = step.options.flow?.parent,
+    guard version >= .v10, let parent = step.options.flow?.parent,
       let top = flows[parent].flatMap({ executions.slot(of: $0.source.top) }),
       let policy = notifyPolicy(of: executions[top].job)
     else { return }

@@ -12,7 +12,7 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     if mutations.contains(.ignoresSkips), cause == .overlap { return }
-    guard version >= .health, count > 0, let job = jobs.slot(of: schedules[place].job) else {
+    guard version >= .v10, count > 0, let job = jobs.slot(of: schedules[place].job) else {
       return
     }
     let other = occupant(of: place).flatMap { executions.slot(of: $0.id) }
@@ -56,7 +56,7 @@ extension StateMachine {
   /// Why the schedule's previous run counts as missed if another one is due now; nil if it does not
   /// count. Call it before the overlap policy acts.
   func causeOfDelay(at place: Int) -> MissedRuns.Cause? {
-    guard version >= .health else { return nil }
+    guard version >= .v10 else { return nil }
     switch schedules[place].overlap {
     case .allow:
       guard let slot = executions.slot(of: schedules[place].lastExecution) else { return nil }

@@ -17,7 +17,7 @@ extension JobDefinition {
     if let retry = job.retry {
       if let retries = retry.retries { attempts = retries + 1 }
       // A number of retries alone says nothing about the waits between them.
-      if retry.setsWaits || version < .functions { backoff = Backoff(retry) }
+      if retry.setsWaits || version < .v9 { backoff = Backoff(retry) }
     }
     if let attempt = job.timeouts?.attempt, attempt > .zero { timeout = attempt }
     startWithin = job.timeouts?.startWithin ?? .zero
@@ -30,9 +30,9 @@ extension JobDefinition {
     limits.fileSize = resources.fileBytes
     var stored = JobReading.stored(job)
     // Builds of earlier versions do not know the field, and drop it.
-    if version < .lists { stored.indexedLabels = [] }
+    if version < .v6 { stored.indexedLabels = [] }
     // The zone waits here for a schedule.
-    if version >= .functions, job.schedule.isEmpty { stored.zone = job.zone }
+    if version >= .v9, job.schedule.isEmpty { stored.zone = job.zone }
     resource = stored.encoded()
     policy = JobPolicy(stored)
   }

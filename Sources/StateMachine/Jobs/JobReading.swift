@@ -11,9 +11,9 @@ enum JobReading {
     _ job: Job, _ path: String = "job", at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> JobDefinition {
     if let refusal = Names.refuse(job.name, "\(path).name") { throw refusal }
-    if job.isCommand, version >= .functions {
+    if job.isCommand, version >= .v9 {
       guard job.handler.isEmpty else { throw .exclusive("\(path).command", other: "handler") }
-    } else if job.handler.isEmpty, job.steps.isEmpty || version < .functions {
+    } else if job.handler.isEmpty, job.steps.isEmpty || version < .v9 {
       throw .required("\(path).handler")
     }
     try Bounds.check(text: job.handler, "\(path).handler", 1_024)
@@ -32,7 +32,7 @@ enum JobReading {
     _ = try Bounds.check(span: job.timeouts?.attempt, "\(path).timeouts.attempt", .hours(24 * 30))
     _ = try Bounds.check(
       span: job.timeouts?.startWithin, "\(path).timeouts.start_within", .hours(24 * 366))
-    if version >= .lists { try checkPayloadFields(of: job, path) }
+    if version >= .v6 { try checkPayloadFields(of: job, path) }
     try FieldTable.job.check(job, path, at: version)
     return JobDefinition(job, at: version)
   }
@@ -125,7 +125,7 @@ enum JobReading {
   /// Reads the schedule `@reboot`, and drops policies that say nothing, so that they ask nothing of a
   /// worker.
   static func normalized(_ job: Job, at version: UInt32) -> Job {
-    guard version >= .functions else { return job }
+    guard version >= .v9 else { return job }
     var job = job
     if job.schedule == Job.bootSchedule { (job.schedule, job.atBoot) = ("", true) }
     if job.placement == Placement() { job.placement = nil }

@@ -260,7 +260,7 @@ struct JobTable: Sendable {
     _ output: inout ApplyOutput
   ) {
     jobs[Int(job)].counts.figures.add(id, ended, &output)
-    if version >= .functions { jobs[Int(job)].counts.figures.history.add(id, ended, &output) }
+    if version >= .v9 { jobs[Int(job)].counts.figures.history.add(id, ended, &output) }
   }
 
   // MARK: What is ready

@@ -11,7 +11,7 @@ extension Rendering {
     var job = (try? Job(decoding: definition.resource[...])) ?? Job(name: state.name)
     job.name = state.name
     job.enabled = definition.isEnabled
-    if machine.version >= .functions, job.resources == nil, definition.limits != AttemptLimits() {
+    if machine.version >= .v9, job.resources == nil, definition.limits != AttemptLimits() {
       job.resources = definition.resourceLimits
     }
     if let place = machine.schedulePlace(of: slot, "default") {
@@ -35,7 +35,7 @@ extension Rendering {
     job.retry = retry
     job.timeouts.orEmpty.attempt = definition.statedTimeout
     if job.timeouts == Timeouts() { job.timeouts = nil }
-    if machine.version >= .functions { job.owner = state.owner }
+    if machine.version >= .v9 { job.owner = state.owner }
     job.createTime = state.created
     job.updateTime = state.updated
     job.creator = state.creator
@@ -46,7 +46,7 @@ extension Rendering {
       job.lastState = self.state(last)
     }
     // The due times of a disabled job are skipped.
-    let isDue = definition.isEnabled || machine.version < .functions
+    let isDue = definition.isEnabled || machine.version < .v9
     for place in state.schedules.compactMap(machine.schedules.place(of:)) where isDue {
       let schedule = machine.schedules[place]
       guard schedule.isActive, let next = schedule.nextRun, next != .distantFuture,
@@ -54,7 +54,7 @@ extension Rendering {
       else { continue }
       // The job runs at that time unless all schedules that are due then skip it.
       let othersSkip = next != job.nextRunTime || job.nextRunSkipped
-      job.nextRunSkipped = machine.version >= .functions && othersSkip && schedule.skipsNextRun
+      job.nextRunSkipped = machine.version >= .v9 && othersSkip && schedule.skipsNextRun
       job.nextRunTime = next
     }
     job.counts = counts(of: state)
@@ -76,7 +76,7 @@ extension Rendering {
           + "it is enabled")
     } else if state.isDeleting {
       job.warnings.append("deleted; \(state.live) of its executions live")
-    } else if state.module == .none, !definition.module.isEmpty, machine.version >= .functions,
+    } else if state.module == .none, !definition.module.isEmpty, machine.version >= .v9,
       let warning = warning(ofUnattached: definition, machine)
     {
       job.warnings.append(warning)

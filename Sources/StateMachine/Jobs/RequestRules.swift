@@ -34,7 +34,7 @@ extension StateMachine {
   /// Whether an approval of the job, or of one of its steps, may have to know who caused an execution.
   @inline(__always)
   func tracksRequester(of job: Int32) -> Bool {
-    version >= .functions
+    version >= .v9
       && (hasRequestRules(job)
         || jobs[version: jobs[job: job].current].definition.policy.flow != nil)
   }

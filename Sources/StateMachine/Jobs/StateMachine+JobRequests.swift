@@ -23,7 +23,7 @@ extension StateMachine {
 
   /// The job with its module's name, if it has the module's id.
   func namingModule(_ job: Job) -> Job {
-    guard version >= .functions, let place = modules.place(nameOrID: job.module) else { return job }
+    guard version >= .v9, let place = modules.place(nameOrID: job.module) else { return job }
     var job = job
     job.module = modules.modules[place].name
     return job
@@ -32,7 +32,7 @@ extension StateMachine {
   /// A job may only name a module that exists, because its handler is in that module's bundle.
   func resolveModule(of definition: inout JobDefinition, _ field: String) throws(Refusal) {
     guard !definition.module.isEmpty else {
-      if version >= .functions { definition.useFiles(of: nil) }
+      if version >= .v9 { definition.useFiles(of: nil) }
       return
     }
     guard let place = modules.place(nameOrID: definition.module) else {
@@ -40,7 +40,7 @@ extension StateMachine {
     }
     // Workers list the handlers that they run under the module's name.
     definition.module = modules.modules[place].name
-    if version >= .functions {
+    if version >= .v9 {
       definition.useFiles(of: modules.modules[place])
     } else if definition.bundle == .zero {
       definition.bundle = modules.modules[place].bundle
@@ -54,7 +54,7 @@ extension StateMachine {
     let slot = try editableJob(new.name.isEmpty ? new.id : new.name, "job.name")
     try expect(request.expectedVersion, of: slot)
     // Versions begin again if a job is deleted and another is created under its name.
-    if version >= .functions, request.expectedVersion != 0, new.version == request.expectedVersion,
+    if version >= .v9, request.expectedVersion != 0, new.version == request.expectedVersion,
       !new.name.isEmpty,
       let id = RecordID(text: new.id), id != jobs[job: slot].id
     {
@@ -179,7 +179,7 @@ extension StateMachine {
     enqueue.priority = request.priority
     enqueue.labels = request.labels
     enqueue.placement = request.placement
-    if version >= .functions { enqueue.target = request.target }
+    if version >= .v9 { enqueue.target = request.target }
     var new = try plan(enqueue, command, path: "")
     new.origin = .manual
     let decision = request.force ? DedupDecision() : deduplicate(&new)

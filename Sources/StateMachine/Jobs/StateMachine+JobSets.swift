@@ -87,7 +87,7 @@ extension StateMachine {
     }
     if !jobs[job: slot].isEditable, let refusal = refuse(new: definition) { throw refusal }
     let old = jobs[version: jobs[job: slot].current].definition
-    if version < .functions { definition.bundle = old.bundle }
+    if version < .v9 { definition.bundle = old.bundle }
     var message = job
     if job.enabled == nil && !old.isEnabled {
       // A job that was disabled by hand stays disabled if the set does not say whether it is
@@ -121,7 +121,7 @@ extension StateMachine {
       Rendering.jobSource(self, slot), plan.message, at: version)
     let oldOwner = jobs[job: slot].owner
     let owner = request.owner.isEmpty ? oldOwner : request.owner
-    if version >= .functions, owner != oldOwner { item.changedFields.append("owner") }
+    if version >= .v9, owner != oldOwner { item.changedFields.append("owner") }
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
     let moves = Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
@@ -135,7 +135,7 @@ extension StateMachine {
       item.after = Rendering.job(self, slot)
     }
     item.after?.warnings += moves
-    if version >= .functions, !oldOwner.isEmpty, owner != oldOwner {
+    if version >= .v9, !oldOwner.isEmpty, owner != oldOwner {
       item.after?.warnings.append(
         "job '\(item.job)' passes from the owner '\(oldOwner)' to '\(owner)', whose prune can delete it"
       )

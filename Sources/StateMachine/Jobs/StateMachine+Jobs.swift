@@ -115,7 +115,7 @@ extension StateMachine {
   /// Gives a job a new version because its message shows the expression and the zone of its schedule
   /// `default`. Else a client could write back an older copy under `expected_version`.
   mutating func defaultScheduleChanged(of job: RecordID, _ output: inout ApplyOutput) {
-    guard version >= .functions, job != entry.versionedJob, let slot = jobs.slot(of: job) else {
+    guard version >= .v9, job != entry.versionedJob, let slot = jobs.slot(of: job) else {
       return
     }
     jobs[job: slot].definedAt = jobs[job: slot].definedAt ?? jobs[job: slot].number
@@ -222,7 +222,7 @@ extension StateMachine {
     output.delete(Keys.key(.jobCounts, id))
     jobs[job: slot].counts.figures.history.deleteDays(of: id, &output)
     removeWatch(of: id, &output)
-    if version >= .lists, jobs[job: slot].counts.created > 0 {
+    if version >= .v6, jobs[job: slot].counts.created > 0 {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
     }
     for version in jobs[job: slot].versions where version != jobs[job: slot].current {

@@ -136,7 +136,7 @@ extension StateMachine {
 
   /// The changes that a command would make now. Empty also if apply will refuse its form.
   public func schemaChanges(of command: Command) -> [SchemaChange] {
-    guard version >= .lists else { return [] }
+    guard version >= .v6 else { return [] }
     switch command.header.kind {
     case .createJob:
       let job = (try? CreateJobRequest(decoding: command.body))?.job

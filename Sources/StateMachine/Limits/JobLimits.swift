@@ -54,7 +54,7 @@ extension LiveExecution {
 extension StateMachine {
   /// The options of a request, with the keys that its job takes from the payload.
   func limitOptions(_ given: LimitOptions?, job: Int32, payload: Bytes) -> LimitOptions? {
-    guard version >= .functions, let limits = jobs[job: job].limits else { return given }
+    guard version >= .v9, let limits = jobs[job: job].limits else { return given }
     var options = given ?? LimitOptions()
     func key(at pointer: PayloadPointer?) -> String? { pointer.map { $0.label(in: payload) ?? "" } }
     if options.concurrencyKey == nil || options.fromPayload & 1 != 0 {

@@ -12,7 +12,7 @@ extension JobDefinition {
   func deployed(
     over current: JobDefinition, since base: JobDefinition, at version: UInt32
   ) -> JobDefinition {
-    guard version >= .functions else { return deployedUpToVersion8(over: current, since: base) }
+    guard version >= .v9 else { return deployedUpToVersion8(over: current, since: base) }
     let (new, present) = (effectiveMessage, current.effectiveMessage)
     var job = FieldTable.job.deploy(new, over: present, since: base.effectiveMessage)
     job.module = module
@@ -39,7 +39,7 @@ extension JobDefinition {
 
   /// Names of the fields that differ, as in an update mask; `bundle` stands for the module's files.
   func differences(from other: JobDefinition, at version: UInt32) -> [String] {
-    guard version >= .functions else { return differencesUpToVersion8(from: other) }
+    guard version >= .v9 else { return differencesUpToVersion8(from: other) }
     return FieldTable.job.differencesInValues(effectiveMessage, other.effectiveMessage)
       + (bundle == other.bundle ? [] : ["bundle"])
   }

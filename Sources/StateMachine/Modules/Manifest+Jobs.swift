@@ -46,7 +46,7 @@ extension Manifest {
         job.retry?.jitterPercent = defaults.backoff.jitterPercent
       }
     }
-    guard version >= .functions else { return job }
+    guard version >= .v9 else { return job }
     if isCommand, !job.isCommand { throw .badLaunch(item.field("command"), rule: .blank, text: "") }
     // A listener is named after its handler's file, which a command lacks.
     if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
@@ -66,7 +66,7 @@ extension Manifest {
 
   func definition(of job: Job) -> JobDefinition {
     var definition = JobDefinition(job, at: StateMachine.newestVersion)
-    if version < .functions {
+    if version < .v9 {
       // Earlier versions keep the limits of a module's job out of its message.
       var stored = JobReading.stored(job)
       stored.resources = nil

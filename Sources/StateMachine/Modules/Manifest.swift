@@ -54,7 +54,7 @@ struct Manifest {
         let event = try item.text("event") ?? ""
         if let refusal = Names.refuse(event: event, item.field("event")) { throw refusal }
         emitters.append(Label(event, try item.text("description") ?? ""))
-        if version >= .functions { declarations.append(try EmitterDeclaration(item)) }
+        if version >= .v9 { declarations.append(try EmitterDeclaration(item)) }
       }
     }
     for item in try capabilities.objects("routes") {

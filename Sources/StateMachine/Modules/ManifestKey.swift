@@ -42,7 +42,7 @@ public struct ManifestKey: Sendable {
 
   init(
     _ name: String, _ value: Value, _ defaultValue: String, _ meaning: String,
-    since: MachineVersion = .first
+    since: MachineVersion = .v1
   ) {
     self.since = since
     self.name = name
@@ -81,7 +81,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .capabilities: [
       ManifestKey("jobs", .object(.jobs), "none", ""),
       ManifestKey("events", .object(.events), "none", ""),
-      ManifestKey("routes", .list(.route), "none", "its hooks", since: .functions),
+      ManifestKey("routes", .list(.route), "none", "its hooks", since: .v9),
     ],
     .jobs: [ManifestKey("handlers", .list(.handler), "none", "its jobs")],
     .events: [
@@ -151,13 +151,13 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   /// Events start a listener, and their payloads are not checked against a job's schema.
   private static let listenerJob: [ManifestKey] = job.compactMap { key in
     var key = key
-    if key.name == "enabled" { key.since = .functions }
+    if key.name == "enabled" { key.since = .v9 }
     return ["schedule", "timezone", "atBoot", "payloadSchema"].contains(key.name) ? nil : key
   }
 
   private static let schedules = ManifestKey(
     "schedules", .list(.schedule), "none", "further schedules, or `default` with more than a time",
-    since: .functions)
+    since: .v9)
   private static let scheduleKeys = [
     ManifestKey("name", .text(most: 255), "default", "`default` is the job's own `schedule`"),
     ManifestKey("anchorTime", .time, "`startTime`, or its creation", "a due time of `every`"),

@@ -36,7 +36,7 @@ struct ManifestObject {
   /// Programs that write manifests put `null` for what is absent, and `300000.0` for a whole number.
   private func value(_ name: String) -> JSON? {
     let value = member(name)
-    guard version >= .functions else { return value }
+    guard version >= .v9 else { return value }
     guard case .number(let text) = value else { return value == .null ? nil : value }
     let parts = text.utf8.split(separator: UInt8(ascii: "."))
     guard parts.count == 2, parts[1].allSatisfy({ $0 == UInt8(ascii: "0") }) else { return value }
@@ -156,7 +156,7 @@ struct ManifestObject {
     guard let value = value(name) else { return nil }
     let range: ClosedRange<Int64> = 1...(1 << 50)
     if let number = value.integer, range.contains(number) { return number }
-    guard version >= .functions, let text = value.text else {
+    guard version >= .v9, let text = value.text else {
       throw .numberExpected(field(name), least: range.lowerBound, most: range.upperBound)
     }
     guard let size = ByteCount(text: text).map({ Int64(clamping: $0.rawValue) }),

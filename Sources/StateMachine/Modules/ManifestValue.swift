@@ -17,7 +17,7 @@ struct ManifestEntry<Value>: Sendable {
   /// - Parameter path: the key, behind those of the objects around it: `retry/delay`.
   init(
     _ path: String, _ value: ManifestValue<Value>, _ defaultValue: String, _ meaning: String,
-    since: MachineVersion = .first
+    since: MachineVersion = .v1
   ) {
     let keys = path.split(separator: "/").map { String($0) }
     objects = keys.dropLast()

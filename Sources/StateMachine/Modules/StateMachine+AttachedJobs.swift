@@ -12,7 +12,7 @@ extension StateMachine {
 
   /// Attaches a job to the module that its definition names, or detaches it.
   mutating func attachToModule(_ slot: Int32, _ output: inout ApplyOutput) {
-    guard version >= .functions, mayBeAttached(slot) else { return }
+    guard version >= .v9, mayBeAttached(slot) else { return }
     let name = jobs[version: jobs[job: slot].current].definition.module
     attach(slot, to: modules.place(ofName: name).map { modules.modules[$0] }, &output)
   }
@@ -70,7 +70,7 @@ extension StateMachine {
 
   /// O(jobs), like every change of a module.
   func attachedJobs(of module: String) -> [Int32] {
-    guard version >= .functions else { return [] }
+    guard version >= .v9 else { return [] }
     return jobs.order.filter {
       mayBeAttached($0) && jobs[version: jobs[job: $0].current].definition.module == module
     }

@@ -57,7 +57,7 @@ extension StateMachine {
   /// The oldest upload that no module has named, if there are more than deployments under way can
   /// explain. Otherwise one operator's uploads could push out the history of every module.
   private var abandonedBundle: ContentHash? {
-    guard version >= .access else { return nil }
+    guard version >= .v5 else { return nil }
     let used = Set(
       modules.modules.flatMap(\.bundles)
         + jobs.versions.filter { $0.job >= 0 }.map(\.definition.bundle))

@@ -87,7 +87,7 @@ extension StateMachine {
     // alone declares none.
     let isSame =
       declared?.schedule == handler.schedule
-      && (declared?.zone == handler.zone || version >= .functions && handler.schedule.isEmpty)
+      && (declared?.zone == handler.zone || version >= .v9 && handler.schedule.isEmpty)
     guard let slot = item.slot, let place = schedulePlace(of: slot, "default") else {
       guard !handler.schedule.isEmpty else { return }
       guard item.slot != nil else {

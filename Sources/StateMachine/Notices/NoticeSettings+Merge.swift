@@ -22,7 +22,7 @@ extension NoticeSettings {
 
   /// An empty mask replaces all fields. `Services` checks the form of URLs and hosts.
   mutating func merge(_ new: NoticeSettings, mask: [String], at version: UInt32) throws(Refusal) {
-    let fields = NoticeSettings.fields + (version >= .health ? NoticeSettings.newerFields : [])
+    let fields = NoticeSettings.fields + (version >= .v10 ? NoticeSettings.newerFields : [])
     let heartbeat = (heartbeatUrl, heartbeatUrlSecret)
     for path in mask.isEmpty ? fields : mask {
       guard fields.contains(path) else { throw .unknownMember("update_mask", allowed: fields) }

@@ -106,7 +106,7 @@ extension StateMachine {
     }
     if command.single != 0 { serials = [command.single] }
     for notice in serials.lazy.compactMap({ noticeState.outboxes.notices[$0] }) {
-      if version >= .health, command.jobs.count < SealNoticesCommand.maxJobs, !notice.jobId.isEmpty,
+      if version >= .v10, command.jobs.count < SealNoticesCommand.maxJobs, !notice.jobId.isEmpty,
         !command.jobs.contains(where: { $0.job == notice.jobId })
       {
         command.jobs.append(SealNoticesCommand.JobDetail(job: notice.jobId))

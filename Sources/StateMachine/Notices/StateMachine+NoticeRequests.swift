@@ -88,11 +88,11 @@ extension StateMachine {
     } else {
       noticeState.outboxes.forward(new.name, to: new.addresses, at: time, &output)
     }
-    let hasNewAudience = version >= .health && (old.addresses != new.addresses || old.on != new.on)
+    let hasNewAudience = version >= .v10 && (old.addresses != new.addresses || old.on != new.on)
     guard old.allJobs != new.allJobs || old.modules != new.modules || hasNewAudience else { return }
     noticeState.indexSubscriptions()
     for job in jobs.order
-    where version >= .health
+    where version >= .v10
       || jobs[version: jobs[job: job].current].definition.policy.notify == nil
     {
       updateWatch(of: job, &output)
@@ -108,7 +108,7 @@ extension StateMachine {
     // Strings compare by Unicode's tables, under which some other texts equal one in ASCII.
     let isASCII = request.recipient.utf8.allSatisfy { $0 < 0x80 }
     var count = 0
-    if isASCII, request.rejectedOnly, version >= .health {
+    if isASCII, request.rejectedOnly, version >= .v10 {
       count = noticeState.outboxes.discardRejected(request.recipient, at: time, &output)
     } else if isASCII {
       count = noticeState.outboxes.discard(request.recipient, at: time, &output)
@@ -137,7 +137,7 @@ extension StateMachine {
     let backoff = Backoff().delay(afterAttempt: Int(min(command.tries, 30)) + 1, &generator)
     let delay = max(backoff, command.retryDelay)
     var command = command
-    if version < .health { command.isRejected = false }
+    if version < .v10 { command.isRejected = false }
     noticeState.outboxes.settle(command, at: time, delay: delay, &output)
     return .success([])
   }

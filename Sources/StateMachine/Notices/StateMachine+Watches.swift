@@ -44,7 +44,7 @@ extension StateMachine {
       // The job's health is still shown, though nobody is notified.
       var kept = JobWatch(
         failure: watch.failure, misses: watch.misses, failedPart: watch.failedPart)
-      if version >= .health, jobs[job: job].live > 0 {
+      if version >= .v10, jobs[job: job].live > 0 {
         kept.enabled = isResumed ? time : watch.enabled
       }
       return noticeState.watches.set(kept, of: id, &output)
@@ -57,7 +57,7 @@ extension StateMachine {
     }
     if policy.successWithin != nil || jobs[job: job].live > 0 { watch.nextCheck = time }
     // A new recipient is notified of the problems that the job already has.
-    if version >= .health,
+    if version >= .v10,
       jobs[job: job].counts.figures.failingSince != nil || !watch.misses.isEmpty
     {
       watch.nextCheck = time
@@ -81,7 +81,7 @@ extension StateMachine {
     guard let policy = notifyPolicy(of: job), jobs[job: job].live > 0 else { return }
     let id = jobs[job: job].id
     var watch = noticeState.watches[id]
-    let interval = version >= .health ? checkInterval(of: job, policy) : policy.startLimit
+    let interval = version >= .v10 ? checkInterval(of: job, policy) : policy.startLimit
     watch.nextCheck = min(watch.nextCheck, time + interval)
     noticeState.watches.set(watch, of: id, &output)
   }
@@ -91,7 +91,7 @@ extension StateMachine {
   private mutating func checkWatch(of id: RecordID, _ output: inout ApplyOutput) {
     guard let job = jobs.slot(of: id) else { return removeWatch(of: id, &output) }
     guard let policy = notifyPolicy(of: job) else { return updateWatch(of: job, &output) }
-    guard version < .health else { return checkHealth(of: job, policy, &output) }
+    guard version < .v10 else { return checkHealth(of: job, policy, &output) }
     let start = checkStart(of: job, within: policy.startLimit, &output)
     let success = policy.successWithin.map { checkSuccess(of: job, within: $0, &output) }
     var watch = noticeState.watches[id]
@@ -137,7 +137,7 @@ extension StateMachine {
     guard since + limit <= now else { return since }
     guard !isStopped(job, in: queue), !areSchedulesStopped(of: job) else { return nil }
     // A pause after the alert does not end it.
-    if version >= .health, watch.troubles.contains(.noSuccess) { return since }
+    if version >= .v10, watch.troubles.contains(.noSuccess) { return since }
     let resumed = lastResumption(of: queue) { freeze in
       covers(freeze, job: job) || covers(freeze, queue: queue)
         || schedulePlaces(of: job).contains { covers(freeze, schedule: $0) }
@@ -213,7 +213,7 @@ extension StateMachine {
   /// The limit is that of the definition which the attempt runs.
   @inline(__always)
   private func overrunTime(of slot: Int32) -> Instant? {
-    guard version < .health else { return nil }
+    guard version < .v10 else { return nil }
     return jobs[version: executions[slot].version].definition.policy.notify?.longerThan
       .map { executions[slot].granted + $0 }
   }

@@ -192,7 +192,7 @@ extension StateMachine {
     (new.queue, new.priority) = (ownQueue(ofSchedule: place), ownPriority(ofSchedule: place))
     new.origin = .backfill
     new.backfill = operation.id
-    if version >= .functions {
+    if version >= .v9 {
       new.role = operation.spec.backfill.overlap == .allow ? .parallelBackfill : .backfill
     }
     new.principal = operation.creator

@@ -4,7 +4,7 @@ import Units
 extension Rendering {
   /// Why no worker meets the requirements of a kind of work; nil if one does, or if it has none.
   static func unmet(_ kind: ReadyIndex.KindName, in machine: StateMachine) -> String? {
-    guard let requirements = kind.requirements, machine.version >= .functions else { return nil }
+    guard let requirements = kind.requirements, machine.version >= .v9 else { return nil }
     let queue = machine.queues[kind.queue].name
     var unable: (place: Int, gap: Requirements.Gap)?
     var uninterested: Int?

@@ -67,7 +67,7 @@ final class Requirements: Sendable, Hashable {
   var concernsHost: Bool { isCommand || !parts.rules.isEmpty }
 
   func gap(of session: borrowing SessionState, at version: UInt32) -> Gap? {
-    guard version >= .functions else { return nil }
+    guard version >= .v9 else { return nil }
     for selector in selectors where !selector.matches(session) { return .labels }
     let features = session.capabilities.features
     for feature in parts.features where !features.hasBytes(of: feature.rawValue) {

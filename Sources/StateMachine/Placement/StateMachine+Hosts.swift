@@ -27,7 +27,7 @@ extension StateMachine {
   /// The host's listing while `session` is one of its workers; nil if the host is not listed.
   func listing(with session: SessionState) -> HostRecord.Listing? {
     var listing = hosts[session.hostLabel]?.listing
-    guard version >= .health, session.keepsHostListed else { return listing }
+    guard version >= .v10, session.keepsHostListed else { return listing }
     // A session that is being opened has no time yet.
     let joined = session.opened == .epoch ? time : session.opened
     listing = listing ?? HostRecord.Listing(name: session.hostLabel, joined: joined)
@@ -40,7 +40,7 @@ extension StateMachine {
   mutating func noteDeparture(
     of session: SessionState, isLost: Bool, _ output: inout ApplyOutput
   ) {
-    guard version >= .functions else { return }
+    guard version >= .v9 else { return }
     let others = sessions(onHost: session.hostLabel)
     // A worker that was killed is often back before its old session is lost.
     let isBack = others.contains { sessions[$0].id > session.id && sessions[$0].replaces(session) }

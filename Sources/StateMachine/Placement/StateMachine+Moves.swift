@@ -11,7 +11,7 @@ import Units
 extension StateMachine {
   /// Call it before `definition` becomes the job's newest one.
   mutating func moveVersions(of job: Int32, to definition: JobDefinition) -> [Int32] {
-    guard version >= .health, jobs[job: job].live > 0 else { return [] }
+    guard version >= .v10, jobs[job: job].live > 0 else { return [] }
     let placement = definition.message.placement.orEmpty
     guard !placement.hasSameBytes(as: jobs[version: jobs[job: job].current].placement) else {
       return []
@@ -26,7 +26,7 @@ extension StateMachine {
 
   /// Call it while the execution is still blocked, so that it is in no index.
   mutating func fixPlacement(ofApproved slot: Int32) {
-    guard version >= .health else { return }
+    guard version >= .v10 else { return }
     let live = executions[slot]
     let isFleetRun = flows[live.id]?.source.kind == .hosts
     let source =
@@ -46,7 +46,7 @@ extension Rendering {
     let old = machine.jobs[version: machine.jobs[job: job].current].placement.required
     let required = new.placement?.required ?? ""
     let (live, running) = (machine.jobs[job: job].live, machine.jobs[job: job].running)
-    guard machine.version >= .health, live > 0, !old.utf8.elementsEqual(required.utf8) else {
+    guard machine.version >= .v10, live > 0, !old.utf8.elementsEqual(required.utf8) else {
       return []
     }
     let target = required.isEmpty ? "any worker" : "'\(required)'"

@@ -120,5 +120,5 @@ struct Page: Sendable {
 extension StateMachine {
   /// What tells a list's tokens from those of other lists. Before machine version 6 there may be nodes
   /// that know only tokens without it, and these stay valid afterwards.
-  func listName(_ name: String) -> String { version >= .lists ? name : "" }
+  func listName(_ name: String) -> String { version >= .v6 ? name : "" }
 }

@@ -8,19 +8,19 @@ extension FieldTable<Queue> {
     DefinitionField("labels", \.labels),
     DefinitionField("concurrency", \.concurrency),
     DefinitionField("depth_limit", \.depthLimit),
-    DefinitionField("rate", \.rate, since: .functions, check: LimitCheck.rate),
-    DefinitionField("rate.permits", \.rate.orEmpty.permits, since: .functions),
-    DefinitionField("rate.period", \.rate.orEmpty.period, since: .functions),
-    DefinitionField("rate.burst", \.rate.orEmpty.burst, since: .functions),
+    DefinitionField("rate", \.rate, since: .v9, check: LimitCheck.rate),
+    DefinitionField("rate.permits", \.rate.orEmpty.permits, since: .v9),
+    DefinitionField("rate.period", \.rate.orEmpty.period, since: .v9),
+    DefinitionField("rate.burst", \.rate.orEmpty.burst, since: .v9),
     DefinitionField(
-      "rate.key_pointer", \.rate.orEmpty.keyPointer, since: .functions,
+      "rate.key_pointer", \.rate.orEmpty.keyPointer, since: .v9,
       check: { pointer, field throws(Refusal) in
         if !pointer.isEmpty { throw .meaningless(field) }
       }),
-    DefinitionField("weights", \.weights, since: .functions, check: LimitCheck.weights),
-    DefinitionField("concurrency_per_key", \.concurrencyPerKey, since: .functions),
-    DefinitionField("depth_limit_per_key", \.depthLimitPerKey, since: .functions),
-    DefinitionField("windows", \.windows, since: .functions, check: WindowCheck.check),
+    DefinitionField("weights", \.weights, since: .v9, check: LimitCheck.weights),
+    DefinitionField("concurrency_per_key", \.concurrencyPerKey, since: .v9),
+    DefinitionField("depth_limit_per_key", \.depthLimitPerKey, since: .v9),
+    DefinitionField("windows", \.windows, since: .v9, check: WindowCheck.check),
   ])
 }
 
@@ -36,7 +36,7 @@ extension QueueState {
   mutating func take(_ settings: Queue, at version: UInt32) {
     (description, labels) = (settings.description, settings.labels)
     (concurrency, depth) = (settings.concurrency, settings.depthLimit)
-    if version >= .functions { limits = settings }
+    if version >= .v9 { limits = settings }
   }
 
   /// The settings that its record holds as a message.

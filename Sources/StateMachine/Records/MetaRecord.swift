@@ -20,7 +20,7 @@ extension StateMachine {
     // Left out at the first version: builds that know only that one cannot read the field.
     if version > StateMachine.firstVersion { record.number(UInt64(version)) }
     if version > Version2.last { record.text(versionSource) }
-    if version >= .lists {
+    if version >= .v6 {
       searchIndex.write(to: &record)
       outcomes.write(to: &record)
     }
@@ -49,7 +49,7 @@ extension StateMachine {
         self.version = version
         if version > Version2.last { versionSource = record.text() }
         // A build that does not know the version has to get as far as saying so.
-        if version >= .lists, !record.isAtEnd {
+        if version >= .v6, !record.isAtEnd {
           searchIndex.read(from: &record)
           outcomes = OutcomeMinute(from: &record)
         }

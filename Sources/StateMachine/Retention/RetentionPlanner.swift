@@ -40,7 +40,7 @@ public struct RetentionPlanner: Sendable {
   /// have to be measured by reading them, and a new event type shows no events until it is counted.
   public static func isUrgent(_ machine: StateMachine) -> Bool {
     (!machine.ledger.isOpen || !machine.eventLedger.waiting.isEmpty)
-      && machine.version >= .functions && machine.heldSince == nil
+      && machine.version >= .v9 && machine.heldSince == nil
   }
 
   /// Begins a step; `end` takes its answer. Nil while the cluster is held.
@@ -48,7 +48,7 @@ public struct RetentionPlanner: Sendable {
   /// - Parameter now: the time that ages are measured against.
   public mutating func begin(_ machine: StateMachine, now: Instant) -> QueryStep? {
     guard machine.heldSince == nil else { return nil }
-    usesLedger = machine.version >= .functions
+    usesLedger = machine.version >= .v9
     guard usesLedger else { return machine.retention(from: scanStart, at: now) }
     var step = RetentionStep(
       command: CleanCommand(revision: machine.ledger.revision, settings: machine.settings.number),

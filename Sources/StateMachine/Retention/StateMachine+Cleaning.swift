@@ -21,7 +21,7 @@ extension StateMachine {
   }
 
   mutating func clean(_ command: CleanCommand, _ output: inout ApplyOutput) -> CommandOutcome {
-    guard version >= .functions, heldSince == nil, command.revision == ledger.revision,
+    guard version >= .v9, heldSince == nil, command.revision == ledger.revision,
       command.settings == settings.number, ledger.isOpen || command.opens
     else { return .success([]) }
     ledger.advanceRevision()

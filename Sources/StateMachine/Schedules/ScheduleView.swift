@@ -106,7 +106,7 @@ extension Rendering {
         untilTime: time(state.pausedUntil))
     }
     schedule.nextRunTime = state.isActive && state.nextRun != .distantFuture ? state.nextRun : nil
-    schedule.nextRunSkipped = machine.version >= .functions && state.skipsNextRun
+    schedule.nextRunSkipped = machine.version >= .v9 && state.skipsNextRun
     if !state.problem.isEmpty { schedule.warnings = [state.problem] }
     if state.isActive, state.nextRun == .distantFuture, state.next != .distantFuture {
       schedule.warnings.append("its calendars and exclusions leave out every due time in sight")

@@ -98,7 +98,7 @@ extension StateMachine {
     _ times: DueTimes, _ reason: SkipReason, on: RecordID = .none, madeUpBy: RecordID = .none,
     of place: Int, _ output: inout ApplyOutput
   ) {
-    guard version >= .freezes else { return }
+    guard version >= .v7 else { return }
     var range = SkipRange(
       first: times.first, last: times.last, count: times.count, reason: reason, on: on,
       madeUpBy: madeUpBy, recorded: time)

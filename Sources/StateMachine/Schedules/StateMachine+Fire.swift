@@ -236,7 +236,7 @@ extension StateMachine {
       let held = schedules[place].buffered.reduce(0) { $0 + ($1.payload?.bytes.count ?? 0) }
       return UInt64(held + payload.bytes.count) <= settings.payloadLimit
     }
-    guard version >= .functions, schedules[place].runs > 0, waiting.standsFor > 0 else {
+    guard version >= .v9, schedules[place].runs > 0, waiting.standsFor > 0 else {
       return true
     }
     let promised = UInt64(schedules[place].buffered.count { $0.standsFor > 0 })
@@ -345,7 +345,7 @@ extension StateMachine {
     let role: ScheduleRole = ended.role == .backfill || isCatchingUp ? .delayed : .own
     if let reason = start(place, waiting, as: role, &output) {
       skip(place, waiting.dueTimes, reason, &output)
-      if version >= .functions { skipBuffered(place, reason, &output) }
+      if version >= .v9 { skipBuffered(place, reason, &output) }
     } else if let range = schedules[place].skips?.newest, range.reason == .missed,
       range.last == waiting.due, range.count == waiting.standsFor
     {
@@ -380,7 +380,7 @@ extension StateMachine {
   ) -> (execution: RecordID, reason: SkipReason?) {
     let own = (schedules[place].payload, schedules[place].contentType)
     var waiting = ScheduleState.Buffered(due: time, standsFor: 0)
-    if let payload, version >= .functions {
+    if let payload, version >= .v9 {
       waiting.payload = ScheduleState.TriggerPayload(bytes: payload, contentType: contentType)
     } else if let payload {
       // Under earlier versions a trigger that has to wait loses its payload.

@@ -13,9 +13,9 @@ extension StateMachine {
     guard var message = request.schedule else {
       throw .required("schedule")
     }
-    if version < .functions { ScheduleState.Options().fill(&message) }
+    if version < .v9 { ScheduleState.Options().fill(&message) }
     let slot = try job(message.job, "schedule.job")
-    if version >= .functions, message.zone.isEmpty, ["", "default"].contains(message.name) {
+    if version >= .v9, message.zone.isEmpty, ["", "default"].contains(message.name) {
       message.zone = jobs[version: jobs[job: slot].current].definition.message.zone
     }
     let definition = try ScheduleReading.definition(message, settings, "schedule")
@@ -43,7 +43,7 @@ extension StateMachine {
     var merged = try ScheduleReading.merge(
       Rendering.schedule(self, place), message, request.updateMask, at: version)
     merged.name = schedules[place].name
-    if version < .functions { ScheduleState.Options().fill(&merged) }
+    if version < .v9 { ScheduleState.Options().fill(&merged) }
     let definition = try ScheduleReading.definition(merged, settings, "schedule")
     try checkReferences(of: definition)
     let isEnabledByOmission =
@@ -74,7 +74,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
     let place = try schedulePlace(request.schedule)
-    let until = version >= .functions ? try checkedEnd(request.untilTime) : nil
+    let until = version >= .v9 ? try checkedEnd(request.untilTime) : nil
     pauseSchedule(
       at: place, note: request.note, until: until ?? .epoch, principal: command.principal, &output)
     return answer(output) { Rendering.schedule(self, place).encoded() }

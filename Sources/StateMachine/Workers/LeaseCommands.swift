@@ -121,7 +121,7 @@ public struct SessionLostCommand: Hashable, Sendable {
   public var session: RecordID
   public var term: Term
   /// How much longer than necessary the silence has lasted. Leases that outlast this stay, and so does
-  /// their session. It has to be zero before `MachineVersion.functions`.
+  /// their session. It has to be zero before `MachineVersion.v9`.
   public var overdue: TimeSpan
 
   public init(session: RecordID, term: Term, overdue: TimeSpan = .zero) {

@@ -90,7 +90,7 @@ extension StateMachine {
     guard let place = sessions.place(of: executions[slot].session),
       executions[slot].placement != nil
         || jobs[version: executions[slot].version].requirements?.concernsHost == true
-        || version >= .health && !sessions[place].capabilities.bootId.isEmpty
+        || version >= .v10 && !sessions[place].capabilities.bootId.isEmpty
     else { return "" }
     return sessions[place].hostLabel
   }

@@ -4,7 +4,7 @@ import Units
 /// What a failed attempt brings beside its error.
 extension StateMachine {
   func failureResult(of message: Fail) throws(Refusal) -> Boxed<FailureResult>? {
-    guard version >= .functions, !message.result.isEmpty else { return nil }
+    guard version >= .v9, !message.result.isEmpty else { return nil }
     guard UInt64(message.result.count) <= settings.resultLimit else {
       throw .tooLarge(
         "fail.result", bytes: UInt64(message.result.count), most: settings.resultLimit)
@@ -17,7 +17,7 @@ extension StateMachine {
   func failureEvents(of message: Fail, _ id: LeaseID, _ session: RecordID) throws(Refusal)
     -> [(event: NewEvent, origin: EventOrigin)]
   {
-    guard version >= .functions, !message.events.isEmpty,
+    guard version >= .v9, !message.events.isEmpty,
       let slot = lease(id.execution, id.token, session)
     else { return [] }
     let execution = executions[slot]

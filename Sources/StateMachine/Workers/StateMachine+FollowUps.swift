@@ -15,7 +15,7 @@ extension StateMachine {
       (rest.job, rest.payload, rest.contentType, rest.dedupKey) = ("", [], "", "")
       guard rest != EnqueueRequest() else { return followUp }
       let path = "complete.enqueues[\(place)]"
-      guard version >= .functions else {
+      guard version >= .v9 else {
         throw .unsupportedHere(path, instead: ["job", "payload", "content_type", "dedup_key"])
       }
       // Its cause is the completed execution, whose chain bounds what handlers start.
@@ -52,7 +52,7 @@ extension StateMachine {
       if decision.creates || isFreed { created.append(new) }
       planned.append(new)
     }
-    guard version >= .functions else { return planned }
+    guard version >= .v9 else { return planned }
     try checkLimits(queues: followUps.map(\.queue))
     try executions.placements.checkRoom(for: created.compactMap(\.placement))
     try checkLimits(of: created)

@@ -126,7 +126,7 @@ extension StateMachine {
           session: executions[slot].session, execution: lease.execution, token: lease.token))
       if executions[slot].cancelling != nil {
         endCancelled(slot, record(of: slot, .cancelled), &output)
-      } else if version >= .functions, executions[slot].logged > 0 {
+      } else if version >= .v9, executions[slot].logged > 0 {
         // Its log proves that it ran. The next attempt would write over that log under the same number.
         endLost(slot, record(of: slot, .lost), waits: false, &output)
       } else if !failIfNotRepeatable(slot, record(of: slot, .lost), &output) {

@@ -26,7 +26,7 @@ extension StateMachine {
     report.execution = lease.execution
     report.token = lease.token
     report.result = message.result
-    if version >= .health { report.exitCode = message.exitCode }
+    if version >= .v10 { report.exitCode = message.exitCode }
     if let details = message.report { report.details = AttemptDetails(details) }
     if !message.contentType.isEmpty {
       try Bounds.check(text: message.contentType, "complete.content_type", 255)
@@ -61,7 +61,7 @@ extension StateMachine {
     report.execution = lease.execution
     report.token = lease.token
     report.error =
-      version >= .longWork
+      version >= .v4
       ? message.error.prefix(bytes: FailureReport.mostError) : FailureReport.truncate(message.error)
     report.details = AttemptDetails(message.report, signal: message.signal, reason: message.reason)
     // A signal is also an exit code, as in shells.
@@ -88,7 +88,7 @@ extension StateMachine {
       report.outcome = .snoozed
       report.retryAfter = try Bounds.check(span: span, "fail.snooze", most)
     case .hold:
-      guard version >= .functions else { throw .meaningless("fail.hold") }
+      guard version >= .v9 else { throw .meaningless("fail.hold") }
       // The hold keeps this execution back too, so that a release lets it start.
       report.outcome = .snoozed
     }

@@ -99,7 +99,7 @@ extension StateMachine {
   mutating func drain(at place: Int, _ order: DrainOrder, undo: Bool, _ output: inout ApplyOutput) {
     let before = sessions[place].drain
     var (deadline, note) = (order.deadline, "")
-    if version >= .functions {
+    if version >= .v9 {
       (deadline, note) = (deadline ?? before.deadline, order.note)
       sessions[place].drain =
         undo

@@ -8,7 +8,7 @@ extension StateMachine {
   }
 
   mutating func markSilent(at place: Int, _ output: inout ApplyOutput) {
-    guard version >= .health, sessions[place].silentSince == nil else { return }
+    guard version >= .v10, sessions[place].silentSince == nil else { return }
     sessions[place].silentSince = time
     output.put(Keys.key(.session, sessions[place].id), sessions[place].encoded())
     for slot in sessions[place].leases.compactMap(executions.slot(of:)) {
