@@ -10,7 +10,7 @@ struct Authority: Sendable {
   let key: PrivateKey?
 
   /// How long an authority is valid, and a certificate at most.
-  private static let mostDays = 3_650
+  private static let maxDays = 3_650
   private static let usualDays = 365
 
   /// Makes an authority for this key.
@@ -61,7 +61,7 @@ struct Authority: Sendable {
     }
     return try sign(
       name, key.key.publicKey, extensions, issuer: name, with: key.key,
-      from: now, to: now + .hours(24 * Int64(mostDays)))
+      from: now, to: now + .hours(24 * Int64(maxDays)))
   }
 
   private func signingKey() throws(CertificateProblem) -> PrivateKey {
@@ -74,9 +74,9 @@ struct Authority: Sendable {
   }
 
   static func check(days: Int?) throws(CertificateProblem) {
-    guard let days, !(1...mostDays).contains(days) else { return }
+    guard let days, !(1...maxDays).contains(days) else { return }
     throw CertificateProblem(
-      "a certificate cannot be valid for \(days) days", hint: "1 to \(mostDays) are possible")
+      "a certificate cannot be valid for \(days) days", hint: "1 to \(maxDays) are possible")
   }
 
   /// Makes a certificate that ends after `days`, but not after the authority's own.

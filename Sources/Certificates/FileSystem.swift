@@ -5,7 +5,7 @@ package import Units
 package enum FileSystem {
   /// A certificate has some 700 bytes. Longer files are bundles of public authorities, none of
   /// which may be trusted here.
-  static let mostBytes = 65_536
+  static let maxBytes = 65_536
 
   package static func read(_ path: String) throws(CertificateProblem) -> Bytes {
     let descriptor = unsafe open(path, O_RDONLY | O_CLOEXEC)
@@ -13,7 +13,7 @@ package enum FileSystem {
     defer { _ = close(descriptor) }
     var bytes = Bytes()
     var chunk = Bytes(repeating: 0, count: 16_384)
-    while bytes.count <= mostBytes {
+    while bytes.count <= maxBytes {
       let count = unsafe chunk.withUnsafeMutableBytes { buffer in
         unsafe Glibc.read(descriptor, buffer.baseAddress, buffer.count)
       }
@@ -29,7 +29,7 @@ package enum FileSystem {
 
   static func tooLarge(_ path: String) -> CertificateProblem {
     CertificateProblem(
-      "\(path) is larger than \(ByteCount(mostBytes))",
+      "\(path) is larger than \(ByteCount(maxBytes))",
       hint: "it should hold the certificates of this cluster only")
   }
 

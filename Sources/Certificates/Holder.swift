@@ -12,7 +12,7 @@ struct Holder: Hashable, Sendable {
     .name("localhost"), .address([127, 0, 0, 1]),
     .address(Bytes(repeating: 0, count: 15) + [1]),
   ]
-  private static let mostHosts = 100
+  private static let maxHosts = 100
 
   /// The holder of a certificate that is there already.
   init(of certificate: ParsedCertificate) {
@@ -30,9 +30,9 @@ struct Holder: Hashable, Sendable {
 
   init(node name: String, hosts texts: [String]) throws(CertificateProblem) {
     try Holder.check(name)
-    guard texts.count <= Holder.mostHosts else {
+    guard texts.count <= Holder.maxHosts else {
       throw CertificateProblem(
-        "\(texts.count) hosts are given for '\(name)', and at most \(Holder.mostHosts) fit")
+        "\(texts.count) hosts are given for '\(name)', and at most \(Holder.maxHosts) fit")
     }
     var hosts: [HostName] = []
     for text in texts {

@@ -10,7 +10,7 @@ struct PEMPart: Sendable {
 
   /// The parts in order. Text around them, `\r\n` and lines of any length are fine.
   static func all(in text: Bytes, of file: String) throws(CertificateProblem) -> [PEMPart] {
-    guard text.count <= FileSystem.mostBytes else { throw FileSystem.tooLarge(file) }
+    guard text.count <= FileSystem.maxBytes else { throw FileSystem.tooLarge(file) }
     // Windows saves text as UTF-16. In a code page only the text between the parts is not UTF-8.
     let decoded = (try? TextFileDecoder.utf8(text)) ?? text
     var parts: [PEMPart] = []

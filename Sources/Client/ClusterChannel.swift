@@ -21,12 +21,12 @@ public final class ClusterChannel {
   var slowMethods = SlowMethods()
 
   /// Keeps reconnects frequent: calls wait only a little longer than this for a node that returns.
-  static let longestBackoff = TimeSpan.seconds(1)
+  static let maxBackoff = TimeSpan.seconds(1)
   /// Longer, because a learnt address may not be reachable from here.
-  static let longestLearntBackoff = TimeSpan.seconds(30)
+  static let maxLearntBackoff = TimeSpan.seconds(30)
 
   /// The most addresses, including those learnt from trailers.
-  static let mostAddresses = 64
+  static let maxAddresses = 64
 
   /// - Parameters:
   ///   - addresses: at least one.
@@ -48,7 +48,7 @@ public final class ClusterChannel {
     var options = options
     options.maxBackoff =
       place < given
-      ? min(options.maxBackoff, ClusterChannel.longestBackoff) : ClusterChannel.longestLearntBackoff
+      ? min(options.maxBackoff, ClusterChannel.maxBackoff) : ClusterChannel.maxLearntBackoff
     let made = ClientConnection(turn: turn, address: addresses[place], options: options)
     connections[place] = made
     if isClosed { made.close() } else { made.connect() }
@@ -61,7 +61,7 @@ public final class ClusterChannel {
   public func prefer(_ address: Address) {
     if let place = addresses.firstIndex(of: address) {
       if isUsable(place) { preferred = place }
-    } else if addresses.count < ClusterChannel.mostAddresses {
+    } else if addresses.count < ClusterChannel.maxAddresses {
       addresses.append(address)
       connections.append(nil)
       _ = connection(addresses.count - 1)

@@ -64,7 +64,7 @@ private final class StreamAttempts {
   typealias Batch = Result<[ResumingStream.Item]?, CallError>
 
   /// The call is paused while this many bytes wait for the reader.
-  private static let mostBuffered = 64 << 10
+  private static let maxBuffered = 64 << 10
   private static let pause = TimeAmount.milliseconds(100)
   /// An attempt that lasted this long had reached a working node, even if it brought no response.
   private static let healthyAge = TimeSpan.seconds(10)
@@ -128,7 +128,7 @@ private final class StreamAttempts {
     }
     items.append(ResumingStream.Item(message: message, position: cursor.position))
     bufferedBytes += message.count
-    if bufferedBytes >= StreamAttempts.mostBuffered { call?.pause() }
+    if bufferedBytes >= StreamAttempts.maxBuffered { call?.pause() }
     // At the end of the turn, so that the reader gets in one batch what arrives together.
     if items.count == 1, reader != nil { turn.atEnd { if !self.items.isEmpty { self.deliver() } } }
   }
@@ -137,7 +137,7 @@ private final class StreamAttempts {
     guard let reader = reader.take() else { return }
     readerTimer.take()?.cancel()
     if items.isEmpty, let end { return reader.resume(returning: end) }
-    let wasPaused = bufferedBytes >= StreamAttempts.mostBuffered
+    let wasPaused = bufferedBytes >= StreamAttempts.maxBuffered
     reader.resume(returning: .success(items))
     items = []
     bufferedBytes = 0

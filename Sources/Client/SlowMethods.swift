@@ -6,7 +6,7 @@ struct SlowMethods {
   /// Shorter calls are not kept, so that a fast client looks nothing up.
   static let slow = TimeSpan.milliseconds(50)
   /// Bounds the wait after a call that was meant to take long, such as a poll.
-  static let longestWait = TimeSpan.seconds(5)
+  static let maxWait = TimeSpan.seconds(5)
 
   private var durations: [String: TimeSpan] = [:]
 
@@ -22,6 +22,6 @@ struct SlowMethods {
   /// the call's `timeout`, or a client could stay with a silent node.
   func usualWait(_ path: String, of timeout: TimeSpan) -> TimeSpan {
     guard let duration = durations[path] else { return .zero }
-    return min(duration * 2, SlowMethods.longestWait, .microseconds(timeout.microseconds / 4))
+    return min(duration * 2, SlowMethods.maxWait, .microseconds(timeout.microseconds / 4))
   }
 }

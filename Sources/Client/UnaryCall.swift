@@ -67,7 +67,7 @@ public final class UnaryCall {
   /// previous wait. One hedge may not be enough: the first node may have no leader, and the second
   /// may be in the same partition.
   private func scheduleHedge(after span: TimeSpan) {
-    guard attempts < mostHedged, span < deadline - channel.turn.now else { return }
+    guard attempts < maxHedged, span < deadline - channel.turn.now else { return }
     timer = channel.turn.eventLoop.assumeIsolated().scheduleTask(
       in: .microseconds(span.microseconds)
     ) {
@@ -79,7 +79,7 @@ public final class UnaryCall {
   }
 
   /// Leaves one attempt for a retry after all hedged ones have failed.
-  private var mostHedged: Int {
+  private var maxHedged: Int {
     min(channel.addresses.count, options.retry.attempts, max(2, options.retry.attempts - 1))
   }
 

@@ -205,13 +205,13 @@ package final class WebConsole: Pages {
     -> Parameters
   {
     // Forms are read before their sender is known. The largest has a manifest or a payload of 1 MiB.
-    let most = [.signIn, ModuleSwitch.address].contains(here.withoutQuery) ? 8 << 10 : 3 << 20
+    let maximum = [.signIn, ModuleSwitch.address].contains(here.withoutQuery) ? 8 << 10 : 3 << 20
     let type = request.headers[.contentType]?.lowercased() ?? ""
     guard type.hasPrefix("application/x-www-form-urlencoded") else {
       throw HTTPProblem(
         .unsupportedMediaType, .field("Content-Type", .fieldInvalid, "this address takes a form"))
     }
-    return try await access.withBody(of: request, most: most) { body in
+    return try await access.withBody(of: request, maximum: maximum) { body in
       let posted = try Parameters(RequestTarget.parameters(body[...]))
       var input = here.query
       // A box that is not ticked is not sent, and must not get its value from the address.

@@ -10,7 +10,7 @@ public struct CronError: Error, Hashable, Sendable {
   public let reason: Reason
   /// One sentence without the expression: "minute 61 is out of range 0–59".
   public let message: String
-  /// The expression as it was read, at most `CronExpression.longestText` characters of it.
+  /// The expression as it was read, at most `CronExpression.maxText` characters of it.
   public let expression: String
   /// The characters of `expression` that the sentence is about.
   public let columns: Range<Int>

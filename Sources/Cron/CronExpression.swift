@@ -7,7 +7,7 @@ import Units
 /// `?`, `L`, `W` and `#` and Jenkins's `H`. `CronExpression+Due.swift` handles clock changes.
 public struct CronExpression: Hashable, Sendable, CustomStringConvertible {
   /// The longest accepted text, in characters.
-  public static let longestText = 512
+  public static let maxText = 512
 
   /// The expression as it was written.
   public let text: String

@@ -99,7 +99,7 @@ extension CronParser {
   ) -> CronError {
     CronError(
       reason: reason, message: message,
-      expression: String(characters.prefix(CronExpression.longestText)), columns: columns,
+      expression: String(characters.prefix(CronExpression.maxText)), columns: columns,
       field: field, hint: hint)
   }
 

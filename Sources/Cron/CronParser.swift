@@ -1,6 +1,6 @@
 import Units
 
-/// Parses a cron expression, in one pass over at most `CronExpression.longestText` characters.
+/// Parses a cron expression, in one pass over at most `CronExpression.maxText` characters.
 /// Every error names the characters that it is about.
 struct CronParser {
   let characters: [Character]
@@ -12,7 +12,7 @@ struct CronParser {
 
   init(text: String, spread: UInt64, suggests: Bool, allowsWraparound: Bool = true) {
     self.allowsWraparound = allowsWraparound
-    self.characters = Array(text.prefix(CronExpression.longestText + 1))
+    self.characters = Array(text.prefix(CronExpression.maxText + 1))
     self.spread = spread
     self.suggests = suggests
   }
@@ -25,9 +25,9 @@ struct CronParser {
 
   func expression() throws(CronError) -> CronExpression {
     let text = String(characters)
-    guard characters.count <= CronExpression.longestText else {
+    guard characters.count <= CronExpression.maxText else {
       throw error(
-        .syntax, "the expression is longer than \(CronExpression.longestText) characters",
+        .syntax, "the expression is longer than \(CronExpression.maxText) characters",
         0..<1, hint: "split it into several schedules")
     }
     let words = self.words()

@@ -20,7 +20,7 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
   public var description: String { text }
 
   /// The longest accepted interval: a hundred years, in seconds.
-  static let longest: Int64 = 100 * 366 * 86_400
+  static let maxSeconds: Int64 = 100 * 366 * 86_400
 
   private static let units: [(names: [String], step: Step, word: String)] = [
     (["s", "sec", "second", "seconds"], .seconds(1), "second"),
@@ -34,7 +34,7 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
   /// A fixed span of whole seconds, at least one; nil for any other span.
   public init?(every span: TimeSpan) {
     guard span.microseconds > 0, span.microseconds % 1_000_000 == 0,
-      span.microseconds / 1_000_000 <= Interval.longest
+      span.microseconds / 1_000_000 <= Interval.maxSeconds
     else { return nil }
     step = .seconds(span.microseconds / 1_000_000)
     text = "\(span.microseconds / 1_000_000)s"
@@ -58,7 +58,7 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
 
   /// Parses `90m`, `1h30m`, `36 hours`, `2w`, `1mo`, with or without `@every` in front.
   public init(parsing text: String) throws(CronError) {
-    let characters = Array(text.prefix(CronExpression.longestText))
+    let characters = Array(text.prefix(CronExpression.maxText))
     func refuse(
       _ reason: CronError.Reason, _ message: String, _ columns: Range<Int>, _ hint: String
     ) -> CronError {
@@ -100,7 +100,7 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
       total = sum
     }
     guard let total else { throw refuse(.syntax, "the interval is empty", 0..<1, hint) }
-    guard Interval.approximateSeconds(total) <= Interval.longest else {
+    guard Interval.approximateSeconds(total) <= Interval.maxSeconds else {
       throw refuse(
         .outOfRange, "the interval is longer than 100 years", 0..<characters.count, hint)
     }

@@ -2,13 +2,13 @@ public import Units
 
 extension Zone {
   /// The largest accepted file, in bytes; tzdata's largest has some 3,500.
-  public static let longestFile = 65_536
+  public static let maxFile = 65_536
 
   /// Parses a TZif file of version 1 to 4 (RFC 8536). Refuses leap seconds ("right/" zones), since
   /// stamped time has none.
   public init(tzif bytes: Bytes) throws(ZoneError) {
-    guard bytes.count <= Zone.longestFile else {
-      throw ZoneError(.malformed, "zone data of \(bytes.count) bytes is over \(Zone.longestFile)")
+    guard bytes.count <= Zone.maxFile else {
+      throw ZoneError(.malformed, "zone data of \(bytes.count) bytes is over \(Zone.maxFile)")
     }
     var reader = ByteReader(bytes)
     var header = try TZifHeader(&reader)
@@ -60,7 +60,7 @@ private struct TZifHeader {
     }
     func count(_ reader: inout ByteReader) throws(ZoneError) -> Int {
       guard let value = reader.bigEndian(UInt32.self) else { throw Zone.short }
-      guard value <= UInt32(Zone.longestFile) else {
+      guard value <= UInt32(Zone.maxFile) else {
         throw ZoneError(.malformed, "zone data claims \(value) of something")
       }
       return Int(value)

@@ -13,7 +13,7 @@ public import Units
 /// stored once, since most names are links to others.
 public struct ZoneBundle: Hashable, Sendable {
   /// The largest accepted encoding, in bytes. All of tzdata 2025b has 0.4 MB.
-  public static let largestEncoding = 4 << 20
+  public static let maxEncoding = 4 << 20
   /// The most names that a bundle may have.
   public static let nameLimit = 4_096
 
@@ -67,9 +67,9 @@ public struct ZoneBundle: Hashable, Sendable {
     self.contents = contents
     self.places = places
     let encoded = ZoneBundle.encode(release, names, contents, places)
-    guard encoded.count <= ZoneBundle.largestEncoding else {
+    guard encoded.count <= ZoneBundle.maxEncoding else {
       throw ZoneError(
-        .malformed, "\(encoded.count) bytes of zones are over \(ZoneBundle.largestEncoding)")
+        .malformed, "\(encoded.count) bytes of zones are over \(ZoneBundle.maxEncoding)")
     }
     self.hash = Hash128(of: encoded)
   }
@@ -88,7 +88,7 @@ public struct ZoneBundle: Hashable, Sendable {
   /// those in the log. Reads only names and positions and parses no zone, since a new leader has no
   /// time for more.
   public init(verified bytes: Bytes) throws(ZoneError) {
-    guard bytes.count <= ZoneBundle.largestEncoding else { throw ZoneBundle.damaged }
+    guard bytes.count <= ZoneBundle.maxEncoding else { throw ZoneBundle.damaged }
     var reader = ByteReader(bytes)
     guard reader.take(4).map({ $0.elementsEqual(ZoneBundle.magic) }) ?? false else {
       throw ZoneBundle.damaged

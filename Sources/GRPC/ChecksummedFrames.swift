@@ -26,7 +26,7 @@ final class ChecksummedFrames: ChannelDuplexHandler, RemovableChannelHandler {
   /// No HTTP method begins with these bytes.
   static let magic = Array("CARSEAL1".utf8)
   static let headerSize = 12
-  static let mostBytes = 1 << 20
+  static let maxBytes = 1 << 20
   /// The size limit of a written frame. It is small because the receiver delivers a frame only when
   /// all of it has arrived.
   static let frameBytes = 32 << 10
@@ -103,7 +103,7 @@ final class ChecksummedFrames: ChannelDuplexHandler, RemovableChannelHandler {
         let sum = input.getInteger(at: start + 4, endianness: .little, as: UInt32.self),
         let headerChecksum = input.getInteger(at: start + 8, endianness: .little, as: UInt32.self),
         headerChecksum == ChecksummedFrames.headerChecksum(count, sum),
-        (1...ChecksummedFrames.mostBytes).contains(Int(count))
+        (1...ChecksummedFrames.maxBytes).contains(Int(count))
       else { return fail(context) }
       guard input.readableBytes >= ChecksummedFrames.headerSize + Int(count) else { break }
       input.moveReaderIndex(forwardBy: ChecksummedFrames.headerSize)

@@ -436,12 +436,12 @@ public final class ClientConnection {
     if stream.deadline != .distantFuture {
       headers.add("grpc-timeout", GRPCTimeout.text(stream.deadline - turn.now), isVolatile: true)
     }
-    let most = transport.mostHeaders + transport.extraHeaders
-    guard headers.listSize <= most else {
+    let maximum = transport.maxHeaders + transport.extraHeaders
+    guard headers.listSize <= maximum else {
       // If the peer could not decode the headers, it would end the connection with all its calls.
       let status = Status(
         .resourceExhausted,
-        "the call's headers have \(headers.listSize) bytes, \(address) takes \(most); send less "
+        "the call's headers have \(headers.listSize) bytes, \(address) takes \(maximum); send less "
           + "metadata")
       return turn.atEnd { stream.refusePermanently(status) }
     }

@@ -8,15 +8,15 @@ import Units
 struct PollGuard {
   /// The longest time without a poll: well below a heartbeat interval.
   static let interval = TimeSpan.milliseconds(20)
-  static let shortestDelay = TimeSpan.microseconds(100)
-  static let longestDelay = TimeSpan.microseconds(3_200)
+  static let minDelay = TimeSpan.microseconds(100)
+  static let maxDelay = TimeSpan.microseconds(3_200)
 
   /// Requires a poll before the next turn ends, however recent the last one is.
   var requiresPoll = false
   /// The number of the last poll, and when the first turn after it began.
   private var lastPoll: UInt64 = 0
   private var since = Monotonic.zero
-  private var nextDelay = PollGuard.shortestDelay
+  private var nextDelay = PollGuard.minDelay
 
   /// How long to delay the end of a turn so that the loop runs out of tasks and polls. Nil if the
   /// turn may end.
@@ -27,19 +27,19 @@ struct PollGuard {
   mutating func delay(polls: UInt64?, began: Monotonic, now: () -> Monotonic) -> TimeSpan? {
     guard let polls else {
       defer { requiresPoll = false }
-      return requiresPoll ? PollGuard.shortestDelay * 2 : nil
+      return requiresPoll ? PollGuard.minDelay * 2 : nil
     }
     if polls != lastPoll {
       lastPoll = polls
       since = began
       requiresPoll = false
-      nextDelay = PollGuard.shortestDelay
+      nextDelay = PollGuard.minDelay
       return nil
     }
     guard requiresPoll || now() - since > PollGuard.interval else { return nil }
     // If other tasks take longer than the delay, the loop has not polled, and the next delay is
     // longer.
-    defer { nextDelay = min(nextDelay * 2, PollGuard.longestDelay) }
+    defer { nextDelay = min(nextDelay * 2, PollGuard.maxDelay) }
     return nextDelay
   }
 }

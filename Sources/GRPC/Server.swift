@@ -122,11 +122,11 @@ public final class Server {
   private func makeRoom() -> Bool {
     // Connections that are being closed still count for a moment.
     let isFull = connections.count >= options.maxConnections + Server.maxClosing
-    let longestIdle =
+    let maxIdle =
       isFull ? nil : connections.lazy.filter(\.isIdle).min { $0.idleSince < $1.idleSince }
-    longestIdle?.close()
-    onFull?(longestIdle == nil)
-    return longestIdle != nil
+    maxIdle?.close()
+    onFull?(maxIdle == nil)
+    return maxIdle != nil
   }
 
   /// Connections that may be open beyond `maxConnections` while they close.

@@ -39,7 +39,7 @@ public final class RunningGateway: Sendable {
       client.streamWindow = .kibibytes(128)
       streaming = try await NodeConnections(
         to: options.node, client, calls: options.limits.streams, each: 100, on: loop)
-      streams = OpenStreams(over: streaming, most: options.limits.streams)
+      streams = OpenStreams(over: streaming, maximum: options.limits.streams)
     }
 
     func close() async {

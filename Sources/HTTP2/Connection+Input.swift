@@ -30,7 +30,7 @@ extension Connection {
         do throws(FrameBudget.Violation) {
           try budget.count(frame, isOpen: { box.session.isOpen($0) })
           // With a higher limit, a call would be served with a shortened string.
-          if let headers = ContinuedHeaders(frame), headerLimit <= LongStrings.mostBytes {
+          if let headers = ContinuedHeaders(frame), headerLimit <= LongStrings.maxBytes {
             blocks.append((start, headers))
           }
           return true

@@ -28,7 +28,7 @@ extension Connection {
   }
 
   /// The largest header list that the peer accepts, according to its SETTINGS so far.
-  public final var mostHeaders: Int {
+  public final var maxHeaders: Int {
     let id = NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE
     return Int(unsafe nghttp2_session_get_remote_settings(session, id))
   }

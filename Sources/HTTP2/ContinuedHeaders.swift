@@ -14,7 +14,7 @@ struct ContinuedHeaders {
   /// Nil for any other frame than a HEADERS frame of a valid size that is continued.
   init?(_ frame: FrameHeader) {
     guard frame.kind == FrameHeader.Kind.headers, frame.flags & FrameHeader.endHeaders == 0,
-      frame.length <= FrameHeader.mostLength
+      frame.length <= FrameHeader.maxLength
     else { return nil }
     first = frame
     next = frame.length
@@ -27,7 +27,7 @@ struct ContinuedHeaders {
     while held.count >= next + FrameHeader.size {
       let frame = FrameHeader(held[next..<next + FrameHeader.size])
       guard frame.kind == FrameHeader.Kind.continuation, frame.stream == first.stream,
-        frame.length <= FrameHeader.mostLength
+        frame.length <= FrameHeader.maxLength
       else { return held }
       let end = next + FrameHeader.size + frame.length
       guard end <= held.count else { return nil }
@@ -40,7 +40,7 @@ struct ContinuedHeaders {
 
   /// The same frames with a shorter block; the last ones may be empty.
   private func shortened() -> Bytes? {
-    guard next > LongStrings.mostBytes, let fragment = firstFragment else { return nil }
+    guard next > LongStrings.maxBytes, let fragment = firstFragment else { return nil }
     var block = Bytes(held[fragment])
     var start = first.length
     for frame in continuations {

@@ -17,7 +17,7 @@ struct FrameHeader: Hashable {
 
   static let size = 9
   /// The default of SETTINGS_MAX_FRAME_SIZE, which we keep.
-  static let mostLength = 16_384
+  static let maxLength = 16_384
   static let endStream: UInt8 = 0x1
   static let acknowledgement: UInt8 = 0x1
   static let endHeaders: UInt8 = 0x4

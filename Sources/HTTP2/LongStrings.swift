@@ -7,17 +7,17 @@ internal import Units
 /// larger than the dynamic table, so the tables of both sides stay equal (section 4.4).
 enum LongStrings {
   /// NGHTTP2_HD_MAX_NV, which is not in the library's public header and has no option.
-  static let mostBytes = 65_536
+  static let maxBytes = 65_536
 
   /// The length 65,536 with a 7-bit prefix and without Huffman coding, and that many letters.
   private static var replacement: Bytes {
-    [0x7F, 0x81, 0xFF, 0x03] + Bytes(repeating: UInt8(ascii: "x"), count: mostBytes)
+    [0x7F, 0x81, 0xFF, 0x03] + Bytes(repeating: UInt8(ascii: "x"), count: maxBytes)
   }
 
   /// Nil if no string is too long, or if the block is malformed: libnghttp2 reports that. The result
   /// is shorter than `block`.
   static func shortened(_ block: Bytes) -> Bytes? {
-    guard block.count > mostBytes, let strings = find(in: block), !strings.isEmpty else {
+    guard block.count > maxBytes, let strings = find(in: block), !strings.isEmpty else {
       return nil
     }
     var result = block
@@ -45,7 +45,7 @@ enum LongStrings {
         let start = rest.startIndex
         guard let length = integer(bits: 7, &rest), length <= rest.count else { return nil }
         rest = rest.dropFirst(length)
-        if length > mostBytes { found.append(start..<rest.startIndex) }
+        if length > maxBytes { found.append(start..<rest.startIndex) }
       }
     }
     return found

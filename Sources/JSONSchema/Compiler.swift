@@ -65,8 +65,8 @@ struct Compiler {
   }
 
   private mutating func schema(_ json: JSON, _ site: Site) throws(SchemaError) -> Int {
-    guard rules.count < Schema.mostSubschemas else {
-      throw error(site, "a schema holds at most \(Schema.mostSubschemas) schemas")
+    guard rules.count < Schema.maxSubschemas else {
+      throw error(site, "a schema holds at most \(Schema.maxSubschemas) schemas")
     }
     let place = rules.count
     rules.append(Rules())
@@ -201,18 +201,18 @@ struct Compiler {
     case "exclusiveMinimum": own.bounds.append(try bound(.exclusiveMinimum, value, site))
     case "exclusiveMaximum": own.bounds.append(try bound(.exclusiveMaximum, value, site))
     case "multipleOf": own.bounds.append(try bound(.multipleOf, value, site))
-    case "minLength": own.length.least = try count(value, site)
-    case "maxLength": own.length.most = try count(value, site)
+    case "minLength": own.length.minimum = try count(value, site)
+    case "maxLength": own.length.maximum = try count(value, site)
     case "pattern": own.pattern = try pattern(text(value, site), site)
-    case "minItems": own.itemCount.least = try count(value, site)
-    case "maxItems": own.itemCount.most = try count(value, site)
-    case "minContains": own.containsCount.least = try count(value, site)
-    case "maxContains": own.containsCount.most = try count(value, site)
+    case "minItems": own.itemCount.minimum = try count(value, site)
+    case "maxItems": own.itemCount.maximum = try count(value, site)
+    case "minContains": own.containsCount.minimum = try count(value, site)
+    case "maxContains": own.containsCount.maximum = try count(value, site)
     case "uniqueItems":
       guard case .bool(let flag) = value else { throw error(site, "it is true or false") }
       own.hasUniqueItems = flag
-    case "minProperties": own.propertyCount.least = try count(value, site)
-    case "maxProperties": own.propertyCount.most = try count(value, site)
+    case "minProperties": own.propertyCount.minimum = try count(value, site)
+    case "maxProperties": own.propertyCount.maximum = try count(value, site)
     case "required": own.required = try names(value, site)
     case "dependentRequired":
       for member in try members(value, site) {
@@ -320,7 +320,7 @@ struct Compiler {
     guard number.digits.count <= 400, abs(number.exponent) <= 10_000 else {
       throw error(site, "it has at most 400 digits, and an exponent of at most 10000")
     }
-    let longest = DecimalNumber.longestDivisor
+    let longest = DecimalNumber.maxDivisor
     guard kind != .multipleOf || number.isPositive && number.digits.count <= longest else {
       throw error(site, "it is a number above 0 with at most \(longest) significant digits")
     }
@@ -330,7 +330,7 @@ struct Compiler {
   private mutating func pattern(_ source: String, _ site: Site) throws(SchemaError) -> Pattern {
     if let known = patterns[Bytes(source.utf8)] { return known }
     do throws(PatternError) {
-      let pattern = try Pattern(source, mostStates: Pattern.mostStates - patternStates)
+      let pattern = try Pattern(source, maxStates: Pattern.maxStates - patternStates)
       if pattern.usesNewSyntax { noteNewFeature("a lookaround or this name in \\p{…}", site) }
       patternStates += pattern.size
       patterns[Bytes(source.utf8)] = pattern

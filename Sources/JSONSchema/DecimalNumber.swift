@@ -9,9 +9,9 @@ struct DecimalNumber: Hashable, Comparable, Sendable {
   private(set) var exponent = 0
 
   /// Larger exponents count as this one. It is far beyond every number that a schema may hold.
-  private static let largestExponent = 1 << 50
+  private static let maxExponent = 1 << 50
   /// Ten times the remainder of a division by such a number fits into 64 bits.
-  static let longestDivisor = 18
+  static let maxDivisor = 18
 
   /// - Precondition: the text is a number by the grammar of JSON.
   init(_ text: String) {
@@ -28,7 +28,7 @@ struct DecimalNumber: Hashable, Comparable, Sendable {
       default:
         let digit = byte - UInt8(ascii: "0")
         if isExponent {
-          written = min(written * 10 + Int(digit), DecimalNumber.largestExponent)
+          written = min(written * 10 + Int(digit), DecimalNumber.maxExponent)
           continue
         }
         if digit != 0 || !digits.isEmpty { digits.append(digit) }
@@ -64,7 +64,7 @@ struct DecimalNumber: Hashable, Comparable, Sendable {
     return own == others ? digits.lexicographicallyPrecedes(other.digits) : own < others
   }
 
-  /// - Precondition: the divisor is positive and has at most `longestDivisor` digits.
+  /// - Precondition: the divisor is positive and has at most `maxDivisor` digits.
   func isMultiple(of divisor: DecimalNumber) -> Bool {
     if digits.isEmpty { return true }
     // The last digit is not 0, so no division by ten leaves a whole number.

@@ -22,10 +22,10 @@ struct Rules: Sendable {
 
   /// Inclusive. A schema may ask for more than it allows, so this is no range.
   struct Size: Sendable {
-    var least = 0
-    var most = Int.max
+    var minimum = 0
+    var maximum = Int.max
 
-    var isLimited: Bool { least > 0 || most < .max }
+    var isLimited: Bool { minimum > 0 || maximum < .max }
   }
 
   /// The schema `false`.
@@ -43,7 +43,7 @@ struct Rules: Sendable {
   var itemCount = Size()
   var hasUniqueItems = false
   var contains: Int?
-  var containsCount = Size(least: 1)
+  var containsCount = Size(minimum: 1)
 
   var properties: [Bytes: Int] = [:]
   /// The names in `properties`, for a message.

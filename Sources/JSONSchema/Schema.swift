@@ -13,7 +13,7 @@ public struct Schema: Sendable {
   public let dialectConflict: SchemaError?
 
   /// The most schemas inside one, itself included.
-  public static let mostSubschemas = 10_000
+  public static let maxSubschemas = 10_000
 
   public init(parsing bytes: Bytes) throws(SchemaError) {
     let json: JSON
@@ -32,11 +32,11 @@ public struct Schema: Sendable {
     dialectConflict = compiler.dialectConflict
   }
 
-  /// What is wrong with a value, at most `most` things; empty if it satisfies the schema.
+  /// What is wrong with a value, at most `maximum` things; empty if it satisfies the schema.
   public func mismatches(
-    of value: JSON, most: Int = 10, budget: inout WorkBudget
+    of value: JSON, maximum: Int = 10, budget: inout WorkBudget
   ) throws(WorkBudget.Exceeded) -> [Mismatch] {
-    var validator = Validator(rules: rules, most: max(1, most), budget: budget)
+    var validator = Validator(rules: rules, maximum: max(1, maximum), budget: budget)
     defer { budget = validator.budget }
     _ = try validator.check(value, 0)
     return validator.mismatches
@@ -73,7 +73,7 @@ extension String {
   }
 
   /// Fit to stand in a message.
-  func shortened(to most: Int = 80) -> String {
-    (utf8.count > most ? prefix(bytes: most) + "…" : self).withoutNUL
+  func shortened(to maximum: Int = 80) -> String {
+    (utf8.count > maximum ? prefix(bytes: maximum) + "…" : self).withoutNUL
   }
 }

@@ -24,11 +24,11 @@ extension Validator {
     let size = rules[schema].containsCount
     var count = 0
     for item in items {
-      if count >= size.least && size.most == .max { break }
+      if count >= size.minimum && size.maximum == .max { break }
       if try satisfies(item, other) { count += 1 }
     }
-    if count >= size.least && count <= size.most { return true }
-    let bound = count < size.least ? "at least \(size.least)" : "at most \(size.most)"
+    if count >= size.minimum && count <= size.maximum { return true }
+    let bound = count < size.minimum ? "at least \(size.minimum)" : "at most \(size.maximum)"
     return refuse("\(bound) of its items must satisfy the schema of contains")
   }
 

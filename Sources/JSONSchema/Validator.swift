@@ -11,7 +11,7 @@ struct Validator {
   }
 
   let rules: [Rules]
-  let most: Int
+  let maximum: Int
   var budget: WorkBudget
   var mismatches: [Mismatch] = []
   var path: [Token] = []
@@ -20,10 +20,10 @@ struct Validator {
   var depth = 0
 
   /// Four schemas for each level of the deepest JSON text.
-  static let mostDepth = 4 * JSON.depthLimit
+  static let maxDepth = 4 * JSON.depthLimit
 
   /// Whether nothing more is to be learnt after a mismatch.
-  var isDone: Bool { isQuiet || mismatches.count >= most }
+  var isDone: Bool { isQuiet || mismatches.count >= maximum }
 
   /// Records a mismatch at the current place, or at its member `name`. Returns false.
   mutating func refuse(_ message: @autoclosure () -> String, member name: String? = nil) -> Bool {
@@ -40,7 +40,7 @@ struct Validator {
 
   mutating func check(_ value: JSON, _ schema: Int) throws(Exceeded) -> Bool {
     try budget.spend(WorkBudget.step)
-    guard depth < Validator.mostDepth else { throw .depth }
+    guard depth < Validator.maxDepth else { throw .depth }
     depth += 1
     defer { depth -= 1 }
     if rules[schema].allowsNothing { return refuse("is not allowed") }
@@ -91,8 +91,8 @@ struct Validator {
 
   mutating func check(count: Int, _ size: Rules.Size, _ noun: String) -> Bool {
     func words(_ count: Int) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }
-    if count < size.least { return refuse("must have at least \(words(size.least))") }
-    return count <= size.most || refuse("must have at most \(words(size.most))")
+    if count < size.minimum { return refuse("must have at least \(words(size.minimum))") }
+    return count <= size.maximum || refuse("must have at most \(words(size.maximum))")
   }
 
   // MARK: Numbers and texts
@@ -144,11 +144,11 @@ struct Validator {
       if try !check(value, other) { isValid = false }
       if !isValid && isDone { return false }
     }
-    if !rules[schema].anyOf.isEmpty, try matches(value, rules[schema].anyOf, most: 1) == 0 {
+    if !rules[schema].anyOf.isEmpty, try matches(value, rules[schema].anyOf, maximum: 1) == 0 {
       isValid = try refuse(value, matchingNoneOf: rules[schema].anyOf, "anyOf")
     }
     if !rules[schema].oneOf.isEmpty {
-      switch try matches(value, rules[schema].oneOf, most: 2) {
+      switch try matches(value, rules[schema].oneOf, maximum: 2) {
       case 0: isValid = try refuse(value, matchingNoneOf: rules[schema].oneOf, "oneOf")
       case 1: break
       default: isValid = refuse("must satisfy only one of the schemas of oneOf")
@@ -164,10 +164,10 @@ struct Validator {
     return try check(value, branch) && isValid
   }
 
-  private mutating func matches(_ value: JSON, _ schemas: [Int], most: Int) throws(Exceeded) -> Int
+  private mutating func matches(_ value: JSON, _ schemas: [Int], maximum: Int) throws(Exceeded) -> Int
   {
     var count = 0
-    for schema in schemas where count < most {
+    for schema in schemas where count < maximum {
       if try satisfies(value, schema) { count += 1 }
     }
     return count

@@ -1,8 +1,8 @@
 extension Access.Role {
-  /// Whether this role includes `least`. Publishers and workers are programs, which get nothing but
+  /// Whether this role includes `minimum`. Publishers and workers are programs, which get nothing but
   /// their own methods. Apply decides by it, so a change needs a machine version.
-  public func covers(_ least: Access.Role) -> Bool {
-    switch (self, least) {
+  public func covers(_ minimum: Access.Role) -> Bool {
+    switch (self, minimum) {
     // Health, reflection and the calls between nodes have no role: who cannot prove anything yet
     // has to reach them. Nodes check each other's handshake.
     case (_, .unspecified), (.admin, _): true

@@ -21,7 +21,7 @@ struct DiskGauge: Sendable {
       let space = try DataDirectory.space(path)
       let usual = SpaceThresholds().fitted(to: space.total)
       let critical = limits.diskCritical ?? usual.critical
-      let merged = critical.rawValue + min(tables, StateStore.largestCompaction).rawValue
+      let merged = critical.rawValue + min(tables, StateStore.maxCompaction).rawValue
       next.thresholds = SpaceThresholds(
         low: max(limits.diskLow ?? usual.low, ByteCount(merged)), critical: critical,
         reserve: limits.diskReserve ?? usual.reserve)

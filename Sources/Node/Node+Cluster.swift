@@ -184,7 +184,7 @@ extension Node {
       attachedSessions: replica?.attachedSessions ?? 0,
       waitingCalls: (replica?.waitingCalls ?? 0) + pipeline.waiting.count,
       slowTurns: turnStatistics.slowTurns,
-      longestTurn: turnStatistics.longest, slowTurnCauses: turnStatistics.frequent,
+      maxTurn: turnStatistics.longest, slowTurnCauses: turnStatistics.frequent,
       changeInProgress: isChangingMembers,
       configurationIndex: configuration.index,
       members: configuration.configuration.members.map { status(of: $0, replica) },

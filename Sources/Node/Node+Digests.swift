@@ -44,10 +44,10 @@ extension Node {
       if case .failure(let failure) = answer.result {
         return completion(.failure(failure), answer.position)
       }
-      let most = isFull ? TimeSpan.minutes(30) : .seconds(5)
+      let maximum = isFull ? TimeSpan.minutes(30) : .seconds(5)
       // Leaves time to report which members did not answer.
       let left = call.call.deadline - turn.now - .milliseconds(200)
-      let until = turn.now + max(.milliseconds(50), min(left, most))
+      let until = turn.now + max(.milliseconds(50), min(left, maximum))
       gather(answer.position, isFull, until) { completion(.success($0), answer.position) }
     }
   }

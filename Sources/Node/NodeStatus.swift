@@ -51,7 +51,7 @@ public struct NodeStatus: Sendable {
   public var waitingCalls: Int
   /// Turns of the loop over `NodeLimits.slowTurn`, and the longest one.
   public var slowTurns: UInt64
-  public var longestTurn: TimeSpan
+  public var maxTurn: TimeSpan
   /// Slow turns by their main cause, the most frequent first.
   public var slowTurnCauses: [(cause: String, count: UInt64)]
   public var changeInProgress: Bool

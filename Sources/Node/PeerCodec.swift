@@ -50,14 +50,14 @@ extension PeerMessage {
   }
 
   /// Payloads of this size or more are sent without being copied for each follower.
-  static let leastPart = 16 << 10
+  static let minPart = 16 << 10
 
   /// Encodes a Raft message with its checksum, in parts. Those with large payloads share their
   /// memory.
   static func checksummedParts(_ message: Message, payloads: [Bytes]) -> [Bytes] {
     var size = 96
-    for payload in payloads { size += 40 + (payload.count < leastPart ? payload.count : 0) }
-    var writer = FieldWriter(capacity: size, leastPart: leastPart)
+    for payload in payloads { size += 40 + (payload.count < minPart ? payload.count : 0) }
+    var writer = FieldWriter(capacity: size, minPart: minPart)
     encode(message, payloads, &writer)
     var sum = CRC32C()
     for part in writer.parts { sum.update(part) }

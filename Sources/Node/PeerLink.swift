@@ -119,7 +119,7 @@ final class PeerLink {
     case .heartbeat, .heartbeatResponse: lastHeartbeat = message
     default: break
     }
-    guard payloads.contains(where: { $0.count >= PeerMessage.leastPart }) else {
+    guard payloads.contains(where: { $0.count >= PeerMessage.minPart }) else {
       return send(PeerMessage.encode(message, payloads: payloads))
     }
     guard let stream = streamWithRoom(for: payloads.reduce(0) { $0 + $1.count }) else { return }

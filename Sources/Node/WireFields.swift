@@ -8,12 +8,12 @@ struct FieldWriter {
   /// What comes before `bytes`.
   private(set) var parts: [Bytes] = []
   /// A value of this size or more is not copied, but becomes a part.
-  private let leastPart: Int
+  private let minPart: Int
 
-  init(capacity: Int, leastPart: Int = .max) {
+  init(capacity: Int, minPart: Int = .max) {
     bytes = []
     bytes.reserveCapacity(capacity)
-    self.leastPart = leastPart
+    self.minPart = minPart
   }
 
   @inline(__always)
@@ -58,7 +58,7 @@ struct FieldWriter {
     guard !value.isEmpty else { return }
     raw(field << 3 | 2)
     raw(UInt64(value.count))
-    if value.count < leastPart { return bytes.append(contentsOf: value) }
+    if value.count < minPart { return bytes.append(contentsOf: value) }
     parts.append(bytes)
     parts.append(value)
     bytes = []

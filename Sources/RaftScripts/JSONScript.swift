@@ -97,8 +97,8 @@ struct ScriptFields {
   /// Stores the value; returns false if it is not of the field's kind.
   mutating func store(_ field: ScriptCommand.Field, _ value: JSON) -> Bool {
     switch (field.kind, value) {
-    case (.number(let most), .number(let text)):
-      guard let number = UInt64(text), number <= most else { return false }
+    case (.number(let maximum), .number(let text)):
+      guard let number = UInt64(text), number <= maximum else { return false }
       numbers[field.name] = [number]
     case (.numbers, .array(let elements)):
       guard elements.count <= 4_096 else { return false }

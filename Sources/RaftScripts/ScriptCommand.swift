@@ -9,7 +9,7 @@ struct ScriptCommand: Sendable {
 
       var text: String {
         switch self {
-        case .number(let most): "a whole number up to \(most)"
+        case .number(let maximum): "a whole number up to \(maximum)"
         case .numbers: "an array of whole numbers"
         case .flag: "true or false"
         case .choice(let words): "one of " + words.joined(separator: ", ")
@@ -25,10 +25,10 @@ struct ScriptCommand: Sendable {
   var fields: [Field]
   var words: @Sendable (ScriptFields) -> [String]
 
-  private static func number(_ name: String, _ most: UInt64 = .max >> 1, needed: Bool = true)
+  private static func number(_ name: String, _ maximum: UInt64 = .max >> 1, needed: Bool = true)
     -> Field
   {
-    Field(name: name, kind: .number(most), isRequired: needed)
+    Field(name: name, kind: .number(maximum), isRequired: needed)
   }
 
   private static func list(_ name: String, needed: Bool = true) -> Field {

@@ -53,7 +53,7 @@ public struct Replica: Sendable {
   var alarms = Alarms()
   var output = ApplyOutput()
   /// The largest command that was applied and that `popLargestCommand` has not yet returned.
-  var largestCommand: (kind: CommandKind, size: Int)?
+  var maxCommand: (kind: CommandKind, size: Int)?
   /// The notices of this turn.
   var notices: [Notice] = []
   /// Nil unless the node has metrics.

@@ -10,7 +10,7 @@ public struct FrameError: Error, Hashable, Sendable {
 public struct FrameBuffer: Sendable {
   /// The longest frame that is accepted, in bytes: a payload of 1 MiB, its environment, and some
   /// room.
-  public static let longestFrame = 8 << 20
+  public static let maxFrame = 8 << 20
 
   private var bytes: [UInt8] = []
   private var start = 0
@@ -30,7 +30,7 @@ public struct FrameBuffer: Sendable {
     guard bytes.count - start >= 4 else { return nil }
     var length = 0
     for place in (0..<4).reversed() { length = length << 8 | Int(bytes[start + place]) }
-    guard length <= FrameBuffer.longestFrame else { throw FrameError() }
+    guard length <= FrameBuffer.maxFrame else { throw FrameError() }
     guard bytes.count - start - 4 >= length else { return nil }
     let frame = bytes[(start + 4)..<(start + 4 + length)]
     start += 4 + length

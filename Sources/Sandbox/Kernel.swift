@@ -320,9 +320,9 @@ enum Kernel {
     /// The requested limit, or a lower one if this process itself has a lower hard limit.
     init(_ resource: carillon_resource, _ soft: UInt64, hard: UInt64? = nil) {
       self.resource = Int32(resource.rawValue)
-      let most = carillon_hard_limit(self.resource)
-      self.soft = min(soft, most)
-      self.hard = min(hard ?? soft, most)
+      let maximum = carillon_hard_limit(self.resource)
+      self.soft = min(soft, maximum)
+      self.hard = min(hard ?? soft, maximum)
     }
   }
 

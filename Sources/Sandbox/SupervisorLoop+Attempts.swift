@@ -13,8 +13,8 @@ extension SupervisorLoop {
     guard place(start.attempt) == nil else {
       return refuse("attempt \(start.attempt) runs already")
     }
-    guard attempts.count < SupervisorLoop.mostAttempts else {
-      return refuse("\(SupervisorLoop.mostAttempts) attempts run already")
+    guard attempts.count < SupervisorLoop.maxAttempts else {
+      return refuse("\(SupervisorLoop.maxAttempts) attempts run already")
     }
     guard Kernel.now() < lease else { return refuse("the lease was over before the start") }
     if let problem = start.problem { return refuse(problem) }

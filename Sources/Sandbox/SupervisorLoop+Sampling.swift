@@ -78,8 +78,8 @@ extension SupervisorLoop {
   }
 
   func peakMemory(of attempt: RunningAttempt, wasKilledByGroup: Bool) -> ByteCount {
-    let largestProcess = ByteCount.kibibytes(UInt64(max(0, attempt.end?.peak_kibibytes ?? 0)))
-    let peak = max(largestProcess, ByteCount(attempt.memory.peak))
+    let maxProcess = ByteCount.kibibytes(UInt64(max(0, attempt.end?.peak_kibibytes ?? 0)))
+    let peak = max(maxProcess, ByteCount(attempt.memory.peak))
     // A group's own peak includes its cache of files, but the kernel frees that before it kills.
     guard wasKilledByGroup else { return peak }
     return max(peak, groups.peakMemory(attempt.start.attempt) ?? attempt.start.limits.memory)

@@ -12,7 +12,7 @@ struct SupervisorLoop {
   /// If more bytes than this wait for the worker, the supervisor does not read the handlers'
   /// streams, and the handlers block in their writes.
   static let fullOutgoing = 1 << 20
-  static let mostAttempts = 1_024
+  static let maxAttempts = 1_024
   static let chunk = 65_536
   /// The number of processes that the user's other programs may start while an attempt runs, if its
   /// limit of processes applies to the whole user.

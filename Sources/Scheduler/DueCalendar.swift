@@ -35,7 +35,7 @@ struct DueCalendar: Sendable {
   private var shared: [String: Recurrence] = [:]
 
   /// The cache is emptied at this size, which also removes deleted schedules.
-  private static let mostParsed = 200_000
+  private static let maxParsed = 200_000
 
   /// What all calls of `stretch` have cost.
   private(set) var work = 0
@@ -151,7 +151,7 @@ struct DueCalendar: Sendable {
         return nil
       }
     }
-    if parsed.count >= DueCalendar.mostParsed { parsed.removeAll() }
+    if parsed.count >= DueCalendar.maxParsed { parsed.removeAll() }
     var known = Parsed(
       number: schedule.number, recurrence: recurrence, zone: zone, shift: shift)
     if case .interval = recurrence, shift > .zero, schedule.anchor == .epoch,

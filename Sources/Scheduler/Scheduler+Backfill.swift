@@ -5,7 +5,7 @@ extension Scheduler {
   /// The next due times of a backfill, by the schedule as it is defined at present.
   /// - Parameter schedule: nil if it is gone. Apply then ends the operation.
   public mutating func step(
-    of operation: OperationRecord, _ schedule: ScheduleState?, most: Int, zones: ZoneState
+    of operation: OperationRecord, _ schedule: ScheduleState?, maximum: Int, zones: ZoneState
   ) -> OperationStepCommand {
     var step = OperationStepCommand(for: operation)
     guard let schedule else { return step }
@@ -17,7 +17,7 @@ extension Scheduler {
     while due < end, calendar.work < limit {
       let stretch = calendar.stretch(of: schedule, from: due)
       if (stretch.cause != nil) == operation.spec.backfill.runsExcluded {
-        guard step.dueTimes.count < most else { break }
+        guard step.dueTimes.count < maximum else { break }
         step.dueTimes.append(due)
         due = calendar.next(of: schedule, after: due)
       } else {

@@ -11,9 +11,9 @@ public struct Scheduler: Sendable {
   var calendar = DueCalendar()
 
   /// The most due times that one call decides, so that an entry stays small.
-  static let mostDecisions = 1_024
+  static let maxDecisions = 1_024
   /// The most due times of one schedule that one call fires if they are late but not yet missed.
-  static let mostLate = 64
+  static let maxLate = 64
   /// The most queues whose next window one call computes.
   private static let maxPlans = 64
 
@@ -65,7 +65,7 @@ public struct Scheduler: Sendable {
   private mutating func compute(_ machine: StateMachine, _ decisions: inout Decisions) {
     guard machine.hasUncomputedSchedules else { return }
     let limit = calendar.work + DueCalendar.maxWork
-    let items = machine.uncomputedSchedules(limit: Scheduler.mostDecisions).compactMap { schedule in
+    let items = machine.uncomputedSchedules(limit: Scheduler.maxDecisions).compactMap { schedule in
       calendar.work < limit ? calendar.nextDue(of: schedule) : nil
     }
     guard !items.isEmpty else { return }
@@ -80,8 +80,8 @@ public struct Scheduler: Sendable {
     var fires: [FireCommand] = []
     var dueTimes = 0
     let limit = calendar.work + DueCalendar.maxWork
-    for schedule in machine.dueSchedules(at: now, limit: Scheduler.mostDecisions) {
-      guard dueTimes < Scheduler.mostDecisions, calendar.work < limit else { break }
+    for schedule in machine.dueSchedules(at: now, limit: Scheduler.maxDecisions) {
+      guard dueTimes < Scheduler.maxDecisions, calendar.work < limit else { break }
       let first = fires.count
       decideDueTimes(of: schedule, in: machine, now, &fires)
       if schedule.hasExclusions, let last = fires[first...].indices.last {
@@ -108,7 +108,7 @@ public struct Scheduler: Sendable {
     // Each fire may count as one run. Apply ignores fires above the limit of runs.
     var left =
       schedule.runs == 0
-      ? Scheduler.mostLate : Int(clamping: schedule.runs - min(schedule.runs, schedule.fired))
+      ? Scheduler.maxLate : Int(clamping: schedule.runs - min(schedule.runs, schedule.fired))
     if due < oldest {
       let choice = machine.restore.catchUp(for: due)
       let bound = min(
@@ -121,7 +121,7 @@ public struct Scheduler: Sendable {
       due = range.next
     }
     var lateCount = 0
-    while due <= now, lateCount < Scheduler.mostLate, left > 0 {
+    while due <= now, lateCount < Scheduler.maxLate, left > 0 {
       let next = calendar.next(of: schedule, after: due)
       fires.append(
         FireCommand(
@@ -169,7 +169,7 @@ public struct Scheduler: Sendable {
     // The stamped time may be a little later than `now`, and apply refuses times older than the
     // window.
     let window = schedule.catchUpWindow - .milliseconds(100)
-    var limit = min(Int(schedule.catchUpLimit), Scheduler.mostDecisions)
+    var limit = min(Int(schedule.catchUpLimit), Scheduler.maxDecisions)
     if schedule.runs > 0 {
       limit = min(limit, Int(clamping: schedule.runs - min(schedule.runs, schedule.fired)))
     }

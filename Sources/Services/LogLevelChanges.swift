@@ -15,7 +15,7 @@ final class LogLevelChanges {
   }
 
   static let usualSpan = TimeSpan.hours(1)
-  static let longestSpan = TimeSpan.hours(7 * 24)
+  static let maxDuration = TimeSpan.hours(7 * 24)
 
   private unowned let node: Node
   private var timer: Scheduled<Void>?
@@ -31,7 +31,7 @@ final class LogLevelChanges {
       throw unknown("label", request.label, DaemonPart.allCases.map(\.rawValue))
     }
     let span = request.expiresAfter ?? .zero
-    guard (.zero...longestSpan).contains(span) else {
+    guard (.zero...maxDuration).contains(span) else {
       throw Failure.field(
         "expires_after", .fieldInvalid,
         "a change lasts for up to 7 days, not \(span); log.level in the configuration lasts for good"

@@ -123,8 +123,8 @@ struct ServiceContext {
   private static func checkLarge(
     _ request: Bytes, _ method: Messages.Method, _ convert: RequestConverter, _ version: UInt32
   ) -> LargeRequestResult {
-    if let map = method.requestRules.oversizedMap(request, most: StateMachine.labelLimit) {
-      let refusal = Refusal.tooMany(map.path, count: map.count, most: StateMachine.labelLimit)
+    if let map = method.requestRules.oversizedMap(request, maximum: StateMachine.labelLimit) {
+      let refusal = Refusal.tooMany(map.path, count: map.count, maximum: StateMachine.labelLimit)
       return LargeRequestResult(refusal: refusal.clientFailure)
     }
     do throws(Failure) {

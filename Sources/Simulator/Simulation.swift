@@ -132,7 +132,7 @@ public final class Simulation {
     case .client(let event): handle(event)
     case .recordMembers: recordMembers()
     case .changeTimeout: changeIsUnderWay = false
-    case .newcomer: if nodes.count < Simulation.mostMachines { add() }
+    case .newcomer: if nodes.count < Simulation.maxMachines { add() }
     case .injectFaults: injectFaults()
     case .leaderDeadline: checkLeader()
     case .setCatchUpTarget: catchUpTarget = nodes.compactMap { $0.replicaBox?.applied }.max()
@@ -174,12 +174,12 @@ public final class Simulation {
     let node = nodes[place]
     if now >= node.wakeUps.since + .milliseconds(100) { node.wakeUps = (now, 0) }
     node.wakeUps.count += 1
-    if node.wakeUps.count == Simulation.mostWakeUps {
+    if node.wakeUps.count == Simulation.maxWakeUps {
       fail("\(node.id) was woken \(node.wakeUps.count) times within 100 ms")
     }
   }
 
-  private static let mostWakeUps = 500
+  private static let maxWakeUps = 500
 
   /// Passes one input to a node and opens a turn if there is none; several inputs may share a turn.
   func step(_ place: Int, _ input: ReplicaInput) {

@@ -380,7 +380,7 @@ public import Units
 
   /// The most disk space that one background compaction may need until it is done: all of levels 0
   /// and 1, or a file of a deeper level with those it overlaps.
-  public static let largestCompaction = ByteCount.mebibytes(768)
+  public static let maxCompaction = ByteCount.mebibytes(768)
 
   /// Allows or stops background compaction. A compaction that is already running continues,
   /// without pauses.

@@ -9,11 +9,11 @@ extension String {
     return String(UnicodeScalarView(unicodeScalars.map { $0.value == 0 ? "\u{FFFD}" : $0 }))
   }
 
-  /// The longest prefix of at most `most` bytes that ends with a whole Unicode scalar. Where a
+  /// The longest prefix of at most `maximum` bytes that ends with a whole Unicode scalar. Where a
   /// `Character` ends depends on the toolchain's Unicode tables, and replicated state must not.
-  public func prefix(bytes most: Int) -> String {
-    guard utf8.count > most else { return self }
-    var end = utf8.index(utf8.startIndex, offsetBy: most)
+  public func prefix(bytes maximum: Int) -> String {
+    guard utf8.count > maximum else { return self }
+    var end = utf8.index(utf8.startIndex, offsetBy: maximum)
     while end.samePosition(in: unicodeScalars) == nil { end = utf8.index(before: end) }
     return String(unicodeScalars[..<end])
   }

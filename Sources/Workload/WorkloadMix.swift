@@ -92,10 +92,10 @@ public struct AttemptPlan: Hashable, Sendable {
     duration = mix.attemptDuration.draw(&generator)
     let draw = generator.below(1_000)
     let late = TimeSpan.milliseconds(Int64(200 + generator.below(3_000)))
-    var least: UInt64 = 0
+    var minimum: UInt64 = 0
     func isDrawn(_ parts: UInt64) -> Bool {
-      least += parts
-      return draw < least
+      minimum += parts
+      return draw < minimum
     }
     end =
       isDrawn(mix.failures)

@@ -17,15 +17,15 @@ struct AppliedMachine {
   @discardableResult
   mutating func apply(
     _ commands: [(kind: CommandKind, body: Bytes)]
-  ) throws -> (sum: Double, most: Double) {
+  ) throws -> (sum: Double, maximum: Double) {
     var took = try applyEntry(commands)
-    var all = (sum: took, most: took)
+    var all = (sum: took, maximum: took)
     let batches = output.pending.map(\.batch)
     output.removeAll()
     while batches.contains(where: { machine.isCreating($0) }) {
       took = try applyEntry([(.tick, [])])
       output.removeAll()
-      all = (all.sum + took, max(all.most, took))
+      all = (all.sum + took, max(all.maximum, took))
     }
     return all
   }

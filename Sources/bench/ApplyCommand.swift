@@ -60,7 +60,7 @@ struct ApplyCommand: ParsableCommand {
     while done < executions {
       let took = try machine.apply(commands)
       seconds += took.sum
-      slowest = max(slowest, took.most)
+      slowest = max(slowest, took.maximum)
       done += size == 1 ? commands.count : size
     }
     print(

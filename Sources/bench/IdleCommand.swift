@@ -39,10 +39,10 @@ struct IdleCommand: AsyncParsableCommand {
       throw ValidationError("--endpoints and --pids name different numbers of nodes")
     }
     let files = Int(clamping: carillon_raise_open_files())
-    let most = min(60_000, files - IdleCommand.otherFiles)
-    guard (1...max(1, most)).contains(connections) else {
+    let maximum = min(60_000, files - IdleCommand.otherFiles)
+    guard (1...max(1, maximum)).contains(connections) else {
       throw ValidationError(
-        "--connections is 1 to \(most) here, where \(files) files may be open (ulimit -Hn)")
+        "--connections is 1 to \(maximum) here, where \(files) files may be open (ulimit -Hn)")
     }
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
     let calls = try await Client.connect(

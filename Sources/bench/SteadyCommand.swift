@@ -64,7 +64,7 @@ struct SteadyCommand: AsyncParsableCommand {
       "{\"asked\":\(outcome.asked),\"acknowledged\":\(outcome.acknowledged.count),"
         + "\"executions\":\(stored.count),\"lost\":\(lost),\"doubled\":\(doubled),"
         + "\"errors\":\(outcome.errors.count),\"slowest_ms\":\(outcome.slowest.milliseconds),"
-        + "\"gap_ms\":\(outcome.longestGap.milliseconds),"
+        + "\"gap_ms\":\(outcome.maxGap.milliseconds),"
         + "\"gap_at_ms\":\(outcome.gapStart.milliseconds),"
         + "\"gaps\":[\(gaps.joined(separator: ","))]}")
     if let first = outcome.errors.first { BenchCommand.printError(first) }

@@ -17,16 +17,16 @@ final class SteadyLoad {
     /// The longest time from a request's due time to its acknowledgement.
     var slowest = TimeSpan.zero
     /// The longest time without an acknowledgement, and when it began, counted from the start.
-    var longestGap: TimeSpan { gaps.first?.span ?? .zero }
+    var maxGap: TimeSpan { gaps.first?.span ?? .zero }
     var gapStart: TimeSpan { gaps.first?.start ?? .zero }
     /// The longest gaps, the longest first.
     var gaps: [(span: TimeSpan, start: TimeSpan)] = []
 
     /// The number of gaps that are kept.
-    static let most = 8
+    static let maximum = 8
 
     mutating func add(gap span: TimeSpan, at start: TimeSpan) {
-      if gaps.count == Outcome.most, let last = gaps.last {
+      if gaps.count == Outcome.maximum, let last = gaps.last {
         guard span > last.span else { return }
         gaps.removeLast()
       }

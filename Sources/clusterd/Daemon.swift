@@ -46,13 +46,13 @@ enum Daemon {
   /// backups, the other nodes and the worker, because the disk comes first.
   static func connections(logger: Logger) -> Int {
     let files = Int(clamping: carillon_raise_open_files())
-    let most = max(16, files - 384)
-    if most < 1_000 {
+    let maximum = max(16, files - 384)
+    if maximum < 1_000 {
       logger.warning(
         "few files may be open: raise the hard limit (LimitNOFILE, ulimit -Hn)",
-        metadata: ["files": "\(files)", "connections": "\(most)"])
+        metadata: ["files": "\(files)", "connections": "\(maximum)"])
     }
-    return most
+    return maximum
   }
 
   /// Distributions build RocksDB with its assertions. One of them requires that a file is not used

@@ -68,13 +68,13 @@ struct TraceSettings {
     -> Bytes?
   {
     guard let path = try reader.string(key), !path.isEmpty else { return nil }
-    let most = 1 << 20
+    let maximum = 1 << 20
     // The path is not quoted: somebody may have given the header itself.
-    guard HostFiles.isFile(path), let bytes = HostFiles.contents(path, limit: most + 1) else {
+    guard HostFiles.isFile(path), let bytes = HostFiles.contents(path, limit: maximum + 1) else {
       throw reader.invalid(key, "it must name a file that this user can read")
     }
-    guard bytes.count <= most else {
-      throw reader.invalid(key, "the file is larger than \(ByteCount(most))")
+    guard bytes.count <= maximum else {
+      throw reader.invalid(key, "the file is larger than \(ByteCount(maximum))")
     }
     return bytes
   }

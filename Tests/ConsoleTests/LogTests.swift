@@ -54,7 +54,7 @@ import Units
     let expected = Array(chunks.joined())
     var (lines, place) = ([LogLine](), Optional(LogTail.Place()))
     while let before = place {
-      let tail = try await LogTail(before: before, most: 25, bytes: 200) {
+      let tail = try await LogTail(before: before, maximum: 25, bytes: 200) {
         LogTests.page(chunks, $0, $1)
       }
       #expect(tail.lines.count <= 25)

@@ -9,7 +9,7 @@ import Units
   private struct Refused: Error {}
 
   private final class Maker: Sendable {
-    let results = SharedResults<Int>(fresh: .seconds(1), unchanged: .seconds(3), most: 2)
+    let results = SharedResults<Int>(fresh: .seconds(1), unchanged: .seconds(3), maximum: 2)
     let made = Atomic(0)
 
     func value(_ key: String = "a", at milliseconds: Int64, index: String) async throws -> Int {

@@ -205,8 +205,8 @@ import Units
     func lines(wide: Bool) -> [String] {
       CertificateText.table(found, now: TimeText.now(), wide: wide).lines
     }
-    let most = String(repeating: "n", count: 40)
-    #expect(lines(wide: false).count == 4 && !lines(wide: false).contains { $0.contains(most) })
+    let maximum = String(repeating: "n", count: 40)
+    #expect(lines(wide: false).count == 4 && !lines(wide: false).contains { $0.contains(maximum) })
     #expect(lines(wide: true).contains { $0.contains("node \(long)") })
   }
 

@@ -62,12 +62,12 @@ struct ReportTests {
   @Test func brokenLimitViolationAndFailureEachFailTheRun() throws {
     #expect(try report().hasPassed)
     #expect(
-      try !report { $0.brokenLimits = [RunReport.BrokenLimit(figure: .gapP99, most: 30, was: 40)] }
+      try !report { $0.brokenLimits = [RunReport.BrokenLimit(figure: .gapP99, maximum: 30, was: 40)] }
         .hasPassed)
     #expect(try !report { $0.violations = ["witness: no"] }.hasPassed)
     #expect(try !report { $0.failures = ["n1 broke down"] }.hasPassed)
     let table = try report {
-      $0.brokenLimits = [RunReport.BrokenLimit(figure: .gapP99, most: 30, was: 40)]
+      $0.brokenLimits = [RunReport.BrokenLimit(figure: .gapP99, maximum: 30, was: 40)]
     }
     .table
     #expect(table.contains("LIMIT  gap-p99 is 40 ms, at most 30 ms is allowed"))

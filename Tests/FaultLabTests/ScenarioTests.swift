@@ -42,7 +42,7 @@ struct ScenarioTests {
       ])
     #expect(scenario.steps.map(\.line) == [11, 12, 10])
     #expect(scenario.limits.map(\.figure) == [.gapP99, .lost])
-    #expect(scenario.limits[0].most == 150)
+    #expect(scenario.limits[0].maximum == 150)
   }
 
   struct Refusal: CustomTestStringConvertible, Sendable {

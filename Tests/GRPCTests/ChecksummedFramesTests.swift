@@ -93,7 +93,7 @@ import Units
   }
 
   @Test func refusesInvalidLengths() throws {
-    for length: UInt32 in [0, UInt32(ChecksummedFrames.mostBytes) + 1, .max] {
+    for length: UInt32 in [0, UInt32(ChecksummedFrames.maxBytes) + 1, .max] {
       var bytes = ChecksummedFrames.magic
       bytes.append(littleEndian: length)
       bytes.append(littleEndian: UInt32(0))

@@ -102,7 +102,7 @@ struct HandshakeQueueTests {
     let all = NIODeadline.now() - start
     timer.cancel()
     for client in clients { try? await client.close() }
-    return (lateness.most, all)
+    return (lateness.maximum, all)
   }
 
   /// Counts the clients that have received something.
@@ -120,14 +120,14 @@ struct HandshakeQueueTests {
 
   /// The longest time that a timer was late.
   private final class Lateness: Sendable {
-    private let state = Mutex((last: NIODeadline?.none, most: TimeAmount.zero))
+    private let state = Mutex((last: NIODeadline?.none, maximum: TimeAmount.zero))
 
-    var most: TimeAmount { state.withLock { $0.most } }
+    var maximum: TimeAmount { state.withLock { $0.maximum } }
 
     func fired(after interval: TimeAmount) {
       let now = NIODeadline.now()
       state.withLock { state in
-        if let last = state.last { state.most = max(state.most, now - last - interval) }
+        if let last = state.last { state.maximum = max(state.maximum, now - last - interval) }
         state.last = now
       }
     }

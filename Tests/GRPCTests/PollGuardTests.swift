@@ -58,7 +58,7 @@ struct PollGuardTests {
       chain.next()
     }.get()
     let turns = try await ended.futureResult.get()
-    #expect(turns < Chain.most, "nothing was read in \(turns) turns")
+    #expect(turns < Chain.maximum, "nothing was read in \(turns) turns")
     try await client.close()
     try await server.close()
     try await group.shutdownGracefully()
@@ -74,7 +74,7 @@ struct PollGuardTests {
   }
 
   private final class Chain {
-    static let most = 100
+    static let maximum = 100
     private let turn: Turn
     private let ended: EventLoopPromise<Int>
     private var turns = 0
@@ -88,7 +88,7 @@ struct PollGuardTests {
     func next() {
       turn.atEnd { [self] in
         turns += 1
-        if mustEnd || turns == Chain.most { return ended.succeed(turns) }
+        if mustEnd || turns == Chain.maximum { return ended.succeed(turns) }
         let start = NIODeadline.now()
         while NIODeadline.now() - start < .milliseconds(6) {}
         next()

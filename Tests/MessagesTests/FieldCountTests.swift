@@ -4,7 +4,7 @@ import Units
 
 /// Requests with too many fields are refused before they are decoded, and the largest valid ones are not.
 struct FieldCountTests {
-  static let most = FieldCount.mostInMessage
+  static let maximum = FieldCount.maxInMessage
   static let labels = (0..<64).map { Label("l\($0)", "v") }
 
   static func refusal(_ rules: MessageRules, _ bytes: Bytes) -> String? {
@@ -18,14 +18,14 @@ struct FieldCountTests {
       let filter = EventFilter(names: Array(repeating: "a.b", count: count))
       return Self.refusal(SubscribeRequest.rules, SubscribeRequest(filter: filter).encoded())
     }
-    #expect(subscribe(Self.most) == nil)
-    #expect(subscribe(Self.most + 1) == "filter.names: \(what)")
+    #expect(subscribe(Self.maximum) == nil)
+    #expect(subscribe(Self.maximum + 1) == "filter.names: \(what)")
 
-    let update = UpdateJobRequest(updateMask: Array(repeating: "labels", count: Self.most + 1))
+    let update = UpdateJobRequest(updateMask: Array(repeating: "labels", count: Self.maximum + 1))
     #expect(Self.refusal(UpdateJobRequest.rules, update.encoded()) == "update_mask: \(what)")
 
     var hello = Hello()
-    hello.unanswered = Array(repeating: 1_000, count: Self.most + 1)
+    hello.unanswered = Array(repeating: 1_000, count: Self.maximum + 1)
     let open = OpenSessionRequest(hello: hello).encoded()
     #expect(Self.refusal(OpenSessionRequest.rules, open) == "hello.unanswered: \(what)")
   }
@@ -33,14 +33,14 @@ struct FieldCountTests {
   /// The decoder keeps every unknown field, also in messages of other packages.
   @Test(arguments: [GetJobRequest.rules, Methods.Health.check.requestRules])
   func unknownFieldsCount(_ rules: MessageRules) {
-    let bytes = Bytes((0...Self.most).flatMap { _ in [15 << 3, 1] })
+    let bytes = Bytes((0...Self.maximum).flatMap { _ in [15 << 3, 1] })
     #expect(Self.refusal(rules, bytes)?.hasPrefix("15: too many are given") == true)
   }
 
   /// protobuf-c takes both tags for those of unknown fields.
   @Test(arguments: [[0x80, 0, 0], [0x80, 0x80, 0x80, 0x80, 0x10, 0]] as [Bytes])
   func invalidTagDoesNotHideWhatFollows(_ field: Bytes) {
-    let filter = EventFilter(names: Array(repeating: "a.b", count: Self.most + 1))
+    let filter = EventFilter(names: Array(repeating: "a.b", count: Self.maximum + 1))
     let bytes = field + SubscribeRequest(filter: filter).encoded()
     #expect(Self.refusal(SubscribeRequest.rules, bytes)?.hasSuffix("no valid field") == true)
   }
@@ -57,9 +57,9 @@ struct FieldCountTests {
     var event = EventDraft(name: "a.b")
     event.headers = Self.labels
     var complete = Complete()
-    complete.events = Array(repeating: event, count: ReportRules.mostEvents)
+    complete.events = Array(repeating: event, count: ReportRules.maxEvents)
     complete.enqueues = Array(
-      repeating: EnqueueRequest(job: "a", labels: Self.labels), count: ReportRules.mostEvents)
+      repeating: EnqueueRequest(job: "a", labels: Self.labels), count: ReportRules.maxEvents)
     let report = CompleteExecutionRequest(complete: complete).encoded()
     #expect(Self.refusal(CompleteExecutionRequest.rules, report) == nil)
 

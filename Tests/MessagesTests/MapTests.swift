@@ -24,9 +24,9 @@ struct MapTests {
   @Test func firstOversizedMapIsReported() {
     func labels(_ count: Int) -> [Label] { (0..<count).map { Label("l\($0)", "") } }
     let one = EnqueueRequest.rules
-    #expect(one.oversizedMap(EnqueueRequest(labels: labels(64)).encoded(), most: 64) == nil)
+    #expect(one.oversizedMap(EnqueueRequest(labels: labels(64)).encoded(), maximum: 64) == nil)
     #expect(
-      one.oversizedMap(EnqueueRequest(labels: labels(65)).encoded(), most: 64)
+      one.oversizedMap(EnqueueRequest(labels: labels(65)).encoded(), maximum: 64)
         == OversizedMap(path: "labels", count: 65))
     let batch = EnqueueBatchRequest(
       requests: [
@@ -35,11 +35,11 @@ struct MapTests {
       ]
     ).encoded()
     #expect(
-      EnqueueBatchRequest.rules.oversizedMap(batch, most: 64)
+      EnqueueBatchRequest.rules.oversizedMap(batch, maximum: 64)
         == OversizedMap(path: "requests[2].labels", count: 9_000))
     // If the bytes are cut off, the check finds nothing or the same field.
     for end in stride(from: 0, to: batch.count, by: 997) {
-      let found = EnqueueBatchRequest.rules.oversizedMap(Bytes(batch.prefix(end)), most: 64)
+      let found = EnqueueBatchRequest.rules.oversizedMap(Bytes(batch.prefix(end)), maximum: 64)
       #expect(found == nil || found?.path == "requests[2].labels")
     }
   }

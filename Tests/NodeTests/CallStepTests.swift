@@ -20,8 +20,8 @@ struct CallStepTests {
       (.unspecified, [.unspecified]),
     ] as [(Access.Role, [Access.Role])])
   func roles(role: Access.Role, covered: [Access.Role]) {
-    for least in Access.Role.allCases {
-      #expect(role.covers(least) == covered.contains(least), "\(least)")
+    for minimum in Access.Role.allCases {
+      #expect(role.covers(minimum) == covered.contains(minimum), "\(minimum)")
     }
   }
 
@@ -85,7 +85,7 @@ struct CallStepTests {
     for host in 0..<1_500 { callers.add(.init(host: "\(host)", proof: .nothing), now: .zero) }
     callers.add(.init(host: "1", proof: .nothing), now: .zero + .minutes(30))
     let counts = callers.counts(now: .zero + .minutes(59))
-    #expect(counts.count == RecentCallers.most + 1 && counts[RecentCallers.others] == 500)
+    #expect(counts.count == RecentCallers.maximum + 1 && counts[RecentCallers.others] == 500)
     #expect(Array(callers.counts(now: .zero + .minutes(66)).values) == [1])
   }
 

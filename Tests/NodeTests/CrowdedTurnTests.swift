@@ -53,7 +53,7 @@ struct CrowdedTurnTests {
     let before = try #require(try await cluster.status(place))
     try await send(crowd, to: cluster.options[place].listen, on: cluster.client.loop)
     try await cluster.eventually("the long turn has ended") {
-      try await cluster.status(place)?.longestTurn ?? .zero >= .seconds(3)
+      try await cluster.status(place)?.maxTurn ?? .zero >= .seconds(3)
     }
     #expect(try await cluster.write(place).code == .ok)
     let after = try #require(try await cluster.status(place))

@@ -35,7 +35,7 @@ struct PeerCodecTests {
 
   /// The receiver cannot tell such a message from one in one piece.
   @Test func largePayloadsArePartsOfTheirOwn() throws {
-    let large = Bytes(repeating: 7, count: PeerMessage.leastPart)
+    let large = Bytes(repeating: 7, count: PeerMessage.minPart)
     let payloads: [Bytes] = [[1, 2], large, [3], large + [4], Bytes(large.dropLast())]
     let previous = LogPosition(term: Term(1), index: LogIndex(4))
     let entries = payloads.enumerated().map { place, payload in

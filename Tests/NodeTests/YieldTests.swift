@@ -17,10 +17,10 @@ import Units
 struct YieldTests {
   /// The most tasks that a loop ran between two polls of its sockets.
   private final class MostTasks: NIOEventLoopMetricsDelegate {
-    let most = Mutex(0)
+    let maximum = Mutex(0)
 
     func processedTick(info: NIOEventLoopTickInfo) {
-      most.withLock { $0 = max($0, info.numberOfTasks) }
+      maximum.withLock { $0 = max($0, info.numberOfTasks) }
     }
   }
 
@@ -38,15 +38,15 @@ struct YieldTests {
     let last = try await client.status(first).appliedIndex
     await first.stop()
 
-    let mostTasks = MostTasks()
-    let watched = MultiThreadedEventLoopGroup(numberOfThreads: 1, metricsDelegate: mostTasks)
+    let maxTasks = MostTasks()
+    let watched = MultiThreadedEventLoopGroup(numberOfThreads: 1, metricsDelegate: maxTasks)
     options.replica.applyCommands = 1
     let second = try await RunningNode.start(
       options, on: watched.next(), logger: .silent, services: ClusterTests.serve)
     try await eventually("all applied") { try await client.status(second).appliedIndex >= last }
     await second.stop()
-    let most = mostTasks.most.withLock { $0 }
-    #expect(most < 100, "the loop ran \(most) tasks before it looked at its sockets")
+    let maximum = maxTasks.maximum.withLock { $0 }
+    #expect(maximum < 100, "the loop ran \(maximum) tasks before it looked at its sockets")
     try await watched.shutdownGracefully()
     try await host.shutDown()
   }

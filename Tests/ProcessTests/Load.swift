@@ -76,14 +76,14 @@ extension [Load.Sample] {
   var acknowledged: Int { count { $0.error == nil } }
 
   /// The longest time in which nothing was acknowledged.
-  var longestGap: Duration {
+  var maxGap: Duration {
     let times = filter { $0.error == nil }.map(\.answered).sorted()
     return zip(times.dropFirst(), times).map { $0 - $1 }.max() ?? .zero
   }
 
   var figures: String {
     "\(count) asked, \(acknowledged) acknowledged, \(failures.count) failed, longest gap "
-      + "\(longestGap.inMilliseconds) ms, slowest \((map(\.latency).max() ?? .zero).inMilliseconds) ms"
+      + "\(maxGap.inMilliseconds) ms, slowest \((map(\.latency).max() ?? .zero).inMilliseconds) ms"
   }
 }
 

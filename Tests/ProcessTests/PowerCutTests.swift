@@ -31,12 +31,12 @@ extension ProcessTests {
       let disks = (1...3).map { LoopDisk(base: base, name: "n\($0)") }
       let began = ContinuousClock.now
       let text = PowerCutTests.points
-      let most = Int(text)
-      guard most != 0 else { return }
-      try #require(most != nil || text == "all", "'\(text)' is no number, nor all")
+      let maximum = Int(text)
+      guard maximum != 0 else { return }
+      try #require(maximum != nil || text == "all", "'\(text)' is no number, nor all")
       let points = try await FailpointTests.names().filter { $0.hasPrefix(PowerCutTests.only) }
       var random = SeededGenerator(seed: PowerCutTests.seed)
-      let cases = FailpointPlan.powerCuts(at: points, most: most, &random)
+      let cases = FailpointPlan.powerCuts(at: points, maximum: maximum, &random)
       // One after the other, since both use the same three disks.
       var coverage = try await FailpointCampaign(cases.filter { !$0.isUnderLoad }, disks: disks)
         .runSeparately()

@@ -32,8 +32,8 @@ import Units
         }
         guard decides else { continue }
         let members = (voters + outgoing).filter { set & (1 << $0) != 0 }
-        guard let least = members.map({ values[$0] }).min() else { continue }
-        greatest = max(greatest ?? 0, least)
+        guard let minimum = members.map({ values[$0] }).min() else { continue }
+        greatest = max(greatest ?? 0, minimum)
       }
       #expect(quorum.agreed { values[$0] } == greatest, "\(voters) \(outgoing) \(values)")
     }

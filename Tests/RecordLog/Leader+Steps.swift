@@ -65,11 +65,11 @@ extension Leader {
     switch machine.nextWork(of: operation, now: clock) {
     case nil: return nil
     case .query(let step): return answer(step)
-    case .dueTimes(let schedule, let most):
+    case .dueTimes(let schedule, let maximum):
       let range = operation.spec.backfill
       var step = OperationStepCommand(for: operation)
       var due = operation.lastDue < range.start ? range.start : operation.lastDue + .seconds(60)
-      while step.dueTimes.count < most, due < range.end {
+      while step.dueTimes.count < maximum, due < range.end {
         step.dueTimes.append(due)
         due = due + .seconds(60)
       }

@@ -98,8 +98,8 @@ extension Scripts {
     leader.send(.enableModule, EnableModuleRequest(module: "climbs"))
 
     // From version 4 on, a job's own schedule counts against the limit.
-    for most: UInt32 in [1, 0] {
-      let settings = Settings(schedules: most)
+    for maximum: UInt32 in [1, 0] {
+      let settings = Settings(schedules: maximum)
       leader.expectAccepted(
         .updateSettings, UpdateSettingsRequest(settings: settings, updateMask: ["schedules"]))
       let job = Job(name: "\(name)-timed", handler: "run", schedule: "@daily")

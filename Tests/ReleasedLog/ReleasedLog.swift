@@ -44,7 +44,7 @@ public struct ReleasedLog: Sendable {
   static let magic = Bytes("CARILLOG".utf8)
   static let version: UInt8 = 1
   /// `CommandBatch.hardLimit`: no log ever had a larger batch.
-  static let mostBatch = 8 << 20
+  static let maxBatch = 8 << 20
 
   public var entries: [Entry] = []
 
@@ -74,7 +74,7 @@ public struct ReleasedLog: Sendable {
   }
 
   /// Shorter runs of one byte are not compressed.
-  private static let leastRepeated = 32
+  private static let minRepeated = 32
 
   private static func pack(_ batch: Bytes, into bytes: inout Bytes) {
     bytes.append(littleEndian: UInt32(batch.count))
@@ -89,7 +89,7 @@ public struct ReleasedLog: Sendable {
     while place < batch.count {
       var end = place + 1
       while end < batch.count && batch[end] == batch[place] { end += 1 }
-      if end - place >= leastRepeated {
+      if end - place >= minRepeated {
         copy(until: place)
         bytes.append(littleEndian: UInt32(end - place) << 1 | 1)
         bytes.append(batch[place])
@@ -152,7 +152,7 @@ public struct ReleasedLog: Sendable {
   }
 
   private static func unpack(_ reader: inout ByteReader) -> Bytes? {
-    guard let size = reader.littleEndian(UInt32.self), size <= mostBatch else { return nil }
+    guard let size = reader.littleEndian(UInt32.self), size <= maxBatch else { return nil }
     var batch = Bytes()
     batch.reserveCapacity(Int(size))
     while batch.count < size {

@@ -9,7 +9,7 @@ import Units
 @Suite struct BatchTests {
   static func batches(_ commands: [Command]) -> [Int] {
     var queue = BatchQueue()
-    for command in commands { queue.append(command, .own, [], most: 512) }
+    for command in commands { queue.append(command, .own, [], maximum: 512) }
     return queue.batches.map(\.callers.count)
   }
 

@@ -77,7 +77,7 @@ import Units
   func importThatIsAloneFillsThePipeline(milliseconds: Int64, entries: Int) throws {
     var proposals = Proposals()
     proposals.bulkYieldsUntil = .zero + .seconds(1)
-    for _ in 0..<10 { proposals[.bulk].append(try LaneTests.batch(500), .own, [], most: 512) }
+    for _ in 0..<10 { proposals[.bulk].append(try LaneTests.batch(500), .own, [], maximum: 512) }
     while let lane = proposals.nextLane(ReplicaLimits(), now: .zero + .milliseconds(milliseconds)) {
       proposals.accept(lane, at: .zero)
     }
@@ -90,7 +90,7 @@ import Units
     limits.entriesInFlight = entriesInFlight
     let batch = try LaneTests.batch(500)
     for lane in Lane.allCases {
-      for _ in 0..<100 { proposals[lane].append(batch, .own, [], most: 512) }
+      for _ in 0..<100 { proposals[lane].append(batch, .own, [], maximum: 512) }
     }
     var bulk = 0
     for _ in 0..<100 {

@@ -102,9 +102,9 @@ import Units
         !KeyOrder.isBefore($0.key, range.lower) && KeyOrder.isBefore($0.key, range.upper)
       }.map { StoreRecord(key: $0.key, value: $0.value) }
       all.sort { reversed != KeyOrder.isBefore($0.key, $1.key) }
-      let most = min(limit, Int(draw(8)) + 1)
+      let maximum = min(limit, Int(draw(8)) + 1)
       return StoreReadResult(
-        records: Array(all.prefix(most)), isComplete: all.count <= most)
+        records: Array(all.prefix(maximum)), isComplete: all.count <= maximum)
     }
   }
 

@@ -115,7 +115,7 @@ import Units
     let took = try #require(leader.time { leader.running == 2_001 })
     #expect(leader.grants.first == 12 && leader.grants.contains(512))
     let sixEntries = TimeSpan.milliseconds(6 * (syncMilliseconds + 4))
-    #expect(took <= PacingTests.limits.longestBurst + sixEntries)
+    #expect(took <= PacingTests.limits.maxBurst + sixEntries)
   }
 
   // MARK: Definitions

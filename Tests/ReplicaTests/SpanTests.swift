@@ -27,11 +27,11 @@ import Units
     return (alive ?? 0) > 0
   }
 
-  /// How long the session lives from here on; nil if longer than `most`.
-  private static func lifetime(_ simulation: Simulation, most: TimeSpan) -> TimeSpan? {
+  /// How long the session lives from here on; nil if longer than `maximum`.
+  private static func lifetime(_ simulation: Simulation, maximum: TimeSpan) -> TimeSpan? {
     let begun = simulation.now
     while hasSession(simulation) {
-      guard simulation.now < begun + most else { return nil }
+      guard simulation.now < begun + maximum else { return nil }
       simulation.advance(by: .milliseconds(20))
     }
     return simulation.now - begun
@@ -40,12 +40,12 @@ import Units
   @Test func bug22WallClockEndsNoLease() throws {
     let simulation = try SpanTests.silent()
     for place in simulation.nodes.indices { simulation.nodes[place].clock.skew = .hours(1) }
-    let forward = try #require(SpanTests.lifetime(simulation, most: .seconds(4)))
+    let forward = try #require(SpanTests.lifetime(simulation, maximum: .seconds(4)))
     #expect(forward >= .milliseconds(800), "it ended after \(forward), its span is \(Clients.ttl)")
     let other = try SpanTests.silent()
     for place in other.nodes.indices { other.nodes[place].clock.skew = .hours(-1) }
     #expect(
-      SpanTests.lifetime(other, most: .seconds(4)) != nil, "the clock went back: it never ends")
+      SpanTests.lifetime(other, maximum: .seconds(4)) != nil, "the clock went back: it never ends")
   }
 
   /// A new leader grants one whole span, and only one.
@@ -57,7 +57,7 @@ import Units
     while simulation.leader == nil || simulation.leader == first {
       simulation.advance(by: .milliseconds(5))
     }
-    let life = try #require(SpanTests.lifetime(simulation, most: .seconds(4)))
+    let life = try #require(SpanTests.lifetime(simulation, maximum: .seconds(4)))
     #expect(life >= Clients.ttl && life < .seconds(3), "the new leader gave \(life)")
   }
 
@@ -70,7 +70,7 @@ import Units
     while simulation.leader == nil || simulation.leader == first {
       simulation.advance(by: .milliseconds(5))
     }
-    let life = try #require(SpanTests.lifetime(simulation, most: .seconds(4)))
+    let life = try #require(SpanTests.lifetime(simulation, maximum: .seconds(4)))
     #expect(life < Clients.ttl)
   }
 }

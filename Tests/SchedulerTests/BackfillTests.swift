@@ -35,11 +35,11 @@ import Units
   /// Makes all steps that are possible, each twice and each with the scheduler of a new leader.
   private func proceed(_ leader: inout SchedulingLeader, _ id: RecordID, at now: Instant) {
     while let operation = leader.machine.operations[id], operation.state == .running,
-      case .dueTimes(let schedule, let most)? = leader.machine.nextWork(
+      case .dueTimes(let schedule, let maximum)? = leader.machine.nextWork(
         of: operation, now: max(now, leader.machine.time))
     {
       var scheduler = Scheduler()
-      let step = scheduler.step(of: operation, schedule, most: most, zones: leader.machine.zones)
+      let step = scheduler.step(of: operation, schedule, maximum: maximum, zones: leader.machine.zones)
       let command = Command(CommandHeader(.operationStep), body: step.encoded())
       leader.apply([command, command], at: now)
     }

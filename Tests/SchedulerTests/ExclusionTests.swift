@@ -17,7 +17,7 @@ extension SchedulingLeader {
     for _ in 0..<100 {
       guard let operation = machine.operations.running.first.flatMap({ machine.operations[$0] })
       else { return }
-      let step = scheduler.step(of: operation, state, most: 7, zones: machine.zones)
+      let step = scheduler.step(of: operation, state, maximum: 7, zones: machine.zones)
       apply([Command(CommandHeader(.operationStep), body: step.encoded())], at: end)
     }
     Issue.record("the backfill does not end")

@@ -7,7 +7,7 @@ import Units
 
 /// No kind of call gets a list of any length past the node that reads it.
 @Suite(.serialized) struct LongListTests {
-  static let many = FieldCount.mostInMessage + 1
+  static let many = FieldCount.maxInMessage + 1
 
   @Test func writesAndStreamsRefuseLongLists() async throws {
     let cluster = try await ServiceCluster.start()

@@ -16,7 +16,7 @@ struct SubscriberQueueTests {
   @Test func subscribersShareAReadAndBeginInSeveralTurns() async throws {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()
-    let most = SubscriberQueue.mostInATurn
+    let maximum = SubscriberQueue.maxInATurn
     let (reads, perTurn) = try await loop.flatSubmit {
       let done = loop.makePromise(of: (Int, [Int]).self)
       let turn = Turn(eventLoop: loop)
@@ -27,17 +27,17 @@ struct SubscriberQueueTests {
         let before = perTurn.reduce(0, +)
         guard begun > before else { return }
         perTurn.append(begun - before)
-        if begun == 2 * most + 1 { done.succeed((reads, perTurn)) }
+        if begun == 2 * maximum + 1 { done.succeed((reads, perTurn)) }
       }
       let queue = SubscriberQueue(turn) { answer in
         reads += 1
         turn.atEnd { answer(SubscriberQueueTests.newest(7)) }
       }
-      for _ in 0..<2 * most + 1 { queue.add { _ in begun += 1 } }
+      for _ in 0..<2 * maximum + 1 { queue.add { _ in begun += 1 } }
       return done.futureResult
     }.get()
     #expect(reads == 1)
-    #expect(perTurn == [most, most, 1])
+    #expect(perTurn == [maximum, maximum, 1])
     try await group.shutdownGracefully()
   }
 

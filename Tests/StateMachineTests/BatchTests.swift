@@ -111,9 +111,9 @@ import Units
     _ = try node.batch(requests)
     node.apply([], after: StateMachine.pauseBetweenSteps, takesSmallStep: isSmall)
     let created = node.machine.executions.count
-    let most = isSmall ? StateMachine.labelBytesPerSmallStep : StateMachine.labelBytesPerStep
-    #expect((created - 1) * size < most)
-    #expect((created + 3) * size > most)
+    let maximum = isSmall ? StateMachine.labelBytesPerSmallStep : StateMachine.labelBytesPerStep
+    #expect((created - 1) * size < maximum)
+    #expect((created + 3) * size > maximum)
     while node.machine.hasUnfinishedSteps { node.tick(after: StateMachine.pauseBetweenSteps) }
     #expect(node.machine.executions.count == requests.count)
   }
@@ -163,7 +163,7 @@ import Units
   }
 
   /// An entry creates or ends at most this many executions, whatever else is requested.
-  private static let most = StateMachine.createdPerStep + StateMachine.sweptPerEntry
+  private static let maximum = StateMachine.createdPerStep + StateMachine.sweptPerEntry
 
   @Test(arguments: [DeleteJobRequest.LiveExecutions.cancel, .orphan])
   func deletingAJobCoversItsUnfinishedBatches(live: DeleteJobRequest.LiveExecutions) throws {
@@ -184,7 +184,7 @@ import Units
       let done =
         now.created - before.created + now.ended[Int(ended.rawValue)]
         - before.ended[Int(ended.rawValue)]
-      #expect(done <= UInt64(BatchTests.most))
+      #expect(done <= UInt64(BatchTests.maximum))
       before = now
     }
     #expect(node.machine.counts.created == UInt64(BatchTests.count))
@@ -280,12 +280,12 @@ import Units
     #expect(try refusal { $0.job = "" } == .required("requests[1].job"))
     #expect(
       try refusal { $0.priority = 10 }
-        == .outOfRange("requests[1].priority", value: 10, least: 1, most: 9))
+        == .outOfRange("requests[1].priority", value: 10, minimum: 1, maximum: 9))
     #expect(
       try refusal { $0.labels = (0..<65).map { Label("l\($0)", "") } }
-        == .tooMany("requests[1].labels", count: 65, most: 64))
+        == .tooMany("requests[1].labels", count: 65, maximum: 64))
     #expect(try refusal { $0.validateOnly = true } == .meaningless("requests[1].validate_only"))
-    for count in [0, StateMachine.mostEnqueued + 1] {
+    for count in [0, StateMachine.maxEnqueued + 1] {
       #expect(throws: Refusal.self) {
         _ = try EnqueueItemsCommand.Writer(requests: count, size: 0)
       }

@@ -386,9 +386,9 @@ import Units
       #expect(try node.reloaded().memoryLines == node.machine.memoryLines)
     }
     #expect(back("9").reason == .notFound)
-    // At most `ModuleState.mostPast` versions are kept, and with them their manifests.
+    // At most `ModuleState.maxPast` versions are kept, and with them their manifests.
     for release in 10..<20 { _ = DeployTests.deploy(&node, "\(release)", DeployTests.handler("a")) }
-    #expect(KeepingTests.count(node, [.moduleVersion]) == ModuleState.mostPast)
+    #expect(KeepingTests.count(node, [.moduleVersion]) == ModuleState.maxPast)
     #expect(node.send(.disableModule, DisableModuleRequest(module: "m")).isSuccess)
     #expect(node.send(.deleteModule, DeleteModuleRequest(module: "m")).isSuccess)
     #expect(KeepingTests.count(node, [.moduleVersion, .module, .job]) == 0)

@@ -59,8 +59,8 @@ import Units
 
   @Test func textSearchAgreesWithAPlainOne() {
     var random = SeededGenerator(seed: 1)
-    func text(_ most: UInt64) -> String {
-      (0..<random.below(most)).map { _ in ["a", "A", "b"][Int(random.below(3))] }.joined()
+    func text(_ maximum: UInt64) -> String {
+      (0..<random.below(maximum)).map { _ in ["a", "A", "b"][Int(random.below(3))] }.joined()
     }
     for _ in 0..<2_000 {
       let (wanted, whole) = (text(6) + "a", text(20))
@@ -73,8 +73,8 @@ import Units
   @Test func containsComparesCharacters() throws {
     var random = SeededGenerator(seed: 3)
     let letters = ["e", "E", "\u{E9}", "\u{301}", "\r", "\n", "\u{2FF}", "K", "\u{212A}"]
-    func text(_ most: UInt64) -> String {
-      (0..<random.below(most)).map { _ in letters[Int(random.below(9))] }.joined()
+    func text(_ maximum: UInt64) -> String {
+      (0..<random.below(maximum)).map { _ in letters[Int(random.below(9))] }.joined()
     }
     for _ in 0..<10_000 {
       let (wanted, whole) = ("e" + text(3), text(8))

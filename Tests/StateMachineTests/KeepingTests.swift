@@ -158,7 +158,7 @@ import Units
     let id = try node.newExecution("a") { $0.payload = big }
     let grant = try #require(node.dispatch([session]).first)
     var offset: UInt64 = 0
-    for _ in 0..<(RetentionReads.mostKeys / 500 + 1) {
+    for _ in 0..<(RetentionReads.maxKeys / 500 + 1) {
       var commands: [Command] = []
       for _ in 0..<500 {
         var chunk = LogChunk(execution: id.text, token: grant.token.rawValue)
@@ -183,7 +183,7 @@ import Units
       for grant in node.grants { node.complete(grant) }
       _ = grant
     }
-    #expect(KeepingTests.count(node, [.log]) > RetentionReads.mostKeys)
+    #expect(KeepingTests.count(node, [.log]) > RetentionReads.maxKeys)
     // Everything is too young to be deleted.
     #expect(try KeepingTests.retain(&node) == 0)
     node.tick(after: .hours(24 * 8))
@@ -213,7 +213,7 @@ import Units
     _ = node.job("a") { $0.retry = RetryPolicy(retries: 0) }
     let session = node.session()
     // As many failed executions as one step reads come before one that may be deleted.
-    for _ in 0...StateMachine.mostScanned { _ = node.enqueue("a") }
+    for _ in 0...StateMachine.maxScanned { _ = node.enqueue("a") }
     while !node.dispatch([session]).isEmpty { for grant in node.grants { node.fail(grant) } }
     let id = try node.newExecution("a")
     node.complete(try #require(node.dispatch([session]).first))

@@ -138,8 +138,8 @@ import Units
     var node = node()
     node.apply([enqueue("first")])
     limit(1, &node)
-    let most = StateMachine.maxReservedKeys
-    for number in 1..<most {
+    let maximum = StateMachine.maxReservedKeys
+    for number in 1..<maximum {
       let key = IdempotencyWindow.StoredKey(
         body: .zero, record: RecordID(UInt64(number)), lane: KeyLane().reserve)
       node.machine.idempotency.insert(Hash128(of: Bytes("\(number)".utf8)), key, at: node.clock)

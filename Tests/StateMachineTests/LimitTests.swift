@@ -7,7 +7,7 @@ import Units
 /// Queues and schedules that a request brings along count against the limits, as those do that are
 /// created by themselves.
 @Suite struct LimitTests {
-  private static let most = StateMachine.mostQueues
+  private static let maximum = StateMachine.maxQueues
 
   private static func job(_ name: String, queue: String = "", schedule: String = "") -> Job {
     Job(name: name, handler: "run", queue: queue, schedule: schedule)
@@ -27,8 +27,8 @@ import Units
     var node = SingleNode()
     // Its queue `default` is the first one.
     _ = node.job("a")
-    for start in stride(from: 1, to: most - 1, by: 2_000) {
-      let commands = (start..<min(start + 2_000, most - 1)).map { number in
+    for start in stride(from: 1, to: maximum - 1, by: 2_000) {
+      let commands = (start..<min(start + 2_000, maximum - 1)).map { number in
         Command(
           CommandHeader(.pauseQueue), body: PauseQueueRequest(queue: "q\(number)").encoded())
       }
@@ -39,9 +39,9 @@ import Units
 
   @Test func noRequestExceedsTheLimitOfQueues() throws {
     var node = LimitTests.nodeWithRoomForOneQueue()
-    #expect(node.machine.queues.queues.count == LimitTests.most - 1)
+    #expect(node.machine.queues.queues.count == LimitTests.maximum - 1)
     // What one request creates is counted together.
-    let one = Refusal.quota(.queue, count: LimitTests.most - 1)
+    let one = Refusal.quota(.queue, count: LimitTests.maximum - 1)
     let two = ["new", "more"]
     let set = ApplyJobsRequest(jobs: two.map { LimitTests.job("job-\($0)", queue: $0) })
     LimitTests.expect(one, &node, .applyJobs, set)
@@ -51,9 +51,9 @@ import Units
     LimitTests.expect(one, &node, .enqueueBatch, EnqueueBatchRequest(requests: items))
     #expect(
       node.send(.createJob, CreateJobRequest(job: LimitTests.job("b", queue: "last"))).isSuccess)
-    #expect(node.machine.queues.queues.count == LimitTests.most)
+    #expect(node.machine.queues.queues.count == LimitTests.maximum)
 
-    let full = Refusal.quota(.queue, count: LimitTests.most)
+    let full = Refusal.quota(.queue, count: LimitTests.maximum)
     #expect(full.retryAfter == nil)
     let job = LimitTests.job("c", queue: "new")
     LimitTests.expect(full, &node, .createJob, CreateJobRequest(job: job))
@@ -79,7 +79,7 @@ import Units
     // An earlier machine version accepts what it always accepted.
     node.machine.version = 3
     #expect(node.send(.createJob, CreateJobRequest(job: job)).isSuccess)
-    #expect(node.machine.queues.queues.count == LimitTests.most + 1)
+    #expect(node.machine.queues.queues.count == LimitTests.maximum + 1)
   }
 
   @Test func schedulesOfJobsCountAgainstTheLimit() throws {

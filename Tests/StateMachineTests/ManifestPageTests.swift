@@ -63,12 +63,12 @@ import Units
 
   private static func words(_ value: ManifestKey.Value) -> String {
     switch value {
-    case .text(let most): "text, up to \(most) bytes"
+    case .text(let maximum): "text, up to \(maximum) bytes"
     case .number(let range): "\(range.lowerBound) to \(range.upperBound)"
-    case .span(let most): "a span, up to \(most)"
+    case .span(let maximum): "a span, up to \(maximum)"
     case .size: "bytes, or a size: `100KiB`"
     case .flag: "`true` or `false`"
-    case .json(let most): "any JSON, up to \(ByteCount(UInt64(most)))"
+    case .json(let maximum): "any JSON, up to \(ByteCount(UInt64(maximum)))"
     case .choice(let words): words.map { "`\($0)`" }.joined(separator: ", ")
     case .choices(let all): "a list of " + words(.choice(all))
     case .numbers(let range): "a list of numbers from \(range.lowerBound) to \(range.upperBound)"

@@ -9,7 +9,7 @@ import Units
 @Suite struct ManyTests {
   @Test func setMayContainAsManyJobsAsTheLimitAllows() throws {
     var node = SingleNode()
-    let jobs = (0..<StateMachine.mostJobs).map { number in
+    let jobs = (0..<StateMachine.maxJobs).map { number in
       var job = Job(name: "job-\(number)", handler: "run")
       job.schedule = "\(number % 60) 5 * * *"
       return job
@@ -69,12 +69,12 @@ import Units
     _ = node.job("one")
     for _ in 0..<2 {
       let batch = EnqueueBatchRequest(
-        requests: Array(repeating: EnqueueRequest(job: "one"), count: Sweep.most * 3 / 4))
+        requests: Array(repeating: EnqueueRequest(job: "one"), count: Sweep.maximum * 3 / 4))
       #expect(node.send(.enqueueBatch, batch).isSuccess)
     }
     #expect(
       node.send(.deleteJob, DeleteJobRequest(job: "one", liveExecutions: .cancel)).isSuccess)
-    #expect(node.machine.sweeps.first?.left.count ?? 0 > Sweep.most)
+    #expect(node.machine.sweeps.first?.left.count ?? 0 > Sweep.maximum)
     #expect(try node.reloaded().sweeps == node.machine.sweeps)
   }
 
@@ -88,7 +88,7 @@ import Units
     var running: [Grant] = []
     for job in ["one", "other", "one"] {
       let batch = EnqueueBatchRequest(
-        requests: Array(repeating: EnqueueRequest(job: job), count: Sweep.most * 3 / 4))
+        requests: Array(repeating: EnqueueRequest(job: job), count: Sweep.maximum * 3 / 4))
       #expect(node.send(.enqueueBatch, batch).isSuccess)
       if running.isEmpty { running = node.dispatch([session], credits: 10) }
     }
@@ -106,9 +106,9 @@ import Units
       guard restarts.contains(entries) else { continue }
       #expect(try node.reloaded().memoryLines == node.machine.memoryLines, "entry \(entries)")
     }
-    #expect(entries >= Sweep.most * 3 / 2 / StateMachine.sweptPerEntry)
+    #expect(entries >= Sweep.maximum * 3 / 2 / StateMachine.sweptPerEntry)
     // Running executions are left for their worker to end.
-    #expect(node.machine.executions.count == Sweep.most * 3 / 4 + running.count)
+    #expect(node.machine.executions.count == Sweep.maximum * 3 / 4 + running.count)
     #expect(
       running.allSatisfy { grant in
         node.machine.executions.slot(of: grant.execution).map {

@@ -188,7 +188,7 @@ import Units
   @Test func runningAndEndedOperationsAreBounded() throws {
     var node = try node(waiting: 1)
     let spec = OperationSpec(.cancel, where: "job = a")
-    for _ in 0..<OperationTable.mostRunning { _ = try node.start(spec) }
+    for _ in 0..<OperationTable.maxRunning { _ = try node.start(spec) }
     #expect(
       node.propose(.startCancel, StartOperationCommand(spec).encoded()).reason == .quotaExceeded)
     let byID = StartOperationCommand(OperationSpec(.cancel) { $0.ids = [RecordID(1)] })

@@ -134,13 +134,13 @@ import Units
 
   @Test func abandonedUploadsPushOutOnlyEachOther() {
     var node = SingleNode()
-    for number in 0..<StateMachine.mostBundles + 5 {
+    for number in 0..<StateMachine.maxBundles + 5 {
       let bundle = Bytes("\(number)".utf8)
       #expect(ModuleTests.chunk(&node, bundle, 0).isSuccess)
       if number < 3 { ModuleTests.apply(&node, ModuleTests.manifest("\(number)"), bundle) }
     }
     #expect(node.machine.modules.modules[0].history.count == 2)
-    #expect(node.machine.modules.bundles.count == StateMachine.mostBundles)
+    #expect(node.machine.modules.bundles.count == StateMachine.maxBundles)
   }
 
   @Test func cancellingOnesOwnEndedExecutionSaysThatItHasEnded() {

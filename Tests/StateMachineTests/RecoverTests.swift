@@ -69,9 +69,9 @@ import Units
     events.skip(to: 1_000)
     events.next = 1_010
     #expect(events.published == 20)
-    #expect(events.trim(below: 1_005, most: 8) == [1..<9])
-    #expect(events.trim(below: 1_005, most: 4) == [9..<11, 1_000..<1_002])
-    #expect(events.trim(below: 1_005, most: 100) == [1_002..<1_005])
+    #expect(events.trim(below: 1_005, maximum: 8) == [1..<9])
+    #expect(events.trim(below: 1_005, maximum: 4) == [9..<11, 1_000..<1_002])
+    #expect(events.trim(below: 1_005, maximum: 100) == [1_002..<1_005])
     #expect(events.first == 1_005 && events.gaps.isEmpty && events.published == 20)
   }
 

@@ -9,7 +9,7 @@ import Units
   func behavesAsASortedArrayAndUsesSlotsAgain(_ seed: UInt64) {
     var generator = SeededGenerator(seed: seed)
     var (storage, array) = (ScheduleStorage(), [ScheduleState]())
-    var most = 0
+    var maximum = 0
     for step in 1...UInt64(8 * ScheduleStorage.chunkSize) {
       if generator.below(300) == 0 {
         let job = RecordID(generator.below(8))
@@ -28,7 +28,7 @@ import Units
         storage.append(schedule)
         array.append(schedule)
       }
-      most = max(most, array.count)
+      maximum = max(maximum, array.count)
       guard !array.isEmpty else { continue }
       let place = Int(generator.below(UInt64(array.count)))
       storage[place].fired += step
@@ -36,7 +36,7 @@ import Units
       #expect(storage.place(of: array[place].id) == place)
     }
     #expect(storage.map { $0.encoded() } == array.map { $0.encoded() })
-    #expect(most > ScheduleStorage.chunkSize && storage.slotCount == most)
+    #expect(maximum > ScheduleStorage.chunkSize && storage.slotCount == maximum)
     for job in 0..<UInt64(8) { storage.removeAll(of: RecordID(job)) { _ in } }
     #expect(storage.slotCount == 0)
   }

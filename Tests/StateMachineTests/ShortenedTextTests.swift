@@ -14,7 +14,7 @@ import Units
     let id = try node.newExecution("a")
     let session = node.session()
     let grant = try #require(node.dispatch([session]).first)
-    let error = String(repeating: "x", count: FailureReport.mostError - 1) + "e\u{301}"
+    let error = String(repeating: "x", count: FailureReport.maxErrorBytes - 1) + "e\u{301}"
     let report = Fail(
       execution: grant.execution.text, token: grant.token.rawValue, error: error, outcome: .failed)
     #expect(node.send(.fail, FailExecutionRequest(fail: report), session: session).isSuccess)

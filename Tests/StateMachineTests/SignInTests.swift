@@ -160,7 +160,7 @@ extension SingleNode {
   @Test func fullTableOfSignInsLeavesRoomForTokens() {
     var node = SingleNode.withViewer()
     let (first, end) = (node.machine.index.next(), node.clock + .hours(1))
-    for number in 1...StateMachine.mostSignIns {
+    for number in 1...StateMachine.maxSignIns {
       var token = TokenRecord(
         id: RecordID(index: first, position: UInt16(number)), principal: "p\(number)",
         credential: .certificate("\(number)"), issued: node.clock, end: end)
@@ -169,7 +169,7 @@ extension SingleNode {
     }
     node.tick(after: .seconds(1))
     #expect(node.grant("eve", .viewer).isSuccess && node.signIn("a").isSuccess)
-    #expect(node.machine.access.signIns == StateMachine.mostSignIns)
+    #expect(node.machine.access.signIns == StateMachine.maxSignIns)
   }
 
   @Test func signInNeedsAccessControlAndARecord() {

@@ -13,13 +13,13 @@ import Units
     }
     for _ in 0..<(seed % 5) where !heap.isEmpty { heap.removeFirst() }
     let sorted = heap.items.filter { $0.when <= Instant(seconds: 12) }.sorted(by: <)
-    for most in [1, 3, 1_000] {
+    for maximum in [1, 3, 1_000] {
       var found: [TimerHeap.Item] = []
       heap.walk(to: Instant(seconds: 12)) {
         found.append($0)
-        return found.count < most
+        return found.count < maximum
       }
-      #expect(found == Array(sorted.prefix(most)))
+      #expect(found == Array(sorted.prefix(maximum)))
     }
   }
 

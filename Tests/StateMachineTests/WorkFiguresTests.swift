@@ -11,7 +11,7 @@ import Units
   func figuresAgreeWithTheExecutions(queues: Int, pairs: Int) {
     var limits = WorkFigures.Limits()
     (limits.queues, limits.pairs) = (queues, pairs)
-    var (mostWaiting, ends) = (0, 0)
+    var (maxWaiting, ends) = (0, 0)
     for seed in 1...4 {
       var random = SeededGenerator(seed: UInt64(seed) &+ 9_500)
       var node = SingleNode(seed: UInt64(seed))
@@ -35,7 +35,7 @@ import Units
         #expect(figures.queues.map(\.running).reduce(0, +) == live.count { $0.phase == .running })
         #expect(figures.slots.busy == live.count { $0.phase == .running })
         #expect(depths.compactMap(\.oldest).min() == live.filter(\.isReady).map(\.due).min())
-        mostWaiting = max(mostWaiting, waiting)
+        maxWaiting = max(maxWaiting, waiting)
         guard queues == 100, pairs > 0 else { continue }
         for queue in figures.queues {
           let expected = QueueDepthTests.expected(machine, queue.name ?? "").mapValues {
@@ -56,7 +56,7 @@ import Units
       }
       ends += report.ends.count
     }
-    #expect(mostWaiting > 3 && ends > 0)
+    #expect(maxWaiting > 3 && ends > 0)
   }
 
   @Test func deepestQueuesAreNamed() {

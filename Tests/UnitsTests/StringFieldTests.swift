@@ -6,13 +6,13 @@ import Units
   static let text = "aü€😀e\u{301}👩\u{200D}👧\r\n"
 
   @Test(arguments: 0...text.utf8.count + 1)
-  func prefixEndsBetweenScalars(most: Int) {
+  func prefixEndsBetweenScalars(maximum: Int) {
     var expected = Bytes()
     for scalar in StringFieldTests.text.unicodeScalars {
       let bytes = Bytes(String(scalar).utf8)
-      guard expected.count + bytes.count <= most else { break }
+      guard expected.count + bytes.count <= maximum else { break }
       expected += bytes
     }
-    #expect(Bytes(StringFieldTests.text.prefix(bytes: most).utf8) == expected)
+    #expect(Bytes(StringFieldTests.text.prefix(bytes: maximum).utf8) == expected)
   }
 }

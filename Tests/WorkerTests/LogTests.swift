@@ -279,7 +279,7 @@ struct SimulatedLogs {
       let lines = log.dequeue(limit: .max).lines
       #expect(lines.count == 3)
       #expect(lines.map(\.text).joined() == line)
-      #expect(lines.allSatisfy { $0.text.utf8.count <= AttemptLog.longestLine })
+      #expect(lines.allSatisfy { $0.text.utf8.count <= AttemptLog.maxLine })
     }
   }
 

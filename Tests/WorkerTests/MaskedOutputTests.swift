@@ -19,7 +19,7 @@ import Units
   @Test func valueIsHiddenAcrossTheCutsOfLinesRedrawsAndKills() {
     var worker = worker(MaskingPolicy(defaults: false))
     var lines: [OutputLine] = []
-    let long = dots(AttemptLog.longestLine - 4)
+    let long = dots(AttemptLog.maxLine - 4)
     for text in [long + "hunter2-x\n", "\r1% hunt", "er2-x password=kept\n", "hunter"] {
       worker.write(1, .output, text)
       lines += worker.lines

@@ -9,7 +9,7 @@ internal import Units
 enum Outages {
   /// Shorter gaps are not outages: a change of the leader takes less, and a due time may wait for
   /// longer.
-  static let least: Int64 = 1_000_000
+  static let minimum: Int64 = 1_000_000
   /// Stamps and callers show the end of the same outage at different moments.
   static let slack: Int64 = 1_000_000
 
@@ -25,7 +25,7 @@ enum Outages {
     var found: [ClosedRange<Instant>] = []
     for (before, after) in zip(stamped, stamped.dropFirst()) {
       let span = (after.time - before.time).microseconds
-      guard span >= least else { continue }
+      guard span >= minimum else { continue }
       // The log relates the two clocks: both spans lie between the same entries.
       let isOutage = gaps.contains {
         $0.span + slack >= span && $0.first <= after.id.index.rawValue
@@ -62,7 +62,7 @@ enum Outages {
         open -= 1
         guard call.answer != nil else { continue }
         let last = call.index == .zero ? UInt64.max : call.index.rawValue
-        if line.time - since >= least {
+        if line.time - since >= minimum {
           found.append(WriteGap(span: line.time - since, first: known, last: last))
         }
         since = line.time

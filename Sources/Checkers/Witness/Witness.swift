@@ -72,16 +72,16 @@ public struct Witness: Sendable {
     let byEnd = requests.indices.sorted { requests[$0].ended > requests[$1].ended }
     var ceilings = [UInt64](repeating: .max, count: requests.count)
     var place = 0
-    var least = UInt64.max
+    var minimum = UInt64.max
     for number in byEnd {
       while place < byBegin.count, requests[byBegin[place]].began > requests[number].ended {
         let later = requests[byBegin[place]]
         if later.isExact, later.answer != nil, later.operation.hasEntry {
-          least = min(least, later.index.rawValue - 1)
+          minimum = min(minimum, later.index.rawValue - 1)
         }
         place += 1
       }
-      ceilings[number] = least
+      ceilings[number] = minimum
     }
     return ceilings
   }
@@ -109,10 +109,10 @@ public struct Witness: Sendable {
     var found: [Violation] = []
     for (request, floor) in zip(requests, floors)
     where request.index != .zero && !request.operation.isStale {
-      let least = request.operation.isRead ? floor : floor + 1
+      let minimum = request.operation.isRead ? floor : floor + 1
       // A worker's report may get the answer to an earlier one.
       if case .report = request.operation { continue }
-      if request.index.rawValue < least {
+      if request.index.rawValue < minimum {
         found.append(
           violation("\(describe(request)), and index \(floor) was known before it began"))
       }

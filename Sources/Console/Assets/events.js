@@ -6,7 +6,7 @@ import { localize } from "./time.js";
 
 const stream = document.getElementById("stream");
 const body = stream.querySelector("tbody");
-const mostRows = 200;
+const maxRows = 200;
 const waiting = element("tbody");
 const label = element("span");
 const pause = element("button", {}, "Pause");
@@ -15,7 +15,7 @@ let isLost = false;
 let held = 0;
 
 function trim(rows) {
-  while (rows.childElementCount > mostRows) {
+  while (rows.childElementCount > maxRows) {
     rows.lastElementChild.remove();
     // The next page would no longer continue this one.
     if (rows === body) document.getElementById("pager").replaceChildren();

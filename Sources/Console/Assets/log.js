@@ -10,7 +10,7 @@ const state = document.getElementById("log-state");
 const blockLines = 500;
 const lineHeight = 18;
 // A log of 16 MiB has fewer lines unless they are very short. The download has them all.
-const mostLines = 400000;
+const maxLines = 400000;
 const start = new Date(log.dataset.time || Date.now());
 let offset = offsetAt(start);
 const arrived = [];
@@ -39,7 +39,7 @@ function sized(block) {
 
 function showState() {
   const words = { live: "● Following", lost: "Reconnecting…", end: "" };
-  const isFull = count >= mostLines && connection !== "end";
+  const isFull = count >= maxLines && connection !== "end";
   let text = isFull ? "Too long to follow: reload, or download it" : words[connection] ?? "";
   if (connection === "end" && arrived.length) text = "Loading the last lines…";
   if (state.textContent !== text) state.textContent = text;
@@ -100,7 +100,7 @@ function mark(line) {
 async function loadEarlier(link) {
   let address = link.dataset.more;
   // A log that is followed needs room to grow.
-  while (address && count < (log.dataset.follow ? mostLines / 2 : mostLines)) {
+  while (address && count < (log.dataset.follow ? maxLines / 2 : maxLines)) {
     const response = await fetch(address);
     if (!response.ok || response.redirected) return;
     const blocks = (await response.text()).split(/(?=<pre>)/).filter(Boolean);
@@ -139,7 +139,7 @@ lines.addEventListener("click", ({ target }) => {
 if (log.dataset.follow) {
   follow(log, {
     receive: (markup) => arrived.push(markup) === 1 && drain(),
-    isWanted: () => count < mostLines && arrived.length < 200,
+    isWanted: () => count < maxLines && arrived.length < 200,
     onState: (news) => {
       connection = news;
       showState();

@@ -2,7 +2,7 @@ import Units
 
 /// The `clusterctl` line that does the same as a form, quoted for a POSIX shell.
 struct Command: Sendable {
-  private static let mostBytes = 4 << 10
+  private static let maxBytes = 4 << 10
 
   private var words: [String]
   private var arguments: [String]
@@ -27,13 +27,13 @@ struct Command: Sendable {
   /// Also with an empty value. The name comes from a table, never from a user.
   func option(named name: String, _ value: String) -> Command {
     // Apart from its option, a value with a leading dash would be read as another option.
-    let word = Command.quoted(value.prefix(bytes: Command.mostBytes + 4))
+    let word = Command.quoted(value.prefix(bytes: Command.maxBytes + 4))
     return adding("--\(name)" + (value.hasPrefix("-") ? "=" : " ") + word)
   }
 
   func options(_ name: StaticString, _ values: [String]) -> Command {
     // With more, the line is too long to be shown anyway.
-    values.prefix(Command.mostBytes / 6).reduce(self) { $0.option(name, $1) }
+    values.prefix(Command.maxBytes / 6).reduce(self) { $0.option(name, $1) }
   }
 
   /// An option for each field that was changed, also to nothing.
@@ -70,7 +70,7 @@ struct Command: Sendable {
 
   var html: HTML {
     let text = text
-    guard text.utf8.count <= Command.mostBytes else { return "" }
+    guard text.utf8.count <= Command.maxBytes else { return "" }
     return #"<p class="hint">The same in a terminal</p><pre class="command">\#(text)</pre>"#
   }
 

@@ -7,7 +7,7 @@ import Units
 /// person changed, and the other fields follow a record that somebody else has changed meanwhile.
 struct FormValues: Sendable {
   /// Of a list in one field. The API takes fewer.
-  private static let mostItems = 1_000
+  private static let maxItems = 1_000
 
   var fields: [Field]
   var input: Parameters
@@ -73,13 +73,13 @@ struct FormValues: Sendable {
   func bytes(_ name: String) -> Bytes { text(name).isEmpty ? [] : Bytes(self[name].utf8) }
 
   func list(_ name: String) -> [String] {
-    self[name].split(maxSplits: FormValues.mostItems) { $0 == "," || $0.isWhitespace }.map(
+    self[name].split(maxSplits: FormValues.maxItems) { $0 == "," || $0.isWhitespace }.map(
       String.init)
   }
 
   /// Those that are not blank, as they were typed.
   func lines(_ name: String) -> [String] {
-    self[name].split(separator: "\n", maxSplits: FormValues.mostItems).map(String.init)
+    self[name].split(separator: "\n", maxSplits: FormValues.maxItems).map(String.init)
       .filter { !$0.trimmed.isEmpty }
   }
 
@@ -100,9 +100,9 @@ struct FormValues: Sendable {
   /// `KEY=VALUE`, one a line.
   func labels(_ name: String) throws(Failure) -> [Label] {
     var labels: [Label] = []
-    let lines = self[name].split(separator: "\n", maxSplits: FormValues.mostItems)
-    guard lines.count <= FormValues.mostItems else {
-      throw .field(name, .fieldInvalid, "it has more than \(FormValues.mostItems) lines")
+    let lines = self[name].split(separator: "\n", maxSplits: FormValues.maxItems)
+    guard lines.count <= FormValues.maxItems else {
+      throw .field(name, .fieldInvalid, "it has more than \(FormValues.maxItems) lines")
     }
     for line in lines.map({ String($0).trimmed }) where !line.isEmpty {
       guard let sign = line.utf8.firstIndex(of: UInt8(ascii: "=")) else {

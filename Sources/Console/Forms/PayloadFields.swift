@@ -18,10 +18,10 @@ struct PayloadFields: Sendable {
   }
 
   /// With their fingerprints they stay below the most parameters of a request.
-  private static let most = 100
+  private static let maximum = 100
 
   /// Of the properties' schemas together, each with what it refers to: many may refer to one long list.
-  private static let mostBytes = 128 << 10
+  private static let maxBytes = 128 << 10
 
   private let properties: [Property]
 
@@ -32,12 +32,12 @@ struct PayloadFields: Sendable {
     guard let root = try? JSON(parsing: bytes) else { return nil }
     let schema = PayloadFields.resolved(root, in: root)
     guard case .object(let members)? = schema["properties"],
-      (1...PayloadFields.most).contains(members.count),
+      (1...PayloadFields.maximum).contains(members.count),
       members.allSatisfy({ $0.key.utf8.count <= 100 && !$0.key.contains(where: \.isNewline) })
     else { return nil }
     var required: [JSON] = []
     if case .array(let names)? = schema["required"] { required = names }
-    var (properties, room) = ([Property](), PayloadFields.mostBytes)
+    var (properties, room) = ([Property](), PayloadFields.maxBytes)
     let passwords = PasswordSchema(bytes)
     for member in members {
       let schema = PayloadFields.resolved(member.value, in: root)

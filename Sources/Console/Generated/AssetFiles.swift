@@ -668,7 +668,7 @@ import { localize } from "./time.js";
 
 const stream = document.getElementById("stream");
 const body = stream.querySelector("tbody");
-const mostRows = 200;
+const maxRows = 200;
 const waiting = element("tbody");
 const label = element("span");
 const pause = element("button", {}, "Pause");
@@ -677,7 +677,7 @@ let isLost = false;
 let held = 0;
 
 function trim(rows) {
-  while (rows.childElementCount > mostRows) {
+  while (rows.childElementCount > maxRows) {
     rows.lastElementChild.remove();
     // The next page would no longer continue this one.
     if (rows === body) document.getElementById("pager").replaceChildren();
@@ -1237,7 +1237,7 @@ const state = document.getElementById("log-state");
 const blockLines = 500;
 const lineHeight = 18;
 // A log of 16 MiB has fewer lines unless they are very short. The download has them all.
-const mostLines = 400000;
+const maxLines = 400000;
 const start = new Date(log.dataset.time || Date.now());
 let offset = offsetAt(start);
 const arrived = [];
@@ -1266,7 +1266,7 @@ function sized(block) {
 
 function showState() {
   const words = { live: "● Following", lost: "Reconnecting…", end: "" };
-  const isFull = count >= mostLines && connection !== "end";
+  const isFull = count >= maxLines && connection !== "end";
   let text = isFull ? "Too long to follow: reload, or download it" : words[connection] ?? "";
   if (connection === "end" && arrived.length) text = "Loading the last lines…";
   if (state.textContent !== text) state.textContent = text;
@@ -1327,7 +1327,7 @@ function mark(line) {
 async function loadEarlier(link) {
   let address = link.dataset.more;
   // A log that is followed needs room to grow.
-  while (address && count < (log.dataset.follow ? mostLines / 2 : mostLines)) {
+  while (address && count < (log.dataset.follow ? maxLines / 2 : maxLines)) {
     const response = await fetch(address);
     if (!response.ok || response.redirected) return;
     const blocks = (await response.text()).split(/(?=<pre>)/).filter(Boolean);
@@ -1366,7 +1366,7 @@ lines.addEventListener("click", ({ target }) => {
 if (log.dataset.follow) {
   follow(log, {
     receive: (markup) => arrived.push(markup) === 1 && drain(),
-    isWanted: () => count < mostLines && arrived.length < 200,
+    isWanted: () => count < maxLines && arrived.length < 200,
     onState: (news) => {
       connection = news;
       showState();

@@ -98,9 +98,9 @@ extension HTML {
   }
 
   /// Somebody else's text, cut to a length that suits a row.
-  static func excerpt(_ text: String, bytes most: Int = 160) -> HTML {
+  static func excerpt(_ text: String, bytes maximum: Int = 160) -> HTML {
     guard !text.isEmpty else { return "" }
-    return "<bdi>\(text.prefix(bytes: most))\(if: text.utf8.count > most, "…")</bdi>"
+    return "<bdi>\(text.prefix(bytes: maximum))\(if: text.utf8.count > maximum, "…")</bdi>"
   }
 
   /// Short statements in one line.

@@ -9,7 +9,7 @@ struct Parameters: Hashable, Sendable {
     var value: String
   }
 
-  static let mostNameBytes = 256
+  static let maxNameBytes = 256
 
   private(set) var pairs: [Pair] = []
 
@@ -20,9 +20,9 @@ struct Parameters: Hashable, Sendable {
   /// Browsers send each line end as CR LF, whatever was typed.
   init(_ parameters: [RequestTarget.Parameter]) throws(Failure) {
     for parameter in parameters {
-      guard parameter.name.utf8.count <= Parameters.mostNameBytes else {
+      guard parameter.name.utf8.count <= Parameters.maxNameBytes else {
         throw .field(
-          "query", .fieldInvalid, "a name has more than \(Parameters.mostNameBytes) bytes")
+          "query", .fieldInvalid, "a name has more than \(Parameters.maxNameBytes) bytes")
       }
       set(parameter.name, parameter.value.withPlainLineEnds)
     }

@@ -77,11 +77,11 @@ extension HTML {
   }
 
   /// `by night-shift, 02:10: until the disk is replaced`.
-  static func author(of pause: Pause?, bytes most: Int = 1_024) -> HTML {
+  static func author(of pause: Pause?, bytes maximum: Int = 1_024) -> HTML {
     guard let pause else { return "" }
     let who: HTML = ["", "anonymous"].contains(pause.author) ? "" : "by \(excerpt(pause.author))"
     let when = HTML([who, time(pause.startTime)], separator: ", ")
-    return HTML([when, excerpt(pause.note, bytes: most)], separator: ": ")
+    return HTML([when, excerpt(pause.note, bytes: maximum)], separator: ": ")
   }
 }
 

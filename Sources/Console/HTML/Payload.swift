@@ -4,7 +4,7 @@ import Units
 /// Bytes that a user sent, which need be neither JSON nor text.
 struct Payload {
   /// A page shows this much, and links to the rest.
-  static let mostShown = 16 << 10
+  static let maxShown = 16 << 10
 
   let bytes: Bytes
 
@@ -12,7 +12,7 @@ struct Payload {
 
   /// Indented if it is JSON of a size that people read; nil if it is no text.
   var text: String? {
-    if bytes.count <= Payload.mostShown, let json = try? JSON(parsing: bytes) {
+    if bytes.count <= Payload.maxShown, let json = try? JSON(parsing: bytes) {
       return Payload.indented(json, "")
     }
     return bytes.contains(0) ? nil : String(validating: bytes, as: UTF8.self)
@@ -22,7 +22,7 @@ struct Payload {
     guard !bytes.isEmpty else { return "" }
     let isText = text != nil
     let whole = text ?? String(decoding: bytes.prefix(256), as: UTF8.self)
-    let shown = whole.prefix(bytes: 2 * Payload.mostShown)
+    let shown = whole.prefix(bytes: 2 * Payload.maxShown)
     let isCut = isText ? shown.utf8.count < whole.utf8.count : bytes.count > 256
     let about = HTML.line(
       .text(ByteCount(bytes.count).description), isText ? nil : "not text",

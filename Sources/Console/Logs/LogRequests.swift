@@ -60,7 +60,7 @@ enum LogRequests {
 
   private static func view(_ execution: Execution, _ source: Source) async throws -> HTML {
     let place = LogTail.Place(source.visit.input)
-    let tail = try await LogTail(before: place, most: 200, bytes: 32 << 10) {
+    let tail = try await LogTail(before: place, maximum: 200, bytes: 32 << 10) {
       try await source.page($0, $1)
     }
     var attributes = HTML()
@@ -84,7 +84,7 @@ enum LogRequests {
   /// Blocks of lines. The header `Link` names those before them.
   static func earlier(_ visit: Visit) async throws -> Response {
     let source = Source(visit)
-    let tail = try await LogTail(before: LogTail.Place(visit.input), most: 4_000, bytes: 512 << 10)
+    let tail = try await LogTail(before: LogTail.Place(visit.input), maximum: 4_000, bytes: 512 << 10)
     {
       try await source.page($0, $1)
     }

@@ -23,9 +23,9 @@ struct LogTail {
   private(set) var earlier: Place?
   private(set) var followPosition = ""
 
-  /// Reads until it has `most` lines or `bytes` of text, in a few calls at most.
+  /// Reads until it has `maximum` lines or `bytes` of text, in a few calls at most.
   init(
-    before place: Place, most: Int, bytes: Int,
+    before place: Place, maximum: Int, bytes: Int,
     list: (_ token: String, _ chunks: UInt32) async throws -> ListLogsResponse
   ) async throws {
     var (place, room) = (place, bytes)
@@ -35,7 +35,7 @@ struct LogTail {
       if followPosition.isEmpty { followPosition = page.followPosition }
       let wanted = page.lines.filter { $0.offset < place.below ?? .max }
       var start = wanted.count
-      while start > 0, lines.count + wanted.count - start < most, room > 0 {
+      while start > 0, lines.count + wanted.count - start < maximum, room > 0 {
         start -= 1
         room -= wanted[start].text.utf8.count
       }
@@ -50,7 +50,7 @@ struct LogTail {
       }
       place.token = page.nextPageToken
       earlier = place.token.isEmpty ? nil : place
-      if earlier == nil || lines.count >= most || room <= 0 { return }
+      if earlier == nil || lines.count >= maximum || room <= 0 { return }
     }
   }
 }

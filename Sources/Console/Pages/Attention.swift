@@ -119,7 +119,7 @@ struct Attention {
     let last = try await visit.executionIfStored(job.lastFailure?.execution)
     var dead = last?.deadLetter == true ? last : nil
     if dead == nil, job.deadLetters > 0 {
-      dead = try await visit.executions(job.deadLetterFilter, most: 1).executions.first
+      dead = try await visit.executions(job.deadLetterFilter, maximum: 1).executions.first
     }
     var actions = job.disabled ? "" : rights.button("Run…", job.link / "run")
     if job.deadLetters > 0 {

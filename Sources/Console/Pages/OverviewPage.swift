@@ -159,7 +159,7 @@ enum OverviewPage {
   private static func longest(of running: UInt64, _ visit: Visit) async throws -> HTML {
     var table = Table("longest", ["Job", .init("Progress", .wide), .init("For", .number)])
     for execution in try await visit.executions(
-      "state = RUNNING", visit.moduleTerm, most: 5, oldestFirst: true
+      "state = RUNNING", visit.moduleTerm, maximum: 5, oldestFirst: true
     )
     .executions {
       table.add(

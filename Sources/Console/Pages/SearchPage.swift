@@ -159,7 +159,7 @@ struct SearchPage {
 
   private mutating func findErrors() async throws {
     let list = try await visit.executions(
-      FilterText.all(words.map { FilterText.term("error", $0, ":") }), most: 5)
+      FilterText.all(words.map { FilterText.term("error", $0, ":") }), maximum: 5)
     let hits = list.executions.map {
       Hit(
         name: $0.job, link: .execution($0.id), about: $0.error,

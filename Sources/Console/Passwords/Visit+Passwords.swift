@@ -12,7 +12,7 @@ struct EventPasswords: Sendable {
   /// A list does not parse large payloads for one line of each.
   func excerpt(of event: Event) -> HTML {
     var event = event
-    if event.payload.count > Payload.mostShown {
+    if event.payload.count > Payload.maxShown {
       event.payload = Bytes(String(decoding: event.payload.prefix(1_024), as: UTF8.self).utf8)
     }
     return payload(of: event).excerpt

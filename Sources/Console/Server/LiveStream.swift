@@ -18,7 +18,7 @@ struct LiveStream: Sendable {
 
   /// Responses are gathered this long, so that the page gets few events.
   var gathering = TimeSpan.milliseconds(50)
-  private static let mostGathered = 512 << 10
+  private static let maxGathered = 512 << 10
   /// A browser has six connections to a node. A page that gets none to keep asks for this long.
   private static let briefTime = TimeSpan.milliseconds(300)
 
@@ -61,7 +61,7 @@ struct LiveStream: Sendable {
     guard var items = try await stream.next(within: wait) else { return nil }
     let deadline = Instant.now + gathering
     var bytes = items.reduce(0) { $0 + $1.message.count }
-    while !items.isEmpty, bytes < LiveStream.mostGathered {
+    while !items.isEmpty, bytes < LiveStream.maxGathered {
       let rest = deadline - Instant.now
       guard rest > .zero, rest <= gathering, let more = try await stream.next(within: rest) else {
         break

@@ -12,15 +12,15 @@ final class SharedResults<Value: Sendable>: Sendable {
 
   private let fresh: TimeSpan
   private let unchanged: TimeSpan
-  private let most: Int
+  private let maximum: Int
   private let entries = Mutex<[String: Entry]>([:])
 
   /// - Parameters:
   ///   - fresh: how long a result serves.
   ///   - unchanged: how long it serves while the node applies no entry.
   ///   - most: the number of results; beyond it they are made and not kept.
-  init(fresh: TimeSpan, unchanged: TimeSpan, most: Int) {
-    (self.fresh, self.unchanged, self.most) = (fresh, unchanged, most)
+  init(fresh: TimeSpan, unchanged: TimeSpan, maximum: Int) {
+    (self.fresh, self.unchanged, self.maximum) = (fresh, unchanged, maximum)
   }
 
   /// - Parameter index: of the last entry that the node has applied.
@@ -36,7 +36,7 @@ final class SharedResults<Value: Sendable>: Sendable {
       }
       let result = Task { try await make() }
       entries = entries.filter { now >= $0.value.time && now - $0.value.time < unchanged }
-      if entries.count < most || entries[key] != nil {
+      if entries.count < maximum || entries[key] != nil {
         entries[key] = Entry(result: result, time: now, index: index)
       }
       return (result, true)

@@ -8,11 +8,11 @@ import Units
 final class Views: Sendable {
   static let refreshHeader = HTTPField.Name.named("Carillon-Refresh")
 
-  private let refreshed = SharedResults<Body>(fresh: .seconds(1), unchanged: .seconds(3), most: 256)
+  private let refreshed = SharedResults<Body>(fresh: .seconds(1), unchanged: .seconds(3), maximum: 256)
   private let statuses = SharedResults<ClusterStatus>(
-    fresh: .seconds(1), unchanged: .seconds(2), most: 256)
+    fresh: .seconds(1), unchanged: .seconds(2), maximum: 256)
   private let switches = SharedResults<ModuleSwitch>(
-    fresh: .seconds(2), unchanged: .seconds(2), most: 256)
+    fresh: .seconds(2), unchanged: .seconds(2), maximum: 256)
 
   func complete(_ visit: Visit, _ admitted: Admission.Admitted) -> Visit {
     var visit = visit

@@ -216,11 +216,11 @@ enum ExecutionEnd {
     if events.isEmpty && executions.isEmpty { return nil }
     let eventCounts = events.map { $0.count > 1 ? "\($0.name) ×\($0.count)" : $0.name }
     // A very long chain is not read completely.
-    let least = trace.more > 0 ? "at least " : ""
-    var line = "events: \(least)\(eventCounts.joined(separator: ", "))"
+    let minimum = trace.more > 0 ? "at least " : ""
+    var line = "events: \(minimum)\(eventCounts.joined(separator: ", "))"
     if !executions.isEmpty {
       let runs = executions.map { "\($0.count) × \($0.name)" }
-      line += " → \(least)\(runs.joined(separator: ", "))"
+      line += " → \(minimum)\(runs.joined(separator: ", "))"
     }
     return line
   }

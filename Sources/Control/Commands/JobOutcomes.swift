@@ -51,13 +51,13 @@ struct JobOutcomes: ClusterCommand {
     let titles = ["COMPLETED", "FAILED", "TIMEOUT", "CANCELLED", "EXPIRED"]
     var table = Table(
       [.init(step.rawValue.uppercased())] + titles.map { .init($0, .right) } + [.init("")])
-    let most = max(1, rows.map(\.all).max() ?? 0)
+    let maximum = max(1, rows.map(\.all).max() ?? 0)
     var total = Counts()
     for row in rows {
       total.add(row)
       // Rounded up, so that a single failure shows.
       func bar(_ mark: String, _ count: UInt64) -> String {
-        String(repeating: mark, count: Int((Double(count) * 16 / Double(most)).rounded(.up)))
+        String(repeating: mark, count: Int((Double(count) * 16 / Double(maximum)).rounded(.up)))
       }
       table.add(
         [TimeText.minute(row.startTime ?? .epoch)] + row.counts.map(NumberText.grouped)

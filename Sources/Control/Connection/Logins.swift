@@ -22,7 +22,7 @@ struct Logins {
   let directory: String
   var path: String { directory + "/logins.json" }
 
-  private static let most = 100
+  private static let maximum = 100
 
   /// Nil without a home directory.
   static var ofUser: Logins? {
@@ -81,7 +81,7 @@ struct Logins {
     try write { () throws(Problem) in
       var logins = try read()
       change(&logins)
-      let items = logins.prefix(Logins.most).map { login in
+      let items = logins.prefix(Logins.maximum).map { login in
         JSON.object([
           .init("endpoints", .array(login.addresses.map { .string($0.description) })),
           .init("token", .string(login.token.secret)),

@@ -14,7 +14,7 @@ struct ModuleFolder {
   /// Set if a handler is a function, so that a cluster without functions refuses the module.
   var functions: BundleFunctions?
 
-  static let mostBytes = 64 << 20
+  static let maxBytes = 64 << 20
 
   /// - Parameter included: paths in the folder that are packed although their names begin with a dot.
   static func read(
@@ -39,9 +39,9 @@ struct ModuleFolder {
           "the path \(file.path) is too long", hint: "at most 100 bytes a name", status: .data)
       }
       tar.add(file.path, data, isExecutable: file.isExecutable)
-      guard tar.bytes.count < mostBytes else {
+      guard tar.bytes.count < maxBytes else {
         throw Problem(
-          "\(root) holds more than \(ByteCount(mostBytes))",
+          "\(root) holds more than \(ByteCount(maxBytes))",
           hint: "a bundle carries handlers, not data", status: .data)
       }
     }
@@ -54,7 +54,7 @@ struct ModuleFolder {
 
   static func read(file path: String) throws(Problem) -> Bytes {
     do throws(SmallFile.Failure) {
-      return try SmallFile.read(path, limit: mostBytes)
+      return try SmallFile.read(path, limit: maxBytes)
     } catch {
       throw Problem("\(path) cannot be read: \(error)", status: .data)
     }

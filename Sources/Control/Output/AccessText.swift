@@ -21,7 +21,7 @@ enum AccessText {
     return parts.joined(separator: ", ")
   }
 
-  /// `operator of module datacenter, at most 100 calls/s`.
+  /// `operator of module datacenter, at maximum 100 calls/s`.
   static func role(_ binding: Binding) -> String {
     "\(binding.role.name) of \(scope(binding))" + (quota(binding).map { ", at most \($0)" } ?? "")
   }

@@ -4,13 +4,13 @@ struct Listing<Item> {
   private(set) var isWhole = false
 
   /// The limit of commands that have no flag for it.
-  static var most: Int { 100_000 }
+  static var maximum: Int { 100_000 }
 
   /// - Parameter filter: what `page` asks for, to be shown if it is refused.
   /// - Parameter page: reads at most `size` records that follow a token, and returns the next
   ///   token.
   init(
-    limit: Int = Listing.most, filter: String? = nil,
+    limit: Int = Listing.maximum, filter: String? = nil,
     page: (_ size: UInt32, _ token: String) async throws -> (items: [Item], next: String)
   ) async throws {
     var token = ""

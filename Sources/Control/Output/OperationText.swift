@@ -3,7 +3,7 @@ internal import Units
 
 /// Operations as people read them.
 enum OperationText {
-  /// `412 executions`, `at least 20,000 due times`.
+  /// `412 executions`, `at minimum 20,000 due times`.
   static func count(_ operation: Operation) -> String {
     let noun =
       switch operation.kind {

@@ -18,7 +18,7 @@ enum ScheduleMeaning {
   }
 
   /// At most so many schedules are explained.
-  private static let most = 50
+  private static let maximum = 50
 
   /// Explains the schedules of the jobs that a manifest has created or changed.
   static func lines(
@@ -30,7 +30,7 @@ enum ScheduleMeaning {
     for handler in handlers {
       guard let job = handler["name"]?.text else { continue }
       let plain = JSON.object([JSON.Member("cron", handler["schedule"] ?? .null)])
-      for item in [plain] + (handler["schedules"]?.elements ?? []) where lines.count < most {
+      for item in [plain] + (handler["schedules"]?.elements ?? []) where lines.count < maximum {
         let name = item["name"]?.text ?? "default"
         let own = changes.filter { [job, "\(job)/\(name)"].contains($0.name) }
         guard let cron = item["cron"]?.text, !cron.isEmpty, item["enabled"] != .bool(false),

@@ -232,7 +232,7 @@ private final class ProxyHalf: ChannelInboundHandler {
   typealias InboundIn = ByteBuffer
 
   /// When so many bytes wait, reading pauses.
-  static let most = 1 << 20
+  static let maximum = 1 << 20
 
   private let pair: ProxyPair
   private let link: LabNetwork.Link
@@ -273,7 +273,7 @@ private final class ProxyHalf: ChannelInboundHandler {
   }
 
   func channelReadComplete(context: ChannelHandlerContext) {
-    if waitingBytes < ProxyHalf.most { context.read() } else { isPaused = true }
+    if waitingBytes < ProxyHalf.maximum { context.read() } else { isPaused = true }
   }
 
   /// Waiting bytes are due at once, unless their link is still faulty.
@@ -298,7 +298,7 @@ private final class ProxyHalf: ChannelInboundHandler {
       written = true
     }
     if written { output.flush() }
-    if isPaused, waitingBytes < ProxyHalf.most {
+    if isPaused, waitingBytes < ProxyHalf.maximum {
       isPaused = false
       context?.read()
     }

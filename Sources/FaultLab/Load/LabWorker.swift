@@ -102,7 +102,7 @@ actor LabWorker {
       // Messages that the stream still delivers were for the dead process.
       stream = nil
       for held in leases.sorted(by: { $0.key < $1.key }).map(\.value).prefix(
-        LabWorker.mostStaleWorkers)
+        LabWorker.maxStaleWorkers)
       where held.call == nil {
         staleWorkers.append(
           StaleWorker(lease: held.lease, process: process, due: System.now + ttl * 2))
@@ -117,7 +117,7 @@ actor LabWorker {
   }
 
   /// How many leases a dead process still reports on.
-  private static let mostStaleWorkers = 4
+  private static let maxStaleWorkers = 4
 
   /// Applies effects and sends reports of dead processes under their old tokens: the resource and
   /// the cluster must refuse them.

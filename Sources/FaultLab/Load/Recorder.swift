@@ -117,7 +117,7 @@ final class Recorder: Sendable {
 
   /// The longest gap between acknowledged writes of a try. Reads only the samples of that
   /// time, because recording is blocked meanwhile.
-  func longestGap(
+  func maxGap(
     from first: Monotonic, since start: Monotonic, to last: Monotonic
   ) -> Gaps.Gap? {
     state.withLock { state in

@@ -84,7 +84,7 @@ public actor EtcdPeer {
       let pass = Run.Try(began: began, fault: began, undone: System.now, ended: System.now)
       passes.append(pass)
       let gap =
-        recorder.longestGap(from: began, since: began, to: pass.ended)?.span ?? .zero
+        recorder.maxGap(from: began, since: began, to: pass.ended)?.span ?? .zero
       printProgress(
         "etcd \(tuning.rawValue) \(number)/\(tries): longest gap \(gap.milliseconds) ms")
     }

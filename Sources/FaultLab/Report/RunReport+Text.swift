@@ -58,7 +58,7 @@ extension RunReport {
       let unit = limit.figure.isTime ? " ms" : ""
       lines.append(
         "LIMIT  \(limit.figure.rawValue) is \(RunReport.text(limit.was))\(unit), at most "
-          + "\(RunReport.text(limit.most))\(unit) is allowed")
+          + "\(RunReport.text(limit.maximum))\(unit) is allowed")
     }
     for violation in violations.prefix(10) { lines.append("BROKEN \(violation)") }
     if violations.count > 10 { lines.append("       and \(violations.count - 10) more") }
@@ -158,7 +158,7 @@ extension RunReport {
     writer.add("errors", raw: "[" + errorObjects.joined(separator: ",") + "]")
     let complaints =
       brokenLimits.map {
-        "\($0.figure.rawValue) is \(RunReport.text($0.was)), at most \(RunReport.text($0.most))"
+        "\($0.figure.rawValue) is \(RunReport.text($0.was)), at most \(RunReport.text($0.maximum))"
       } + violations.prefix(20) + failures.prefix(5)
     writer.add(
       "complaints", raw: "[" + complaints.map(JSONString.quoted).joined(separator: ",") + "]")

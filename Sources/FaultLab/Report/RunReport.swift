@@ -15,7 +15,7 @@ public struct RunReport: Sendable {
   /// A limit of the scenario that does not hold.
   public struct BrokenLimit: Hashable, Sendable {
     public var figure: Scenario.Figure
-    public var most: Double
+    public var maximum: Double
     public var was: Double?
   }
 
@@ -92,8 +92,8 @@ public struct RunReport: Sendable {
     var brokenLimits: [BrokenLimit] = []
     for limit in scenario.limits {
       let was = figures.value(limit.figure)
-      if was.map({ $0 > limit.most }) ?? true {
-        brokenLimits.append(BrokenLimit(figure: limit.figure, most: limit.most, was: was))
+      if was.map({ $0 > limit.maximum }) ?? true {
+        brokenLimits.append(BrokenLimit(figure: limit.figure, maximum: limit.maximum, was: was))
       }
     }
     return RunReport(

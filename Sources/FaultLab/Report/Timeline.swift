@@ -89,7 +89,7 @@ struct Timeline {
     let complaints =
       report.brokenLimits.map {
         "\($0.figure.rawValue) is \(RunReport.text($0.was)), at most "
-          + "\(RunReport.text($0.most)) is allowed"
+          + "\(RunReport.text($0.maximum)) is allowed"
       } + report.violations.prefix(50) + report.failures
     return """
       <h1>\(Timeline.escaped(report.scenario.name))
@@ -161,14 +161,14 @@ struct Timeline {
     // Clips calls that were held up and answered all at once: they would flatten the rest of the
     // curve.
     let sorted = buckets.map(\.acknowledged).sorted()
-    let most = max(1, sorted[sorted.count * 97 / 100] * 5 / 4)
+    let maximum = max(1, sorted[sorted.count * 97 / 100] * 5 / 4)
     let step = Timeline.plot / Double(Timeline.bucketCount)
     var parts: [String] = []
     parts.append(faults(top: 8, bottom: 372))
-    parts.append(label(30, "operations", "\(Int(Double(most) / seconds))/s"))
+    parts.append(label(30, "operations", "\(Int(Double(maximum) / seconds))/s"))
     parts.append(
       curve(
-        buckets.map { min(1, Double($0.acknowledged) / Double(most)) }, top: 20, height: 110, step))
+        buckets.map { min(1, Double($0.acknowledged) / Double(maximum)) }, top: 20, height: 110, step))
     parts.append(label(160, "latency", "log, ms"))
     parts.append(latencies(buckets.map(\.slowest), top: 150, height: 110, step))
     parts.append(label(285, "errors", nil))

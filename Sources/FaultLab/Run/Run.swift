@@ -352,7 +352,7 @@ public actor Run {
     tries.append(pass)
     checkEndedNodes()
     let first = pass.fault ?? pass.began
-    let gap = recorder.longestGap(from: first, since: pass.began, to: pass.ended)
+    let gap = recorder.maxGap(from: first, since: pass.began, to: pass.ended)
     printProgress(
       "\(scenario.name) \(number)/\(count): "
         + (gap.map {

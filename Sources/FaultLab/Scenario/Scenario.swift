@@ -105,7 +105,7 @@ public struct Scenario: Hashable, Sendable {
   public struct Limit: Hashable, Sendable {
     public var figure: Figure
     /// Milliseconds where the figure is a time, else a count.
-    public var most: Double
+    public var maximum: Double
     public var line: Int
   }
 

@@ -8,10 +8,10 @@ extension Scenario {
   /// - Throws: with file and line, for a word that does not exist (and the nearest that does), a bad
   ///   duration, number, node or rate.
   public init(path: String) throws {
-    guard let bytes = System.read(path, limit: Scenario.most + 1) else {
+    guard let bytes = System.read(path, limit: Scenario.maximum + 1) else {
       throw LabError(.noInput, "\(path) cannot be read: \(System.lastError)")
     }
-    guard bytes.count <= Scenario.most else {
+    guard bytes.count <= Scenario.maximum else {
       throw LabError(.data, "\(path) is no scenario: it is larger than 1 MiB")
     }
     let text: Bytes
@@ -56,7 +56,7 @@ extension Scenario {
   }
 
   /// Largest size of a file, in bytes.
-  private static let most = 1 << 20
+  private static let maximum = 1 << 20
 
   private static let once: Set<String> = [
     "about", "nodes", "network", "disk", "tries", "warm-up", "length", "recovery",
@@ -152,11 +152,11 @@ extension Scenario {
     guard sign == "<=" || (sign == "=" && !figure.isTime) else {
       throw line.wrong("'\(figure.rawValue)' is bounded with '<=', not with '\(sign)'")
     }
-    let most =
+    let maximum =
       figure.isTime
       ? Double(try line.duration().microseconds) / 1_000
       : Double(try line.number(in: 0...1_000_000_000, "a count"))
-    return Limit(figure: figure, most: most, line: line.number)
+    return Limit(figure: figure, maximum: maximum, line: line.number)
   }
 
   /// Checks rules that concern several lines.
@@ -346,7 +346,7 @@ struct ScenarioLine {
   }
 
   /// `64MiB`
-  mutating func size(atLeast least: ByteCount) throws(LabError) -> ByteCount {
+  mutating func size(atLeast minimum: ByteCount) throws(LabError) -> ByteCount {
     let word = next()
     let digits = word.prefix(while: \.isNumber)
     guard let value = UInt64(digits), value < 1 << 20 else {
@@ -359,7 +359,7 @@ struct ScenarioLine {
     case "GiB": size = .gibibytes(value)
     default: throw wrong("'\(word)' is no size: write 512KiB, 64MiB or 2GiB")
     }
-    guard size >= least else { throw wrong("\(word) is too small: \(least) is the least") }
+    guard size >= minimum else { throw wrong("\(word) is too small: \(minimum) is the least") }
     return size
   }
 

@@ -11,7 +11,7 @@ protocol WaitingClient: AnyObject {
 /// without a limit, thousands of clients that reconnect at once would delay the heartbeats between
 /// nodes for as long as that takes.
 final class HandshakeQueue {
-  static let mostInATurn = 8
+  static let maxInATurn = 8
 
   private let turn: Turn
   /// In the order of their arrival. Each is an open connection, so `ServerOptions.maxConnections`
@@ -35,7 +35,7 @@ final class HandshakeQueue {
 
   private func beginSome() {
     isScheduled = false
-    var left = HandshakeQueue.mostInATurn
+    var left = HandshakeQueue.maxInATurn
     for isPreferred in [true, false] {
       for client in waiting where client.isWaiting && client.isPreferred == isPreferred {
         if left == 0 { break }

@@ -16,7 +16,7 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
   static let handshake: UInt8 = 0x16
   /// Most bytes of a client that waits for its handshake. A first message has some 2 KiB, and
   /// BoringSSL takes 16.
-  static let mostWaitingBytes = 32 << 10
+  static let maxWaitingBytes = 32 << 10
   /// How long a refused client has to read why, before its socket is reset.
   static let linger = TimeAmount.seconds(1)
 
@@ -57,7 +57,7 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
     var bytes = unwrapInboundIn(data)
     if input.readableBytes == 0 { input = bytes } else { input.writeBuffer(&bytes) }
     if state == .undecided { decide(context) }
-    if state == .waiting, input.readableBytes > TransportDetector.mostWaitingBytes {
+    if state == .waiting, input.readableBytes > TransportDetector.maxWaitingBytes {
       stop()
       connection.server.reportRefused(
         connection.peer, "the client sends more than a handshake begins with")

@@ -48,7 +48,7 @@ extension HTTPFields {
 
 extension CallOptions {
   static let defaultTimeout = TimeSpan.seconds(30)
-  static let longestTimeout = TimeSpan.hours(1)
+  static let maxTimeout = TimeSpan.hours(1)
   /// Nothing else reaches the node: the other fields of a call are what nodes say about its caller.
   private static let passed: [HTTPField.Name] = [
     .authorization, .read, .minIndex, .traceparent, .idempotencyTTL,
@@ -76,7 +76,7 @@ extension CallOptions {
     idempotencyKey = try CallOptions.printable(.idempotencyKey, in: headers)
     timeout = CallOptions.defaultTimeout
     guard let text = try headers.single(.timeout) else { return }
-    guard let span = TimeSpan(text: text), span > .zero, span <= CallOptions.longestTimeout else {
+    guard let span = TimeSpan(text: text), span > .zero, span <= CallOptions.maxTimeout else {
       throw .field(
         HTTPField.Name.timeout.rawName, .fieldInvalid,
         "'\(text.prefix(bytes: 40))' is not a span such as 90s, of at most an hour")

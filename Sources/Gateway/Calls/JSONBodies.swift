@@ -36,9 +36,9 @@ final class JSONBodies: Sendable {
   }
 
   /// The body, which counts as held until it is given to `release`.
-  func read(_ request: Request, most: Int? = nil) async throws -> Bytes {
-    let most = most ?? limits.body
-    guard request.head.contentLength ?? 0 <= most else { throw JSONBodies.tooLarge(most).closing }
+  func read(_ request: Request, maximum: Int? = nil) async throws -> Bytes {
+    let maximum = maximum ?? limits.body
+    guard request.head.contentLength ?? 0 <= maximum else { throw JSONBodies.tooLarge(maximum).closing }
     guard request.head.hasBody else { return [] }
     let deadline = NIODeadline.now() + .microseconds(limits.bodyTime.microseconds)
     var body = Bytes()
@@ -46,7 +46,7 @@ final class JSONBodies: Sendable {
       for try await part in request.body {
         body.append(contentsOf: part.readableBytesView)
         let all = held.add(part.readableBytes, ordering: .relaxed).newValue
-        guard body.count <= most else { throw JSONBodies.tooLarge(most).closing }
+        guard body.count <= maximum else { throw JSONBodies.tooLarge(maximum).closing }
         guard all <= limits.allBodies else {
           throw RESTAPI.full("bytes of requests", limits.allBodies).closing
         }
@@ -68,8 +68,8 @@ final class JSONBodies: Sendable {
 
   func release(_ body: Bytes) { held.subtract(body.count, ordering: .relaxed) }
 
-  private static func tooLarge(_ most: Int) -> HTTPProblem {
-    HTTPProblem(.field("body", .payloadTooLarge, "it has more than \(most) bytes"))
+  private static func tooLarge(_ maximum: Int) -> HTTPProblem {
+    HTTPProblem(.field("body", .payloadTooLarge, "it has more than \(maximum) bytes"))
   }
 
   /// The content type without its parameters; nil if its charset is not UTF-8.

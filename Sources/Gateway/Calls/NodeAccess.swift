@@ -27,9 +27,9 @@ package struct NodeAccess: Sendable {
 
   /// Reads the body, which counts against the bound on all bodies until `use` returns.
   package func withBody<Value>(
-    of request: Request, most: Int? = nil, _ use: (Bytes) async throws -> Value
+    of request: Request, maximum: Int? = nil, _ use: (Bytes) async throws -> Value
   ) async throws -> Value {
-    let body = try await bodies.read(request, most: most)
+    let body = try await bodies.read(request, maximum: maximum)
     defer { bodies.release(body) }
     return try await use(body)
   }

@@ -43,16 +43,16 @@ package final class OpenStreams: Sendable {
   private static let patience = TimeSpan.seconds(60)
 
   private let connections: NodeConnections
-  private let most: Int
+  private let maximum: Int
   private let state = Mutex(State())
 
-  init(over connections: NodeConnections, most: Int) {
+  init(over connections: NodeConnections, maximum: Int) {
     self.connections = connections
-    self.most = most
+    self.maximum = maximum
   }
 
   func slot() throws(HTTPProblem) -> NodeConnections.Slot {
-    guard let slot = connections.take() else { throw RESTAPI.full("streams", most) }
+    guard let slot = connections.take() else { throw RESTAPI.full("streams", maximum) }
     return slot
   }
 

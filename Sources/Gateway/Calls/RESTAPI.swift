@@ -23,7 +23,7 @@ final class RESTAPI: Sendable {
 
   static let documentPath = RouteTable.prefix + "openapi.json"
   /// The node's limit for a request.
-  static let largestRequest = 4 << 20
+  static let maxRequest = 4 << 20
 
   let schema = Schema.api
   let node: NodeAccess
@@ -99,10 +99,10 @@ final class RESTAPI: Sendable {
     try builder.add(query: query ?? call.target.parameters)
     if call.route.verb != .get { try addPreconditions(head.headerFields, call.route, to: builder) }
     let message = builder.encoded()
-    guard message.count <= RESTAPI.largestRequest else {
+    guard message.count <= RESTAPI.maxRequest else {
       throw Failure.field(
         "body", .payloadTooLarge,
-        "it makes a request of \(message.count) bytes, the most is \(RESTAPI.largestRequest)")
+        "it makes a request of \(message.count) bytes, the most is \(RESTAPI.maxRequest)")
     }
     return message
   }
@@ -176,12 +176,12 @@ final class RESTAPI: Sendable {
 
   // MARK: Refusals
 
-  static func full(_ what: String, _ most: Int) -> HTTPProblem {
+  static func full(_ what: String, _ maximum: Int) -> HTTPProblem {
     HTTPProblem(
       .serviceUnavailable,
       Failure(
         .resourceExhausted, .quotaExceeded,
-        "\(most) \(what) are open at this node, as many as it takes: try again, or ask another node",
+        "\(maximum) \(what) are open at this node, as many as it takes: try again, or ask another node",
         retryAfter: .seconds(1)))
   }
 

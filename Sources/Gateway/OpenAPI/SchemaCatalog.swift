@@ -159,8 +159,8 @@ struct SchemaCatalog {
     case .json: return .of([:])
     case .timestamp: return string.adding(["format": .string("date-time")])
     case .duration where spelling.isMilliseconds:
-      let most = ScalarText.mostDurationSeconds * 1_000
-      return SchemaCatalog.integer(use == .answer ? -most : 0, most)
+      let maximum = ScalarText.maxDurationSeconds * 1_000
+      return SchemaCatalog.integer(use == .answer ? -maximum : 0, maximum)
     case .duration:
       return string.adding([
         "pattern": .string(#"^-?[0-9]+(\.[0-9]+)?s$"#), "maxLength": .whole(24),
@@ -179,21 +179,21 @@ struct SchemaCatalog {
     }
   }
 
-  private static func integer<Value: BinaryInteger>(_ least: Value, _ most: Value) -> JSON {
-    .of(["type": .string("integer"), "minimum": .whole(least), "maximum": .whole(most)])
+  private static func integer<Value: BinaryInteger>(_ minimum: Value, _ maximum: Value) -> JSON {
+    .of(["type": .string("integer"), "minimum": .whole(minimum), "maximum": .whole(maximum)])
   }
 
   /// Answers have 64-bit numbers as strings, because JavaScript would round them.
-  private static func long<Value: BinaryInteger>(_ least: Value, _ most: Value, _ use: Use) -> JSON
+  private static func long<Value: BinaryInteger>(_ minimum: Value, _ maximum: Value, _ use: Use) -> JSON
   {
     let text = JSON.of([
-      "type": .string("string"), "pattern": .string(least < 0 ? "^-?[0-9]+$" : "^[0-9]+$"),
+      "type": .string("string"), "pattern": .string(minimum < 0 ? "^-?[0-9]+$" : "^[0-9]+$"),
       "maxLength": use == .answer ? .whole(20) : nil,
     ])
     return switch use {
     case .answer: text
-    case .parameter: integer(least, most)
-    case .body: .of(["anyOf": .array([text, integer(least, most)])])
+    case .parameter: integer(minimum, maximum)
+    case .body: .of(["anyOf": .array([text, integer(minimum, maximum)])])
     }
   }
 }

@@ -8,7 +8,7 @@ package struct RequestTarget {
     package var value: String
   }
 
-  static let mostParameters = 256
+  static let maxParameters = 256
 
   /// Still percent-encoded.
   let path: ArraySlice<UInt8>
@@ -30,11 +30,11 @@ package struct RequestTarget {
 
   /// Reads a query, or the body of a form.
   package static func parameters(_ query: ArraySlice<UInt8>) throws(Failure) -> [Parameter] {
-    let pairs = query.split(separator: UInt8(ascii: "&"), maxSplits: 4 * mostParameters)
-    guard pairs.count <= RequestTarget.mostParameters else {
+    let pairs = query.split(separator: UInt8(ascii: "&"), maxSplits: 4 * maxParameters)
+    guard pairs.count <= RequestTarget.maxParameters else {
       throw .field(
         "query", .fieldInvalid,
-        "it has too many parameters, at most \(RequestTarget.mostParameters) are read")
+        "it has too many parameters, at most \(RequestTarget.maxParameters) are read")
     }
     var parameters: [Parameter] = []
     for pair in pairs {

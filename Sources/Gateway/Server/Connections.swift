@@ -16,7 +16,7 @@ final class Connections: ServerChildChannel {
   private let serving: HTTP1Channel
   private let refusing: HTTP1Channel
   private let certificate: ServerCertificate?
-  private let most: Int
+  private let maximum: Int
   private let idleTime: TimeAmount
   private let executor: LoopExecutor
   private let open = Mutex<[ObjectIdentifier: any Channel]>([:])
@@ -38,7 +38,7 @@ final class Connections: ServerChildChannel {
         try await Responder.write(response, to: request, writer, on: channel)
       }, configuration: configuration)
     certificate = options.certificate
-    most = limits.connections
+    maximum = limits.connections
     executor = LoopExecutor(loop)
   }
 
@@ -59,7 +59,7 @@ final class Connections: ServerChildChannel {
     let channel = value.channel
     let id = ObjectIdentifier(channel)
     let isAdmitted = open.withLock { open in
-      guard open.count < most else { return false }
+      guard open.count < maximum else { return false }
       open[id] = channel
       return true
     }

@@ -8,7 +8,7 @@ struct BodyReader {
   var isPatch = false
 
   /// The most elements of a list or a map. The node's own limits are lower.
-  static let mostElements = 100_000
+  static let maxElements = 100_000
 
   /// - Parameter prefix: the place of the object, with its dot.
   func read(
@@ -156,7 +156,7 @@ struct BodyReader {
   }
 
   private func checkCount(_ count: Int, at place: Place) throws(Failure) {
-    guard count > BodyReader.mostElements else { return }
-    throw place.failure("it has more than \(BodyReader.mostElements) elements", .payloadTooLarge)
+    guard count > BodyReader.maxElements else { return }
+    throw place.failure("it has more than \(BodyReader.maxElements) elements", .payloadTooLarge)
   }
 }

@@ -42,7 +42,7 @@ struct FieldEncoder {
     case .json: "a string in base64, since the content type is not JSON"
     case .timestamp: "a time in the years 1 to 9999, such as 2027-01-01T00:00:00Z"
     case .duration where spelling.isMilliseconds:
-      "a whole number of milliseconds from 0 to \(ScalarText.mostDurationSeconds * 1_000)"
+      "a whole number of milliseconds from 0 to \(ScalarText.maxDurationSeconds * 1_000)"
     case .duration: "a number of seconds, such as 1.5s"
     case .mask: "a string of field names, separated by commas"
     case .map, .message: "an object"
@@ -75,7 +75,7 @@ struct FieldEncoder {
     case .timestamp: return ScalarText.timestamp(text)?.encoded
     case .duration where spelling.isMilliseconds:
       guard let count = ScalarText.integer(text, as: UInt64.self),
-        count <= ScalarText.mostDurationSeconds * 1_000
+        count <= ScalarText.maxDurationSeconds * 1_000
       else { return nil }
       return ScalarText.Time(seconds: Int64(count / 1_000), nanos: Int32(count % 1_000) * 1_000_000)
         .encoded

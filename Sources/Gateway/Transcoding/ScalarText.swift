@@ -15,7 +15,7 @@ enum ScalarText {
     }
   }
 
-  static let mostDurationSeconds: Int64 = 315_576_000_000
+  static let maxDurationSeconds: Int64 = 315_576_000_000
   static let timestampSeconds: ClosedRange<Int64> = -62_135_596_800...253_402_300_799
 
   /// Decimal digits, after a minus if the type has a sign.
@@ -39,7 +39,7 @@ enum ScalarText {
   static func duration(_ text: String) -> Time? {
     var rest = Bytes(text.utf8)[...]
     let sign: Int64 = take("-", from: &rest) ? -1 : 1
-    guard let seconds = digits(1...12, from: &rest), seconds <= mostDurationSeconds,
+    guard let seconds = digits(1...12, from: &rest), seconds <= maxDurationSeconds,
       let nanos = fraction(from: &rest), take("s", from: &rest), rest.isEmpty
     else { return nil }
     return Time(seconds: sign * seconds, nanos: Int32(sign * nanos))

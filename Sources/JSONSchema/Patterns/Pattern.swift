@@ -27,19 +27,19 @@ struct Pattern: Sendable {
   private(set) var size = 0
 
   /// For all patterns of a schema together.
-  static let mostStates = 50_000
+  static let maxStates = 50_000
 
-  init(_ source: String, mostStates: Int = Pattern.mostStates) throws(PatternError) {
+  init(_ source: String, maxStates: Int = Pattern.maxStates) throws(PatternError) {
     var parser = PatternParser(source)
     let tree = try parser.parse()
     self.source = source
     sets = parser.sets
     usesNewSyntax = parser.usesNewSyntax
-    try append(tree, mostStates)
+    try append(tree, maxStates)
     states.append(.match)
     for (body, isAhead) in parser.lookarounds {
       lookarounds.append((end, isAhead))
-      try append(isAhead ? body.reversed : body, mostStates)
+      try append(isAhead ? body.reversed : body, maxStates)
       states.append(.match)
     }
   }
@@ -59,7 +59,7 @@ struct Pattern: Sendable {
     guard size <= limit else {
       throw PatternError(
         message: "with their repetitions written out, the patterns of a schema have at most "
-          + "\(Pattern.mostStates) parts: limit lengths by minLength and maxLength")
+          + "\(Pattern.maxStates) parts: limit lengths by minLength and maxLength")
     }
     switch node {
     case .character(let set): states.append(.character(set: Int32(set)))
@@ -77,14 +77,14 @@ struct Pattern: Sendable {
       }
       if let last = options.last { try append(last, limit) }
       for exit in exits { states[exit] = .jump(end) }
-    case .repeated(let inner, let least, let most):
-      for _ in 0..<least { try append(inner, limit) }
+    case .repeated(let inner, let minimum, let maximum):
+      for _ in 0..<minimum { try append(inner, limit) }
       var forks: [Int] = []
-      for _ in 0..<(most.map { $0 - least } ?? 1) {
+      for _ in 0..<(maximum.map { $0 - minimum } ?? 1) {
         forks.append(reserve())
         try append(inner, limit)
       }
-      if most == nil { states.append(.jump(Int32(forks[0]))) }
+      if maximum == nil { states.append(.jump(Int32(forks[0]))) }
       for fork in forks { states[fork] = .fork(end) }
     }
   }

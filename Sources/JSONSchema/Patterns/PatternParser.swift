@@ -14,8 +14,8 @@ indirect enum PatternNode {
   case lookaround(Int, isNegated: Bool)
   case sequence([PatternNode])
   case alternatives([PatternNode])
-  /// Without `most`, any number of times.
-  case repeated(PatternNode, least: Int, most: Int?)
+  /// Without `maximum`, any number of times.
+  case repeated(PatternNode, minimum: Int, maximum: Int?)
 
   /// Matches the same texts when they are read backwards.
   var reversed: PatternNode {
@@ -23,8 +23,8 @@ indirect enum PatternNode {
     case .character, .assertion, .lookaround: self
     case .sequence(let parts): .sequence(parts.reversed().map(\.reversed))
     case .alternatives(let options): .alternatives(options.map(\.reversed))
-    case .repeated(let inner, let least, let most):
-      .repeated(inner.reversed, least: least, most: most)
+    case .repeated(let inner, let minimum, let maximum):
+      .repeated(inner.reversed, minimum: minimum, maximum: maximum)
     }
   }
 }
@@ -41,7 +41,7 @@ struct PatternParser {
   /// Whether release 0.2.0 refuses the pattern.
   private(set) var usesNewSyntax = false
 
-  static let mostDepth = 32
+  static let maxDepth = 32
 
   init(_ source: String) { text = Array(source.unicodeScalars) }
 
@@ -101,10 +101,10 @@ struct PatternParser {
     if consume("(?<=") { return try lookaround(isAhead: false, isNegated: false) }
     if consume("(?<!") { return try lookaround(isAhead: false, isNegated: true) }
     let node = try atom()
-    guard let (least, most) = try quantifier() else { return node }
+    guard let (minimum, maximum) = try quantifier() else { return node }
     // A lazy repetition matches the same texts.
     _ = consume("?")
-    return .repeated(node, least: least, most: most)
+    return .repeated(node, minimum: minimum, maximum: maximum)
   }
 
   private mutating func quantifier() throws(PatternError) -> (Int, Int?)? {
@@ -112,12 +112,12 @@ struct PatternParser {
     if consume("+") { return (1, nil) }
     if consume("?") { return (0, 1) }
     guard consume("{") else { return nil }
-    let least = take(while: ScalarSet.digit.contains)
-    let most = consume(",") ? take(while: ScalarSet.digit.contains) : least
-    guard consume("}"), let from = Int(least), most.isEmpty || Int(most) ?? -1 >= from else {
+    let minimum = take(while: ScalarSet.digit.contains)
+    let maximum = consume(",") ? take(while: ScalarSet.digit.contains) : minimum
+    guard consume("}"), let from = Int(minimum), maximum.isEmpty || Int(maximum) ?? -1 >= from else {
       throw fault("a repetition is {3}, {3,} or {3,5}; the character itself is \\{")
     }
-    return (from, Int(most))
+    return (from, Int(maximum))
   }
 
   private mutating func atom() throws(PatternError) -> PatternNode {
@@ -165,8 +165,8 @@ struct PatternParser {
   private mutating func groupBody() throws(PatternError) -> PatternNode {
     depth += 1
     defer { depth -= 1 }
-    guard depth <= PatternParser.mostDepth else {
-      throw fault("groups are nested deeper than \(PatternParser.mostDepth)")
+    guard depth <= PatternParser.maxDepth else {
+      throw fault("groups are nested deeper than \(PatternParser.maxDepth)")
     }
     let node = try alternatives()
     guard consume(")") else { throw fault("a group is not closed") }

@@ -17,7 +17,7 @@ public struct TextPattern: Sendable {
     } catch {
       throw Problem(message: error.message)
     }
-    guard let pattern = try? Pattern(source, mostStates: maxStates) else {
+    guard let pattern = try? Pattern(source, maxStates: maxStates) else {
       throw Problem(
         message: "with its repetitions written out, the pattern has more than \(maxStates) parts: "
           + "write + in place of a large count")
@@ -74,7 +74,7 @@ public struct TextPattern: Sendable {
       return [UInt8(range.lowerBound)]
     case .lookaround(let index, isNegated: false):
       return literal(in: parser.lookarounds[index].body, parser)
-    case .repeated(let inner, let least, _) where least > 0: return literal(in: inner, parser)
+    case .repeated(let inner, let minimum, _) where minimum > 0: return literal(in: inner, parser)
     case .sequence(let parts):
       var (longest, run) = ([UInt8](), [UInt8]())
       for part in parts {

@@ -32,8 +32,8 @@ struct CrontabTimes {
 
   init(_ fields: [String]) throws(Unimportable) {
     var text = fields.joined(separator: " ").lowercased()
-    guard text.utf8.count <= CronExpression.longestText else {
-      throw Unimportable("the time fields are longer than \(CronExpression.longestText) bytes")
+    guard text.utf8.count <= CronExpression.maxText else {
+      throw Unimportable("the time fields are longer than \(CronExpression.maxText) bytes")
     }
     if let odd = text.unicodeScalars.first(where: { !$0.isASCII }) {
       let code = String(odd.value, radix: 16, uppercase: true)

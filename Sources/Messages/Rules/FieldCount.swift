@@ -6,9 +6,9 @@ public import Units
 public enum FieldCount {
   /// The most in one message, without those of the messages in it. A worker's Hello may name 10,000
   /// leases and 4,096 handlers.
-  public static let mostInMessage = 32_768
+  public static let maxInMessage = 32_768
   /// The most at all depths. A report may have 2,000 events and enqueues with 64 labels each.
-  public static let mostInRequest = 500_000
+  public static let maxInRequest = 500_000
   /// Up to this size a request is not scanned: its fields are few enough.
   static let smallBytes = 64 << 10
 }
@@ -71,18 +71,18 @@ private struct FieldScan {
   }
 
   private func check(_ own: Int) throws(MessageError) {
-    guard own > FieldCount.mostInMessage || total > FieldCount.mostInRequest else { return }
-    let (whole, most) =
-      own > FieldCount.mostInMessage
-      ? ("a message", FieldCount.mostInMessage) : ("a request", FieldCount.mostInRequest)
+    guard own > FieldCount.maxInMessage || total > FieldCount.maxInRequest else { return }
+    let (whole, maximum) =
+      own > FieldCount.maxInMessage
+      ? ("a message", FieldCount.maxInMessage) : ("a request", FieldCount.maxInRequest)
     throw MessageError(
-      path: "", what: "too many are given: \(whole) has at most \(most) fields and list elements")
+      path: "", what: "too many are given: \(whole) has at most \(maximum) fields and list elements")
   }
 
   /// The elements of a packed list, as far as they matter.
   private static func numbers(in bytes: Span<UInt8>, _ range: Range<Int>) -> Int {
     var (cursor, count) = (FieldCursor(range), 0)
-    while count <= FieldCount.mostInMessage, cursor.varint(in: bytes) != nil { count += 1 }
+    while count <= FieldCount.maxInMessage, cursor.varint(in: bytes) != nil { count += 1 }
     return max(count, 1)
   }
 }

@@ -14,17 +14,17 @@ public struct OversizedMap: Hashable, Sendable {
 }
 
 extension MessageRules {
-  /// The first map with more than `most` entries. Equal keys count each time. The entries are
+  /// The first map with more than `maximum` entries. Equal keys count each time. The entries are
   /// counted without being decoded, so refusing a million of them is cheap.
-  public func oversizedMap(_ bytes: Bytes, most: Int) -> OversizedMap? {
+  public func oversizedMap(_ bytes: Bytes, maximum: Int) -> OversizedMap? {
     guard place != 0 else { return nil }
-    return OversizedMap.find(in: bytes.span, 0..<bytes.count, place, most, depth: 1)
+    return OversizedMap.find(in: bytes.span, 0..<bytes.count, place, maximum, depth: 1)
   }
 }
 
 extension OversizedMap {
   fileprivate static func find(
-    in bytes: Span<UInt8>, _ range: Range<Int>, _ message: UInt16, _ most: Int, depth: Int
+    in bytes: Span<UInt8>, _ range: Range<Int>, _ message: UInt16, _ maximum: Int, depth: Int
   ) -> OversizedMap? {
     guard depth <= Codec.depthLimit else { return nil }
     var cursor = FieldCursor(range)
@@ -41,7 +41,7 @@ extension OversizedMap {
         slot = counts.count
         counts.append((cursor.number, 0))
       }
-      if isNested, var found = find(in: bytes, cursor.contents, rule.type, most, depth: depth + 1) {
+      if isNested, var found = find(in: bytes, cursor.contents, rule.type, maximum, depth: depth + 1) {
         let index = rule.has(CARILLON_FIELD_REPEATED) ? "[\(counts[slot].count)]" : ""
         found.path = "\(FieldNames.field(message, cursor.number))\(index).\(found.path)"
         return found
@@ -49,7 +49,7 @@ extension OversizedMap {
       counts[slot].count += 1
     }
     return counts.first { count in
-      count.count > most
+      count.count > maximum
         && carillon_rule_of_field(message, count.number).has(CARILLON_FIELD_MAP)
     }.map { OversizedMap(path: FieldNames.field(message, $0.number), count: $0.count) }
   }

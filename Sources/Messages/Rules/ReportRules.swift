@@ -4,19 +4,19 @@ public import Units
 /// cluster checks each request, so both accept the same reports.
 public enum ReportRules {
   /// The most events of one attempt.
-  public static let mostEvents = 1_000
+  public static let maxEvents = 1_000
   /// The longest names, keys and messages, in bytes.
-  public static let longestEventName = 128
-  public static let longestEventKey = 256
-  public static let longestProgressMessage = 512
+  public static let maxEventNameBytes = 128
+  public static let maxEventKeyBytes = 256
+  public static let maxProgressMessageBytes = 512
   /// The longest delay of the next attempt.
-  public static let longestDelay = TimeSpan.hours(24 * 31)
+  public static let maxDelay = TimeSpan.hours(24 * 31)
   /// With a shorter delay, a handler would be restarted over and over.
-  public static let shortestSnooze = TimeSpan.seconds(1)
+  public static let minSnooze = TimeSpan.seconds(1)
 
   /// Parts of letters, digits, `_` and `-`, separated by dots.
   public static func isEventName(_ name: String) -> Bool {
-    guard name.utf8.count <= longestEventName else { return false }
+    guard name.utf8.count <= maxEventNameBytes else { return false }
     var isInWord = false
     for byte in name.utf8 {
       let isDot = byte == UInt8(ascii: ".")

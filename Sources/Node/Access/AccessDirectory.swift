@@ -14,7 +14,7 @@ final class AccessDirectory {
   /// When the first of them ends.
   private var nextEnd = Instant.distantFuture
 
-  private static let mostProofs = 20_000
+  private static let maxProofs = 20_000
 
   var isOn: Bool { table.isOn }
   var principals: [Principal] { [anonymous] + named.values }
@@ -70,7 +70,7 @@ final class AccessDirectory {
     }
     let principal = named[holder.principal] ?? Principal(holder.principal)
     if named.updateValue(principal, forKey: principal.name) == nil { update(principal) }
-    if holder.ticket == nil, proved.count < AccessDirectory.mostProofs { proved[proof] = principal }
+    if holder.ticket == nil, proved.count < AccessDirectory.maxProofs { proved[proof] = principal }
     nextEnd = min(nextEnd, holder.end)
     return principal
   }

@@ -18,7 +18,7 @@ struct PendingAudit {
   private var paidAt = [Monotonic](repeating: .zero, count: 3)
 
   /// Beyond so many sums, further events lose their details: those of strangers first.
-  static let mostSums = (anonymous: 64, known: 256)
+  static let maxSums = (anonymous: 64, known: 256)
   static let burst = 32
   /// Between two events after a burst, by rank.
   private static let intervals: [TimeSpan] = [.milliseconds(1), .seconds(1), .seconds(10)]
@@ -29,8 +29,8 @@ struct PendingAudit {
     var key = record
     key.count = 1
     let isAnonymous = key.principal == BuiltInPrincipal.anonymous
-    let most = isAnonymous ? PendingAudit.mostSums.anonymous : PendingAudit.mostSums.known
-    if sums.count >= most, sums[key] == nil {
+    let maximum = isAnonymous ? PendingAudit.maxSums.anonymous : PendingAudit.maxSums.known
+    if sums.count >= maximum, sums[key] == nil {
       (key.origin, key.subject) = ("*", "")
       // Only admins and nodes make changes that come here, so those are few.
       if key.code != .ok { (key.principal, key.method) = (isAnonymous ? key.principal : "*", "*") }
@@ -48,7 +48,7 @@ struct PendingAudit {
     let due = sums.filter { $1.count > 0 && $1.due <= now }
       .sorted { (rank($0.key), $0.value.arrival) < (rank($1.key), $1.value.arrival) }
     var records: [AuditRecord] = []
-    for (var record, sum) in due where records.count < AuditCommand.mostRecords {
+    for (var record, sum) in due where records.count < AuditCommand.maxRecords {
       let (rank, interval) = (rank(record), PendingAudit.intervals[rank(record)])
       guard paidAt[rank] < now + interval * Int64(PendingAudit.burst) else { continue }
       paidAt[rank] = max(paidAt[rank], now) + interval

@@ -19,8 +19,8 @@ struct RecentCallers {
 
   private static let period = UInt64(TimeSpan.minutes(5).nanoseconds)
   private static let periods: UInt64 = 12
-  static let most = 1_000
-  /// Stands for those beyond `most`.
+  static let maximum = 1_000
+  /// Stands for those beyond `maximum`.
   static let others = Caller(host: "other hosts", proof: .nothing)
 
   mutating func add(_ call: NodeCall) {
@@ -43,7 +43,7 @@ struct RecentCallers {
     guard added > 0 else { return }
     run.count = 0
     if period > prunedIn { prune(period) }
-    let isFull = calls.count >= RecentCallers.most && calls[caller] == nil
+    let isFull = calls.count >= RecentCallers.maximum && calls[caller] == nil
     func count(in periods: inout [(period: UInt64, count: UInt64)]) {
       if periods.last.map({ $0.period < period }) ?? true { periods.append((period, 0)) }
       periods[periods.count - 1].count += added

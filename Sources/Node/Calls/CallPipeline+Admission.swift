@@ -7,7 +7,7 @@ import Units
 /// Lets a call in, or refuses it: at its beginning, and again whenever access control changes.
 extension CallPipeline {
   /// Bounds on the refused calls that wait for this node to catch up.
-  private static let mostRechecks = (calls: 256, bytes: 32 << 20)
+  private static let maxRechecks = (calls: 256, bytes: 32 << 20)
 
   func receive(
     _ incoming: ServerCall, _ request: Bytes, _ method: ServedMethod, isCurrent: Bool = false
@@ -86,8 +86,8 @@ extension CallPipeline {
   /// A follower may not have applied the grant that the caller has just got. So it catches up with
   /// the leader before it refuses.
   private func recheck(_ call: NodeCall, _ refusal: Failure) {
-    guard !node.isLeading, call.method.isAPI, rechecks.calls < CallPipeline.mostRechecks.calls,
-      rechecks.bytes < CallPipeline.mostRechecks.bytes
+    guard !node.isLeading, call.method.isAPI, rechecks.calls < CallPipeline.maxRechecks.calls,
+      rechecks.bytes < CallPipeline.maxRechecks.bytes
     else { return call.fail(refusal) }
     rechecks = (rechecks.calls + 1, rechecks.bytes + call.request.count)
     if call.method.isStream { call.pause() }

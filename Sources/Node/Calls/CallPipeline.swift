@@ -30,7 +30,7 @@ final class CallPipeline {
 
   /// Set to nil when the leader or an address has changed; see `commonTrailers`.
   var cachedTrailers: Metadata?
-  private var largestRequest: (method: String, bytes: Int) = ("", 0)
+  private var maxRequest: (method: String, bytes: Int) = ("", 0)
 
   init(_ node: Node) {
     self.node = node
@@ -88,14 +88,14 @@ final class CallPipeline {
 
   /// Notes the size of a request, or of a message of a stream.
   func recordSize(_ bytes: Int, of method: ServedMethod) {
-    if bytes > largestRequest.bytes, method.kind != .local { largestRequest = (method.path, bytes) }
+    if bytes > maxRequest.bytes, method.kind != .local { maxRequest = (method.path, bytes) }
   }
 
   /// The method with the largest request since the last call of this function, after which a slow
   /// turn is named. Empty if there was none.
   func popLargestMethod() -> String {
-    defer { largestRequest = ("", 0) }
-    return largestRequest.method
+    defer { maxRequest = ("", 0) }
+    return maxRequest.method
   }
 }
 

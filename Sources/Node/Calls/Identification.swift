@@ -66,7 +66,7 @@ extension CallPipeline {
     switch requester.proof {
     case .token(let text): metadata.add(Trailers.authorization, text, isVolatile: true)
     case .node(let name): metadata.add(Trailers.callerNode, name)
-    case .certificate(let subject) where subject.utf8.count <= Credential.longestSubject:
+    case .certificate(let subject) where subject.utf8.count <= Credential.maxSubject:
       metadata.add(Trailers.callerSubject, binary: Bytes(subject.utf8))
     case .certificate, .nothing: break
     }

@@ -16,10 +16,10 @@ public struct PacingLimits: Hashable, Sendable {
   /// pause for each grant that it got.
   public var grants = 12
   public var grantPause = TimeSpan.microseconds(300)
-  /// Such entries are one burst if less than `burstGap` lies between them. After `longestBurst` the
+  /// Such entries are one burst if less than `burstGap` lies between them. After `maxBurst` the
   /// load counts as heavy.
   public var burstGap = TimeSpan.milliseconds(50)
-  public var longestBurst = TimeSpan.milliseconds(120)
+  public var maxBurst = TimeSpan.milliseconds(120)
   /// Meanwhile: how long after an entry with definitions no entry is written for definitions alone.
   public var definitionPause = TimeSpan.milliseconds(5)
 

@@ -30,11 +30,11 @@ struct Batch: Sendable {
   var definitions = 0
 
   /// Returns false, and adds nothing, if a batch with commands has no room for this one.
-  mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, most: Int)
+  mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, maximum: Int)
     -> Bool
   {
     let (size, weight) = (command.size, command.weight)
-    guard callers.isEmpty || commands.hasRoom(for: size) && self.weight + weight <= most else {
+    guard callers.isEmpty || commands.hasRoom(for: size) && self.weight + weight <= maximum else {
       return false
     }
     commands.append(command)
@@ -58,9 +58,9 @@ struct BatchQueue: Sendable {
   }
 
   /// Adds a command to the last batch, or starts another. Nodes apply an entry in one turn, so a batch
-  /// has a weight of at most `most`, or is a single command.
-  mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, most: Int) {
-    while batches.isEmpty || !batches[batches.count - 1].append(command, caller, tasks, most: most)
+  /// has a weight of at most `maximum`, or is a single command.
+  mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, maximum: Int) {
+    while batches.isEmpty || !batches[batches.count - 1].append(command, caller, tasks, maximum: maximum)
     {
       batches.append(Batch())
     }

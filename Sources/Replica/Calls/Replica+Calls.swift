@@ -21,7 +21,7 @@ extension Replica {
     }
     proposals[lane].append(
       command, Caller(call: call, hasKey: command.header.idempotency != nil), [],
-      most: limits.batchCommands)
+      maximum: limits.batchCommands)
   }
 
   /// Why the command is not accepted; nil if it is.
@@ -55,7 +55,7 @@ extension Replica {
 
   /// Proposes a command of the leader's own.
   mutating func propose(_ command: Command, _ tasks: LeaderTasks = []) {
-    proposals[.ordinary].append(command, .own, tasks, most: limits.batchCommands)
+    proposals[.ordinary].append(command, .own, tasks, maximum: limits.batchCommands)
     leadership.tasksInProgress.formUnion(tasks)
   }
 

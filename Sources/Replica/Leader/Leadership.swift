@@ -185,14 +185,14 @@ private struct OtherNode: Sendable {
 /// The pause after a failed snapshot before the same node is sent another.
 struct SnapshotBackoff: Sendable {
   static let first = TimeSpan.milliseconds(50)
-  static let most = TimeSpan.seconds(2)
+  static let maximum = TimeSpan.seconds(2)
 
   private var span = TimeSpan.zero
   private(set) var end = Monotonic.zero
 
-  /// Doubles the pause, from `first` up to `most`.
+  /// Doubles the pause, from `first` up to `maximum`.
   mutating func lengthen(at now: Monotonic) {
-    span = min(max(span * 2, SnapshotBackoff.first), SnapshotBackoff.most)
+    span = min(max(span * 2, SnapshotBackoff.first), SnapshotBackoff.maximum)
     end = now + span
   }
 }

@@ -36,13 +36,13 @@ extension Replica {
   private func successor(near median: Instant) -> NodeID? {
     // Half the tolerance, so that the successor does not find its own clock off by a small
     // difference between two measurements.
-    let most = TimeSpan(microseconds: limits.clockTolerance.microseconds / 2)
+    let maximum = TimeSpan(microseconds: limits.clockTolerance.microseconds / 2)
     var best: PeerStatus?
     for peer in raft.peers
     where mayTakeOver(peer) && leadership.level(of: peer.id) ?? .critical <= space.level {
       let distance = leadership.clock.distance(
         of: peer.id, from: median, now: now, age: limits.clockSampleAge)
-      guard let distance, distance <= most else { continue }
+      guard let distance, distance <= maximum else { continue }
       if let best, best.match >= peer.match { continue }
       best = peer
     }

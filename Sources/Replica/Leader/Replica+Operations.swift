@@ -28,8 +28,8 @@ extension Replica {
       leadership.isStepBeingRead = true
       switch work {
       case .query(let step): return continueStep(step, of: leadership.term)
-      case .dueTimes(let schedule, let most):
-        let step = scheduler.step(of: operation, schedule, most: most, zones: machine.zones)
+      case .dueTimes(let schedule, let maximum):
+        let step = scheduler.step(of: operation, schedule, maximum: maximum, zones: machine.zones)
         return continueStep(.answer(step.encoded()), of: leadership.term)
       }
     }

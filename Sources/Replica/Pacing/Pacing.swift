@@ -29,7 +29,7 @@ struct Pacing: Sendable {
   /// rather a backlog, for which throughput counts.
   mutating func isBacklog(grantedAt now: Monotonic) -> Bool {
     if !isInBurst(at: now) { burst.began = now }
-    return now - burst.began >= limits.longestBurst
+    return now - burst.began >= limits.maxBurst
   }
 
   /// The gap counts from here, so that a slow disk does not make each entry a burst of its own.

@@ -47,10 +47,10 @@ extension Replica {
       stop(before: index, unknown)
       return false
     }
-    if let one = output.largestCommand,
-      one.size > (largestCommand?.size ?? ApplyOutput.progressInterval)
+    if let one = output.maxCommand,
+      one.size > (maxCommand?.size ?? ApplyOutput.progressInterval)
     {
-      largestCommand = one
+      maxCommand = one
     }
     if authored?.includes(header.term) == true { authored?.report.add(payload, output, machine) }
     store.logged += UInt64(payload.count)
@@ -79,8 +79,8 @@ extension Replica {
 
   /// Returns and forgets the kind of the largest command that was applied, if any was large.
   package mutating func popLargestCommand() -> CommandKind? {
-    defer { largestCommand = nil }
-    return largestCommand?.kind
+    defer { maxCommand = nil }
+    return maxCommand?.kind
   }
 
   private mutating func finishEntry(_ index: LogIndex) {

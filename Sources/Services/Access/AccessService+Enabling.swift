@@ -6,7 +6,7 @@ internal import Units
 
 /// Switching access control on, and the report of what that would do.
 extension AccessService {
-  private static let mostReported = 1_000
+  private static let maxReported = 1_000
 
   func enable(_ call: NodeCall) {
     do throws(Failure) {
@@ -57,7 +57,7 @@ extension AccessService {
       call.respond(report.encoded(), at: node.appliedPosition)
     }
     if call.requester.isForwarded || report.enabled { return answer() }
-    report.workers = Array(node.refusedWorkers.prefix(AccessService.mostReported))
+    report.workers = Array(node.refusedWorkers.prefix(AccessService.maxReported))
     let others = node.status().members.filter { $0.id != node.id }
     var missing = others.count + 1
     func received() {
@@ -92,6 +92,6 @@ extension AccessService {
         methods: Set(rows.flatMap(\.methods)).sorted(), calls: rows.reduce(0) { $0 + $1.calls },
         openStreams: rows.reduce(0) { $0 + $1.openStreams })
     }
-    return Array(sums.sorted { ($1.calls, $0.peer) < ($0.calls, $1.peer) }.prefix(mostReported))
+    return Array(sums.sorted { ($1.calls, $0.peer) < ($0.calls, $1.peer) }.prefix(maxReported))
   }
 }

@@ -31,7 +31,7 @@ extension Checks {
       return response
     }
     // Report these alone, because the other messages would quote the NUL characters.
-    for place in Checks.pointersToNUL(in: tree, most: ManifestCheck.most) {
+    for place in Checks.pointersToNUL(in: tree, maximum: ManifestCheck.maximum) {
       add(place, .fieldInvalid, Checks.nulMessage)
     }
     guard response.problems.isEmpty else { return response }
@@ -43,7 +43,7 @@ extension Checks {
       add(pointer, refusal.reason, worded?.violations.first?.description ?? refusal.sentence)
     }
     if case .array(let handlers) = tree["capabilities"]?["jobs"]?["handlers"] {
-      for (place, handler) in handlers.prefix(ManifestCheck.most).enumerated() {
+      for (place, handler) in handlers.prefix(ManifestCheck.maximum).enumerated() {
         let path = "/capabilities/jobs/handlers/\(place)"
         if let failure = schemaRefusal(of: handler, at: path), let found = failure.violations.first
         {

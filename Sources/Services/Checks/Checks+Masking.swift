@@ -20,7 +20,7 @@ extension Checks {
         }
       }
     }
-    return Array(found.prefix(ManifestCheck.most))
+    return Array(found.prefix(ManifestCheck.maximum))
   }
 
   /// What is beyond the bounds or no text is left to apply.

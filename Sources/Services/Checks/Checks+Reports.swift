@@ -33,9 +33,9 @@ extension Checks {
   /// length.
   static func log(_ chunk: LogChunk, at path: String) throws(Failure) -> LogChunk {
     guard !chunk.data.isEmpty else { return chunk }
-    let (size, most) = (UInt64(chunk.data.count), StateMachine.mostLogBytes)
-    guard size <= most else {
-      throw Refusal.tooLarge("\(path).data", bytes: size, most: most).clientFailure
+    let (size, maximum) = (UInt64(chunk.data.count), StateMachine.maxLogBytes)
+    guard size <= maximum else {
+      throw Refusal.tooLarge("\(path).data", bytes: size, maximum: maximum).clientFailure
     }
     let lines: [LogLine]
     do throws(Failure) {

@@ -9,7 +9,7 @@ extension ServiceContext {
   /// left out. Any time can be taken back, since an edit may have left one that is no due time.
   func dueTimeCheck(of command: Command) -> StateCheck? {
     guard let request = try? SkipDueTimesRequest(decoding: command.body), !request.undo,
-      (1...StateMachine.mostSkipped).contains(request.dueTimes.count),
+      (1...StateMachine.maxSkipped).contains(request.dueTimes.count),
       let schedule = node.readMachine({ $0.schedule(named: request.schedule) }),
       let zones = node.readMachine({ $0.zones })
     else { return nil }

@@ -28,11 +28,11 @@ final class FetchPoll: GroupMember {
     request = try FetchRequest(decoding: call.request)
     guard request.count <= DeliveryPlan.maxCount else {
       throw Refusal.outOfRange(
-        "count", value: Int64(request.count), least: 0, most: Int64(DeliveryPlan.maxCount)
+        "count", value: Int64(request.count), minimum: 0, maximum: Int64(DeliveryPlan.maxCount)
       ).clientFailure
     }
     guard wait >= .zero, wait <= FetchPoll.maxWait else {
-      throw Refusal.spanOutOfRange("wait", value: wait, most: FetchPoll.maxWait).clientFailure
+      throw Refusal.spanOutOfRange("wait", value: wait, maximum: FetchPoll.maxWait).clientFailure
     }
   }
 

@@ -13,15 +13,15 @@ struct ForecastPage: Hashable, Sendable {
   private let list: UInt64
 
   static let defaultSize = 50
-  static let mostItems = 1_000
+  static let maxItems = 1_000
   /// Counting the runs of a schedule up to a time takes a step for each day.
   static let furthestDays: Int64 = 1_100
 
   init(_ request: ForecastRequest, now: Instant) throws(Failure) {
-    guard request.pageSize <= ForecastPage.mostItems else {
+    guard request.pageSize <= ForecastPage.maxItems else {
       throw .field(
         "page_size", .fieldInvalid,
-        "at most \(ForecastPage.mostItems) records are in a page, not \(request.pageSize)")
+        "at most \(ForecastPage.maxItems) records are in a page, not \(request.pageSize)")
     }
     size = request.pageSize == 0 ? ForecastPage.defaultSize : Int(request.pageSize)
     let selection = ForecastRequest(range: request.range ?? TimeRange(), filter: request.filter)

@@ -111,7 +111,7 @@ extension Checks {
     } catch {
       throw Failure.field("manifest", .jsonSyntax, Checks.sentence(error, in: bytes))
     }
-    if let place = Checks.pointersToNUL(in: manifest, most: 1).first {
+    if let place = Checks.pointersToNUL(in: manifest, maximum: 1).first {
       throw Failure.field("manifest\(place)", .fieldInvalid, Checks.nulMessage)
     }
     if case .object = manifest, manifest["name"] == nil {
@@ -152,7 +152,7 @@ extension Checks {
   /// Finds texts with a NUL character, as JSON pointers. A manifest's texts become fields of
   /// messages, and one with a NUL character could never be read again. A handler's config and
   /// schema stay JSON, where NUL is allowed.
-  static func pointersToNUL(in json: JSON, most: Int) -> [String] {
+  static func pointersToNUL(in json: JSON, maximum: Int) -> [String] {
     // Joined only for a find, since a key may be long and have many values below it.
     var path: [String] = [""]
     var found: [String] = []
@@ -161,7 +161,7 @@ extension Checks {
       visit(json)
       path.removeLast()
     }
-    func report() { if found.count < most { found.append(path.joined(separator: "/")) } }
+    func report() { if found.count < maximum { found.append(path.joined(separator: "/")) } }
     func visit(_ json: JSON) {
       switch json {
       case .string(let text): if text.containsNUL { report() }

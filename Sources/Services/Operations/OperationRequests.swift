@@ -50,7 +50,7 @@ enum OperationRequests {
   static func reprioritize(_ request: ReprioritizeQueueRequest) throws(Failure) -> Reading {
     var spec = try spec(.reprioritize, queue: request.queue, request.filter)
     guard (1...9).contains(request.priority) else {
-      throw Refusal.outOfRange("priority", value: Int64(request.priority), least: 1, most: 9)
+      throw Refusal.outOfRange("priority", value: Int64(request.priority), minimum: 1, maximum: 9)
         .clientFailure
     }
     spec.priority = UInt8(request.priority)
@@ -80,8 +80,8 @@ enum OperationRequests {
     guard ids.isEmpty || filter.isEmpty else {
       throw Refusal.exclusive("selection.filter", other: "selection.ids").clientFailure
     }
-    guard ids.count <= OperationSpec.mostIDs else {
-      throw Refusal.tooMany("selection.ids", count: ids.count, most: OperationSpec.mostIDs)
+    guard ids.count <= OperationSpec.maxIDs else {
+      throw Refusal.tooMany("selection.ids", count: ids.count, maximum: OperationSpec.maxIDs)
         .clientFailure
     }
     var spec = OperationSpec(kind)
@@ -103,8 +103,8 @@ enum OperationRequests {
 
   // MARK: Backfill
 
-  static let mostDueTimes: UInt64 = 1_000_000
-  private static let mostDays: Int64 = 3_660
+  static let maxDueTimes: UInt64 = 1_000_000
+  private static let maxDays: Int64 = 3_660
 
   /// Why a range has fewer due times than its length suggests.
   static func warnings(
@@ -148,8 +148,8 @@ enum OperationRequests {
       throw .field(
         "range.start_time", .fieldInvalid, "\(start) is too early: begin after 1970-01-01")
     }
-    guard backfill.end - start <= .hours(24 * mostDays) else {
-      throw .field("range", .fieldInvalid, "it is longer than \(mostDays) days: split it")
+    guard backfill.end - start <= .hours(24 * maxDays) else {
+      throw .field("range", .fieldInvalid, "it is longer than \(maxDays) days: split it")
     }
     switch request.overlap {
     case .unspecified, .bufferAll: backfill.overlap = .bufferAll

@@ -109,10 +109,10 @@ struct OperationStart {
         }
         let count = range.runsExcluded ? found.excluded : found.runs
         if let failure = skip?.refusalOfBackfill(finding: count) { return fail(failure) }
-        let most = OperationRequests.mostDueTimes
-        guard count <= most else {
+        let maximum = OperationRequests.maxDueTimes
+        guard count <= maximum else {
           return fail(
-            .field("range", .fieldInvalid, "it has \(count) due times, at most \(most) may be"))
+            .field("range", .fieldInvalid, "it has \(count) due times, at most \(maximum) may be"))
         }
         var warnings = OperationRequests.warnings(
           about: range, of: schedule, count: found.runs + found.excluded)

@@ -78,7 +78,7 @@ final class PayloadSchema: Sendable {
           "\(payload.path)payload", .jsonSyntax, error.description.withoutNUL.prefix(bytes: 200))
       }
     }
-    let mismatches = try schema.mismatches(of: value, most: 10, budget: &budget)
+    let mismatches = try schema.mismatches(of: value, maximum: 10, budget: &budget)
     return mismatches.isEmpty ? nil : failure(mismatches, in: payload)
   }
 

@@ -14,7 +14,7 @@ final class SchemaCache {
   private var weight = 0
 
   /// The cache is emptied at this weight, which also removes deleted jobs.
-  private static let mostWeight = 128 << 20
+  private static let maxWeight = 128 << 20
 
   /// Nil if the job has no schema, or does not exist.
   func schema(of job: JobReference, at node: Node) -> PayloadSchema? {
@@ -38,7 +38,7 @@ final class SchemaCache {
   }
 
   private func store(_ schema: PayloadSchema?, of id: RecordID, number: UInt64) {
-    if weight > SchemaCache.mostWeight { (entries, weight) = ([:], 0) }
+    if weight > SchemaCache.maxWeight { (entries, weight) = ([:], 0) }
     weight += 256 + (schema.map { 8_192 + 16 * $0.source.count } ?? 0)
     entries[id] = Entry(number: number, schema: schema)
   }

@@ -9,7 +9,7 @@ extension ServiceContext {
     guard !events.isEmpty, node.hasEventTypes else { return [:] }
     var found: [String: PayloadSchema] = [:]
     // Apply refuses a request that has more.
-    for name in Set(events.prefix(ReportRules.mostEvents).map(\.name)) {
+    for name in Set(events.prefix(ReportRules.maxEvents).map(\.name)) {
       found[name] = schemas.schema(ofEvent: name, at: node)
     }
     return found

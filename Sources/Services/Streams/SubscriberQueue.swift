@@ -20,7 +20,7 @@ final class SubscriberQueue {
 
   typealias Begin = (NewestEvent) -> Void
 
-  static let mostInATurn = 64
+  static let maxInATurn = 64
 
   private let turn: Turn
   private let read: (@escaping Begin) -> Void
@@ -62,7 +62,7 @@ final class SubscriberQueue {
   private func continueAtEnd() {
     isScheduled = false
     if !arrived.isEmpty { startRead() }
-    for _ in 0..<min(ready.count, SubscriberQueue.mostInATurn) {
+    for _ in 0..<min(ready.count, SubscriberQueue.maxInATurn) {
       if let next = ready.popFirst() { next.begin(next.newest) }
     }
     guard !ready.isEmpty else { return }

@@ -59,9 +59,9 @@ extension Job: HasIdleFields {
       $0.approval == Approval()
     },
     IdleField("retry.max_delay", "retry.delay is longer, and every wait is that long") {
-      guard let delay = $0.retry?.delay, let most = $0.retry?.maxDelay else { return false }
+      guard let delay = $0.retry?.delay, let maximum = $0.retry?.maxDelay else { return false }
       // Answers show the default maximum, and clients send it back; a fixed wait needs none.
-      return delay > most && !($0.retry?.backoff == .fixed && most == .seconds(300))
+      return delay > maximum && !($0.retry?.backoff == .fixed && maximum == .seconds(300))
     },
   ]
 }

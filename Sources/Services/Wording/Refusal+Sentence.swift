@@ -43,17 +43,17 @@ extension Refusal {
       "\(quoted(text)) is no JSON pointer: it begins with '/', as '/vm/name', and writes '~' as '~0'"
     case .unreadable:
       "the request cannot be decoded: it is cut, or a text in it is no UTF-8 or holds a NUL character"
-    case .textTooLong(_, let bytes, let most): "it has \(bytes) bytes, at most \(most) are allowed"
-    case .tooLarge(_, let bytes, let most): "it has \(bytes) bytes, at most \(most) are allowed"
-    case .tooMany(_, let count, let most): "\(count) are given, at most \(most) may be"
-    case .outOfRange(let field, let value, let least, let most)
+    case .textTooLong(_, let bytes, let maximum): "it has \(bytes) bytes, at most \(maximum) are allowed"
+    case .tooLarge(_, let bytes, let maximum): "it has \(bytes) bytes, at most \(maximum) are allowed"
+    case .tooMany(_, let count, let maximum): "\(count) are given, at most \(maximum) may be"
+    case .outOfRange(let field, let value, let minimum, let maximum)
     where Refusal.isSpanSetting(field) || field.hasSuffix("rate.period"):
-      "it is \(TimeSpan.milliseconds(least).exactText) to \(TimeSpan.milliseconds(most).exactText), "
+      "it is \(TimeSpan.milliseconds(minimum).exactText) to \(TimeSpan.milliseconds(maximum).exactText), "
         + "not \(TimeSpan.milliseconds(value).exactText)"
-    case .outOfRange(_, let value, let least, let most):
-      "it is \(least) to \(most), not \(value)"
-    case .spanOutOfRange(_, let value, let most):
-      "\(value < .zero ? value.description : value.exactText) is not between 0s and \(most.exactText)"
+    case .outOfRange(_, let value, let minimum, let maximum):
+      "it is \(minimum) to \(maximum), not \(value)"
+    case .spanOutOfRange(_, let value, let maximum):
+      "\(value < .zero ? value.description : value.exactText) is not between 0s and \(maximum.exactText)"
     case .timeOutOfRange(_, let after, let latest):
       "it has to be after \(Instant(seconds: after.seconds)), the cluster's time, and at most "
         + "\((latest - after).milliseconds / 86_400_000) days later"
@@ -78,8 +78,8 @@ extension Refusal {
     case .unknownMember(_, let allowed):
       "it is not known here; allowed are \(allowed.joined(separator: ", "))"
     case .meaningless: "it says nothing here: leave it out"
-    case .numberExpected(_, let least, let most):
-      "a whole number from \(least) to \(most) is expected here"
+    case .numberExpected(_, let minimum, let maximum):
+      "a whole number from \(minimum) to \(maximum) is expected here"
     case .noTiming: "when it is due is required: one of cron, interval and at_time"
     case .unsupportedHere(_, let instead):
       "it is not supported here: "
@@ -94,8 +94,8 @@ extension Refusal {
     case .badSelector(_, let text):
       "\(LabelSelector.problem(of: text) ?? "it cannot be read"); a selector is like 'host = db1' or "
         + "'rack = b4 AND cores >= 16'"
-    case .tooManyPlacements(let most):
-      "live executions may have \(most) different placements of their own: wait for some, or cancel them"
+    case .tooManyPlacements(let maximum):
+      "live executions may have \(maximum) different placements of their own: wait for some, or cancel them"
     case .badFilter: "it is no filter over events, such as 'payload.size > 10'"
     case .offsetOutOfRange(_, let offset, let first, let last):
       "#\(offset) is outside the log: "
@@ -205,8 +205,8 @@ extension Refusal {
 
     // Limits.
     case .entryFull: "too many records in one batch of commands: try again, with less at once"
-    case .queueFull(let queue, let waiting, let most):
-      "queue \(quoted(queue)) holds \(waiting) of at most \(most) waiting executions"
+    case .queueFull(let queue, let waiting, let maximum):
+      "queue \(quoted(queue)) holds \(waiting) of at most \(maximum) waiting executions"
     case .quota(let kind, let count) where kind == .token || kind == .binding:
       "there are \(count) \(kind.plural), as many as may be: revoke some"
     case .quota(.freeze, let count):
@@ -237,8 +237,8 @@ extension Refusal {
         + "'dedup' windows of routes"
     case .chainTooDeep(let depth):
       "this chain of causes is \(depth) deep, as deep as the setting chain_depth allows"
-    case .chainTooLong(let root, let made, let most):
-      "what \(root) caused has led to \(made) executions, of \(most) that the setting chain_budget "
+    case .chainTooLong(let root, let made, let maximum):
+      "what \(root) caused has led to \(made) executions, of \(maximum) that the setting chain_budget "
         + "allows"
     }
   }
@@ -250,9 +250,9 @@ extension Refusal {
 
   private func sentence(_ kind: NameKind, _ name: String) -> String {
     if name.isEmpty { return "a name is required" }
-    let most = kind == .worker ? 255 : 128
-    guard name.utf8.count <= most else {
-      return "the name has \(name.utf8.count) bytes, at most \(most) are allowed"
+    let maximum = kind == .worker ? 255 : 128
+    guard name.utf8.count <= maximum else {
+      return "the name has \(name.utf8.count) bytes, at most \(maximum) are allowed"
     }
     return switch kind {
     case .plain:

@@ -23,7 +23,7 @@ final class LeasePoll {
 
   /// The most leases for one poll, and the longest wait.
   static let leaseLimit = 1_000
-  static let longestWait = TimeSpan.seconds(60)
+  static let maxWait = TimeSpan.seconds(60)
   /// The most bytes of several leases in one answer: stock clients accept messages of 4 MiB.
   static let byteLimit = 3 << 20
 
@@ -60,7 +60,7 @@ final class LeasePoll {
   private func start(_ request: LeaseExecutionsRequest) {
     // End the poll half a second before the call's deadline, or at once if less is left, so that
     // nothing is granted to a client that has given up.
-    let wait = min(request.wait ?? LeasePoll.longestWait, LeasePoll.longestWait)
+    let wait = min(request.wait ?? LeasePoll.maxWait, LeasePoll.maxWait)
     let left = call.deadline - node.turn.now - .milliseconds(500)
     call.onCancel { [self] _ in
       close()

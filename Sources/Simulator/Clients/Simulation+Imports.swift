@@ -6,7 +6,7 @@ import Units
 /// steps. Its executions are delayed beyond the end of the run.
 struct Importer {
   static let job = "import"
-  static let mostBatches = 3
+  static let maxBatches = 3
 
   /// The size of each batch that was sent.
   var sizes: [Int] = []
@@ -22,7 +22,7 @@ struct Importer {
 extension Simulation {
   func sendBatch() {
     let batch = clients.importer.sizes.count
-    guard !clients.isClosing, batch < Importer.mostBatches else { return }
+    guard !clients.isClosing, batch < Importer.maxBatches else { return }
     // Sometimes the next batch comes before this one is complete.
     let pause = random.clients.happens(300) ? 20 : random.clients.draw(200...1_500)
     queue.add(.client(.batch), at: now + .milliseconds(Int64(pause)))

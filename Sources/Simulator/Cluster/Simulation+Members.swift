@@ -217,13 +217,13 @@ extension Simulation {
     queue.add(.changeTimeout, at: now + .seconds(4))
   }
 
-  static let mostMachines = 9
+  static let maxMachines = 9
   /// The name of the next machine.
   private var newcomerName: String { "node\(nodes.count + 1)" }
 
   /// Like `clusterctl member replace`: the new node is announced and then starts.
   func replaceMember() {
-    guard !changeIsUnderWay, isSound, nodes.count < Simulation.mostMachines, let leader,
+    guard !changeIsUnderWay, isSound, nodes.count < Simulation.maxMachines, let leader,
       let configuration = stableConfiguration, configuration.voters.count >= 3,
       let member = random.faults.pick(configuration.voters), let place = place(of: member.id),
       place != leader

@@ -171,7 +171,7 @@ extension Simulation {
   private func injectDiskFaults(_ place: Int) {
     if injects(.slowSync) { nodes[place].slowUntil = moment(100...2_000) }
     if injects(.stall) {
-      nodes[place].stalledUntil = moment(50...Simulation.longestStall)
+      nodes[place].stalledUntil = moment(50...Simulation.maxStall)
       // The leader then reaches only the stalled node. A new leader overwrites the entries that
       // this node is still syncing.
       if let leader, leader != place, !mix.isSteady, random.faults.happens(300) {
@@ -245,7 +245,7 @@ extension Simulation {
       report.count(.wipe)
       wipe(place)
     }
-    if isDue(.addMember), nodes.count < Simulation.mostMachines, isSound {
+    if isDue(.addMember), nodes.count < Simulation.maxMachines, isSound {
       report.count(.addMember)
       add()
     }
@@ -286,11 +286,11 @@ extension Simulation {
     healClients()
     queue.add(
       .leaderDeadline,
-      at: now + .milliseconds(Int64(Simulation.longestStall)) + mix.limits.raft.electionTimeout * 5)
+      at: now + .milliseconds(Int64(Simulation.maxStall)) + mix.limits.raft.electionTimeout * 5)
   }
 
   /// The longest stall of a disk in milliseconds, including syncs in progress when the faults end.
-  static let longestStall: UInt64 = 2_500
+  static let maxStall: UInt64 = 2_500
 
   /// Checks that there is a leader five election timeouts after the last fault.
   func checkLeader() {

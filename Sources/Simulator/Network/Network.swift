@@ -3,7 +3,7 @@ import Units
 
 /// Which links work, and with which delays. Nodes are identified by their places.
 struct Network {
-  static let most = 16
+  static let maximum = 16
 
   struct Link {
     /// Messages of one connection keep their order: none arrives before this.
@@ -15,8 +15,8 @@ struct Network {
   }
 
   /// By the sender's place: a bit for each receiver that gets nothing from it.
-  private var blocked = [UInt16](repeating: 0, count: Network.most)
-  private var links = [Link](repeating: Link(), count: Network.most * Network.most)
+  private var blocked = [UInt16](repeating: 0, count: Network.maximum)
+  private var links = [Link](repeating: Link(), count: Network.maximum * Network.maximum)
   private var hasLinkFaults = false
   /// When a partition ends.
   var partitionEndsAt = Monotonic.distantFuture
@@ -31,7 +31,7 @@ struct Network {
   func isDead(_ from: Int, _ to: Int, at now: Monotonic) -> Bool {
     if isBlocked(from, to) { return true }
     guard hasLinkFaults else { return false }
-    let link = links[from * Network.most + to]
+    let link = links[from * Network.maximum + to]
     return now < link.flapsUntil && (now.nanoseconds / link.period) & 1 == 1
   }
 
@@ -45,7 +45,7 @@ struct Network {
   }
 
   mutating func endPartition() {
-    blocked = [UInt16](repeating: 0, count: Network.most)
+    blocked = [UInt16](repeating: 0, count: Network.maximum)
     partitionEndsAt = .distantFuture
   }
 
@@ -60,23 +60,23 @@ struct Network {
 
   mutating func slow(_ from: Int, _ to: Int, until end: Monotonic) {
     hasLinkFaults = true
-    links[from * Network.most + to].slowUntil = end
+    links[from * Network.maximum + to].slowUntil = end
   }
 
   mutating func flap(_ from: Int, _ to: Int, until end: Monotonic, period: TimeSpan) {
     hasLinkFaults = true
-    links[from * Network.most + to].flapsUntil = end
-    links[from * Network.most + to].period = UInt64(max(1, period.nanoseconds))
+    links[from * Network.maximum + to].flapsUntil = end
+    links[from * Network.maximum + to].period = UInt64(max(1, period.nanoseconds))
   }
 
   func isSlow(_ from: Int, _ to: Int, at now: Monotonic) -> Bool {
-    hasLinkFaults && now < links[from * Network.most + to].slowUntil
+    hasLinkFaults && now < links[from * Network.maximum + to].slowUntil
   }
 
   /// When a message that is sent at `now` with this delay arrives: not before earlier ones on the
   /// link.
   mutating func arrival(_ from: Int, _ to: Int, _ now: Monotonic, _ delay: UInt64) -> Monotonic {
-    let place = from * Network.most + to
+    let place = from * Network.maximum + to
     let time = max(now + .microseconds(Int64(delay)), links[place].lastArrival)
     links[place].lastArrival = time
     return time

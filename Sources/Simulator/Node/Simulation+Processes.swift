@@ -31,7 +31,7 @@ extension Simulation {
   }
 
   func addMachine(_ node: SimulatedNode) {
-    precondition(nodes.count < Network.most, "\(nodes.count) machines are all there can be")
+    precondition(nodes.count < Network.maximum, "\(nodes.count) machines are all there can be")
     nodes.append(node)
     let place = nodes.count - 1
     nodes[place].clock.skew = .milliseconds(Int64(random.processes.draw(0...100)))

@@ -13,7 +13,7 @@ struct Report {
 
   /// At least this many of the newest lines of the history are kept, which is enough for a whole
   /// run.
-  static let most = 500_000
+  static let maximum = 500_000
 
   init(keepsHistory: Bool, echo: (@Sendable (String) -> Void)?) {
     self.keepsHistory = keepsHistory
@@ -44,7 +44,7 @@ struct Report {
     let line = "\((now.nanoseconds - 1_000_000_000) / 1_000) \(Report.short(line).prefix(400))"
     history.append(line)
     echo?(line)
-    if history.count >= 2 * Report.most { history.removeFirst(Report.most) }
+    if history.count >= 2 * Report.maximum { history.removeFirst(Report.maximum) }
   }
 
   /// Shortens lists of bytes to the first few and their number: `[10, 25, 10, 8, … 87]`.

@@ -47,13 +47,13 @@ struct AccessChange {
 
 extension StateMachine {
   /// A change must not leave admins less time than this, which is too short to notice a warning.
-  private static let shortestAdminTerm = TimeSpan.hours(1)
+  private static let minAdminTerm = TimeSpan.hours(1)
 
   mutating func commit(_ change: AccessChange, _ output: inout ApplyOutput) throws(Refusal) {
     guard !change.writes.isEmpty || change.table.isOn != access.isOn else { return }
     if change.table.isOn {
       let end = change.table.adminsEnd
-      guard end >= time + StateMachine.shortestAdminTerm || access.isOn && end >= access.adminsEnd
+      guard end >= time + StateMachine.minAdminTerm || access.isOn && end >= access.adminsEnd
       else { throw .lastAdmin }
     }
     access = change.table

@@ -4,15 +4,15 @@ import Units
 /// Reads tokens and bindings from requests, and checks all that needs no state.
 enum AccessReading {
   static let defaultLifetime = TimeSpan.hours(24 * 90)
-  static let longestLifetime = TimeSpan.hours(24 * 3_660)
+  static let maxLifetime = TimeSpan.hours(24 * 3_660)
   /// Of modules, queues or patterns in one binding.
-  static let mostItems = 64
+  static let maxItems = 64
   /// Leaves room for the role in the default name of a binding.
-  private static let longestPrincipal = 100
+  private static let maxPrincipal = 100
   private static let byteRates: ClosedRange<UInt64> = 1_024...(1 << 40)
 
   static func check(principal: String, _ field: String) throws(Refusal) {
-    try Bounds.check(text: principal, field, longestPrincipal)
+    try Bounds.check(text: principal, field, maxPrincipal)
     if let refusal = Names.refuse(principal, field) { throw refusal }
     guard principal != BuiltInPrincipal.anonymous else {
       throw .badName(field, kind: .principal, name: principal)
@@ -28,7 +28,7 @@ enum AccessReading {
 
   /// Nil for the default.
   static func lifetime(_ span: TimeSpan?) throws(Refusal) -> TimeSpan? {
-    try Bounds.check(span: span == .zero ? nil : span, "lifetime", longestLifetime)
+    try Bounds.check(span: span == .zero ? nil : span, "lifetime", maxLifetime)
   }
 
   static func token(_ request: CreateTokenRequest, at time: Instant) throws(Refusal) -> TokenRecord
@@ -44,7 +44,7 @@ enum AccessReading {
     guard request.secretHash.isEmpty else {
       throw .exclusive("token.subject", other: "secret_hash")
     }
-    try Bounds.check(text: token.subject, "token.subject", Credential.longestSubject)
+    try Bounds.check(text: token.subject, "token.subject", Credential.maxSubject)
     guard token.subject.utf8.contains(UInt8(ascii: "=")) else {
       throw .badName("token.subject", kind: .subject, name: token.subject)
     }
@@ -64,8 +64,8 @@ enum AccessReading {
       ("binding.modules", message.modules), ("binding.queues", message.queues),
       ("binding.names", message.names),
     ] {
-      guard list.count <= mostItems else {
-        throw .tooMany(field, count: list.count, most: mostItems)
+      guard list.count <= maxItems else {
+        throw .tooMany(field, count: list.count, maximum: maxItems)
       }
       // No event has a queue, and only that of a route has a module: the binding would permit nothing.
       let fitsEvents =
@@ -85,7 +85,7 @@ enum AccessReading {
   }
 
   private static func isPattern(_ text: String) -> Bool {
-    (1...Names.most).contains(text.utf8.count)
+    (1...Names.maximum).contains(text.utf8.count)
       && text.utf8.allSatisfy { byte in
         (0x61...0x7A).contains(byte | 0x20) || "0123456789._-/*".utf8.contains(byte)
       }
@@ -95,7 +95,7 @@ enum AccessReading {
     guard message.bytesPerSecond == 0 || byteRates.contains(message.bytesPerSecond) else {
       throw .outOfRange(
         "binding.quota.bytes_per_second", value: Int64(clamping: message.bytesPerSecond),
-        least: Int64(byteRates.lowerBound), most: Int64(byteRates.upperBound))
+        minimum: Int64(byteRates.lowerBound), maximum: Int64(byteRates.upperBound))
     }
     var quota = QuotaLimits()
     quota.callsPerSecond = UInt64(message.callsPerSecond)
@@ -107,5 +107,5 @@ enum AccessReading {
 
 extension Credential {
   /// In bytes. A node adds the subject to the headers of each call that it forwards.
-  public static let longestSubject = 1_024
+  public static let maxSubject = 1_024
 }

@@ -4,9 +4,9 @@ import Units
 /// The commands that change tokens and bindings, and switch access control.
 extension StateMachine {
   /// The most tokens besides sign-ins, and the most bindings.
-  static let mostAccessRecords = 10_000
+  static let maxAccessRecords = 10_000
   /// Each call of a principal may be compared with all of its bindings.
-  static let mostBindingsOfOne = 64
+  static let maxBindingsOfOne = 64
   /// For this long the holder of an ended token is told that it has ended.
   private static let endedTokenAge = TimeSpan.hours(24 * 30)
 
@@ -178,8 +178,8 @@ extension StateMachine {
       }
       try checkRoom(for: .binding, access.bindings.count, command)
       let count = access.bindings(of: binding.principal).count
-      guard count < StateMachine.mostBindingsOfOne || command.isByOwner else {
-        throw .tooMany("binding", count: count + 1, most: StateMachine.mostBindingsOfOne)
+      guard count < StateMachine.maxBindingsOfOne || command.isByOwner else {
+        throw .tooMany("binding", count: count + 1, maximum: StateMachine.maxBindingsOfOne)
       }
       (binding.id, binding.created, binding.creator) = (entry.nextID(), time, command.principal)
     }
@@ -207,7 +207,7 @@ extension StateMachine {
   private func checkRoom(
     for kind: Refusal.ResourceKind, _ count: Int, _ command: Invocation
   ) throws(Refusal) {
-    guard count < StateMachine.mostAccessRecords || command.isByOwner else {
+    guard count < StateMachine.maxAccessRecords || command.isByOwner else {
       throw .quota(kind, count: count)
     }
   }

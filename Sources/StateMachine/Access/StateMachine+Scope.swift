@@ -74,7 +74,7 @@ extension StateMachine {
       items = sources.map { item(execution: $0.execution.text, of: $0.job) }
     case .discardExecutions:
       let ids = try read(DiscardExecutionsRequest.self).selection?.ids ?? []
-      items = ids.prefix(RequeueCommand.most).map { text in
+      items = ids.prefix(RequeueCommand.maximum).map { text in
         item(execution: text, of: RecordID(text: text).flatMap { deadLetters.job(of: $0) })
       }
 
@@ -255,7 +255,7 @@ extension StateMachine {
   }
 
   private func applying(_ request: ApplyJobsRequest) -> [Item] {
-    request.jobs.prefix(StateMachine.mostJobs).flatMap { defining($0) }
+    request.jobs.prefix(StateMachine.maxJobs).flatMap { defining($0) }
       + prunedJobs(request).map { slot in
         // The refusal must not name a job that the caller may not see.
         let target = jobs.directory.target(of: jobs[job: slot].id)

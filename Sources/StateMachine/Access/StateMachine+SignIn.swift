@@ -6,8 +6,8 @@ extension StateMachine {
   static let signInLifetime = TimeSpan.hours(12)
   static let ticketLifetime = TimeSpan.minutes(2)
   /// Tickets included. Beyond either bound the oldest gives way.
-  static let mostSignInsOfOne = 32
-  static let mostSignIns = 10_000
+  static let maxSignInsOfOne = 32
+  static let maxSignIns = 10_000
 
   mutating func signIn(
     _ request: SignInCommand, _ command: Invocation, _ output: inout ApplyOutput
@@ -56,8 +56,8 @@ extension StateMachine {
   /// Nil while there is room for another one.
   private func signInThatGivesWay(to shown: TokenRecord) -> TokenRecord? {
     let own = access.tokens.filter { $0.signIn != nil && $0.principal == shown.principal }
-    if own.count >= StateMachine.mostSignInsOfOne { return own.first { $0.id != shown.id } }
-    guard access.signIns >= StateMachine.mostSignIns else { return nil }
+    if own.count >= StateMachine.maxSignInsOfOne { return own.first { $0.id != shown.id } }
+    guard access.signIns >= StateMachine.maxSignIns else { return nil }
     return access.tokens.first { $0.signIn != nil && $0.id != shown.id }
   }
 

@@ -27,9 +27,9 @@ struct ReadyQueue: Sendable {
   private(set) var count = 0
   /// The earliest due time of those items; the distant future if there are none.
   private(set) var oldest = Instant.distantFuture
-  private var stored = 0 { didSet { most = max(most, stored) } }
+  private var stored = 0 { didSet { maximum = max(maximum, stored) } }
   /// The highest value of `stored` since the deques were made.
-  private var most = 0
+  private var maximum = 0
 
   static let priorities = 9
 
@@ -67,10 +67,10 @@ struct ReadyQueue: Sendable {
     for other in levels.indices where count > 0 && !levels[other].isEmpty {
       oldest = min(oldest, levels[other][0].due)
     }
-    if stored == 0, most > 1_024 {
+    if stored == 0, maximum > 1_024 {
       // A deque keeps its last chunk.
       levels = Array(repeating: ChunkedDeque(), count: ReadyQueue.priorities)
-      most = 0
+      maximum = 0
     }
     if stored > 64 && stored > 2 * count { compact(table) }
   }

@@ -52,10 +52,10 @@ struct AuditList: Sendable {
       guard matches(record) else { continue }
       response.events.append(record.message(id))
       bytes += stored.value.count
-      if response.events.count == page.size || bytes > Page.mostBytes { return answer(next: last) }
+      if response.events.count == page.size || bytes > Page.maxBytes { return answer(next: last) }
     }
     guard records.count == AuditList.batch else { return answer(next: nil) }
-    guard scanned >= Page.mostExamined || work >= Filter.mostWorkElsewhere else {
+    guard scanned >= Page.maxExamined || work >= Filter.maxWorkElsewhere else {
       return read(after: last)
     }
     response.note = ListNote(stoppedEarly: true, scanned: scanned)

@@ -21,13 +21,13 @@ public struct AuditRecord: Hashable, Sendable {
 
   /// The reason of a record that is written before its change, which may yet fail.
   public static let requested = "REQUESTED"
-  private static let longestSubject = 512
+  private static let maxSubject = 512
 
   public init(principal: String, origin: String, method: String, subject: String = "") {
     self.principal = principal
     self.origin = origin
     self.method = method
-    self.subject = subject.prefix(bytes: AuditRecord.longestSubject)
+    self.subject = subject.prefix(bytes: AuditRecord.maxSubject)
   }
 
   func write(to record: inout RecordWriter) {
@@ -72,7 +72,7 @@ public struct AuditRecord: Hashable, Sendable {
 
 /// Audit events that a node brings: sums of refusals, and changes that are no commands.
 public struct AuditCommand: Hashable, Sendable {
-  public static let mostRecords = 64
+  public static let maxRecords = 64
 
   public let records: [AuditRecord]
 
@@ -88,7 +88,7 @@ public struct AuditCommand: Hashable, Sendable {
   init?(decoding bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     let count = record.items()
-    guard count <= AuditCommand.mostRecords else { return nil }
+    guard count <= AuditCommand.maxRecords else { return nil }
     records = (0..<count).compactMap { _ in AuditRecord(from: &record) }
     guard records.count == count, !record.isDamaged, record.isAtEnd else { return nil }
   }

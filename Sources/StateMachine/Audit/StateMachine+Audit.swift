@@ -11,7 +11,7 @@ struct EntryAudit: Sendable {
 
   /// Every other command of the entry must find a place for its event.
   func hasRoom(for count: Int) -> Bool {
-    counts.count + count + CommandBatch.mostCommands <= UInt16.max
+    counts.count + count + CommandBatch.maxCommands <= UInt16.max
   }
 
   mutating func add(_ record: AuditRecord) { counts[record, default: 0] &+= record.count }

@@ -17,7 +17,7 @@ public struct CalendarDays: Hashable, Sendable {
 
   init(_ lines: [String], _ field: String) throws(Refusal) {
     guard lines.count <= Self.maxCount else {
-      throw .tooMany(field, count: lines.count, most: Self.maxCount)
+      throw .tooMany(field, count: lines.count, maximum: Self.maxCount)
     }
     var given: [Entry] = []
     for (index, line) in lines.enumerated() {

@@ -8,21 +8,21 @@ public enum WindowCheck {
   private static let maxNoteBytes = 256
 
   static let manifestKeys = [
-    ManifestKey("cron", .text(most: ScheduleReading.mostExpression), "", "when it begins"),
-    ManifestKey("span", .span(most: maxSpan), "", "how long it lasts"),
-    ManifestKey("timezone", .text(most: 255), "the schedule's", "in which `cron` is read"),
-    ManifestKey("note", .text(most: maxNoteBytes), "none", "for people"),
+    ManifestKey("cron", .text(maximum: ScheduleReading.maxExpressionBytes), "", "when it begins"),
+    ManifestKey("span", .span(maximum: maxSpan), "", "how long it lasts"),
+    ManifestKey("timezone", .text(maximum: 255), "the schedule's", "in which `cron` is read"),
+    ManifestKey("note", .text(maximum: maxNoteBytes), "none", "for people"),
   ]
 
   static func check(_ windows: [ExclusionWindow], _ field: String) throws(Refusal) {
     guard windows.count <= maxCount else {
-      throw .tooMany(field, count: windows.count, most: maxCount)
+      throw .tooMany(field, count: windows.count, maximum: maxCount)
     }
     let isInManifest = field.utf8.starts(with: "manifest/".utf8)
     for (index, window) in windows.enumerated() {
       let path = isInManifest ? "\(field)/\(index)/" : "\(field)[\(index)]."
       if window.cron.isEmpty { throw .required(path + "cron") }
-      try Bounds.check(text: window.cron, path + "cron", ScheduleReading.mostExpression)
+      try Bounds.check(text: window.cron, path + "cron", ScheduleReading.maxExpressionBytes)
       try Bounds.check(text: window.zone, path + "zone", 255)
       try Bounds.check(text: window.note, path + "note", maxNoteBytes)
       guard let span = try Bounds.check(span: window.span, path + "span", maxSpan),

@@ -3,7 +3,7 @@ public import Units
 /// Deletes expired executions and events in bounded steps. The leader finds them outside apply.
 public struct RetainCommand: Hashable, Sendable {
   /// The most executions in one command: each takes up to 5 deletes and the range of its logs.
-  public static let mostExecutions = 1_000
+  public static let maxExecutions = 1_000
 
   /// An ended execution and all keys that are stored for it.
   public struct Item: Hashable, Sendable {

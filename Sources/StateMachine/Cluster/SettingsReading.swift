@@ -32,8 +32,8 @@ enum SettingsReading {
       guard field.range.contains(value) else {
         throw .outOfRange(
           "settings.\(item.name)", value: Int64(clamping: value),
-          least: Int64(clamping: field.range.lowerBound),
-          most: Int64(clamping: field.range.upperBound))
+          minimum: Int64(clamping: field.range.lowerBound),
+          maximum: Int64(clamping: field.range.upperBound))
       }
       new[keyPath: field.path] = value
     }

@@ -11,7 +11,7 @@ extension StateMachine {
     // Earlier versions only check requests that create a queue or a schedule by itself.
     guard version >= .v4 else { return }
     let new = Set(names.filter { !$0.isEmpty && queues.slot(named: $0) == nil })
-    guard new.isEmpty || queues.queues.count + new.count <= StateMachine.mostQueues else {
+    guard new.isEmpty || queues.queues.count + new.count <= StateMachine.maxQueues else {
       throw .quota(.queue, count: queues.queues.count)
     }
     guard added <= 0 || UInt64(schedules.schedules.count + added) <= settings.schedules else {
@@ -32,7 +32,7 @@ extension StateMachine {
         {
           throw .tooLarge(
             "manifest: the payload of '\(item.definition.name)/\(schedule.name)'",
-            bytes: UInt64(schedule.payload.count), most: settings.payloadLimit)
+            bytes: UInt64(schedule.payload.count), maximum: settings.payloadLimit)
         }
         if case .set(let schedule) = change {
           try checkCalendars(

@@ -2,8 +2,8 @@ import Units
 
 extension StateMachine {
   /// The most ended executions that one retention step examines, and the most that it deletes.
-  static let mostScanned = 1_000
-  static let mostDeleted = 250
+  static let maxScanned = 1_000
+  static let maxDeleted = 250
 
   /// One bounded step of retention before machine version 9, by age alone. It examines ended executions
   /// from `start` on, in the order of their creation, and the oldest events, and answers with those
@@ -24,11 +24,11 @@ extension StateMachine {
       lower: Keys.key(.outcomes), upper: Keys.key(.outcomes, OutcomeMinute.oldest(at: time) / 60))
     return .read(
       [
-        .scan(ended, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
-        .scan(events, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
-        .scan(letters, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
-        .scan(Keys.all(.audit), reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
-        .scan(minutes, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
+        .scan(ended, reversed: false, limit: StateMachine.maxScanned, bytes: 4 << 20),
+        .scan(events, reversed: false, limit: StateMachine.maxScanned, bytes: 4 << 20),
+        .scan(letters, reversed: false, limit: StateMachine.maxScanned, bytes: 4 << 20),
+        .scan(Keys.all(.audit), reversed: false, limit: StateMachine.maxScanned, bytes: 4 << 20),
+        .scan(minutes, reversed: false, limit: StateMachine.maxScanned, bytes: 4 << 20),
       ],
       QueryRun { found in
         var command = RetentionReads.events(found.count > 1 ? found[1] : [], before: oldest)
@@ -42,14 +42,14 @@ extension StateMachine {
         let letters = found.count > 2 ? found[2].compactMap { Keys.id($0.key) } : []
         let waiting = Set(letters)
         // Executions after the last dead letter that was read may be dead letters too.
-        let edge = letters.count >= StateMachine.mostScanned ? letters.last : nil
+        let edge = letters.count >= StateMachine.maxScanned ? letters.last : nil
         for record in found.first ?? [] {
           guard let id = Keys.id(record.key), let ended = FinishedExecution(record.value) else {
             continue
           }
           // They are sorted by creation, and none ends before it, so all that follow are younger.
           isOver = ended.created >= max(completed, failed)
-          if isOver || old.count == StateMachine.mostDeleted { break }
+          if isOver || old.count == StateMachine.maxDeleted { break }
           if let edge, id > edge { break }
           last = id
           if !waiting.contains(id), ended.ended < (ended.state == .completed ? completed : failed) {
@@ -89,8 +89,8 @@ extension StateMachine {
 /// The stored parts of ended executions besides their own records, as far as one step read them.
 struct RetentionReads: Sendable {
   /// The most keys of each kind that are read at once, and the most bytes.
-  static let mostKeys = 2_000
-  static let mostBytes = 4 << 20
+  static let maxKeys = 2_000
+  static let maxBytes = 4 << 20
 
   private var keys: [RecordID: [Bytes]] = [:]
   /// The execution at which a limit ended the reads. It is the first that may have unread keys.
@@ -102,7 +102,7 @@ struct RetentionReads: Sendable {
         Keys.Range(
           lower: Keys.key(kind, first),
           upper: Keys.starting(with: Keys.key(kind, last)).upper),
-        reversed: false, limit: mostKeys, bytes: mostBytes)
+        reversed: false, limit: maxKeys, bytes: maxBytes)
     }
   }
 
@@ -114,7 +114,7 @@ struct RetentionReads: Sendable {
         keys[id, default: []].append(record.key)
         bytes += record.key.count + record.value.count
       }
-      guard records.count >= RetentionReads.mostKeys || bytes >= RetentionReads.mostBytes,
+      guard records.count >= RetentionReads.maxKeys || bytes >= RetentionReads.maxBytes,
         let last = records.last.flatMap({ Keys.id(Bytes($0.key.prefix(9))) })
       else { continue }
       edge = edge.map { min($0, last) } ?? last
@@ -161,7 +161,7 @@ struct RetentionReads: Sendable {
 extension StateMachine {
   /// Deletes what the leader found to be old. Live executions and dead letters stay.
   mutating func retain(_ command: RetainCommand, _ output: inout ApplyOutput) -> CommandOutcome {
-    for item in command.executions.prefix(RetainCommand.mostExecutions) {
+    for item in command.executions.prefix(RetainCommand.maxExecutions) {
       deleteRecords(of: item, &output)
     }
     trim(command, maxEvents: StateMachine.eventsPerRetention, &output)
@@ -170,15 +170,15 @@ extension StateMachine {
 
   /// Deletes the command's events, audit events and minutes with outcomes.
   mutating func trim(_ command: RetainCommand, maxEvents: UInt64, _ output: inout ApplyOutput) {
-    for id in command.audit.prefix(StateMachine.mostScanned) { output.delete(Keys.key(.audit, id)) }
-    for key in command.outcomes.prefix(StateMachine.mostScanned)
+    for id in command.audit.prefix(StateMachine.maxScanned) { output.delete(Keys.key(.audit, id)) }
+    for key in command.outcomes.prefix(StateMachine.maxScanned)
     where key.first == Keys.Kind.outcomes.rawValue {
       output.delete(key)
     }
     // A step that was planned before machine version 9 does not keep the sums of types.
     guard eventLedger.position.revision == 0 else { return }
     if command.firstEvent > events.first && command.firstEvent <= events.next {
-      let passed = events.trim(below: command.firstEvent, most: maxEvents)
+      let passed = events.trim(below: command.firstEvent, maximum: maxEvents)
       for range in passed {
         for offset in range { output.delete(Keys.key(.event, offset)) }
       }

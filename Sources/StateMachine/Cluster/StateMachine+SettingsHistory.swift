@@ -26,7 +26,7 @@ extension StateMachine {
       var bytes = 0
       for one in [current] + earlier where page.followsPreviousPage(one.number) {
         if let last = response.settings.last,
-          response.settings.count == page.size || bytes > Page.mostBytes
+          response.settings.count == page.size || bytes > Page.maxBytes
         {
           response.nextPageToken = page.token(last.version)
           break

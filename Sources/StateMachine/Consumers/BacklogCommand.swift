@@ -7,7 +7,7 @@ struct ConsumerMatches: Hashable, Sendable {
   private(set) var offsets: [UInt64] = []
   private(set) var firstTime = Instant.epoch
 
-  /// What a match costs in the log and in apply, in the units of `Filter.mostWork`.
+  /// What a match costs in the log and in apply, in the units of `Filter.maxWork`.
   private static let work = 50
 
   init(_ consumer: borrowing ConsumerState) {
@@ -79,7 +79,7 @@ extension StateMachine {
       [EventScan.read((group.map(\.1).min() ?? nearest)..<events.next)],
       QueryRun { found in
         var (command, work) = (empty, 0)
-        for record in found[0] where work < Filter.mostWorkElsewhere {
+        for record in found[0] where work < Filter.maxWorkElsewhere {
           guard let event = EventReads.event(record) else { continue }
           for (index, item) in tests.enumerated()
           where event.offset >= item.from && item.test(event, &work) {

@@ -46,7 +46,7 @@ struct ConsumerDefinition: Sendable {
       ("max_deliveries", given.maxDeliveries, 1_000_000), ("reenter", given.reenter, 1_000),
       ("backoff.jitter_percent", given.backoff?.jitterPercent ?? 0, 100),
     ] where value > max {
-      throw .outOfRange("consumer.\(field)", value: Int64(value), least: 0, most: Int64(max))
+      throw .outOfRange("consumer.\(field)", value: Int64(value), minimum: 0, maximum: Int64(max))
     }
     for (field, span) in [
       ("acknowledge_timeout", given.acknowledgeTimeout), ("backoff.delay", given.backoff?.delay),

@@ -48,7 +48,7 @@ public struct ConsumerPlanner: Sendable {
     guard startsJobs, let id = round.popLast(),
       let index = machine.consumers.resources.index(of: id)
     else { return nil }
-    return (.deliver, machine.planDelivery(index, count: StateMachine.mostPerStep))
+    return (.deliver, machine.planDelivery(index, count: StateMachine.maxPerStep))
   }
 }
 

@@ -33,7 +33,7 @@ struct DeadEventSearch: Sendable {
     EventReads.events(at: letters.map(\.event.offset)) { stored in
       var (result, work) = (Result(), 0)
       for (letter, stored) in zip(letters, stored) {
-        guard result.matches.count < maxMatches, work < Filter.mostWorkElsewhere else {
+        guard result.matches.count < maxMatches, work < Filter.maxWorkElsewhere else {
           return then(result)
         }
         var event = EventRecord()

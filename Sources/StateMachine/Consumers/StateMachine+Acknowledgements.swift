@@ -57,7 +57,7 @@ extension StateMachine {
   private func check(_ marks: [DeliveryMark], of index: Int) throws(Refusal) {
     guard !marks.isEmpty else { throw .required("marks") }
     guard marks.count <= DeliveryPlan.maxCount else {
-      throw .tooMany("marks", count: marks.count, most: DeliveryPlan.maxCount)
+      throw .tooMany("marks", count: marks.count, maximum: DeliveryPlan.maxCount)
     }
     let progress = consumers[index].progress
     let oldest = RecordID(index: consumers[index].id.index, position: 1).rawValue

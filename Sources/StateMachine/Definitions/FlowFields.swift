@@ -74,10 +74,10 @@ extension ManifestValue<[FlowStep]> {
 
 extension ManifestPart {
   static let stepKeys = [
-    ManifestKey("name", .text(most: 255), "", "of the step"),
-    ManifestKey("job", .text(most: 255), "the step's name", "the job that it runs"),
+    ManifestKey("name", .text(maximum: 255), "", "of the step"),
+    ManifestKey("job", .text(maximum: 255), "the step's name", "the job that it runs"),
     ManifestKey("needs", .texts, "none", "steps that complete first, and whose results it gets"),
-    ManifestKey("payload", .json(most: FlowCheck.maxStepPayloadBytes), "the flow's", "for its job"),
+    ManifestKey("payload", .json(maximum: FlowCheck.maxStepPayloadBytes), "the flow's", "for its job"),
   ]
 }
 

@@ -106,7 +106,7 @@ extension FieldTable<Job> {
     JobField(
       "schedule", \.schedule,
       manifest: .init(
-        "schedule", .text(max: ScheduleReading.mostExpression), "none",
+        "schedule", .text(max: ScheduleReading.maxExpressionBytes), "none",
         "when it runs by itself: cron, `@every 10m`, `@daily`, `@reboot`")),
     JobField(
       "zone", \.zone,
@@ -169,7 +169,7 @@ extension FieldTable<Job> {
     JobField(
       "payload_schema", \.payloadSchema, since: .v6,
       manifest: .init(
-        "payloadSchema", .json(max: JobReading.mostSchemaBytes), "none",
+        "payloadSchema", .json(max: JobReading.maxSchemaBytes), "none",
         "the [JSON Schema](schemas.md) that each payload has to satisfy", since: .v6)),
     JobField(
       "indexed_labels", \.indexedLabels, since: .v6,

@@ -11,7 +11,7 @@ enum LimitCheck {
     throws(Refusal)
   {
     guard (min...max).contains(value) else {
-      throw .outOfRange(field, value: Int64(value), least: Int64(min), most: Int64(max))
+      throw .outOfRange(field, value: Int64(value), minimum: Int64(min), maximum: Int64(max))
     }
   }
 
@@ -24,13 +24,13 @@ enum LimitCheck {
     if let period = try Bounds.check(span: rate.period, inner + "period", maxPeriod),
       period < .milliseconds(1)
     {
-      throw .outOfRange(inner + "period", value: 0, least: 1, most: maxPeriod.milliseconds)
+      throw .outOfRange(inner + "period", value: 0, minimum: 1, maximum: maxPeriod.milliseconds)
     }
   }
 
   static func claims(_ claims: [PoolClaim], _ field: String) throws(Refusal) {
     guard claims.count <= LimitOptions.maxClaims else {
-      throw .tooMany(field, count: claims.count, most: LimitOptions.maxClaims)
+      throw .tooMany(field, count: claims.count, maximum: LimitOptions.maxClaims)
     }
     for (index, claim) in claims.enumerated() {
       if let refusal = Names.refuse(claim.pool, field) { throw refusal }
@@ -46,7 +46,7 @@ enum LimitCheck {
 
   static func weights(_ weights: [Queue.FairnessWeight], _ field: String) throws(Refusal) {
     guard weights.count <= maxWeights else {
-      throw .tooMany(field, count: weights.count, most: maxWeights)
+      throw .tooMany(field, count: weights.count, maximum: maxWeights)
     }
     var keys: Set<Bytes> = []
     for (index, item) in weights.enumerated() {

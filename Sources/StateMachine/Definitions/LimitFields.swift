@@ -6,12 +6,12 @@ extension FieldTable<Job> {
   static let startLimits = byKey + rate + [pools]
 
   static let claimKeys = [
-    ManifestKey("pool", .text(most: 255), "", "its name; it has to exist"),
+    ManifestKey("pool", .text(maximum: 255), "", "its name; it has to exist"),
     ManifestKey("units", .number(1...maxLimit), "1", "how many an attempt takes"),
   ]
 
   private static let maxLimit = Int64(LimitCheck.maxCount)
-  private static let keyPointer = ManifestValue.text(max: IndexedLabelReading.longestPointer)
+  private static let keyPointer = ManifestValue.text(max: IndexedLabelReading.maxPointer)
 
   private static let byKey: [JobField] = [
     row(

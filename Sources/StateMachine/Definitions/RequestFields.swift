@@ -16,7 +16,7 @@ extension FieldTable<Job> {
       "keep", "what happens if the key is taken"),
     row(
       "deduplication.key_pointer", \.deduplication.orEmpty.keyPointer, "deduplication/keyPointer",
-      .text(max: IndexedLabelReading.longestPointer), "one key for the job",
+      .text(max: IndexedLabelReading.maxPointer), "one key for the job",
       "where the payload has the key: `/host`", check: IndexedLabelReading.check(pointer:_:)),
     dedupWindow,
   ]

@@ -13,7 +13,7 @@ extension FieldTable<Schedule> {
     timing(
       "cron", \.cron,
       .init(
-        "cron", .optional(.text(max: ScheduleReading.mostExpression)), "`every` or `at`",
+        "cron", .optional(.text(max: ScheduleReading.maxExpressionBytes)), "`every` or `at`",
         "a cron expression")),
     timing(
       "interval", \.interval,
@@ -49,7 +49,7 @@ extension FieldTable<Schedule> {
     ScheduleField(
       "buffer_limit", \.bufferLimit,
       manifest: .init(
-        "bufferLimit", .number(1...Int64(ScheduleState.mostBuffered)), "1000",
+        "bufferLimit", .number(1...Int64(ScheduleState.maxBuffered)), "1000",
         "the most due times that `buffer-all` holds")),
     ScheduleField(
       "lateness", \.lateness,
@@ -73,7 +73,7 @@ extension FieldTable<Schedule> {
     ScheduleField(
       "payload", \.payload,
       manifest: .init(
-        "payload", .json(max: Manifest.mostBytes), "none",
+        "payload", .json(max: Manifest.maxBytes), "none",
         "of each run; a text if `contentType` is not JSON")),
     ScheduleField(
       "content_type", \.contentType,
@@ -108,13 +108,13 @@ extension FieldTable<Schedule> {
       "priority", \.priority, since: .v9,
       manifest: .init("priority", .number(1...9), "the job's", "of its runs"),
       check: { value, field throws(Refusal) in
-        if value > 9 { throw .outOfRange(field, value: Int64(value), least: 1, most: 9) }
+        if value > 9 { throw .outOfRange(field, value: Int64(value), minimum: 1, maximum: 9) }
       }),
   ]
 
   private static func checkCalendars(_ names: [String], _ field: String) throws(Refusal) {
     guard names.count <= CalendarState.maxNamed else {
-      throw .tooMany(field, count: names.count, most: CalendarState.maxNamed)
+      throw .tooMany(field, count: names.count, maximum: CalendarState.maxNamed)
     }
     for (index, name) in names.enumerated() {
       if let refusal = Names.refuse(name, field) { throw refusal }

@@ -76,7 +76,7 @@ public struct ApplyOutput: Sendable {
   /// False if the entry has no `FireCommand`.
   var mayHaveFired = false
   /// The largest command by its changes and bytes, or `tick` for timers that expired.
-  public private(set) var largestCommand: (kind: CommandKind, size: Int)?
+  public private(set) var maxCommand: (kind: CommandKind, size: Int)?
   /// Whether outcomes carry their answers. Only a node that answers clients needs them; changes do
   /// not depend on it.
   public var wantsAnswers: Bool
@@ -91,7 +91,7 @@ public struct ApplyOutput: Sendable {
     outcomes.removeAll(keepingCapacity: true)
     notices.removeAll(keepingCapacity: true)
     pending.removeAll()
-    largestCommand = nil
+    maxCommand = nil
     check = nil
     mayHaveFired = false
     unknown = nil
@@ -100,7 +100,7 @@ public struct ApplyOutput: Sendable {
   /// - Parameter bytes: the size of the command. A KiB of it takes about as long as one change.
   mutating func recordSize(of kind: CommandKind?, since before: Int, bytes: Int = 0) {
     let size = changes.count - before + bytes / 1_024
-    if let kind, size > (largestCommand?.size ?? 0) { largestCommand = (kind, size) }
+    if let kind, size > (maxCommand?.size ?? 0) { maxCommand = (kind, size) }
   }
 
   /// An answer that has to wait until `StateMachine.isCreating` is false for its batch.

@@ -16,7 +16,7 @@ public struct CommandBatch: Sendable {
   /// The largest batch, in bytes.
   public static let hardLimit = 8 << 20
   /// The most commands of one batch: each may make several records, and an entry has 65,535 ids.
-  public static let mostCommands = 8_192
+  public static let maxCommands = 8_192
 
   static let headerSize = 22
 
@@ -36,7 +36,7 @@ public struct CommandBatch: Sendable {
 
   /// Whether another command of `size` bytes may join.
   public func hasRoom(for size: Int) -> Bool {
-    count < CommandBatch.mostCommands
+    count < CommandBatch.maxCommands
       && (count == 0
         ? bytes.count + size <= CommandBatch.hardLimit
         : bytes.count + size <= CommandBatch.softLimit)

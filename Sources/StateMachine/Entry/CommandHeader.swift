@@ -91,7 +91,7 @@ public struct Command: Hashable, Sendable {
     case .enqueueBatch, .applyJobs, .publishEvents, .grant, .requeue, .clean:
       max(1, body.count / 24)
     case .startCancel, .startDiscard: max(1, body.count / 8)
-    case .operationStep: StateMachine.mostPerStep
+    case .operationStep: StateMachine.maxPerStep
     default: 1
     }
   }

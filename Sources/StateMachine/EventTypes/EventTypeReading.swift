@@ -47,10 +47,10 @@ enum EventTypeReading {
     try Bounds.check(labels: given.labels, "event_type.labels")
     _ = try Bounds.check(
       span: given.retention?.age, "event_type.retention.age", RetentionValidation.maxAge)
-    guard given.schema.count <= JobReading.mostSchemaBytes else {
+    guard given.schema.count <= JobReading.maxSchemaBytes else {
       throw .tooLarge(
         "event_type.schema", bytes: UInt64(given.schema.count),
-        most: UInt64(JobReading.mostSchemaBytes))
+        maximum: UInt64(JobReading.maxSchemaBytes))
     }
     let isValid =
       type.hardCap.map { $0 >= minHardCap && $0 > given.retention?.bytes ?? 0 }

@@ -23,7 +23,7 @@ struct EventTypeTable: Sendable {
   func index(
     for name: String, where isWanted: (EventTypeState) -> Bool = { _ in true }
   ) -> Int? {
-    guard !isEmpty, name.utf8.count <= ReportRules.longestEventName else { return nil }
+    guard !isEmpty, name.utf8.count <= ReportRules.maxEventNameBytes else { return nil }
     if let index = resources.index(named: name), isWanted(resources[index]) { return index }
     for pattern in patterns where EventPattern.matches(pattern.text, name) {
       if let index = resources.index(named: pattern.text), isWanted(resources[index]) {

@@ -33,7 +33,7 @@ extension StateMachine {
       of: "eventTypes", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: StateMachine.eventTypeFields)
     let view = EventTypeView(self, visibility)
-    page.size = min(page.size, max(1, Filter.mostWork / max(1, view.work)))
+    page.size = min(page.size, max(1, Filter.maxWork / max(1, view.work)))
     // The built-in types count as the oldest, and their keys are below all ids.
     let (builtIn, stored) = (StateMachine.builtInTypes, eventTypes.resources.all)
     func item(_ index: Int) -> EventTypeState {

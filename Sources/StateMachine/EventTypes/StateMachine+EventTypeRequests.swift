@@ -6,7 +6,7 @@ extension StateMachine {
     _ request: CreateEventTypeRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     guard let given = request.eventType else { throw .required("event_type") }
-    try Bounds.check(text: given.name, "event_type.name", ReportRules.longestEventName)
+    try Bounds.check(text: given.name, "event_type.name", ReportRules.maxEventNameBytes)
     if let refusal = Names.refuse(pattern: given.name, "event_type.name") { throw refusal }
     var type = EventTypeState(name: given.name, creator: command.principal, at: time)
     try EventTypeReading.merge(given, into: &type, mask: [])

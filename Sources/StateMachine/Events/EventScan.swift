@@ -44,7 +44,7 @@ struct EventScan: Sendable {
   }
 
   private var isFull: Bool {
-    matches.count >= maxMatches || bytesLeft <= 0 || work >= Filter.mostWorkElsewhere
+    matches.count >= maxMatches || bytesLeft <= 0 || work >= Filter.maxWorkElsewhere
   }
 
   private mutating func examine(_ records: [StoreRecord]) {

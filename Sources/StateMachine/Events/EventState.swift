@@ -32,11 +32,11 @@ struct EventState: Sendable {
     next = offset
   }
 
-  /// Moves `first` up to `limit`, past at most `most` events. Returns the ranges of events that it
+  /// Moves `first` up to `limit`, past at most `maximum` events. Returns the ranges of events that it
   /// passed, without the gaps.
-  mutating func trim(below limit: UInt64, most: UInt64) -> [Range<UInt64>] {
+  mutating func trim(below limit: UInt64, maximum: UInt64) -> [Range<UInt64>] {
     var passed: [Range<UInt64>] = []
-    var left = most
+    var left = maximum
     while first < limit && left > 0 {
       if let gap = gaps.first, gap.contains(first) {
         first = gap.upperBound + 1

@@ -38,7 +38,7 @@ struct ListenerOptions: Sendable, Hashable {
 
   static let keys = [
     ManifestKey(
-      "filter", .text(most: Filter.mostBytes), "all events",
+      "filter", .text(maximum: Filter.maxBytes), "all events",
       "which of the events start it: `payload.size > 10`", since: .v9),
     ManifestKey(
       "coalesce", .flag, "`false`", "at most one live execution for each key of the events",

@@ -73,7 +73,7 @@ private struct DelayedList: Sendable {
   func answer(_ records: [StoreRecord], last: StoreRecord?) -> ListEventsResponse {
     var response = empty
     var (scanned, work) = (0, 0)
-    for record in records where response.events.count < page.size && work < Filter.mostWorkElsewhere
+    for record in records where response.events.count < page.size && work < Filter.maxWorkElsewhere
     {
       scanned += 1
       guard let event = EventRecord(offset: 0, record.value),

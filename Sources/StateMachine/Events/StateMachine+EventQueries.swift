@@ -88,7 +88,7 @@ private struct EventList: Sendable {
   private var scanned: UInt64 = 0
   private var rounds = 0
   private var work = 0
-  private var room = Page.mostBytes
+  private var room = Page.maxBytes
 
   init(
     request: ListEventsRequest, page: Page, _ visibility: Visibility, first: UInt64, last: UInt64
@@ -135,7 +135,7 @@ private struct EventList: Sendable {
     var at: UInt64 = 0
     for record in records {
       guard let event = EventReads.event(record) else { continue }
-      if at > 0, work >= Filter.mostWorkElsewhere { return answer(next: at) }
+      if at > 0, work >= Filter.maxWorkElsewhere { return answer(next: at) }
       scanned += 1
       at = event.offset
       guard let shown = selected(event) else { continue }

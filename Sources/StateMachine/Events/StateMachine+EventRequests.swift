@@ -36,11 +36,11 @@ extension StateMachine {
   }
 
   /// The most events in one request.
-  static let mostEvents = ReportRules.mostEvents
+  static let maxEvents = ReportRules.maxEvents
 
   func events(_ drafts: [EventDraft], _ path: String) throws(Refusal) -> [NewEvent] {
-    guard drafts.count <= StateMachine.mostEvents else {
-      throw .tooMany(path, count: drafts.count, most: StateMachine.mostEvents)
+    guard drafts.count <= StateMachine.maxEvents else {
+      throw .tooMany(path, count: drafts.count, maximum: StateMachine.maxEvents)
     }
     var newEvents: [NewEvent] = []
     newEvents.reserveCapacity(drafts.count)
@@ -54,7 +54,7 @@ extension StateMachine {
       new.contentType = draft.contentType
       new.headers = draft.headers
       try Bounds.check(text: draft.source, "\(path)[\(place)].source", 256)
-      try Bounds.check(text: draft.key, "\(path)[\(place)].key", ReportRules.longestEventKey)
+      try Bounds.check(text: draft.key, "\(path)[\(place)].key", ReportRules.maxEventKeyBytes)
       try Bounds.check(text: draft.contentType, "\(path)[\(place)].content_type", 255)
       try Bounds.check(labels: draft.headers, "\(path)[\(place)].headers")
       if !draft.causation.isEmpty {

@@ -3,14 +3,14 @@ import Units
 
 extension StateMachine {
   /// The most listeners that one event starts.
-  static let mostListeners = 16
+  static let maxListeners = 16
   /// The most records that one of the runtime's own events makes: the event, an execution and an
   /// event about it for each listener, and an event about the listeners beyond the limit.
-  static let recordsPerEvent = 2 + 2 * mostListeners
+  static let recordsPerEvent = 2 + 2 * maxListeners
   /// The most records that one of these events makes with its present listeners.
   func recordsPerEvent(of names: String...) -> Int {
-    let most = names.map { events.listeners(of: $0).count }.max() ?? 0
-    return 2 + 2 * min(most, StateMachine.mostListeners)
+    let maximum = names.map { events.listeners(of: $0).count }.max() ?? 0
+    return 2 + 2 * min(maximum, StateMachine.maxListeners)
   }
 
   /// The source of the runtime's own events; others may not use it.
@@ -49,7 +49,7 @@ extension StateMachine {
       if UInt64(followUp.payload.count) > settings.payloadLimit {
         return .tooLarge(
           "follow_ups[\(place)].payload", bytes: UInt64(followUp.payload.count),
-          most: settings.payloadLimit)
+          maximum: settings.payloadLimit)
       }
       let queue = followUp.draft.flatMap { queues.slot(named: $0.queue) }
       if let refusal = checkCapacity(job, queue: queue, count: followUps.count) { return refusal }
@@ -60,7 +60,7 @@ extension StateMachine {
     }
     let budget = settings.chainBudget
     if !followUps.isEmpty && roots.created(under: root) + UInt64(followUps.count) > budget {
-      return .chainTooLong(root: root, made: roots.created(under: root), most: budget)
+      return .chainTooLong(root: root, made: roots.created(under: root), maximum: budget)
     }
     return entry.room >= needs.records ? nil : .entryFull
   }
@@ -71,13 +71,13 @@ extension StateMachine {
     if let refusal = Names.refuse(event: new.name, "\(path()).name") { return refusal }
     if UInt64(new.payload.count) > settings.eventLimit {
       return .tooLarge(
-        "\(path()).payload", bytes: UInt64(new.payload.count), most: settings.eventLimit)
+        "\(path()).payload", bytes: UInt64(new.payload.count), maximum: settings.eventLimit)
     }
     if new.source == StateMachine.systemSource {
       return .reservedSource("\(path()).source")
     }
     let listeners = events.listeners(of: new.name)
-    guard listeners.count <= StateMachine.mostListeners else {
+    guard listeners.count <= StateMachine.maxListeners else {
       return .tooManyListeners(event: new.name, count: listeners.count)
     }
     needs.records += 1 + 2 * listeners.count
@@ -121,15 +121,15 @@ extension StateMachine {
     appendWithoutListeners(&event, &output)
     let listeners = events.listeners(of: event.name)
     guard !listeners.isEmpty else { return }
-    for listener in listeners.prefix(StateMachine.mostListeners)
+    for listener in listeners.prefix(StateMachine.maxListeners)
     where listener.passesFilter(event, work: &work) {
       start(listener, for: event, isReplay: false, &output)
     }
     // `refuse` rejects an event with more listeners, unless it is the runtime's or they came later.
-    for listener in listeners.dropFirst(StateMachine.mostListeners).prefix(1) {
+    for listener in listeners.dropFirst(StateMachine.maxListeners).prefix(1) {
       recordStop(
         listener, event, "TOO_MANY_LISTENERS",
-        leftOut: listeners.count - StateMachine.mostListeners, &output)
+        leftOut: listeners.count - StateMachine.maxListeners, &output)
     }
   }
 

@@ -8,14 +8,14 @@ import Units
 /// and if there are new ones, the states are read again too.
 struct TraceRead: Sendable {
   /// The most nodes in one answer besides the root. The node's event loop builds the answer.
-  static let most = 1_000
+  static let maximum = 1_000
   /// The most records beyond the limit that are counted.
-  private static let mostCounted = 5_000
-  private static let mostBytes = 8 << 20
+  private static let maxCounted = 5_000
+  private static let maxBytes = 8 << 20
   /// If a chain still grows after this many rounds, its newest records are only counted as left out.
-  private static let mostRounds = 4
+  private static let maxRounds = 4
   /// Errors may have thousands of characters, so an answer shows only the first ones.
-  private static let mostError = 200
+  private static let maxErrorBytes = 200
 
   private var root = RecordID.none
   private var completion: (id: RecordID, offset: UInt64)?
@@ -31,7 +31,7 @@ struct TraceRead: Sendable {
   private var places: [Int] = []
 
   init(_ request: TraceEventRequest, firstOffset: UInt64) {
-    limit = request.limit == 0 ? 200 : Int(min(request.limit, UInt32(TraceRead.most)))
+    limit = request.limit == 0 ? 200 : Int(min(request.limit, UInt32(TraceRead.maximum)))
     maxDepth = request.depth
     self.firstOffset = firstOffset
   }
@@ -53,7 +53,7 @@ struct TraceRead: Sendable {
     let index = Keys.starting(with: Keys.key(.correlation, root.rawValue))
     return [
       .scan(
-        index, reversed: false, limit: limit + TraceRead.mostCounted, bytes: TraceRead.mostBytes),
+        index, reversed: false, limit: limit + TraceRead.maxCounted, bytes: TraceRead.maxBytes),
       .get(Keys.key(.finished, root)),
     ]
   }
@@ -125,7 +125,7 @@ struct TraceRead: Sendable {
       if let ended = found[2 * number].first.flatMap({ FinishedExecution($0.value) }) {
         traced.state = ended.state.name
         if ended.last.number > 0 { traced.duration = ended.last.ended - ended.last.started }
-        traced.error = String(ended.last.error.prefix(TraceRead.mostError))
+        traced.error = String(ended.last.error.prefix(TraceRead.maxErrorBytes))
         if place == 0 { rootJob = ended.job }
       } else if let live = found[2 * number + 1].first.flatMap({
         LiveExecution.decode(id, $0.value)
@@ -146,7 +146,7 @@ struct TraceRead: Sendable {
         let records = descendants(in: found)
         let grown = records.count - recordCount
         if grown > 0 {
-          if rounds < TraceRead.mostRounds { return trace.buildTree(records) }
+          if rounds < TraceRead.maxRounds { return trace.buildTree(records) }
           trace.response.more += UInt64(grown)
         }
         if rootJob == nil { return trace.addRootEvent() }

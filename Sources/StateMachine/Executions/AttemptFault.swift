@@ -7,7 +7,7 @@ public enum AttemptFault: Hashable, Sendable {
   /// It exceeded its timeout, and its worker did not report the end in the time that ending it may
   /// take.
   case endNotReported
-  case resultTooLarge(bytes: UInt64, most: UInt64)
+  case resultTooLarge(bytes: UInt64, maximum: UInt64)
   case logTooLarge(max: UInt64)
   /// An operator ended it without its worker.
   case abandoned(by: String, reason: String)
@@ -19,10 +19,10 @@ public enum AttemptFault: Hashable, Sendable {
     switch self {
     case .timeout: record.byte(1)
     case .endNotReported: record.byte(2)
-    case .resultTooLarge(let bytes, let most):
+    case .resultTooLarge(let bytes, let maximum):
       record.byte(3)
       record.number(bytes)
-      record.number(most)
+      record.number(maximum)
     case .logTooLarge(let max):
       record.byte(4)
       record.number(max)
@@ -38,7 +38,7 @@ public enum AttemptFault: Hashable, Sendable {
     switch record.byte() {
     case 1: self = .timeout
     case 2: self = .endNotReported
-    case 3: self = .resultTooLarge(bytes: record.number(), most: record.number())
+    case 3: self = .resultTooLarge(bytes: record.number(), maximum: record.number())
     case 4: self = .logTooLarge(max: record.number())
     case 10: self = .abandoned(by: record.text(), reason: record.text())
     default:

@@ -170,9 +170,9 @@ public struct EnqueueItemsCommand: Sendable {
 
     /// - Parameter size: the size of the requests in bytes.
     public init(requests: Int, size: Int) throws(Refusal) {
-      guard (1...StateMachine.mostEnqueued).contains(requests) else {
+      guard (1...StateMachine.maxEnqueued).contains(requests) else {
         throw .outOfRange(
-          "requests", value: Int64(requests), least: 1, most: Int64(StateMachine.mostEnqueued))
+          "requests", value: Int64(requests), minimum: 1, maximum: Int64(StateMachine.maxEnqueued))
       }
       items = RecordWriter(capacity: size)
     }

@@ -148,8 +148,8 @@ extension Rendering {
     case .logTooLarge(let max): "OUTPUT_LIMIT: its log may have \(max) bytes, and it wrote more"
     case .abandoned(let principal, let reason):
       "the attempt was abandoned by '\(principal)'" + (reason.isEmpty ? "" : ": \(reason)")
-    case .resultTooLarge(let bytes, let most):
-      "RESULT_TOO_LARGE: the result has \(bytes) bytes, at most \(most) are kept"
+    case .resultTooLarge(let bytes, let maximum):
+      "RESULT_TOO_LARGE: the result has \(bytes) bytes, at most \(maximum) are kept"
     }
   }
 

@@ -8,7 +8,7 @@ struct LogPage: Sendable {
   private let page: Page
 
   /// Bytes of chunks that one page reads at most.
-  static let mostBytes = 2 << 20
+  static let maxBytes = 2 << 20
 
   init(_ request: ListLogsRequest, of execution: RecordID) throws(Failure) {
     self.request = request
@@ -28,7 +28,7 @@ struct LogPage: Sendable {
       if request.tail { range.upper = edge } else { range.lower = edge }
     }
     return .read(
-      [.scan(range, reversed: request.tail, limit: page.size, bytes: LogPage.mostBytes)],
+      [.scan(range, reversed: request.tail, limit: page.size, bytes: LogPage.maxBytes)],
       QueryRun { found throws(Failure) in
         try answer(found.first ?? [], attempt, isOpen: isOpen)
       })
@@ -48,7 +48,7 @@ struct LogPage: Sendable {
       }
       var lines = LogPage.lines(of: chunk, at: offset)
       if request.stream != .unspecified { lines.removeAll { $0.stream != request.stream } }
-      if response.lines.count + lines.count > 10 * Page.most && !response.lines.isEmpty {
+      if response.lines.count + lines.count > 10 * Page.maximum && !response.lines.isEmpty {
         hasMore = true
         break
       }
@@ -63,7 +63,7 @@ struct LogPage: Sendable {
     response.truncated = response.droppedBytes > 0
     // An open log may still grow, and a read that stopped at its byte limit left chunks out.
     let bytes = chunks.reduce(0) { $0 + $1.value.count }
-    hasMore = hasMore || chunks.count == page.size || bytes > LogPage.mostBytes / 2
+    hasMore = hasMore || chunks.count == page.size || bytes > LogPage.maxBytes / 2
     if let edge, edge > 0, hasMore || isOpen && !request.tail {
       response.nextPageToken = page.token(edge + 1)
     }

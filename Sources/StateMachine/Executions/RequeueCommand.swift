@@ -136,7 +136,7 @@ public struct RequeueCandidate: Hashable, Sendable {
 /// Restarts ended executions, each as a new execution with a fresh retry budget. All or nothing.
 public struct RequeueCommand: Hashable, Sendable {
   /// The most executions in one command.
-  public static let most = 1_000
+  public static let maximum = 1_000
 
   public var sources: [RequeueSource]
   /// Nil before machine version 3.

@@ -186,7 +186,7 @@ extension StateMachine {
   ) {
     let hasStarted = attempt.details.reason != "NOT_STARTED"
     if hasStarted, failIfNotRepeatable(slot, attempt, &output) { return }
-    guard attempt.number < StateMachine.mostAttempts else {
+    guard attempt.number < StateMachine.maxAttempts else {
       finish(slot, .failed, reason: "POISONED", after: attempt, &output)
       return
     }
@@ -197,7 +197,7 @@ extension StateMachine {
   }
 
   /// The most attempts of one execution, and how many may be handed back without a wait.
-  static let mostAttempts: UInt16 = 60_000
+  static let maxAttempts: UInt16 = 60_000
   static let handedBackAtOnce: Int64 = 10
 
   /// FAILED and TIMEOUT: waits for another attempt if one is left, else ends the execution.

@@ -4,7 +4,7 @@ import Units
 /// Creates many executions at once: all of them or none.
 extension StateMachine {
   /// The most executions in one batch.
-  static let mostEnqueued = 10_000
+  static let maxEnqueued = 10_000
 
   // MARK: Decoded by the node that received the batch
 
@@ -96,7 +96,7 @@ extension StateMachine {
       guard UInt64(item.payload.count) <= settings.payloadLimit else {
         throw .tooLarge(
           "requests[\(place)].payload", bytes: UInt64(item.payload.count),
-          most: settings.payloadLimit)
+          maximum: settings.payloadLimit)
       }
       guard !item.dedupKey.isEmpty else { continue }
       tally.hasKeys = true
@@ -118,9 +118,9 @@ extension StateMachine {
       throw .unreadable("")
     }
     let count = items.count
-    guard (1...StateMachine.mostEnqueued).contains(count) else {
+    guard (1...StateMachine.maxEnqueued).contains(count) else {
       throw .outOfRange(
-        "requests", value: Int64(count), least: 1, most: Int64(StateMachine.mostEnqueued))
+        "requests", value: Int64(count), minimum: 1, maximum: Int64(StateMachine.maxEnqueued))
     }
     guard entry.room >= count + StateMachine.margin else { throw .entryFull }
     var plans: [NewExecution] = []

@@ -101,17 +101,17 @@ extension StateMachine {
   mutating func advanceBatches(_ output: inout ApplyOutput) {
     guard let batch = batches.first, time >= batch.advanced + StateMachine.pauseBetweenSteps
     else { return }
-    let (most, bytes) =
+    let (maximum, bytes) =
       entry.takesSmallStep
       ? (StateMachine.createdPerSmallStep, StateMachine.labelBytesPerSmallStep)
       : (StateMachine.createdPerStep, StateMachine.labelBytesPerStep)
-    createNext(most, bytes: bytes, &output)
+    createNext(maximum, bytes: bytes, &output)
   }
 
-  private mutating func createNext(_ most: Int, bytes: Int, _ output: inout ApplyOutput) {
+  private mutating func createNext(_ maximum: Int, bytes: Int, _ output: inout ApplyOutput) {
     // Removed from the array while it changes, so that nothing is copied.
     var batch = batches.removeFirst()
-    batch.forEachNext(most, bytes: bytes) { new, target in
+    batch.forEachNext(maximum, bytes: bytes) { new, target in
       uncreatedByQueue[target.queue] = uncreatedExecutions(in: target.queue) - 1
       jobs[job: target.job].live -= 1
       if !new.options.isEmpty || !gates.uncreated.isEmpty {
@@ -139,6 +139,6 @@ extension StateMachine {
 
   /// Creates everything that is left, for a command that must not run in the middle of a batch.
   mutating func finishBatches(_ output: inout ApplyOutput) {
-    while !batches.isEmpty { createNext(StateMachine.mostEnqueued, bytes: .max, &output) }
+    while !batches.isEmpty { createNext(StateMachine.maxEnqueued, bytes: .max, &output) }
   }
 }

@@ -54,7 +54,7 @@ extension StateMachine {
     let depth = queues[slot].depth == 0 ? settings.queueDepth : queues[slot].depth
     let waiting = queues[slot].waiting + uncreatedExecutions(in: slot)
     if UInt64(waiting + count) > depth {
-      return .queueFull(queues[slot].name, waiting: waiting, most: depth)
+      return .queueFull(queues[slot].name, waiting: waiting, maximum: depth)
     }
     guard entry.room >= count else { return .entryFull }
     return nil

@@ -97,11 +97,11 @@ extension StateMachine {
 
 /// Reads of what is stored about executions.
 enum ExecutionReads {
-  static let mostAttempts = 100
+  static let maxAttempts = 100
 
   static func attempts(_ id: RecordID) -> StoreRead {
     .scan(
-      Keys.starting(with: Keys.key(.attempt, id)), reversed: true, limit: mostAttempts,
+      Keys.starting(with: Keys.key(.attempt, id)), reversed: true, limit: maxAttempts,
       bytes: 1 << 20)
   }
 

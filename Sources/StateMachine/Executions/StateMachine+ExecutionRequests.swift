@@ -19,7 +19,7 @@ extension StateMachine {
   ) throws(Refusal) {
     guard UInt64(request.payload.count) <= settings.payloadLimit else {
       throw .tooLarge(
-        "\(path)payload", bytes: UInt64(request.payload.count), most: settings.payloadLimit)
+        "\(path)payload", bytes: UInt64(request.payload.count), maximum: settings.payloadLimit)
     }
     new.payload = request.payload
     let draft = try ExecutionDraft(request, path)
@@ -162,7 +162,7 @@ extension StateMachine {
         throw .executionLive(item.execution, state: executions[slot].state(at: time))
       }
     }
-    for item in command.executions.prefix(RetainCommand.mostExecutions) {
+    for item in command.executions.prefix(RetainCommand.maxExecutions) {
       discard(item.execution, &output)
       deleteRecords(of: item, &output)
     }
@@ -176,10 +176,10 @@ extension StateMachine {
     guard selection.filter.isEmpty else {
       throw .unsupportedHere("selection.filter", instead: ["selection.ids"])
     }
-    guard (1...RequeueCommand.most).contains(selection.ids.count) else {
+    guard (1...RequeueCommand.maximum).contains(selection.ids.count) else {
       throw .outOfRange(
-        "selection.ids", value: Int64(selection.ids.count), least: 1,
-        most: Int64(RequeueCommand.most))
+        "selection.ids", value: Int64(selection.ids.count), minimum: 1,
+        maximum: Int64(RequeueCommand.maximum))
     }
     var found: [RecordID] = []
     for (place, text) in selection.ids.enumerated() {

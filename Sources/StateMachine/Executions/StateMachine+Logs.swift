@@ -47,9 +47,9 @@ extension StateMachine {
     let maxBytes = logLimit(of: slot)
     let isFull = logged >= maxBytes
     let (end, overflow) = report.offset.addingReportingOverflow(report.size)
-    guard !overflow, report.size <= StateMachine.mostLogBytes else {
+    guard !overflow, report.size <= StateMachine.maxLogBytes else {
       throw .tooLarge(
-        "chunk.uncompressed_bytes", bytes: report.size, most: StateMachine.mostLogBytes)
+        "chunk.uncompressed_bytes", bytes: report.size, maximum: StateMachine.maxLogBytes)
     }
     if end <= logged { return (logged, isFull) }
     guard report.offset == logged else {
@@ -80,7 +80,7 @@ extension StateMachine {
   }
 
   /// The most uncompressed bytes in one chunk.
-  public static let mostLogBytes: UInt64 = 1 << 20
+  public static let maxLogBytes: UInt64 = 1 << 20
   /// The number of bytes by which the last chunk may exceed a log's limit.
   static let lastLogBytes: UInt64 = 1 << 10
 

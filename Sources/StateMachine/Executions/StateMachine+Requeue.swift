@@ -9,9 +9,9 @@ extension StateMachine {
     _ command: RequeueCommand, principal: String, _ output: inout ApplyOutput
   ) throws(Refusal) -> [RecordID] {
     let asked = command.sources.count + (command.options?.leftOut.count ?? 0)
-    guard (1...RequeueCommand.most).contains(asked) else {
+    guard (1...RequeueCommand.maximum).contains(asked) else {
       throw .outOfRange(
-        "selection", value: Int64(asked), least: 1, most: Int64(RequeueCommand.most))
+        "selection", value: Int64(asked), minimum: 1, maximum: Int64(RequeueCommand.maximum))
     }
     var planned: [NewExecution] = []
     for (place, source) in command.sources.enumerated() {
@@ -34,7 +34,7 @@ extension StateMachine {
         }
       }
       guard (1...9).contains(source.priority) else {
-        throw .outOfRange("priority", value: Int64(source.priority), least: 1, most: 9)
+        throw .outOfRange("priority", value: Int64(source.priority), minimum: 1, maximum: 9)
       }
       if let refusal = checkCapacity(job, count: command.sources.count) {
         throw refusal

@@ -19,7 +19,7 @@ struct JobFigures: Sendable, Hashable {
   /// Of the last attempts that completed, oldest first.
   private var durations: [TimeSpan] = []
 
-  private static let mostDurations = 5
+  private static let maxDurations = 5
 
   init() {}
 
@@ -42,7 +42,7 @@ struct JobFigures: Sendable, Hashable {
     minute.add(ended.state, at: ended.ended, job: ended.job, &output)
     if ended.state == .completed {
       lastSuccess = End(execution: id, time: ended.ended)
-      if durations.count == JobFigures.mostDurations { durations.removeFirst() }
+      if durations.count == JobFigures.maxDurations { durations.removeFirst() }
       durations.append(ended.last.ended - ended.last.started)
     } else if ended.state.isFailure {
       lastFailure = End(execution: id, time: ended.ended)

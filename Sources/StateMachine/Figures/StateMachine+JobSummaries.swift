@@ -67,7 +67,7 @@ extension StateMachine {
     var (found, examined, work) = ([JobStanding](), UInt64(0), 0)
     for slot in jobs.order where isListed(slot, in: request.module, visibility) {
       // No later page continues the count, so it may take longer than a page of a list.
-      guard examined < Page.mostExamined, work + reader.work < 5 * Filter.mostWork else {
+      guard examined < Page.maxExamined, work + reader.work < 5 * Filter.maxWork else {
         return (found, ListNote(stoppedEarly: true, scanned: examined))
       }
       examined += 1

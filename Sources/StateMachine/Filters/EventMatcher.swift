@@ -41,14 +41,14 @@ public struct EventMatcher: Sendable, Hashable {
 
   public static func checkSizes(_ filter: EventFilter, field: String) throws(Refusal) {
     guard filter.names.count <= maxNames.count else {
-      throw .tooMany("\(field).names", count: filter.names.count, most: maxNames.count)
+      throw .tooMany("\(field).names", count: filter.names.count, maximum: maxNames.count)
     }
     for (name, bytes, limit) in [
       ("names", filter.names.reduce(0) { $0 + $1.utf8.count }, maxNames.bytes),
       ("source", filter.source.utf8.count, maxOriginBytes),
       ("key", filter.key.utf8.count, maxOriginBytes),
     ] where bytes > limit {
-      throw .textTooLong("\(field).\(name)", bytes: bytes, most: limit)
+      throw .textTooLong("\(field).\(name)", bytes: bytes, maximum: limit)
     }
   }
 

@@ -74,11 +74,11 @@ struct Filter: Sendable, Hashable {
   private(set) var terms: [Term] = []
   private(set) var payloadPaths = PayloadPaths([])
 
-  static let mostBytes = 4_096
+  static let maxBytes = 4_096
   /// A set of payload terms is a `UInt64`.
-  static let mostTerms = 64
-  static let mostDepth = 16
-  static let mostSearches = 8
+  static let maxTerms = 64
+  static let maxDepth = 16
+  static let maxSearches = 8
 
   init() {}
 
@@ -87,10 +87,10 @@ struct Filter: Sendable, Hashable {
     parsing text: String, fields: [Field], readsShortNames: Bool = false,
     comparesBytes: Bool = false, at path: String = "filter"
   ) throws(Failure) {
-    guard text.utf8.count <= Filter.mostBytes else {
+    guard text.utf8.count <= Filter.maxBytes else {
       throw .field(
         path, .filterSyntax,
-        "it has \(text.utf8.count) bytes, at most \(Filter.mostBytes) are read")
+        "it has \(text.utf8.count) bytes, at most \(Filter.maxBytes) are read")
     }
     var parser = FilterParser(text, fields: fields, readsShortNames: readsShortNames, at: path)
     if comparesBytes { parser.comparesBytes = true }
@@ -119,9 +119,9 @@ struct Filter: Sendable, Hashable {
 
   /// The work after which a list stops. A unit is a comparison of short values, which takes about a
   /// tenth of a microsecond.
-  static let mostWork = 100_000
+  static let maxWork = 100_000
   /// The same for lists of stored records, which are not filtered on the event loop.
-  static let mostWorkElsewhere = 1_000_000
+  static let maxWorkElsewhere = 1_000_000
 
   /// Labels are in a record's stored message, which is decoded for each. What it has beyond a few KiB
   /// is one long field, which is only copied.

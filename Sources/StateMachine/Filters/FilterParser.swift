@@ -58,8 +58,8 @@ struct FilterParser {
   private mutating func operand(depth: Int) throws(Failure) -> Filter.Expression {
     let isNegated = consume("NOT") || consume(mark: "-")
     guard consume(mark: "(") else { return .term(try term(isNegated: isNegated)) }
-    guard depth < Filter.mostDepth else {
-      throw refuse("more than \(Filter.mostDepth) parentheses are open")
+    guard depth < Filter.maxDepth else {
+      throw refuse("more than \(Filter.maxDepth) parentheses are open")
     }
     let inner = try conjunction(depth: depth + 1)
     guard consume(mark: ")") else { throw refuse("AND, OR or a closing parenthesis is expected") }
@@ -106,18 +106,18 @@ struct FilterParser {
       exactSearch: op == .has && (comparesBytes || TextSearch.isSimple(text))
         ? TextSearch(text, ignoresCase: false) : nil)
     try add(term)
-    guard terms.count(where: { $0.search != nil }) <= Filter.mostSearches else {
+    guard terms.count(where: { $0.search != nil }) <= Filter.maxSearches else {
       position = start
       throw refuse(
-        "each search in '\(name)' reads all of it, so at most \(Filter.mostSearches) are made")
+        "each search in '\(name)' reads all of it, so at most \(Filter.maxSearches) are made")
     }
     return term
   }
 
   private mutating func add(_ term: Filter.Term) throws(Failure) {
     terms.append(term)
-    guard terms.count <= Filter.mostTerms else {
-      throw .field(path, .filterSyntax, "more than \(Filter.mostTerms) terms")
+    guard terms.count <= Filter.maxTerms else {
+      throw .field(path, .filterSyntax, "more than \(Filter.maxTerms) terms")
     }
   }
 

@@ -19,7 +19,7 @@ enum FlowCheck {
     if target.mode == .all, target.count > 0 { throw .meaningless("\(prefix)count") }
     if target.mode == .count, !(1...maxWidth).contains(Int(target.count)) {
       throw .outOfRange(
-        "\(prefix)count", value: Int64(target.count), least: 1, most: Int64(maxWidth))
+        "\(prefix)count", value: Int64(target.count), minimum: 1, maximum: Int64(maxWidth))
     }
     _ = try Bounds.check(span: target.wavePause, "\(prefix)wave_pause", maxSpan)
     _ = try Bounds.check(span: target.waitForHost, "\(prefix)wait_for_host", maxSpan)
@@ -42,7 +42,7 @@ enum FlowCheck {
     if job.isCommand { throw .exclusive(path, other: "command") }
     if job.target?.isSpread == true { throw .exclusive(path, other: "target") }
     if job.atBoot { throw .exclusive(path, other: "at_boot") }
-    guard steps.count <= maxSteps else { throw .tooMany(path, count: steps.count, most: maxSteps) }
+    guard steps.count <= maxSteps else { throw .tooMany(path, count: steps.count, maximum: maxSteps) }
     var names: Set<Bytes> = []
     for (place, step) in steps.enumerated() {
       if let refusal = Names.refuse(step.name, field(path, place, "name")) { throw refusal }
@@ -53,7 +53,7 @@ enum FlowCheck {
       guard step.payload.count <= maxStepPayloadBytes else {
         throw .tooLarge(
           field(path, place, "payload"), bytes: UInt64(step.payload.count),
-          most: UInt64(maxStepPayloadBytes))
+          maximum: UInt64(maxStepPayloadBytes))
       }
     }
     for (place, step) in steps.enumerated() {
@@ -94,7 +94,7 @@ enum FlowCheck {
   static func members(of request: EnqueueRequest, _ path: String) throws(Refusal) -> [FlowMember] {
     let count = descendants(of: request)
     guard count <= maxChildren else {
-      throw .tooMany("\(path)children", count: count, most: maxChildren)
+      throw .tooMany("\(path)children", count: count, maximum: maxChildren)
     }
     return try members(of: request, path, depth: 1)
   }

@@ -85,7 +85,7 @@ extension StateMachine {
   func getFlow(_ request: GetFlowRequest, _ visibility: Visibility) throws(Failure) -> QueryStep {
     let id = try queriedID(request.execution, "execution", "execution")
     let page = try Page(
-      request.pageSize == 0 ? UInt32(Page.most) : request.pageSize, request.pageToken, "", "",
+      request.pageSize == 0 ? UInt32(Page.maximum) : request.pageSize, request.pageToken, "", "",
       fields: [],
       path: "flow \(id) \(request.depth)")
     var listing = FlowListing(page: page, maxDepth: request.depth, visibility: visibility)

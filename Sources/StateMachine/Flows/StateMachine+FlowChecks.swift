@@ -96,10 +96,10 @@ extension StateMachine {
         demand.byTop[top] = size
       }
       guard size.members <= FlowSize.max.members else {
-        throw .tooMany("children", count: size.members, most: FlowSize.max.members)
+        throw .tooMany("children", count: size.members, maximum: FlowSize.max.members)
       }
       guard size.fits else {
-        throw .tooLarge("children", bytes: UInt64(size.bytes), most: UInt64(FlowSize.max.bytes))
+        throw .tooLarge("children", bytes: UInt64(size.bytes), maximum: UInt64(FlowSize.max.bytes))
       }
       try checkFlow(of: new, depth: depth, "", &demand)
     }
@@ -120,7 +120,7 @@ extension StateMachine {
     let count = demand.byParent[parent, default: known] + 1
     demand.byParent[parent] = count
     guard count <= settings.flowWidth else {
-      throw .tooMany("children", count: count, most: Int(settings.flowWidth))
+      throw .tooMany("children", count: count, maximum: Int(settings.flowWidth))
     }
     return (executions[slot].options.flow?.depth ?? 0) + 1
   }
@@ -146,7 +146,7 @@ extension StateMachine {
       }
     }
     guard options.plan.count <= settings.flowWidth else {
-      throw .tooMany("\(path)children", count: options.plan.count, most: Int(settings.flowWidth))
+      throw .tooMany("\(path)children", count: options.plan.count, maximum: Int(settings.flowWidth))
     }
     for (place, member) in options.plan.enumerated() {
       let path = "\(path)children[\(place)]."
@@ -159,7 +159,7 @@ extension StateMachine {
 
   private func checkRoom(for demand: Demand, beside parents: [NewExecution]) throws(Refusal) {
     guard demand.children.count <= FlowCheck.maxChildren else {
-      throw .tooMany("children", count: demand.children.count, most: FlowCheck.maxChildren)
+      throw .tooMany("children", count: demand.children.count, maximum: FlowCheck.maxChildren)
     }
     let all = parents + demand.children
     var counts: [Int32: Int] = [:]
@@ -183,7 +183,7 @@ extension StateMachine {
     var new = NewExecution(job: try job(request.job, "\(path)job"))
     guard UInt64(request.payload.count) <= settings.payloadLimit else {
       throw .tooLarge(
-        "\(path)payload", bytes: UInt64(request.payload.count), most: settings.payloadLimit)
+        "\(path)payload", bytes: UInt64(request.payload.count), maximum: settings.payloadLimit)
     }
     new.payload = request.payload
     new.apply(try ExecutionDraft(request, path), at: time)
@@ -230,7 +230,7 @@ private struct StepWalk {
     }
     let steps = definition.steps
     guard steps.count <= maxWidth else {
-      throw .tooMany("steps", count: steps.count, most: maxWidth)
+      throw .tooMany("steps", count: steps.count, maximum: maxWidth)
     }
     var found = (height: definition.policy.flow?.value.target?.isSpread == true ? 1 : 0, members: 0)
     for step in steps {
@@ -239,7 +239,7 @@ private struct StepWalk {
     }
     guard found.height <= maxDepth else { throw tooDeep }
     guard found.members <= FlowSize.max.members else {
-      throw .tooMany("steps", count: found.members, most: FlowSize.max.members)
+      throw .tooMany("steps", count: found.members, maximum: FlowSize.max.members)
     }
     known[job] = found
     return found

@@ -3,11 +3,11 @@ import Units
 
 /// Begins and ends freezes. `Admission` and `fire` do what they mean.
 extension StateMachine {
-  static let mostFreezes = 16
-  static let mostEndedFreezes = 100
-  static let longestFreeze = TimeSpan.hours(24 * 366)
+  static let maxFreezes = 16
+  static let maxEndedFreezes = 100
+  static let maxFreeze = TimeSpan.hours(24 * 366)
   /// In bytes. Every status and every waiting execution shows the note.
-  static let longestFreezeNote = 1_024
+  static let maxFreezeNote = 1_024
 
   mutating func freeze(
     _ request: FreezeRequest, _ command: Invocation, _ output: inout ApplyOutput
@@ -20,10 +20,10 @@ extension StateMachine {
       guard let filter = try? scope.filter(request.filter) else { throw .badFilter("filter") }
       if !filter.isEmpty { (freeze.filter, freeze.filterText) = (filter, request.filter) }
     }
-    try Bounds.check(text: request.note, "note", StateMachine.longestFreezeNote)
+    try Bounds.check(text: request.note, "note", StateMachine.maxFreezeNote)
     freeze.until = try checkedEnd(request.untilTime) ?? .distantFuture
     let count = freezes.inForce.count
-    guard count < StateMachine.mostFreezes else { throw .quota(.freeze, count: count) }
+    guard count < StateMachine.maxFreezes else { throw .quota(.freeze, count: count) }
     freeze.touches = UInt64(countStopped(by: freeze, onProgress: output.onProgress))
     if !request.validateOnly {
       freeze.id = entry.nextID()
@@ -34,7 +34,7 @@ extension StateMachine {
 
   /// The end of a freeze or of a schedule's pause.
   func checkedEnd(_ until: Instant?) throws(Refusal) -> Instant? {
-    let latest = time + StateMachine.longestFreeze
+    let latest = time + StateMachine.maxFreeze
     if let until, until <= time || until > latest {
       throw .timeOutOfRange("until_time", after: time, latest: latest)
     }
@@ -91,7 +91,7 @@ extension StateMachine {
     put(freeze, "freeze.ended", by: principal, &output)
     let ended = freezes.all.filter { $0.ended != nil }
     // By its end and not its id, since a long freeze may still have due times to leave out.
-    if ended.count > StateMachine.mostEndedFreezes, let oldest = ended.min(by: { $0.end < $1.end })
+    if ended.count > StateMachine.maxEndedFreezes, let oldest = ended.min(by: { $0.end < $1.end })
     {
       freezes.remove(oldest.id)
       output.delete(Keys.key(.freeze, oldest.id))

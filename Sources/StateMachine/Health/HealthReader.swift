@@ -4,7 +4,7 @@ public import Units
 /// Reads the health of many jobs at one time, and remembers what they have in common.
 struct HealthReader {
   let now: Instant
-  /// What the reading has cost so far, in the units of `Filter.mostWork`.
+  /// What the reading has cost so far, in the units of `Filter.maxWork`.
   var work = 0
   private var served: [ReadyIndex.KindName: Bool] = [:]
 

@@ -53,9 +53,9 @@ private struct Partition: Sendable {
   private var shift: UInt64 = 64
   /// It doubles above this load, in 896ths: from 29 to 57 %. Partitions fill evenly, so with one
   /// limit all of them would double within the same few entries.
-  private let mostLoad: Int
+  private let maxLoad: Int
 
-  init(number: Int) { mostLoad = 256 + number }
+  init(number: Int) { maxLoad = 256 + number }
 
   func place(of id: RecordID) -> Int32? {
     guard count > 0 else { return nil }
@@ -65,7 +65,7 @@ private struct Partition: Sendable {
 
   /// Returns whether it is new.
   mutating func set(_ id: RecordID, to place: Int32) -> Bool {
-    if 896 * (count + 1) > mostLoad * cells.count { resize(to: max(16, cells.count * 2)) }
+    if 896 * (count + 1) > maxLoad * cells.count { resize(to: max(16, cells.count * 2)) }
     let found = find(id)
     let isNew = cells[found].id == .none
     if isNew { count += 1 }

@@ -30,16 +30,16 @@ enum AttemptCheck {
   {
     let value = Int64(clamping: value)
     guard value != 0, !range.contains(value) else { return }
-    throw .outOfRange(field, value: value, least: range.lowerBound, most: range.upperBound)
+    throw .outOfRange(field, value: value, minimum: range.lowerBound, maximum: range.upperBound)
   }
 
   static func check(exitCodes codes: [Int32], _ field: String) throws(Refusal) {
     guard codes.count <= exitCodes.count else {
-      throw .tooMany(field, count: codes.count, most: exitCodes.count)
+      throw .tooMany(field, count: codes.count, maximum: exitCodes.count)
     }
     for code in codes where !exitCodes.contains(Int64(code)) {
       throw .outOfRange(
-        field, value: Int64(code), least: exitCodes.lowerBound, most: exitCodes.upperBound)
+        field, value: Int64(code), minimum: exitCodes.lowerBound, maximum: exitCodes.upperBound)
     }
   }
 }

@@ -3,15 +3,15 @@ import Units
 
 /// Checks the labels that a job declares for the index, in a request or in a manifest.
 enum IndexedLabelReading {
-  static let most = 4
+  static let maximum = 4
   /// In bytes.
-  static let longestPointer = 256
+  static let maxPointer = 256
 
   /// - Parameter member: the path of a member of the label at a place of the list.
   static func check(
     _ labels: [IndexedLabel], _ field: String, member: (Int, String) -> String
   ) throws(Refusal) {
-    guard labels.count <= most else { throw .tooMany(field, count: labels.count, most: most) }
+    guard labels.count <= maximum else { throw .tooMany(field, count: labels.count, maximum: maximum) }
     for (place, label) in labels.enumerated() {
       guard (1...Bounds.labelKey).contains(label.key.utf8.count) else {
         throw .badLabelKey(member(place, "key"), key: label.key)
@@ -25,7 +25,7 @@ enum IndexedLabelReading {
   }
 
   static func check(pointer: String, _ field: String) throws(Refusal) {
-    try Bounds.check(text: pointer, field, longestPointer)
+    try Bounds.check(text: pointer, field, maxPointer)
     guard isPointer(pointer) else { throw .badPointer(field, text: pointer) }
   }
 

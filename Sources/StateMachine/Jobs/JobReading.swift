@@ -3,7 +3,7 @@ import Units
 
 /// Checks job messages for everything that needs no state.
 enum JobReading {
-  static let mostSchemaBytes = 256 << 10
+  static let maxSchemaBytes = 256 << 10
 
   /// The definition in `job`, with defaults filled in. `ScheduleReading` reads its schedule. The order
   /// of the checks is released behaviour; a new field has its check in `FieldTable.job`.
@@ -25,7 +25,7 @@ enum JobReading {
     _ = try priority(job.priority, "\(path).priority")
     guard job.config.count <= Bounds.config else {
       throw .tooLarge(
-        "\(path).config", bytes: UInt64(job.config.count), most: UInt64(Bounds.config))
+        "\(path).config", bytes: UInt64(job.config.count), maximum: UInt64(Bounds.config))
     }
     try Bounds.check(labels: job.labels, "\(path).labels")
     try check(job.retry.orEmpty, "\(path).retry")
@@ -39,10 +39,10 @@ enum JobReading {
 
   /// `Services` has checked that the schema is one.
   private static func checkPayloadFields(of job: Job, _ path: String) throws(Refusal) {
-    guard job.payloadSchema.count <= mostSchemaBytes else {
+    guard job.payloadSchema.count <= maxSchemaBytes else {
       throw .tooLarge(
         "\(path).payload_schema", bytes: UInt64(job.payloadSchema.count),
-        most: UInt64(mostSchemaBytes))
+        maximum: UInt64(maxSchemaBytes))
     }
     try IndexedLabelReading.check(job.indexedLabels, "\(path).indexed_labels") {
       "\(path).indexed_labels[\($0)].\($1)"
@@ -55,14 +55,14 @@ enum JobReading {
   {
     if value == 0 { return nil }
     guard value <= 9 else {
-      throw .outOfRange(field(), value: Int64(value), least: 1, most: 9)
+      throw .outOfRange(field(), value: Int64(value), minimum: 1, maximum: 9)
     }
     return UInt8(value)
   }
 
   static func check(_ retry: RetryPolicy, _ path: String) throws(Refusal) {
     if let retries = retry.retries, retries > 1_000 {
-      throw .outOfRange("\(path).retries", value: Int64(retries), least: 0, most: 1_000)
+      throw .outOfRange("\(path).retries", value: Int64(retries), minimum: 0, maximum: 1_000)
     }
     if case .unrecognized(let value) = retry.backoff {
       throw .unknownValue("\(path).backoff", value: value)
@@ -71,7 +71,7 @@ enum JobReading {
     _ = try Bounds.check(span: retry.maxDelay, "\(path).max_delay", .hours(24 * 30))
     guard retry.jitterPercent <= 100 else {
       throw .outOfRange(
-        "\(path).jitter_percent", value: Int64(retry.jitterPercent), least: 0, most: 100)
+        "\(path).jitter_percent", value: Int64(retry.jitterPercent), minimum: 0, maximum: 100)
     }
   }
 

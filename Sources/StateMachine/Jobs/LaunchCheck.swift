@@ -45,7 +45,7 @@ enum LaunchCheck {
   static func environment(_ variables: [Label], _ field: String) throws(Refusal) {
     try check(count: variables.count, field, max: maxVariables)
     let bytes = variables.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
-    guard bytes <= maxTextBytes else { throw .textTooLong(field, bytes: bytes, most: maxTextBytes) }
+    guard bytes <= maxTextBytes else { throw .textTooLong(field, bytes: bytes, maximum: maxTextBytes) }
     for variable in variables {
       try check(variable: variable.key, field)
       try check(variable.value, field, max: maxTextBytes)
@@ -104,8 +104,8 @@ enum LaunchCheck {
       case .descriptor(let number):
         guard descriptors.contains(Int64(number)) else {
           throw .outOfRange(
-            "\(field).descriptor", value: Int64(number), least: descriptors.lowerBound,
-            most: descriptors.upperBound)
+            "\(field).descriptor", value: Int64(number), minimum: descriptors.lowerBound,
+            maximum: descriptors.upperBound)
         }
         numbers.append("descriptor \(number)")
       }
@@ -132,7 +132,7 @@ enum LaunchCheck {
   }
 
   private static func check(count: Int, _ field: String, max: Int) throws(Refusal) {
-    guard count <= max else { throw .tooMany(field, count: count, most: max) }
+    guard count <= max else { throw .tooMany(field, count: count, maximum: max) }
   }
 
   private static func refuseRepeats(in texts: [String], _ field: String) throws(Refusal) {

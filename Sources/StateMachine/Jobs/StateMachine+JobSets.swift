@@ -4,13 +4,13 @@ import Units
 /// Applies a set of jobs with one command. It can also delete those of its owner that it leaves out.
 extension StateMachine {
   /// The most jobs in one set.
-  static let mostJobs = 1_000
+  static let maxJobs = 1_000
 
   mutating func applyJobs(
     _ request: ApplyJobsRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard request.jobs.count <= StateMachine.mostJobs else {
-      throw .tooMany("jobs", count: request.jobs.count, most: StateMachine.mostJobs)
+    guard request.jobs.count <= StateMachine.maxJobs else {
+      throw .tooMany("jobs", count: request.jobs.count, maximum: StateMachine.maxJobs)
     }
     guard !request.prune || !request.owner.isEmpty else {
       throw .required("owner")

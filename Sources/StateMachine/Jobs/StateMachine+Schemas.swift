@@ -151,7 +151,7 @@ extension StateMachine {
       return merged.flatMap { change(to: $0, "job", replacing: slot) }.map { [$0] } ?? []
     case .applyJobs:
       let all = (try? ApplyJobsRequest(decoding: command.body))?.jobs ?? []
-      guard all.count <= StateMachine.mostJobs else { return [] }
+      guard all.count <= StateMachine.maxJobs else { return [] }
       return all.enumerated().compactMap { place, job in
         let slot = jobs.slot(named: job.name).flatMap { jobs[job: $0].isHidden ? nil : $0 }
         return change(to: job, "jobs[\(place)]", replacing: slot)
@@ -197,7 +197,7 @@ extension StateMachine {
     _ name: String, _ path: String, _ schema: Bytes, replacing slot: Int32?, setsSchedule: Bool,
     replaced: [String], payloads: [SchedulePayload] = []
   ) -> SchemaChange? {
-    guard !schema.isEmpty, schema.count <= JobReading.mostSchemaBytes else { return nil }
+    guard !schema.isEmpty, schema.count <= JobReading.maxSchemaBytes else { return nil }
     let isNew = slot.flatMap { payloadSchema(ofJob: jobs[job: $0].id) }?.schema != schema
     let adds = setsSchedule && slot.flatMap { schedulePlace(of: $0, "default") } == nil
     guard isNew || adds || !payloads.isEmpty else { return nil }

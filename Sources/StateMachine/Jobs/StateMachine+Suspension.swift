@@ -7,7 +7,7 @@ import Units
 extension StateMachine {
   /// The most jobs without live executions that are kept for a module whose manifest leaves them
   /// out.
-  static let mostOmitted = 100
+  static let maxOmitted = 100
 
   /// Takes a job and its schedules out of service.
   mutating func suspendJob(
@@ -55,11 +55,11 @@ extension StateMachine {
       jobs[job: $0].module == module && jobs[job: $0].deletion == .omitted
         && jobs[job: $0].live == 0
     }
-    guard kept.count > StateMachine.mostOmitted else { return }
+    guard kept.count > StateMachine.maxOmitted else { return }
     let oldest = kept.sorted {
       (jobs[job: $0].updated, jobs[job: $0].id) < (jobs[job: $1].updated, jobs[job: $1].id)
     }
-    for slot in oldest.prefix(kept.count - StateMachine.mostOmitted) {
+    for slot in oldest.prefix(kept.count - StateMachine.maxOmitted) {
       deleteSuspended(job: slot, principal: "", &output)
     }
   }

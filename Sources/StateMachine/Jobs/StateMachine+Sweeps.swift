@@ -10,7 +10,7 @@ struct Sweep: Sendable, Hashable {
 
   /// The most executions that are looked up at a time, so that no entry iterates over all of a very
   /// large job.
-  static let most = 10_000
+  static let maximum = 10_000
 }
 
 /// Cancelling the executions of a deleted job takes many entries, a few executions in each, so that
@@ -20,14 +20,14 @@ extension StateMachine {
   /// The most executions that one entry cancels for deleted jobs.
   static let sweptPerEntry = 50
   /// The executions of a job that are still to be cancelled, oldest first: all live ones, or only
-  /// the waiting ones if the job was deleted with its module. Lists `Sweep.most` at a time; machine
+  /// the waiting ones if the job was deleted with its module. Lists `Sweep.maximum` at a time; machine
   /// versions 1 and 2 list all of them at once.
   func sweep(of job: Int32) -> Sweep {
-    let most = version > Version2.last ? Sweep.most : .max
+    let maximum = version > Version2.last ? Sweep.maximum : .max
     let isWaitingOnly = jobs[job: job].deletion == .deletedWithModule
     var left: [RecordID] = []
     var place = executions.first(ofJob: job)
-    while let slot = place, left.count < most {
+    while let slot = place, left.count < maximum {
       if executions[slot].cancelling == nil, !isWaitingOnly || executions[slot].phase == .waiting {
         left.append(executions[slot].id)
       }
@@ -48,7 +48,7 @@ extension StateMachine {
     if let last = sweeps[place].left.last, id < last {
       let index = sweeps[place].left.firstIndex { id < $0 }
       sweeps[place].left.insert(id, at: index ?? sweeps[place].left.endIndex)
-    } else if sweeps[place].left.count >= Sweep.most {
+    } else if sweeps[place].left.count >= Sweep.maximum {
       sweeps[place].isComplete = false
     } else if sweeps[place].isComplete {
       // Otherwise executions behind the last one are looked up later.

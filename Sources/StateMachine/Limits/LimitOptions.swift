@@ -33,11 +33,11 @@ struct LimitOptions: Sendable, Hashable {
     try Bounds.check(text: request.fairnessKey, "\(path)fairness_key", Self.maxKeyBytes)
     guard request.fairnessWeight <= Self.maxWeight else {
       throw .outOfRange(
-        "\(path)fairness_weight", value: Int64(request.fairnessWeight), least: 1,
-        most: Int64(Self.maxWeight))
+        "\(path)fairness_weight", value: Int64(request.fairnessWeight), minimum: 1,
+        maximum: Int64(Self.maxWeight))
     }
     guard request.pools.count <= Self.maxClaims else {
-      throw .tooMany("\(path)pools", count: request.pools.count, most: Self.maxClaims)
+      throw .tooMany("\(path)pools", count: request.pools.count, maximum: Self.maxClaims)
     }
     if !request.concurrencyKey.isEmpty { concurrencyKey = request.concurrencyKey }
     if !request.fairnessKey.isEmpty { fairnessKey = request.fairnessKey }

@@ -55,7 +55,7 @@ extension StateMachine {
   }
 
   /// The job is empty for a claim of an execution.
-  func largestClaim(onPool pool: String) -> (units: UInt32, job: String)? {
+  func maxClaim(onPool pool: String) -> (units: UInt32, job: String)? {
     var largest: (units: UInt32, job: String)?
     func consider(_ claims: [PoolClaim]?, _ job: String = "") {
       for claim in claims ?? [] where claim.pool == pool && claim.units > largest?.units ?? 0 {

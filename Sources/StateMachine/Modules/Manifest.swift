@@ -14,9 +14,9 @@ struct Manifest {
   var routes: [ModuleRoute] = []
   let version: UInt32
 
-  static let mostBytes = 256 << 10
+  static let maxBytes = 256 << 10
   /// The most handlers, listeners, emitters and routes, each.
-  static let most = 200
+  static let maximum = 200
   /// The most items of `schedules`, of all jobs together: one entry creates them.
   static let maxSchedules = 1_000
 
@@ -46,7 +46,7 @@ struct Manifest {
     let schedules = handlers.reduce(0) { $0 + $1.schedules.count }
     guard schedules <= Manifest.maxSchedules else {
       throw .tooMany(
-        "manifest/capabilities/jobs/handlers", count: schedules, most: Manifest.maxSchedules)
+        "manifest/capabilities/jobs/handlers", count: schedules, maximum: Manifest.maxSchedules)
     }
     if let events = try capabilities.object("events") {
       for item in try events.objects("listeners") { subscriptions.append(try subscription(item)) }

@@ -12,14 +12,14 @@ public struct ManifestCheck: Sendable {
   public private(set) var definitions: [JobDefinition] = []
 
   /// The most mistakes that are reported.
-  public static let most = 100
+  public static let maximum = 100
   /// The most items of a list.
-  public static let maxItems = Manifest.most
+  public static let maxItems = Manifest.maximum
 
   /// Nil unless the manifest is too large to be read at all.
   public static func sizeRefusal(_ manifest: Bytes) -> Refusal? {
-    guard manifest.count > Manifest.mostBytes else { return nil }
-    return .tooLarge("manifest", bytes: UInt64(manifest.count), most: UInt64(Manifest.mostBytes))
+    guard manifest.count > Manifest.maxBytes else { return nil }
+    return .tooLarge("manifest", bytes: UInt64(manifest.count), maximum: UInt64(Manifest.maxBytes))
   }
 
   /// The position of `refusal`, as a JSON pointer into the manifest.
@@ -37,7 +37,7 @@ public struct ManifestCheck: Sendable {
   /// Removes each mistake that it finds and parses again, to find the next one.
   public init(_ manifest: Bytes, at version: UInt32 = StateMachine.newestVersion) {
     var rest = manifest
-    while refusals.count < ManifestCheck.most {
+    while refusals.count < ManifestCheck.maximum {
       do throws(Refusal) {
         let parsed = try Manifest(parsing: rest, at: version)
         if refusals.isEmpty {

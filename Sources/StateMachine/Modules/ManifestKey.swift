@@ -4,10 +4,10 @@ public import Units
 /// reference.
 public struct ManifestKey: Sendable {
   public enum Value: Hashable, Sendable {
-    case text(most: Int)
+    case text(maximum: Int)
     case number(ClosedRange<Int64>)
     /// A text with a unit, or whole milliseconds.
-    case span(most: TimeSpan)
+    case span(maximum: TimeSpan)
     /// A number of bytes, or a text with a unit.
     case size
     case flag
@@ -27,7 +27,7 @@ public struct ManifestKey: Sendable {
     /// A list of JSON pointers.
     case pointers(max: Int)
     /// Any JSON.
-    case json(most: Int)
+    case json(maximum: Int)
     case object(ManifestPart)
     case list(ManifestPart)
   }
@@ -71,10 +71,10 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   private static let table: [ManifestPart: [ManifestKey]] = [
     .module: [
       ManifestKey(
-        "name", .text(most: 255), "the folder's",
+        "name", .text(maximum: 255), "the folder's",
         "of the module; a later apply of this name changes it"),
       ManifestKey(
-        "version", .text(most: 64), "none", "what people see; two applies may have the same"),
+        "version", .text(maximum: 64), "none", "what people see; two applies may have the same"),
       description,
       ManifestKey("capabilities", .object(.capabilities), "none", "what it brings"),
     ],
@@ -88,12 +88,12 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
       ManifestKey("listeners", .list(.listener), "none", "jobs that answer events"),
       ManifestKey("emitters", .list(.emitter), "none", "events that its handlers publish"),
     ],
-    .handler: ([ManifestKey("name", .text(most: 255), "", "of the job")] + job + [schedules])
+    .handler: ([ManifestKey("name", .text(maximum: 255), "", "of the job")] + job + [schedules])
       .sorted(by: ["name", "handler", "schedule", "timezone", "enabled"] + sharedKeys) { $0.name },
     .listener: (listenerKeys + ListenerOptions.keys + listenerJob)
       .sorted(by: ["event", "handler", "name"] + sharedKeys) { $0.name },
     .emitter: [
-      ManifestKey("event", .text(most: 255), "", "the name of the event"), description,
+      ManifestKey("event", .text(maximum: 255), "", "the name of the event"), description,
     ] + EmitterDeclaration.keys,
     .route: ModuleRoute.keys,
     .dedup: ModuleRoute.dedupKeys,
@@ -116,15 +116,15 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .schedule: (scheduleKeys + FieldTable.schedule.manifestKeys(in: []))
       .sorted(by: ["name", "cron", "every", "anchorTime"]) { $0.name },
     .indexedLabel: [
-      ManifestKey("key", .text(most: Bounds.labelKey), "", "of the label"),
+      ManifestKey("key", .text(maximum: Bounds.labelKey), "", "of the label"),
       ManifestKey(
-        "pointer", .text(most: IndexedLabelReading.longestPointer), "none",
+        "pointer", .text(maximum: IndexedLabelReading.maxPointer), "none",
         "where the payload has the label's value, as a JSON pointer: `/customer/id`"),
     ],
   ]
 
   private static let description = ManifestKey(
-    "description", .text(most: Bounds.text), "none", "for people")
+    "description", .text(maximum: Bounds.text), "none", "for people")
   private static let job = FieldTable.job.manifestKeys(in: [])
   /// A refusal lists the allowed keys and is replicated, so those of release 0.2.0 keep its order.
   private static let sharedKeys = [
@@ -134,19 +134,19 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
 
   private static let secretKeys = [
     ManifestKey(
-      "name", .text(most: 255), "", "without another key, the value is in `$CARILLON_SECRETS/NAME`"),
-    ManifestKey("environment", .text(most: 255), "none", "a variable that has the value"),
+      "name", .text(maximum: 255), "", "without another key, the value is in `$CARILLON_SECRETS/NAME`"),
+    ManifestKey("environment", .text(maximum: 255), "none", "a variable that has the value"),
     ManifestKey(
-      "file", .text(most: 255), "none", "a variable that has the path of a file with the value"),
+      "file", .text(maximum: 255), "none", "a variable that has the path of a file with the value"),
     ManifestKey(
       "descriptor", .number(LaunchCheck.descriptors), "none", "a descriptor to read the value from"),
   ]
 
   private static let listenerKeys = [
     ManifestKey(
-      "event", .text(most: 255), "",
+      "event", .text(maximum: 255), "",
       "the name of the events: `vm.created`, `vm.*` for one part, `vm.**` for all below"),
-    ManifestKey("name", .text(most: 255), "the handler file's", "of the job that answers"),
+    ManifestKey("name", .text(maximum: 255), "the handler file's", "of the job that answers"),
   ]
   /// Events start a listener, and their payloads are not checked against a job's schema.
   private static let listenerJob: [ManifestKey] = job.compactMap { key in
@@ -159,7 +159,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     "schedules", .list(.schedule), "none", "further schedules, or `default` with more than a time",
     since: .v9)
   private static let scheduleKeys = [
-    ManifestKey("name", .text(most: 255), "default", "`default` is the job's own `schedule`"),
+    ManifestKey("name", .text(maximum: 255), "default", "`default` is the job's own `schedule`"),
     ManifestKey("anchorTime", .time, "`startTime`, or its creation", "a due time of `every`"),
   ]
 }

@@ -53,10 +53,10 @@ struct ManifestObject {
   }
 
   func text(_ name: String) throws(Refusal) -> String? {
-    guard case .text(let most) = part.value(of: name), let text = try string(name) else {
+    guard case .text(let maximum) = part.value(of: name), let text = try string(name) else {
       return nil
     }
-    try Bounds.check(text: text, field(name), most)
+    try Bounds.check(text: text, field(name), maximum)
     return text
   }
 
@@ -110,7 +110,7 @@ struct ManifestObject {
   func pointers(_ name: String) throws(Refusal) -> [String] {
     guard case .pointers(let max) = part.value(of: name), let value = value(name) else { return [] }
     guard case .array(let items) = value else { throw .wrongType(field(name), expected: .list) }
-    guard items.count <= max else { throw .tooMany(field(name), count: items.count, most: max) }
+    guard items.count <= max else { throw .tooMany(field(name), count: items.count, maximum: max) }
     var pointers: [String] = []
     for (place, item) in items.enumerated() {
       let path = "\(field(name))/\(place)"
@@ -134,7 +134,7 @@ struct ManifestObject {
       return nil
     }
     guard let number = value.integer, range.contains(number) else {
-      throw .numberExpected(field(name), least: range.lowerBound, most: range.upperBound)
+      throw .numberExpected(field(name), minimum: range.lowerBound, maximum: range.upperBound)
     }
     return number
   }
@@ -146,7 +146,7 @@ struct ManifestObject {
     guard case .array(let items) = value else { throw .wrongType(field(name), expected: .list) }
     if let place = items.firstIndex(where: { $0.integer.map { range.contains($0) } != true }) {
       throw .numberExpected(
-        "\(field(name))/\(place)", least: range.lowerBound, most: range.upperBound)
+        "\(field(name))/\(place)", minimum: range.lowerBound, maximum: range.upperBound)
     }
     return items.compactMap(\.integer)
   }
@@ -157,7 +157,7 @@ struct ManifestObject {
     let range: ClosedRange<Int64> = 1...(1 << 50)
     if let number = value.integer, range.contains(number) { return number }
     guard version >= .v9, let text = value.text else {
-      throw .numberExpected(field(name), least: range.lowerBound, most: range.upperBound)
+      throw .numberExpected(field(name), minimum: range.lowerBound, maximum: range.upperBound)
     }
     guard let size = ByteCount(text: text).map({ Int64(clamping: $0.rawValue) }),
       range.contains(size)
@@ -167,19 +167,19 @@ struct ManifestObject {
 
   /// A whole number of milliseconds, or a text with its unit: `60s`.
   func span(_ name: String, min: TimeSpan) throws(Refusal) -> TimeSpan? {
-    guard case .span(let most) = part.value(of: name), let value = value(name) else { return nil }
+    guard case .span(let maximum) = part.value(of: name), let value = value(name) else { return nil }
     let span = value.integer.map { .milliseconds($0) } ?? value.text.flatMap { TimeSpan(text: $0) }
     guard let span, span >= min else { throw .wrongType(field(name), expected: .span) }
-    guard span <= most else { throw .spanOutOfRange(field(name), value: span, most: most) }
+    guard span <= maximum else { throw .spanOutOfRange(field(name), value: span, maximum: maximum) }
     return span
   }
 
   func json(_ name: String) throws(Refusal) -> Bytes {
-    guard case .json(let most) = part.value(of: name), let value = member(name) else { return [] }
+    guard case .json(let maximum) = part.value(of: name), let value = member(name) else { return [] }
     var writer = JSONWriter()
     value.write(to: &writer)
-    guard writer.bytes.count <= most else {
-      throw .tooLarge(field(name), bytes: UInt64(writer.bytes.count), most: UInt64(most))
+    guard writer.bytes.count <= maximum else {
+      throw .tooLarge(field(name), bytes: UInt64(writer.bytes.count), maximum: UInt64(maximum))
     }
     return writer.bytes
   }
@@ -208,8 +208,8 @@ struct ManifestObject {
     guard case .array(let items) = value else {
       throw .wrongType(field(name), expected: .list)
     }
-    guard items.count <= Manifest.most else {
-      throw .tooMany(field(name), count: items.count, most: Manifest.most)
+    guard items.count <= Manifest.maximum else {
+      throw .tooMany(field(name), count: items.count, maximum: Manifest.maximum)
     }
     var objects: [ManifestObject] = []
     for (place, item) in items.enumerated() {

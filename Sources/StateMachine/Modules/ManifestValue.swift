@@ -40,11 +40,11 @@ extension ManifestValue {
 
 extension ManifestValue<String> {
   static func text(max: Int) -> Self {
-    Self(kind: .text(most: max)) { object, key throws(Refusal) in try object.text(key) }
+    Self(kind: .text(maximum: max)) { object, key throws(Refusal) in try object.text(key) }
   }
 
   static var name: Self {
-    Self(kind: .text(most: 255)) { object, key throws(Refusal) in
+    Self(kind: .text(maximum: 255)) { object, key throws(Refusal) in
       guard let name = try object.text(key) else { return nil }
       if let refusal = Names.refuse(name, object.field(key)) { throw refusal }
       return name
@@ -151,7 +151,7 @@ extension ManifestValue<TimeSpan?> {
 
   private static func span(min: TimeSpan, max: TimeSpan) -> Self {
     .optional(
-      ManifestValue<TimeSpan>(kind: .span(most: max)) { object, key throws(Refusal) in
+      ManifestValue<TimeSpan>(kind: .span(maximum: max)) { object, key throws(Refusal) in
         try object.span(key, min: min)
       })
   }
@@ -183,7 +183,7 @@ extension ManifestValue<Interval?> {
 
 extension ManifestValue<Bytes> {
   static func json(max: Int) -> Self {
-    Self(kind: .json(most: max)) { object, key throws(Refusal) in try object.json(key) }
+    Self(kind: .json(maximum: max)) { object, key throws(Refusal) in try object.json(key) }
   }
 }
 

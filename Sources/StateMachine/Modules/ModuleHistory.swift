@@ -45,7 +45,7 @@ public struct PastModule: Sendable, Hashable {
 
 extension ModuleState {
   /// The most past versions that are kept for a rollback.
-  static let mostPast = 5
+  static let maxPast = 5
 
   /// Bundles of the current version and of the past ones.
   var bundles: [ContentHash] { [bundle] + history.map(\.bundle) }
@@ -61,7 +61,7 @@ extension StateMachine {
     var kept: [PastModule] = []
     while let past = history.first {
       history.removeFirst()
-      if kept.count < ModuleState.mostPast && (past.hash != hash || past.bundle != module.bundle) {
+      if kept.count < ModuleState.maxPast && (past.hash != hash || past.bundle != module.bundle) {
         kept.append(past)
       } else {
         output.delete(Keys.key(.moduleVersion, module.id.rawValue, past.number))

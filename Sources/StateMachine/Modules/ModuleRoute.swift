@@ -22,23 +22,23 @@ struct ModuleRoute: Sendable, Hashable {
   private static let roles: [Access.Role] = [.publisher, .operator, .admin]
 
   static let keys = [
-    ManifestKey("name", .text(most: 255), "", "the last part of its path"),
-    ManifestKey("event", .text(most: 255), "", "the name of the event that a call publishes"),
-    ManifestKey("description", .text(most: Bounds.text), "none", "for people"),
+    ManifestKey("name", .text(maximum: 255), "", "the last part of its path"),
+    ManifestKey("event", .text(maximum: 255), "", "the name of the event that a call publishes"),
+    ManifestKey("description", .text(maximum: Bounds.text), "none", "for people"),
     ManifestKey("role", .choice(roles.map(\.name)), "`publisher`", "what a caller needs"),
     ManifestKey(
-      "key", .text(most: IndexedLabelReading.longestPointer), "none",
+      "key", .text(maximum: IndexedLabelReading.maxPointer), "none",
       "where the body has the event's key, as a JSON pointer: `/vm/id`"),
     ManifestKey("dedup", .object(.dedup), "none", "which calls are repeats"),
     ManifestKey(
-      "secret", .text(most: Names.most), "none", "signs each call, which then needs no role"),
+      "secret", .text(maximum: Names.maximum), "none", "signs each call, which then needs no role"),
     ManifestKey(
-      "signatureHeader", .text(most: HookSignature.maxHeaderBytes),
+      "signatureHeader", .text(maximum: HookSignature.maxHeaderBytes),
       "`\(HookSignature.defaultHeader)`", "the header that has the signature"),
   ]
   static let dedupKeys = [
     ManifestKey("by", .pointers(max: 8), "the whole body", "the values that a repeat has too"),
-    ManifestKey("window", .span(most: .hours(24)), "5m", "for how long after the first call"),
+    ManifestKey("window", .span(maximum: .hours(24)), "5m", "for how long after the first call"),
   ]
 
   init(_ item: ManifestObject) throws(Refusal) {
@@ -117,9 +117,9 @@ struct ModuleRoute: Sendable, Hashable {
     if value.elementsEqual("null".utf8) { return "" }
     let string = value.first == UInt8(ascii: "\"") ? (try? JSON(parsing: value))?.text : nil
     let key = string.flatMap { $0.containsNUL ? nil : $0 } ?? String(decoding: value, as: UTF8.self)
-    guard key.utf8.count > ReportRules.longestEventKey else { return key }
+    guard key.utf8.count > ReportRules.maxEventKeyBytes else { return key }
     let hash = RecordID(Hash128(of: Bytes(key.utf8)).low).text
-    return key.prefix(bytes: ReportRules.longestEventKey - hash.utf8.count - 1) + "~" + hash
+    return key.prefix(bytes: ReportRules.maxEventKeyBytes - hash.utf8.count - 1) + "~" + hash
   }
 
   /// Equal for a call and its repeats; nil if the route does not look for them. A body without any of

@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension StateMachine {
-  static let mostBundles = 1_000
+  static let maxBundles = 1_000
 
   /// Stores a chunk of a bundle. Chunks come in order; one that is already stored changes nothing.
   mutating func putBundleChunk(
@@ -10,7 +10,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let place = modules.bundle(command.bundle)
     var bundle = place.map { modules.bundles[$0] } ?? BundleState(hash: command.bundle)
-    let isFull = place == nil && modules.bundles.count >= StateMachine.mostBundles
+    let isFull = place == nil && modules.bundles.count >= StateMachine.maxBundles
     let abandoned = isFull ? abandonedBundle : nil
     let unused = isFull && abandoned == nil ? unusedVersion : nil
     guard !isFull || abandoned != nil || unused != nil else {
@@ -29,7 +29,7 @@ extension StateMachine {
     guard bundle.size + UInt64(command.bytes.count) <= BundleChunkCommand.bundleSizeLimit else {
       throw .tooLarge(
         "data", bytes: bundle.size + UInt64(command.bytes.count),
-        most: BundleChunkCommand.bundleSizeLimit)
+        maximum: BundleChunkCommand.bundleSizeLimit)
     }
     var hash = SHA256(state: bundle.state, count: bundle.size)
     hash.update(command.bytes[...])

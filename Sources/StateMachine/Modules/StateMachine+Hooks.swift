@@ -8,7 +8,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let (module, route) = try openRoute(request)
     try checkSigner(command.principal, of: request, route, module: module.name)
-    try Bounds.check(text: request.key, "key", ReportRules.longestEventKey)
+    try Bounds.check(text: request.key, "key", ReportRules.maxEventKeyBytes)
     var new = NewEvent(name: route.event, payload: request.payload)
     new.key = request.key.isEmpty ? route.key(in: request.payload) : request.key
     let fingerprint = route.fingerprint(of: new, module: module.id)
@@ -96,7 +96,7 @@ extension StateMachine {
     }
     guard module.isEnabled else { throw .routeDisabled(module: module.name) }
     guard UInt64(request.payload.count) <= settings.eventLimit else {
-      throw .tooLarge("payload", bytes: UInt64(request.payload.count), most: settings.eventLimit)
+      throw .tooLarge("payload", bytes: UInt64(request.payload.count), maximum: settings.eventLimit)
     }
     return (module, route)
   }

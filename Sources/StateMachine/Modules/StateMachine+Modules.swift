@@ -2,7 +2,7 @@ public import Messages
 import Units
 
 extension StateMachine {
-  static let mostModules = 1_000
+  static let maxModules = 1_000
 
   func modulePlace(_ text: String) throws(Refusal) -> Int {
     guard let place = modules.place(nameOrID: text) else { throw .notFound(.module, name: text) }
@@ -30,7 +30,7 @@ extension StateMachine {
     } else if request.expectedVersion != 0 {
       throw .notFound(.module, name: manifest.name)
     }
-    guard known != nil || modules.modules.count < StateMachine.mostModules else {
+    guard known != nil || modules.modules.count < StateMachine.maxModules else {
       throw .quota(.module, count: modules.modules.count)
     }
     var module = known.map { modules.modules[$0] } ?? ModuleState()
@@ -91,7 +91,7 @@ extension StateMachine {
   private static func scripts(of request: ApplyModuleRequest) throws(Refusal) -> [String]? {
     guard let scripts = request.functions?.scripts else { return nil }
     guard scripts.count <= maxScripts else {
-      throw .tooMany("functions.scripts", count: scripts.count, most: maxScripts)
+      throw .tooMany("functions.scripts", count: scripts.count, maximum: maxScripts)
     }
     for (index, path) in scripts.enumerated() {
       try Bounds.check(text: path, "functions.scripts[\(index)]", 1_024)

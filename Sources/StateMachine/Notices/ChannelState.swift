@@ -96,7 +96,7 @@ struct ChannelState: StoredResource {
   private func checkRequest() throws(Refusal) {
     let count = message.headers.count + message.headerSecrets.count
     guard count <= ChannelState.maxHeaders else {
-      throw .tooMany("channel.headers", count: count, most: ChannelState.maxHeaders)
+      throw .tooMany("channel.headers", count: count, maximum: ChannelState.maxHeaders)
     }
     var names = Set<Bytes>()
     for header in message.headers + message.headerSecrets {

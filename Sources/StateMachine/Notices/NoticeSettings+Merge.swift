@@ -53,7 +53,7 @@ extension NoticeSettings {
     try Bounds.check(text: proxy, "settings.proxy", 512)
     try Bounds.check(text: trustedCertificates, "settings.trusted_certificates", 64 << 10)
     try NotifyCheck.check(list: allowedHosts, "settings.allowed_hosts", maxCount: 256) {
-      $0.utf8.count <= 260 ? nil : .textTooLong($1, bytes: $0.utf8.count, most: 260)
+      $0.utf8.count <= 260 ? nil : .textTooLong($1, bytes: $0.utf8.count, maximum: 260)
     }
     try NotifyCheck.check(span: digestWindow, "settings.digest_window", max: .hours(24))
     try NotifyCheck.check(span: timeout, "settings.timeout", max: .minutes(5))

@@ -40,14 +40,14 @@ enum NotifyCheck {
   static func check(
     list: [String], _ field: String, maxCount: Int, _ refuse: (String, String) -> Refusal?
   ) throws(Refusal) {
-    guard list.count <= maxCount else { throw .tooMany(field, count: list.count, most: maxCount) }
+    guard list.count <= maxCount else { throw .tooMany(field, count: list.count, maximum: maxCount) }
     for (index, item) in list.enumerated() {
       if let refusal = refuse(item, "\(field)[\(index)]") { throw refusal }
     }
   }
 
   static func check(kinds: [NotifyPolicy.Kind], _ field: String) throws(Refusal) {
-    guard kinds.count <= 16 else { throw .tooMany(field, count: kinds.count, most: 16) }
+    guard kinds.count <= 16 else { throw .tooMany(field, count: kinds.count, maximum: 16) }
     for kind in kinds where !(1...8).contains(kind.rawValue) {
       throw .unknownValue(field, value: kind.rawValue)
     }
@@ -55,7 +55,7 @@ enum NotifyCheck {
 
   static func check(span: TimeSpan?, _ field: String, max: TimeSpan) throws(Refusal) {
     guard let span, span < .seconds(1) || span > max else { return }
-    throw .outOfRange(field, value: span.milliseconds, least: 1_000, most: max.milliseconds)
+    throw .outOfRange(field, value: span.milliseconds, minimum: 1_000, maximum: max.milliseconds)
   }
 
   /// An empty name stands for no secret.

@@ -50,7 +50,7 @@ extension StateMachine {
       switch kind {
       case .ranTooLong: !wasLate && policy.longerThan.map { time - ended.last.started < $0 } ?? true
       // A backlog that is worked off late is one trouble, not one for each execution.
-      case .didNotStart: longestWait(of: job).map { time - $0.since < policy.startLimit } ?? true
+      case .didNotStart: maxWait(of: job).map { time - $0.since < policy.startLimit } ?? true
       default: ended.state == .completed
       }
     }

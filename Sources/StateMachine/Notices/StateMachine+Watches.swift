@@ -104,7 +104,7 @@ extension StateMachine {
     of job: Int32, within limit: TimeSpan, _ output: inout ApplyOutput
   ) -> Instant {
     guard jobs[job: job].live > 0 else { return .distantFuture }
-    guard let (slot, since) = longestWait(of: job) else { return time + limit }
+    guard let (slot, since) = maxWait(of: job) else { return time + limit }
     guard since + limit <= time else { return since + limit }
     raise(
       JobNotice(kind: .didNotStart, reason: "WAITING", limit: limit), job, executions[slot], &output
@@ -161,7 +161,7 @@ extension StateMachine {
   }
 
   /// Of the job's executions that are first in their line, the one that has waited longest.
-  func longestWait(of job: Int32) -> (slot: Int32, since: Instant)? {
+  func maxWait(of job: Int32) -> (slot: Int32, since: Instant)? {
     let waits = firstInLines(of: job).compactMap { slot -> TimerHeap.Item? in
       let queue = executions[slot].queue
       guard !isStopped(job, in: queue), !queues[queue].isInWindow else { return nil }

@@ -167,7 +167,7 @@ extension StateMachine {
       // Apply finds the same obstacle, and ends the operation with it.
       return .query(.answer(OperationStepCommand(for: operation).encoded()))
     }
-    var count = StateMachine.mostPerStep
+    var count = StateMachine.maxPerStep
     if !selection.target.isJob, let index = consumers.resources.index(of: selection.target.id) {
       let needsCapacity = operation.spec.kind != .discardEvents && operation.tally.isComplete
       count = min(5 * count, needsCapacity ? consumers.capacity(index) : .max)

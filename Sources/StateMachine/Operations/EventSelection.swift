@@ -110,10 +110,10 @@ extension OperationSpec {
     } catch {
       throw .field("selection.filter", error.reason, error.violations.first?.description ?? "")
     }
-    guard parsed.isEmpty != events.named.isEmpty, events.named.count <= OperationSpec.mostIDs else {
+    guard parsed.isEmpty != events.named.isEmpty, events.named.count <= OperationSpec.maxIDs else {
       throw .field(
         "selection.ids", .fieldInvalid,
-        "give either up to \(OperationSpec.mostIDs) ids or a filter; 'reason:*' selects all dead letters"
+        "give either up to \(OperationSpec.maxIDs) ids or a filter; 'reason:*' selects all dead letters"
       )
     }
     self.events = events

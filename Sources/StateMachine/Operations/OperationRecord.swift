@@ -39,7 +39,7 @@ public struct OperationRecord: Hashable, Sendable {
   public private(set) var itemErrors: [ItemError] = []
   var cancelledBy = ""
 
-  private static let mostItemErrors = 10
+  private static let maxItemErrors = 10
 
   init(_ id: RecordID, _ command: StartOperationCommand, creator: String, at time: Instant) {
     self.id = id
@@ -55,7 +55,7 @@ public struct OperationRecord: Hashable, Sendable {
 
   mutating func fail(_ execution: RecordID, _ refusal: Refusal) {
     failed += 1
-    guard itemErrors.count < OperationRecord.mostItemErrors else { return }
+    guard itemErrors.count < OperationRecord.maxItemErrors else { return }
     itemErrors.append(ItemError(execution: execution, refusal: refusal))
   }
 

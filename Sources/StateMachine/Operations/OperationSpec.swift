@@ -67,7 +67,7 @@ public struct OperationSpec: Hashable, Sendable {
     public init() {}
   }
 
-  public static let mostIDs = 1_000
+  public static let maxIDs = 1_000
 
   public init(_ kind: Kind) { self.kind = kind }
 

@@ -7,10 +7,10 @@ public struct OperationTable: Sendable {
   /// Sorted.
   public private(set) var running: [RecordID] = []
 
-  static let mostRunning = 100
+  static let maxRunning = 100
   /// For a principal with a narrowed role, who must not take all places with slow backfills.
-  static let mostRunningOfOne = 10
-  static let mostEnded = 1_000
+  static let maxRunningOfOne = 10
+  static let maxEnded = 1_000
 
   init() {}
 
@@ -35,7 +35,7 @@ public struct OperationTable: Sendable {
 
   /// Removes the operation that ended first if there are too many, and returns it.
   mutating func trim() -> RecordID? {
-    guard all.count - running.count > OperationTable.mostEnded else { return nil }
+    guard all.count - running.count > OperationTable.maxEnded else { return nil }
     let ended = all.indices.lazy.filter { [all] in all[$0].state != .running }
     let first = ended.min { (all[$0].updated, $0) < (all[$1].updated, $1) }
     return first.map { all.remove(at: $0).id }

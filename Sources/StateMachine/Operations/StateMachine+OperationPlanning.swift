@@ -6,17 +6,17 @@ public enum OperationWork: Sendable {
   /// Answers an `OperationStepCommand`.
   case query(QueryStep)
   /// The scheduler computes at most so many due times. The schedule is nil if it is gone.
-  case dueTimes(ScheduleState?, most: Int)
+  case dueTimes(ScheduleState?, maximum: Int)
 }
 
 /// Counts what an operation is about, and finds its next step. Nothing here is part of apply.
 extension StateMachine {
   /// The most executions or due times in one step, which takes an event loop about a millisecond.
-  static let mostPerStep = 100
+  static let maxPerStep = 100
   /// A step ends when its payloads and labels reach this size.
   private static let bytesPerStep = 256 << 10
   /// About how many items of ready queues one step may move to make room for others.
-  private static let mostDisplaced = 2_000_000
+  private static let maxDisplaced = 2_000_000
 
   /// Nil while the operation has to wait.
   public func nextWork(of operation: OperationRecord, now: Instant) -> OperationWork? {
@@ -43,14 +43,14 @@ extension StateMachine {
 
   private func backfillWork(_ backfill: OperationSpec.Backfill) -> OperationWork? {
     guard let place = schedules.place(of: backfill.schedule), !schedules[place].isSuspended else {
-      return .dueTimes(nil, most: 0)
+      return .dueTimes(nil, maximum: 0)
     }
-    var most = min(
-      StateMachine.mostPerStep,
+    var maximum = min(
+      StateMachine.maxPerStep,
       1 + StateMachine.bytesPerStep / max(1, schedules[place].payload.count))
-    most = min(most, StateMachine.maxPerStep(spacedBy: backfill.spacing))
-    if backfill.overlap != .skip { most = min(most, room(for: backfill, place)) }
-    return most == 0 ? nil : .dueTimes(schedules[place], most: most)
+    maximum = min(maximum, StateMachine.maxPerStep(spacedBy: backfill.spacing))
+    if backfill.overlap != .skip { maximum = min(maximum, room(for: backfill, place)) }
+    return maximum == 0 ? nil : .dueTimes(schedules[place], maximum: maximum)
   }
 
   /// What a rate allows in 20 ms, since steps cannot follow each other much faster.
@@ -96,15 +96,15 @@ extension StateMachine {
   ) -> QueryStep {
     var tally = before
     if tally.end == .none { tally.end = RecordID(index: index.next(), position: 0) }
-    let most = ExecutionSearch.mostExamined
-    let goal = ExecutionSearch.Goal(most: most) { [tally] result in
+    let maximum = ExecutionSearch.maxExamined
+    let goal = ExecutionSearch.Goal(maximum: maximum) { [tally] result in
       var tally = tally
       tally.count += UInt64(result.matches.count)
       tally.counted = result.next
       tally.isComplete = result.next == .none
       return then(tally)
     }
-    return plan(selection, among: tally.ids(after: tally.counted), isDescending: false, most: most)
+    return plan(selection, among: tally.ids(after: tally.counted), isDescending: false, maximum: maximum)
       .begin(goal)
   }
 
@@ -112,21 +112,21 @@ extension StateMachine {
 
   private func nextStep(of operation: OperationRecord, _ selection: ExecutionFilter) -> QueryStep {
     let ids = operation.tally.ids(after: operation.lastExecution)
-    let plan = plan(selection, among: ids, isDescending: false, most: StateMachine.mostPerStep)
+    let plan = plan(selection, among: ids, isDescending: false, maximum: StateMachine.maxPerStep)
     let empty = OperationStepCommand(for: operation)
     guard operation.spec.kind != .requeue else {
       return plan.begin(
         ExecutionSearch.Goal(
-          most: StateMachine.mostPerStep, parts: [.state, .creation, .deadLetter]
+          maximum: StateMachine.maxPerStep, parts: [.state, .creation, .deadLetter]
         ) { [version] in
           StateMachine.requeueStep(empty, $0, at: version)
         })
     }
-    let most =
+    let maximum =
       operation.spec.kind == .reprioritize
-      ? movable(plan.live, to: operation.spec.priority) : StateMachine.mostPerStep
+      ? movable(plan.live, to: operation.spec.priority) : StateMachine.maxPerStep
     return plan.begin(
-      ExecutionSearch.Goal(most: most) { result in
+      ExecutionSearch.Goal(maximum: maximum) { result in
         var step = empty
         step.executions = result.matches.map(\.id)
         step.liveStates = selection.liveStates
@@ -137,9 +137,9 @@ extension StateMachine {
 
   /// An execution that goes into the middle of a long ready queue moves thousands of others.
   private func movable(_ candidates: [Candidate], to priority: UInt8) -> Int {
-    let most = candidates.prefix(StateMachine.mostPerStep).compactMap { executions.slot(of: $0.id) }
+    let maximum = candidates.prefix(StateMachine.maxPerStep).compactMap { executions.slot(of: $0.id) }
       .map { jobs.displaced(by: executions[$0], priority: priority) }.max()
-    return max(1, min(StateMachine.mostPerStep, StateMachine.mostDisplaced / max(1, most ?? 0)))
+    return max(1, min(StateMachine.maxPerStep, StateMachine.maxDisplaced / max(1, maximum ?? 0)))
   }
 
   private static func requeueStep(

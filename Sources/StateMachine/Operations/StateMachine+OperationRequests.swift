@@ -29,12 +29,12 @@ extension StateMachine {
   }
 
   private func checkRoom(forOperationOf principal: String) throws(Refusal) {
-    guard operations.running.count < OperationTable.mostRunning else {
+    guard operations.running.count < OperationTable.maxRunning else {
       throw .quota(.operation, count: operations.running.count)
     }
     if access.rights(of: principal).hasEverywhere(.operator) { return }
     let own = operations.running.count { operations[$0]?.creator == principal }
-    guard own < OperationTable.mostRunningOfOne else { throw .quota(.operation, count: own) }
+    guard own < OperationTable.maxRunningOfOne else { throw .quota(.operation, count: own) }
   }
 
   /// Refuses what an operation names wrongly. A dry run asks this too.
@@ -42,14 +42,14 @@ extension StateMachine {
     try Bounds.check(text: spec.reason, "reason")
     _ = try Bounds.check(span: spec.grace, "grace", AttemptCheck.maxGrace)
     if let selection = spec.events { try check(selection, named: spec.subject) }
-    guard spec.ids.count <= OperationSpec.mostIDs else {
-      throw .tooMany("selection.ids", count: spec.ids.count, most: OperationSpec.mostIDs)
+    guard spec.ids.count <= OperationSpec.maxIDs else {
+      throw .tooMany("selection.ids", count: spec.ids.count, maximum: OperationSpec.maxIDs)
     }
     if spec.kind == .purge || spec.kind == .reprioritize, queues.slot(named: spec.subject) == nil {
       throw spec.subject.isEmpty ? .required("queue") : .notFound(.queue, name: spec.subject)
     }
     if spec.kind == .reprioritize, !(1...9).contains(spec.priority) {
-      throw .outOfRange("priority", value: Int64(spec.priority), least: 1, most: 9)
+      throw .outOfRange("priority", value: Int64(spec.priority), minimum: 1, maximum: 9)
     }
     guard spec.kind == .backfill else { return }
     guard let place = schedules.place(of: spec.backfill.schedule), !schedules[place].isSuspended

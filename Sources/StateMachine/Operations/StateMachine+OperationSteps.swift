@@ -175,12 +175,12 @@ extension StateMachine {
   }
 
   /// The most live executions of a schedule to which a backfill adds: each end searches them.
-  private static let mostBackfilled = 1_000
+  private static let maxBackfilled = 1_000
 
   /// How many executions the overlap policy lets a backfill start at present.
   func room(for backfill: OperationSpec.Backfill, _ place: Int) -> Int {
     let busy = schedules[place].live.count + schedules[place].buffered.count
-    return max(0, (backfill.overlap == .allow ? StateMachine.mostBackfilled : 1) - busy)
+    return max(0, (backfill.overlap == .allow ? StateMachine.maxBackfilled : 1) - busy)
   }
 
   /// The schedule's own counts stay, since this is none of its runs.

@@ -90,7 +90,7 @@ struct LivePlacements: Sendable {
   func checkRoom(for rules: [PlacementRule]) throws(Refusal) {
     let new = Set(rules).count { users[$0] == nil }
     guard new == 0 || users.count + new <= LivePlacements.maxCount else {
-      throw .tooManyPlacements(most: LivePlacements.maxCount)
+      throw .tooManyPlacements(maximum: LivePlacements.maxCount)
     }
   }
 }

@@ -68,7 +68,7 @@ extension StateMachine {
     var pool = pools[index]
     pool.definition = try merge(given, into: pool.definition, mask: request.updateMask)
     let units = pool.definition.units
-    if units < pools[index].definition.units, let claim = largestClaim(onPool: pool.name),
+    if units < pools[index].definition.units, let claim = maxClaim(onPool: pool.name),
       claim.units > units
     {
       throw .pool(
@@ -91,7 +91,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let index = try pools.find(request.pool, field: "pool", expecting: request.expectedVersion)
     let name = pools[index].name
-    if let claim = largestClaim(onPool: name) {
+    if let claim = maxClaim(onPool: name) {
       throw .pool(PoolRefusal(.claimed, name, units: 0, claim: claim.units, job: claim.job))
     }
     if !request.validateOnly {
@@ -106,7 +106,7 @@ extension StateMachine {
 
   /// For the audit event of a request that may give an id.
   func scope(pool text: String) -> CommandScope {
-    .cluster(pools.index(nameOrID: text).map { pools[$0].name } ?? text.prefix(bytes: Names.most))
+    .cluster(pools.index(nameOrID: text).map { pools[$0].name } ?? text.prefix(bytes: Names.maximum))
   }
 
   private func merge(_ given: Pool, into base: Pool, mask: [String]) throws(Refusal) -> Pool {

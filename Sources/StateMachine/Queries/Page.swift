@@ -4,10 +4,10 @@ import Units
 /// The requested page of a list.
 struct Page: Sendable {
   static let defaultSize = 50
-  static let most = 1_000
+  static let maximum = 1_000
   /// An approximate limit for pages of large records, because stock clients accept messages of 4
   /// MiB.
-  static let mostBytes = 3 << 20
+  static let maxBytes = 3 << 20
 
   var size: Int
   var filter: Filter
@@ -25,9 +25,9 @@ struct Page: Sendable {
     fields: [Filter.Field],
     path: String = ""
   ) throws(Failure) {
-    guard size <= Page.most else {
+    guard size <= Page.maximum else {
       throw .field(
-        "page_size", .fieldInvalid, "at most \(Page.most) records are in a page, not \(size)")
+        "page_size", .fieldInvalid, "at most \(Page.maximum) records are in a page, not \(size)")
     }
     self.size = size == 0 ? Page.defaultSize : Int(size)
     self.filter = try Filter(parsing: filter, fields: fields, readsShortNames: true)
@@ -68,7 +68,7 @@ struct Page: Sendable {
   }
 
   /// Builds a page from `items`, which ascend by key. It seeks the end of the previous page, and
-  /// examines at most `mostExamined` items from there, or fewer if the filter is costly.
+  /// examines at most `maxExamined` items from there, or fewer if the filter is costly.
   ///
   /// - Parameter storedBytes: the size of the message that has an item's labels.
   func select<Items: RandomAccessCollection, Message: WireMessage>(
@@ -88,7 +88,7 @@ struct Page: Sendable {
     var bytes = 0
     while items.startIndex <= place, place < items.endIndex {
       if messages.count == size { return (messages, token(last), nil) }
-      if examined == Page.mostExamined || work >= Filter.mostWork {
+      if examined == Page.maxExamined || work >= Filter.maxWork {
         return (messages, token(last), ListNote(stoppedEarly: true, scanned: examined))
       }
       let item = items[place]
@@ -103,7 +103,7 @@ struct Page: Sendable {
       if isSelected {
         let message = render(item)
         bytes += message.encoded().count
-        if bytes > Page.mostBytes, !messages.isEmpty { return (messages, token(last), nil) }
+        if bytes > Page.maxBytes, !messages.isEmpty { return (messages, token(last), nil) }
         messages.append(message)
       }
       examined += 1
@@ -114,7 +114,7 @@ struct Page: Sendable {
   }
 
   /// The most records that are examined for one page.
-  static let mostExamined: UInt64 = 20_000
+  static let maxExamined: UInt64 = 20_000
 }
 
 extension StateMachine {

@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension StateMachine {
-  static let mostQueues = 10_000
+  static let maxQueues = 10_000
   private static let maxQueuePause = TimeSpan.hours(24 * 366)
 
   /// The queue of this name, which is created if it does not exist.
@@ -23,7 +23,7 @@ extension StateMachine {
   ) throws(Refusal) -> Int32 {
     if let slot = queues.slot(named: name) { return slot }
     if let refusal = Names.refuse(name, "queue") { throw refusal }
-    guard queues.queues.count < StateMachine.mostQueues else {
+    guard queues.queues.count < StateMachine.maxQueues else {
       throw .quota(.queue, count: queues.queues.count)
     }
     return queue(named: name, &output)

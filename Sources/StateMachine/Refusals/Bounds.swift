@@ -16,7 +16,7 @@ enum Bounds {
 
   static func check(labels: [Label], _ field: @autoclosure () -> String) throws(Refusal) {
     guard labels.count <= Bounds.labels else {
-      throw .tooMany(field(), count: labels.count, most: Bounds.labels)
+      throw .tooMany(field(), count: labels.count, maximum: Bounds.labels)
     }
     for label in labels {
       guard (1...labelKey).contains(label.key.utf8.count) else {
@@ -24,7 +24,7 @@ enum Bounds {
       }
       guard label.value.utf8.count <= labelValue else {
         throw .textTooLong(
-          "\(field()).\(label.key)", bytes: label.value.utf8.count, most: labelValue)
+          "\(field()).\(label.key)", bytes: label.value.utf8.count, maximum: labelValue)
       }
     }
   }
@@ -36,21 +36,21 @@ enum Bounds {
     return id
   }
 
-  static func check(text: String, _ field: @autoclosure () -> String, _ most: Int = Bounds.text)
+  static func check(text: String, _ field: @autoclosure () -> String, _ maximum: Int = Bounds.text)
     throws(Refusal)
   {
-    guard text.utf8.count <= most else {
-      throw .textTooLong(field(), bytes: text.utf8.count, most: most)
+    guard text.utf8.count <= maximum else {
+      throw .textTooLong(field(), bytes: text.utf8.count, maximum: maximum)
     }
   }
 
   /// Refuses a negative span and one above the limit.
-  static func check(span: TimeSpan?, _ field: @autoclosure () -> String, _ most: TimeSpan)
+  static func check(span: TimeSpan?, _ field: @autoclosure () -> String, _ maximum: TimeSpan)
     throws(Refusal) -> TimeSpan?
   {
     guard let span else { return nil }
-    guard span >= .zero, span <= most else {
-      throw .spanOutOfRange(field(), value: span, most: most)
+    guard span >= .zero, span <= maximum else {
+      throw .spanOutOfRange(field(), value: span, maximum: maximum)
     }
     return span
   }

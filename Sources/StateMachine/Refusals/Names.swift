@@ -2,12 +2,12 @@ import Messages
 
 /// Names that users choose: `[a-z0-9][a-z0-9._-]{0,127}`.
 enum Names {
-  static let most = 128
+  static let maximum = 128
 
   /// Why `name` cannot name a job, queue, schedule or module; nil if it can.
   static func refuse(_ name: String, _ field: String) -> Refusal? {
     if name.isEmpty { return .badName(field, kind: .plain, name: name) }
-    guard name.utf8.count <= most else {
+    guard name.utf8.count <= maximum else {
       return .badName(field, kind: .plain, name: name)
     }
     for (place, byte) in name.utf8.enumerated() {

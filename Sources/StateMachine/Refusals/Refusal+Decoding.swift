@@ -7,13 +7,13 @@ extension Refusal {
     switch record.number() {
     case 1: self = .required(record.text())
     case 2: self = .unreadable(record.text())
-    case 3: self = .textTooLong(record.text(), bytes: record.integer(), most: record.integer())
-    case 4: self = .tooLarge(record.text(), bytes: record.number(), most: record.number())
-    case 5: self = .tooMany(record.text(), count: record.integer(), most: record.integer())
+    case 3: self = .textTooLong(record.text(), bytes: record.integer(), maximum: record.integer())
+    case 4: self = .tooLarge(record.text(), bytes: record.number(), maximum: record.number())
+    case 5: self = .tooMany(record.text(), count: record.integer(), maximum: record.integer())
     case 6:
       self = .outOfRange(
-        record.text(), value: record.signed(), least: record.signed(), most: record.signed())
-    case 7: self = .spanOutOfRange(record.text(), value: record.span(), most: record.span())
+        record.text(), value: record.signed(), minimum: record.signed(), maximum: record.signed())
+    case 7: self = .spanOutOfRange(record.text(), value: record.span(), maximum: record.span())
     case 8: self = .unknownValue(record.text(), value: record.int32())
     case 9: self = .badName(record.text(), kind: record.value(), name: record.text())
     case 10: self = .badID(record.text(), text: record.text())
@@ -30,7 +30,7 @@ extension Refusal {
     case 22: self = .wrongType(record.text(), expected: record.value())
     case 23: self = .unknownMember(record.text(), allowed: record.texts())
     case 24: self = .meaningless(record.text())
-    case 25: self = .numberExpected(record.text(), least: record.signed(), most: record.signed())
+    case 25: self = .numberExpected(record.text(), minimum: record.signed(), maximum: record.signed())
     case 27: self = .unsupportedHere(record.text(), instead: record.texts())
     case 26: self = .noTiming(record.text())
     case 30: self = .notFound(record.value(), name: record.text())
@@ -65,7 +65,7 @@ extension Refusal {
     case 64: self = .newestMember(NodeID(record.number()))
     case 65: self = .rerunNotConfirmed
     case 80: self = .entryFull
-    case 81: self = .queueFull(record.text(), waiting: record.integer(), most: record.number())
+    case 81: self = .queueFull(record.text(), waiting: record.integer(), maximum: record.number())
     case 82: self = .quota(record.value(), count: record.integer())
     case 83: self = .idempotencyKeysFull(count: record.integer())
     case 84: self = .idempotencyKeyReused
@@ -75,7 +75,7 @@ extension Refusal {
     case 92:
       self = .definitionGone(record.id(), version: record.number(), newest: record.number())
     case 90: self = .moduleDisabled(job: record.text(), module: record.text())
-    case 87: self = .chainTooLong(root: record.id(), made: record.number(), most: record.number())
+    case 87: self = .chainTooLong(root: record.id(), made: record.number(), maximum: record.number())
     case 100: self = .lastAdmin
     case 101: self = .belongsToAnother(record.value(), principal: record.text())
     case 102: self = .badSecretHash(bytes: record.integer())
@@ -87,7 +87,7 @@ extension Refusal {
     case 114: self = .signIn(record.value())
     case 115: self = .timeOutOfRange(record.text(), after: record.time(), latest: record.time())
     case 180: self = .badSelector(record.text(), text: record.text())
-    case 181: self = .tooManyPlacements(most: record.integer())
+    case 181: self = .tooManyPlacements(maximum: record.integer())
     case 120: self = .badFilter(record.text())
     case 121:
       self = .offsetOutOfRange(

@@ -142,10 +142,10 @@ extension Refusal {
     case .logGap(let end, _): [Failure.Entry("next_offset", "\(end)")]
     case .chunkGap(_, _, let received), .bundleIncomplete(_, let received):
       [Failure.Entry("received", "\(received)")]
-    case .queueFull(let queue, let waiting, let most):
+    case .queueFull(let queue, let waiting, let maximum):
       [
         Failure.Entry("queue", queue), Failure.Entry("depth", "\(waiting)"),
-        Failure.Entry("cap", "\(most)"),
+        Failure.Entry("cap", "\(maximum)"),
       ]
     case .eventTypeFull(let type, let cap, _):
       [Failure.Entry("event_type", type), Failure.Entry("cap", "\(cap)")]

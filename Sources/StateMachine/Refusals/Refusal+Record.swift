@@ -4,7 +4,7 @@ import Units
 /// number and the order of its values, they never change; a new rule takes a new number.
 extension Refusal {
   /// The most bytes of a text that are stored.
-  static let mostText = 256
+  static let maxText = 256
 
   func write(to record: inout RecordWriter) {
     switch self {
@@ -14,32 +14,32 @@ extension Refusal {
     case .unreadable(let field):
       record.number(2)
       record.shortText(field)
-    case .textTooLong(let field, let bytes, let most):
+    case .textTooLong(let field, let bytes, let maximum):
       record.number(3)
       record.shortText(field)
       record.signed(Int64(bytes))
-      record.signed(Int64(most))
-    case .tooLarge(let field, let bytes, let most):
+      record.signed(Int64(maximum))
+    case .tooLarge(let field, let bytes, let maximum):
       record.number(4)
       record.shortText(field)
       record.number(bytes)
-      record.number(most)
-    case .tooMany(let field, let count, let most):
+      record.number(maximum)
+    case .tooMany(let field, let count, let maximum):
       record.number(5)
       record.shortText(field)
       record.signed(Int64(count))
-      record.signed(Int64(most))
-    case .outOfRange(let field, let value, let least, let most):
+      record.signed(Int64(maximum))
+    case .outOfRange(let field, let value, let minimum, let maximum):
       record.number(6)
       record.shortText(field)
       record.signed(value)
-      record.signed(least)
-      record.signed(most)
-    case .spanOutOfRange(let field, let value, let most):
+      record.signed(minimum)
+      record.signed(maximum)
+    case .spanOutOfRange(let field, let value, let maximum):
       record.number(7)
       record.shortText(field)
       record.span(value)
-      record.span(most)
+      record.span(maximum)
     case .unknownValue(let field, let value):
       record.number(8)
       record.shortText(field)
@@ -101,11 +101,11 @@ extension Refusal {
     case .meaningless(let field):
       record.number(24)
       record.shortText(field)
-    case .numberExpected(let field, let least, let most):
+    case .numberExpected(let field, let minimum, let maximum):
       record.number(25)
       record.shortText(field)
-      record.signed(least)
-      record.signed(most)
+      record.signed(minimum)
+      record.signed(maximum)
     case .unsupportedHere(let field, let instead):
       record.number(27)
       record.shortText(field)
@@ -263,9 +263,9 @@ extension Refusal {
       record.number(180)
       record.shortText(field)
       record.text(text)
-    case .tooManyPlacements(let most):
+    case .tooManyPlacements(let maximum):
       record.number(181)
-      record.signed(Int64(most))
+      record.signed(Int64(maximum))
     case .badFilter(let field):
       record.number(120)
       record.shortText(field)
@@ -354,11 +354,11 @@ extension Refusal {
       record.signed(Int64(count))
     case .entryFull:
       record.number(80)
-    case .queueFull(let field, let waiting, let most):
+    case .queueFull(let field, let waiting, let maximum):
       record.number(81)
       record.shortText(field)
       record.signed(Int64(waiting))
-      record.number(most)
+      record.number(maximum)
     case .quota(let kind, let count):
       record.number(82)
       record.byte(kind.rawValue)
@@ -375,11 +375,11 @@ extension Refusal {
     case .chainTooDeep(let depth):
       record.number(86)
       record.signed(Int64(depth))
-    case .chainTooLong(let root, let made, let most):
+    case .chainTooLong(let root, let made, let maximum):
       record.number(87)
       record.id(root)
       record.number(made)
-      record.number(most)
+      record.number(maximum)
     }
   }
 }
@@ -392,6 +392,6 @@ extension RecordWriter {
 
   /// Shortens a text, because users' texts may be as long as a request.
   mutating func shortText(_ value: String) {
-    text(value.prefix(bytes: Refusal.mostText))
+    text(value.prefix(bytes: Refusal.maxText))
   }
 }

@@ -9,13 +9,13 @@ public enum Refusal: Error, Hashable, Sendable {
   case required(String)
   /// The request or one of its fields cannot be decoded.
   case unreadable(String)
-  case textTooLong(String, bytes: Int, most: Int)
+  case textTooLong(String, bytes: Int, maximum: Int)
   /// A payload, a result or a file.
-  case tooLarge(String, bytes: UInt64, most: UInt64)
-  case tooMany(String, count: Int, most: Int)
-  case outOfRange(String, value: Int64, least: Int64, most: Int64)
+  case tooLarge(String, bytes: UInt64, maximum: UInt64)
+  case tooMany(String, count: Int, maximum: Int)
+  case outOfRange(String, value: Int64, minimum: Int64, maximum: Int64)
   /// The range of a span starts at zero.
-  case spanOutOfRange(String, value: TimeSpan, most: TimeSpan)
+  case spanOutOfRange(String, value: TimeSpan, maximum: TimeSpan)
   case timeOutOfRange(String, after: Instant, latest: Instant)
   /// A value of an enumeration that is unknown, or not allowed here.
   case unknownValue(String, value: Int32)
@@ -44,7 +44,7 @@ public enum Refusal: Error, Hashable, Sendable {
   /// The field has no meaning in this place.
   case meaningless(String)
   /// A member of a manifest has to be a number in this range.
-  case numberExpected(String, least: Int64, most: Int64)
+  case numberExpected(String, minimum: Int64, maximum: Int64)
   /// Other commands support the field, but not this one.
   case unsupportedHere(String, instead: [String])
   /// A schedule without cron, interval or time.
@@ -54,7 +54,7 @@ public enum Refusal: Error, Hashable, Sendable {
   /// `Services` says where a filter is wrong before the request is logged.
   case badFilter(String)
   case badSelector(String, text: String)
-  case tooManyPlacements(most: Int)
+  case tooManyPlacements(maximum: Int)
   case offsetOutOfRange(String, offset: UInt64, first: UInt64, last: UInt64)
   /// The field of a consumer needs another setting, such as `mode = KEYED`.
   case needsSetting(String, setting: String)
@@ -122,7 +122,7 @@ public enum Refusal: Error, Hashable, Sendable {
   // MARK: Bounds of the cluster
   /// The entry has no record ids left for the records that the command creates.
   case entryFull
-  case queueFull(String, waiting: Int, most: UInt64)
+  case queueFull(String, waiting: Int, maximum: UInt64)
   case quota(ResourceKind, count: Int)
   case idempotencyKeysFull(count: Int)
   case idempotencyKeyReused
@@ -133,7 +133,7 @@ public enum Refusal: Error, Hashable, Sendable {
   case hookCallsFull(count: Int)
   case chainTooDeep(depth: Int)
   /// One record has caused more records than a chain may have.
-  case chainTooLong(root: RecordID, made: UInt64, most: UInt64)
+  case chainTooLong(root: RecordID, made: UInt64, maximum: UInt64)
 
   // MARK: Event types
   /// The setting `events_must_be_declared` is on, and no type matches.

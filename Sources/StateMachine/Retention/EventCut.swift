@@ -35,7 +35,7 @@ struct EventCut: Sendable {
     cleaning.losses = claims.noLosses
   }
 
-  var isExhausted: Bool { work >= Filter.mostWorkElsewhere }
+  var isExhausted: Bool { work >= Filter.maxWorkElsewhere }
 
   /// Returns what the event counts for the cluster's bound.
   @discardableResult

@@ -12,7 +12,7 @@ struct HistoryTrim: Sendable {
 
   /// Looks at the oldest audit event, and reads more only if that has to go.
   func read(_ step: RetentionStep, then next: @escaping RetentionStep.Next) -> QueryStep {
-    let limit = StateMachine.mostScanned
+    let limit = StateMachine.maxScanned
     let minutes = Keys.Range(
       lower: Keys.key(.outcomes), upper: Keys.key(.outcomes, oldestMinute / 60))
     return .read(

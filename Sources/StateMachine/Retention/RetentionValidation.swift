@@ -10,7 +10,7 @@ enum RetentionValidation {
   static func check(_ retention: Retention?, _ path: String) throws(Refusal) {
     for group in OutcomeGroup.allCases {
       guard let age = group.rule(in: retention)?.age, age < .zero || age > maxAge else { continue }
-      throw .spanOutOfRange("\(path).\(group.name).age", value: age, most: maxAge)
+      throw .spanOutOfRange("\(path).\(group.name).age", value: age, maximum: maxAge)
     }
     try check(keepLast: retention?.keepLast, path)
   }
@@ -18,6 +18,6 @@ enum RetentionValidation {
   static func check(keepLast: UInt32?, _ path: String) throws(Refusal) {
     guard let keepLast, keepLast > maxKeepLast else { return }
     throw .outOfRange(
-      "\(path).keep_last", value: Int64(keepLast), least: 0, most: Int64(maxKeepLast))
+      "\(path).keep_last", value: Int64(keepLast), minimum: 0, maximum: Int64(maxKeepLast))
   }
 }

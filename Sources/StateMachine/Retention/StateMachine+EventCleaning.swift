@@ -46,7 +46,7 @@ extension StateMachine {
     ledger.removeEvents(bytes: step.countedBytes)
     var holes = eventLedger.position.holes + UInt64(step.offsets.count)
     if step.first > events.first, step.first <= events.next {
-      for passed in events.trim(below: step.first, most: step.first - events.first) {
+      for passed in events.trim(below: step.first, maximum: step.first - events.first) {
         holes -= min(holes, passed.upperBound - passed.lowerBound)
       }
     }

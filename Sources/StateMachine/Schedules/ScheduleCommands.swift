@@ -167,7 +167,7 @@ public struct NextDue: Hashable, Sendable {
 
   /// In bytes. Release 0.1.0 keeps 128 characters of what it reads, which is all of it, so that old
   /// and new nodes store the same.
-  private static let longestProblem = 128
+  private static let maxProblem = 128
 
   public init(
     schedule: RecordID, number: UInt64, decided: Instant, next: Instant, problem: String = ""
@@ -176,7 +176,7 @@ public struct NextDue: Hashable, Sendable {
     self.number = number
     self.decided = decided
     self.next = next
-    self.problem = problem.prefix(bytes: NextDue.longestProblem)
+    self.problem = problem.prefix(bytes: NextDue.maxProblem)
   }
 
   static func write(_ items: [NextDue], to record: inout RecordWriter) {

@@ -4,13 +4,13 @@ import Units
 /// Converts schedule messages to definitions. `Services` checks the expressions, because it knows
 /// cron. An expression that cannot be read never becomes due, and the schedule reports the problem.
 enum ScheduleReading {
-  static let mostExpression = 256
+  static let maxExpressionBytes = 256
 
   /// The schedule named `default` that a job asks for; nil if it asks for none.
   static func ofJob(_ job: Job, _ path: String) throws(Refusal) -> ScheduleState? {
     if job.schedule.isEmpty { return nil }
     var schedule = ScheduleState()
-    try Bounds.check(text: job.schedule, "\(path).schedule", mostExpression)
+    try Bounds.check(text: job.schedule, "\(path).schedule", maxExpressionBytes)
     try Bounds.check(text: job.zone, "\(path).zone", 255)
     schedule.expression = job.schedule
     schedule.zone = job.zone.isEmpty ? "UTC" : job.zone
@@ -46,7 +46,7 @@ enum ScheduleReading {
     }
     guard message.catchUpLimit <= 200 else {
       throw .outOfRange(
-        "\(path).catch_up_limit", value: Int64(message.catchUpLimit), least: 0, most: 200)
+        "\(path).catch_up_limit", value: Int64(message.catchUpLimit), minimum: 0, maximum: 200)
     }
     schedule.catchUpLimit = message.catchUpLimit == 0 ? 100 : message.catchUpLimit
     let year = TimeSpan.hours(24 * 366)
@@ -56,16 +56,16 @@ enum ScheduleReading {
     schedule.lateness =
       try Bounds.check(span: message.lateness, "\(path).lateness", .hours(24))
       ?? .milliseconds(Int64(settings.lateness))
-    guard message.bufferLimit <= UInt32(ScheduleState.mostBuffered) else {
+    guard message.bufferLimit <= UInt32(ScheduleState.maxBuffered) else {
       throw .outOfRange(
-        "\(path).buffer_limit", value: Int64(message.bufferLimit), least: 0,
-        most: Int64(ScheduleState.mostBuffered))
+        "\(path).buffer_limit", value: Int64(message.bufferLimit), minimum: 0,
+        maximum: Int64(ScheduleState.maxBuffered))
     }
     schedule.bufferLimit = message.bufferLimit == 0 ? 1_000 : message.bufferLimit
     schedule.runs = message.maxRuns
     guard UInt64(message.payload.count) <= settings.payloadLimit else {
       throw .tooLarge(
-        "\(path).payload", bytes: UInt64(message.payload.count), most: settings.payloadLimit)
+        "\(path).payload", bytes: UInt64(message.payload.count), maximum: settings.payloadLimit)
     }
     schedule.payload = message.payload
     try Bounds.check(text: message.contentType, "\(path).content_type", 255)
@@ -97,11 +97,11 @@ enum ScheduleReading {
       guard !expression.isEmpty else {
         throw .emptyExpression("\(path).cron")
       }
-      try Bounds.check(text: expression, "\(path).cron", mostExpression)
+      try Bounds.check(text: expression, "\(path).cron", maxExpressionBytes)
       schedule.expression = expression
     case .interval(let interval):
       guard interval.every > 0 else {
-        throw .outOfRange("\(path).interval.every", value: 0, least: 1, most: Int64(UInt32.max))
+        throw .outOfRange("\(path).interval.every", value: 0, minimum: 1, maximum: Int64(UInt32.max))
       }
       guard let unit = interval.unit.ending else {
         throw .unknownValue("\(path).interval.unit", value: interval.unit.rawValue)

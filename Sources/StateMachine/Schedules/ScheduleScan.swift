@@ -11,9 +11,9 @@ public struct ScheduleScan: Sendable {
   private var next: RecordID? = RecordID(0)
 
   /// The bounds of one part: schedules that are looked at and copied, and the filter's work.
-  private static let mostExamined = 16_384
-  private static let mostCopied = 2_048
-  private static let mostWork = Filter.mostWork / 4
+  private static let maxExamined = 16_384
+  private static let maxCopied = 2_048
+  private static let maxWork = Filter.maxWork / 4
 
   public init(filter text: String) throws(Failure) {
     let fields = StateMachine.scheduleFields
@@ -34,8 +34,8 @@ public struct ScheduleScan: Sendable {
     var found: [ScheduleState] = []
     var work = 0
     for place in start..<machine.schedules.schedules.count {
-      guard place - start < ScheduleScan.mostExamined, found.count < ScheduleScan.mostCopied,
-        work < ScheduleScan.mostWork
+      guard place - start < ScheduleScan.maxExamined, found.count < ScheduleScan.maxCopied,
+        work < ScheduleScan.maxWork
       else {
         next = machine.schedules[place].id
         return found

@@ -128,7 +128,7 @@ public struct ScheduleState: Sendable, Hashable {
   }
 
   /// The most due times that BUFFER_ALL holds, whatever the schedule's limit is.
-  static let mostBuffered = 1_000
+  static let maxBuffered = 1_000
 
   public init() {}
 

@@ -82,14 +82,14 @@ extension SkipRange {
 /// memory and in the schedule's record, which every due time writes anyway. The others are records
 /// of the kind `skip`.
 struct SkipHistory: Hashable, Sendable {
-  static let most: UInt64 = 50
+  static let maximum: UInt64 = 50
 
   var newest: SkipRange
   /// That of `newest`.
   var number: UInt64 = 1
 
   /// The numbers of the ranges that have records.
-  var stored: Range<UInt64> { number + 1 - min(number, SkipHistory.most)..<number }
+  var stored: Range<UInt64> { number + 1 - min(number, SkipHistory.maximum)..<number }
 }
 
 extension StateMachine {
@@ -118,7 +118,7 @@ extension StateMachine {
       record.byte(1)
       before.write(to: &record)
       output.insert(Keys.key(.skip, id, history.number), record.bytes)
-      if history.number >= SkipHistory.most {
+      if history.number >= SkipHistory.maximum {
         output.delete(Keys.key(.skip, id, history.stored.lowerBound))
       }
       history.number += 1

@@ -211,7 +211,7 @@ extension StateMachine {
       }
       schedules[place].buffered.append(waiting)
     case .bufferAll:
-      let limit = min(Int(schedules[place].bufferLimit), ScheduleState.mostBuffered)
+      let limit = min(Int(schedules[place].bufferLimit), ScheduleState.maxBuffered)
       guard schedules[place].buffered.count < limit, mayWait(waiting, place) else {
         return .bufferFull
       }
@@ -244,12 +244,12 @@ extension StateMachine {
   }
 
   /// The most live executions of a schedule that one due time ends.
-  private static let mostEnded = 200
+  private static let maxEnded = 200
 
   private mutating func endLive(
     _ place: Int, _ reason: CancelReason, _ output: inout ApplyOutput
   ) {
-    var left = StateMachine.mostEnded
+    var left = StateMachine.maxEnded
     for id in schedules[place].live {
       let slot = executions.slot(of: id)
       if let slot, executions[slot].role.isBackfill { continue }

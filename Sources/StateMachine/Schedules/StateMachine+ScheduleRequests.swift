@@ -94,7 +94,7 @@ extension StateMachine {
     let place = try schedulePlace(request.schedule)
     let overlap = try ScheduleReading.overlap(request.overlap, "overlap")
     guard UInt64(request.payload.count) <= settings.payloadLimit else {
-      throw .tooLarge("payload", bytes: UInt64(request.payload.count), most: settings.payloadLimit)
+      throw .tooLarge("payload", bytes: UInt64(request.payload.count), maximum: settings.payloadLimit)
     }
     try Bounds.check(text: request.contentType, "content_type", 255)
     entry.triggeredBy = command.principal

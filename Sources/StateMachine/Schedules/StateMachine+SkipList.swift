@@ -28,7 +28,7 @@ extension StateMachine {
     let keys = Keys.Range(
       lower: Keys.key(.skip, id.rawValue, 0), upper: Keys.key(.skip, id.rawValue, history.number))
     return .read(
-      [.scan(keys, reversed: false, limit: Int(SkipHistory.most), bytes: Page.mostBytes)],
+      [.scan(keys, reversed: false, limit: Int(SkipHistory.maximum), bytes: Page.maxBytes)],
       QueryRun { (found) throws(Failure) in
         var ranges: [(number: UInt64, range: SkipRange)] = []
         for stored in found[0] {

@@ -3,7 +3,7 @@ import Units
 
 extension StateMachine {
   /// The most due times of a schedule that are skipped by name, and the most by count.
-  public static let mostSkipped = 1_000
+  public static let maxSkipped = 1_000
 
   /// Marks coming due times to be left out, or takes that back. `Services` has checked that the
   /// times are due times, which needs the zone data.
@@ -11,15 +11,15 @@ extension StateMachine {
     _ request: SkipDueTimesRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     let place = try schedulePlace(request.schedule)
-    let most = StateMachine.mostSkipped
+    let maximum = StateMachine.maxSkipped
     guard request.count == 0 || request.dueTimes.isEmpty else {
       throw .exclusive("count", other: "due_times")
     }
-    guard request.count <= most else {
-      throw .outOfRange("count", value: Int64(request.count), least: 1, most: Int64(most))
+    guard request.count <= maximum else {
+      throw .outOfRange("count", value: Int64(request.count), minimum: 1, maximum: Int64(maximum))
     }
-    guard request.dueTimes.count <= most else {
-      throw .tooMany("due_times", count: request.dueTimes.count, most: most)
+    guard request.dueTimes.count <= maximum else {
+      throw .tooMany("due_times", count: request.dueTimes.count, maximum: maximum)
     }
     let isBare = request.count == 0 && request.dueTimes.isEmpty
     if isBare && !request.undo { throw .required("count") }
@@ -41,7 +41,7 @@ extension StateMachine {
       count = request.count
     } else {
       times = Set(times + request.dueTimes).sorted()
-      guard times.count <= most else { throw .tooMany("due_times", count: times.count, most: most) }
+      guard times.count <= maximum else { throw .tooMany("due_times", count: times.count, maximum: maximum) }
     }
     if times != schedules[place].skipTimes || count != schedules[place].skipNext {
       schedules[place].skipTimes = times

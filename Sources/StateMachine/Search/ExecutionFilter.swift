@@ -195,18 +195,18 @@ struct ExecutionFilter: Sendable {
 
   /// The times of creation that a match may have; nil if there are none.
   var created: ClosedRange<Instant>? {
-    var (least, most) = (Instant.epoch, Instant.distantFuture)
+    var (minimum, maximum) = (Instant.epoch, Instant.distantFuture)
     for term in filter.requiredTerms where !term.isNegated && term.op != .notEqual {
       guard let time = term.time else { continue }
       if term.op != .greater, term.op != .greaterOrEqual {
         // What has ended before a time was also created before it.
-        most = min(most, term.op == .less ? time - .microseconds(1) : time)
+        maximum = min(maximum, term.op == .less ? time - .microseconds(1) : time)
       }
       if term.executionField == .createTime, term.op != .less, term.op != .lessOrEqual {
-        least = max(least, term.op == .greater ? time + .microseconds(1) : time)
+        minimum = max(minimum, term.op == .greater ? time + .microseconds(1) : time)
       }
     }
-    return least <= most ? least...most : nil
+    return minimum <= maximum ? minimum...maximum : nil
   }
 
   /// Groups of equalities on a field, of which a match satisfies one in each.

@@ -14,7 +14,7 @@ struct ExecutionIndex: Sendable {
   /// through the index would miss executions.
   private(set) var labelKeys: [UInt64: RecordID] = [:]
 
-  static let mostLabelKeys = 1_024
+  static let maxLabelKeys = 1_024
 
   // MARK: Labels
 
@@ -31,7 +31,7 @@ struct ExecutionIndex: Sendable {
   }
 
   private mutating func declare(_ key: UInt64, from first: RecordID, _ output: inout ApplyOutput) {
-    if labelKeys.count >= ExecutionIndex.mostLabelKeys,
+    if labelKeys.count >= ExecutionIndex.maxLabelKeys,
       let oldest = labelKeys.min(by: { ($0.value, $0.key) < ($1.value, $1.key) })
     {
       labelKeys[oldest.key] = nil

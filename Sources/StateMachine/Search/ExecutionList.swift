@@ -29,7 +29,7 @@ struct ExecutionList: Sendable {
     for execution in result.matches {
       let one = render(execution)
       let size = one.message.encoded().count
-      if bytes + size > Page.mostBytes, let last = found.last {
+      if bytes + size > Page.maxBytes, let last = found.last {
         return finish(next: last.id.rawValue)
       }
       bytes += size
@@ -73,7 +73,7 @@ struct ExecutionList: Sendable {
       .scan(
         Keys.Range(
           lower: Keys.key(kind, others.lowerBound), upper: Keys.key(kind, others.upperBound)),
-        reversed: page.isDescending, limit: page.size, bytes: Page.mostBytes)
+        reversed: page.isDescending, limit: page.size, bytes: Page.maxBytes)
     }
     return .read(
       [
@@ -109,7 +109,7 @@ struct ExecutionList: Sendable {
         message.result = results[one.id] ?? []
       }
       let more = message.payload.count + message.result.count
-      if place > 0, !isWhole || bytes + more > Page.mostBytes {
+      if place > 0, !isWhole || bytes + more > Page.maxBytes {
         return answer(messages, next: found[place - 1].id.rawValue)
       }
       if one.hasLargePayload || one.hasLargeResult { bytes += more }

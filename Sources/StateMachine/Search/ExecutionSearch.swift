@@ -6,7 +6,7 @@ import Units
 struct ExecutionSearch: Sendable {
   /// What the caller wants.
   struct Goal: Sendable {
-    var most: Int
+    var maximum: Int
     /// The records that each match needs to have.
     var parts: Candidate.Parts = []
     var finish: @Sendable (Result) -> QueryStep
@@ -36,11 +36,11 @@ struct ExecutionSearch: Sendable {
   /// Candidates in a round, once the first ones have not sufficed. Reading them keeps a processor for
   /// about half a millisecond, and a write that needs it may have to wait that long.
   private static let batch = 64
-  private static let mostInFirstBatch = 1_024
+  private static let maxInFirstBatch = 1_024
   /// No batch starts beyond these bounds, so that a filter without an index costs a call about as much
   /// as ten pages.
-  static let mostExamined = 8_192
-  private static let mostRounds = 256
+  static let maxExamined = 8_192
+  private static let maxRounds = 256
 
   init(_ plan: SearchPlan, _ sources: [SearchSource], _ goal: Goal) {
     filter = plan.filter
@@ -52,11 +52,11 @@ struct ExecutionSearch: Sendable {
     self.goal = goal
   }
 
-  private var room: Int { goal.most - result.matches.count }
+  private var room: Int { goal.maximum - result.matches.count }
 
   /// One more than is wanted shows whether there is another page.
   private var batchSize: Int {
-    result.examined == 0 ? min(room + 1, ExecutionSearch.mostInFirstBatch) : ExecutionSearch.batch
+    result.examined == 0 ? min(room + 1, ExecutionSearch.maxInFirstBatch) : ExecutionSearch.batch
   }
 
   private var isExhausted: Bool {
@@ -71,7 +71,7 @@ struct ExecutionSearch: Sendable {
       if !open.isEmpty { return readParts(wanted) }
       // Behind the last live execution that was taken from memory there may be others.
       if live.isEmpty && !isLiveComplete { return finish(taken) }
-      if result.examined >= ExecutionSearch.mostExamined || rounds >= ExecutionSearch.mostRounds,
+      if result.examined >= ExecutionSearch.maxExamined || rounds >= ExecutionSearch.maxRounds,
         taken != .none
       {
         return finish(taken)

@@ -17,15 +17,15 @@ struct LiveSearch {
 
   private typealias Hit = (id: RecordID, slot: Int32)
 
-  /// The slots of the first `most` in the order of the search, and whether these are all.
-  consuming func run(_ table: ExecutionTable, most: Int) -> (slots: [Int32], isComplete: Bool) {
+  /// The slots of the first `maximum` in the order of the search, and whether these are all.
+  consuming func run(_ table: ExecutionTable, maximum: Int) -> (slots: [Int32], isComplete: Bool) {
     var hits: [Hit] = []
     var isComplete = true
     var chunks = (0..<table.chunkCount).filter { mayMatch(table.summary(of: $0)) }.map {
       (number: $0, ids: table.summary(of: $0).ids)
     }
     let isDescending = isDescending
-    chunks.sort { isDescending ? $0.ids.most > $1.ids.most : $0.ids.least < $1.ids.least }
+    chunks.sort { isDescending ? $0.ids.maximum > $1.ids.maximum : $0.ids.minimum < $1.ids.minimum }
     let sieve = BriefSieve(jobs: jobs, queues: queues, labels: labels)
     for chunk in chunks where mayMatch(table.summary(of: chunk.number)) {
       let briefs = table.summary(of: chunk.number).briefs
@@ -40,11 +40,11 @@ struct LiveSearch {
         let slot = ExecutionTable.slot(chunk: chunk.number, place: place)
         guard matches(table[slot]) else { continue }
         hits.append((brief.id, slot))
-        if hits.count == 2 * most + 1 { isComplete = keepBest(most, of: &hits) && isComplete }
+        if hits.count == 2 * maximum + 1 { isComplete = keepBest(maximum, of: &hits) && isComplete }
       }
-      if hits.count > most { isComplete = keepBest(most, of: &hits) && isComplete }
+      if hits.count > maximum { isComplete = keepBest(maximum, of: &hits) && isComplete }
     }
-    _ = keepBest(most, of: &hits)
+    _ = keepBest(maximum, of: &hits)
     return (hits.map(\.slot), isComplete)
   }
 
@@ -53,9 +53,9 @@ struct LiveSearch {
   }
 
   private func mayMatch(_ chunk: LiveSummary) -> Bool {
-    chunk.states & states != 0 && chunk.ids.most.rawValue >= ids.lowerBound
-      && chunk.ids.least.rawValue < ids.upperBound && chunk.created.most >= created.lowerBound
-      && chunk.created.least <= created.upperBound && chunk.jobs & LiveSearch.bits(of: jobs) != 0
+    chunk.states & states != 0 && chunk.ids.maximum.rawValue >= ids.lowerBound
+      && chunk.ids.minimum.rawValue < ids.upperBound && chunk.created.maximum >= created.lowerBound
+      && chunk.created.minimum <= created.upperBound && chunk.jobs & LiveSearch.bits(of: jobs) != 0
       && chunk.queues & LiveSearch.bits(of: queues) != 0
   }
 
@@ -73,15 +73,15 @@ struct LiveSearch {
     return execution.id < labelsSince || labels?.contains(where: hashes.contains) ?? true
   }
 
-  /// Sorts, drops all but `most`, and narrows the search to what could replace one of them.
+  /// Sorts, drops all but `maximum`, and narrows the search to what could replace one of them.
   /// - Returns: whether none was dropped.
-  private mutating func keepBest(_ most: Int, of hits: inout [Hit]) -> Bool {
+  private mutating func keepBest(_ maximum: Int, of hits: inout [Hit]) -> Bool {
     let isDescending = isDescending
     hits.sort { isDescending ? $0.id > $1.id : $0.id < $1.id }
-    guard hits.count > most else { return true }
-    let edge = hits[most].id.rawValue
+    guard hits.count > maximum else { return true }
+    let edge = hits[maximum].id.rawValue
     ids = ids.clamped(to: isDescending ? edge + 1..<UInt64.max : 0..<edge)
-    hits.removeLast(hits.count - most)
+    hits.removeLast(hits.count - maximum)
     return false
   }
 }

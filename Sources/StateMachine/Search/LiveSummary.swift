@@ -34,8 +34,8 @@ struct LiveBrief: Sendable {
 /// bounds only widen until the chunk is empty.
 struct LiveSummary: Sendable {
   private(set) var briefs: ContiguousArray<LiveBrief> = []
-  private(set) var ids = (least: RecordID(.max), most: RecordID.none)
-  private(set) var created = (least: Instant.distantFuture, most: Instant.epoch)
+  private(set) var ids = (minimum: RecordID(.max), maximum: RecordID.none)
+  private(set) var created = (minimum: Instant.distantFuture, maximum: Instant.epoch)
   /// One bit for each slot of a job or queue, modulo 64.
   private(set) var jobs: UInt64 = 0
   private(set) var queues: UInt64 = 0
@@ -57,8 +57,8 @@ struct LiveSummary: Sendable {
       created = (execution.created, execution.created)
       (jobs, queues) = (0, 0)
     }
-    ids = (min(ids.least, execution.id), max(ids.most, execution.id))
-    created = (min(created.least, execution.created), max(created.most, execution.created))
+    ids = (min(ids.minimum, execution.id), max(ids.maximum, execution.id))
+    created = (min(created.minimum, execution.created), max(created.maximum, execution.created))
     jobs |= LiveSummary.bit(ofSlot: execution.job)
     queues |= LiveSummary.bit(ofSlot: execution.queue)
     if place == briefs.count { briefs.append(LiveBrief()) }

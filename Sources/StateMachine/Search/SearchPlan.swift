@@ -86,14 +86,14 @@ struct SearchPlan: Sendable {
 
 extension StateMachine {
   /// The most live executions that one search takes from memory.
-  private static let mostLive = 4_096
+  private static let maxLive = 4_096
   /// The guess for the executions with one value of an indexed label.
   private static let usualLabelSize: UInt64 = 2_000
   private static let usualHostSize: UInt64 = 5_000
 
   /// - Parameter most: how many matches are wanted.
   func plan(
-    _ filter: ExecutionFilter, among ids: Range<UInt64>, isDescending: Bool, most: Int
+    _ filter: ExecutionFilter, among ids: Range<UInt64>, isDescending: Bool, maximum: Int
   ) -> SearchPlan {
     // What is created while the search runs is not part of it.
     let ids = ids.clamped(to: 0..<RecordID(index: index.next(), position: 0).rawValue)
@@ -122,7 +122,7 @@ extension StateMachine {
         SearchPlan.Choice(indexes: ended.map { .state($0) }, since: plan.indexedSince, size: size))
     }
     if !ended.isEmpty { plan.choices = choices.sorted { $0.size < $1.size } }
-    addLive(live, to: &plan, most: most)
+    addLive(live, to: &plan, maximum: maximum)
     return plan
   }
 
@@ -162,7 +162,7 @@ extension StateMachine {
           && plan.filter.visibility.shows(job: jobs[job: $0].id)
       }
       // No more indexes are merged than a filter could name.
-      guard slots.count <= Filter.mostTerms else { return }
+      guard slots.count <= Filter.maxTerms else { return }
       live.jobs = slots
       choices.append(
         SearchPlan.Choice(indexes: slots.map { .job(jobs[job: $0].id) }, size: size(slots)))
@@ -199,12 +199,12 @@ extension StateMachine {
   }
 
   /// Takes one more than is wanted, or a whole batch if the rest of the filter may rule some out.
-  private func addLive(_ search: LiveSearch, to plan: inout SearchPlan, most: Int) {
+  private func addLive(_ search: LiveSearch, to plan: inout SearchPlan, maximum: Int) {
     guard search.states != 0 else { return }
     // The event loop may evaluate the filter for all of them.
-    let limit = StateMachine.mostLive * 4 / max(4, plan.filter.filter.weight)
+    let limit = StateMachine.maxLive * 4 / max(4, plan.filter.filter.weight)
     let found = search.run(
-      executions, most: plan.filter.isDecidedInMemory ? min(most + 1, limit) : limit)
+      executions, maximum: plan.filter.isDecidedInMemory ? min(maximum + 1, limit) : limit)
     plan.isLiveComplete = found.isComplete
     let namesRunner = plan.filter.namesRunner
     plan.live = found.slots.map { slot in

@@ -28,7 +28,7 @@ struct SearchSource: Sendable {
   /// Read and not yet examined, in the order of the search.
   var candidates: ArraySlice<Candidate> = []
 
-  private static let mostBytes = 1 << 20
+  private static let maxBytes = 1 << 20
 
   init(_ index: Index, ids: Range<UInt64>) {
     self.index = index
@@ -41,14 +41,14 @@ struct SearchSource: Sendable {
   func read(limit: Int, isDescending: Bool) -> StoreRead {
     .scan(
       Keys.Range(lower: index.key(ids.lowerBound), upper: index.key(ids.upperBound)),
-      reversed: isDescending, limit: limit, bytes: SearchSource.mostBytes)
+      reversed: isDescending, limit: limit, bytes: SearchSource.maxBytes)
   }
 
   /// Takes the result of `read`.
   mutating func add(_ records: [StoreRecord], limit: Int, isDescending: Bool, at time: Instant) {
     candidates = records.compactMap { candidate($0, at: time) }[...]
     let bytes = records.reduce(0) { $0 + $1.key.count + $1.value.count }
-    guard records.count >= limit || bytes >= SearchSource.mostBytes / 2,
+    guard records.count >= limit || bytes >= SearchSource.maxBytes / 2,
       let last = records.last.flatMap({ SearchSource.id($0.key) })?.rawValue
     else {
       ids = 0..<0

@@ -37,10 +37,10 @@ extension StateMachine {
       page.after == 0
       ? 0..<UInt64.max
       : page.isDescending ? 0..<page.after : min(page.after, .max - 1) + 1..<UInt64.max
-    let goal = ExecutionSearch.Goal(most: page.size, parts: [.state, .creation]) { [list] in
+    let goal = ExecutionSearch.Goal(maximum: page.size, parts: [.state, .creation]) { [list] in
       list.finish($0)
     }
-    return plan(filter, among: ids, isDescending: page.isDescending, most: page.size).begin(goal)
+    return plan(filter, among: ids, isDescending: page.isDescending, maximum: page.size).begin(goal)
   }
 
   private func executionCounts(ofJob slot: Int32) -> [Count] {

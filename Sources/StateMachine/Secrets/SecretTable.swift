@@ -81,7 +81,7 @@ extension Names {
   static func refuse(secret name: String, _ field: String) -> Refusal? {
     let parts = name.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
     let isValid =
-      name.utf8.count <= most
+      name.utf8.count <= maximum
       && parts.allSatisfy { refuse(String(decoding: $0, as: UTF8.self), field) == nil }
     return isValid ? nil : .badName(field, kind: .secret, name: name)
   }

@@ -80,7 +80,7 @@ extension StateMachine {
     try Bounds.check(labels: merged.labels, "secret.labels")
     guard merged.modules.count <= StateMachine.maxModulesOfSecret else {
       throw .tooMany(
-        "secret.modules", count: merged.modules.count, most: StateMachine.maxModulesOfSecret)
+        "secret.modules", count: merged.modules.count, maximum: StateMachine.maxModulesOfSecret)
     }
     for module in merged.modules {
       if let refusal = Names.refuse(module, "secret.modules") { throw refusal }

@@ -48,13 +48,13 @@ extension StateMachine {
 
   private func secretIndexes(_ names: [String], for job: JobDefinition) throws(Refusal) -> [Int] {
     guard names.count <= LaunchCheck.maxSecrets else {
-      throw .tooMany("names", count: names.count, most: LaunchCheck.maxSecrets)
+      throw .tooMany("names", count: names.count, maximum: LaunchCheck.maxSecrets)
     }
     let declared = job.policy.secrets.map(\.name)
     var indexes: [Int] = []
     for name in names.isEmpty ? declared : names {
       guard declared.contains(name) else {
-        throw .secret(SecretRefusal(.notOfJob, name.prefix(bytes: Names.most)))
+        throw .secret(SecretRefusal(.notOfJob, name.prefix(bytes: Names.maximum)))
       }
       if let refusal = refusal(ofSecret: name, module: job.module, isJob: true) { throw refusal }
       if let index = secrets.resources.index(named: name), !indexes.contains(index) {

@@ -9,7 +9,7 @@ extension Capabilities {
     ]
     for (field, names, maxCount, maxBytes) in lists {
       guard names.count <= maxCount else {
-        throw .tooMany("\(path).\(field)", count: names.count, most: maxCount)
+        throw .tooMany("\(path).\(field)", count: names.count, maximum: maxCount)
       }
       for (index, name) in names.enumerated() {
         try Bounds.check(text: name, "\(path).\(field)[\(index)]", maxBytes)

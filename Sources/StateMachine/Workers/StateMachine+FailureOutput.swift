@@ -7,7 +7,7 @@ extension StateMachine {
     guard version >= .v9, !message.result.isEmpty else { return nil }
     guard UInt64(message.result.count) <= settings.resultLimit else {
       throw .tooLarge(
-        "fail.result", bytes: UInt64(message.result.count), most: settings.resultLimit)
+        "fail.result", bytes: UInt64(message.result.count), maximum: settings.resultLimit)
     }
     try Bounds.check(text: message.contentType, "fail.content_type", 255)
     return Boxed(FailureResult(bytes: message.result, contentType: message.contentType))

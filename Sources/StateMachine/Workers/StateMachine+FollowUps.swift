@@ -4,8 +4,8 @@ import Units
 /// The executions that a completion starts.
 extension StateMachine {
   func followUps(_ requests: [EnqueueRequest]) throws(Refusal) -> [FollowUp] {
-    guard requests.count <= StateMachine.mostEvents else {
-      throw .tooMany("complete.enqueues", count: requests.count, most: StateMachine.mostEvents)
+    guard requests.count <= StateMachine.maxEvents else {
+      throw .tooMany("complete.enqueues", count: requests.count, maximum: StateMachine.maxEvents)
     }
     return try requests.enumerated().map { place, request throws(Refusal) in
       var followUp = FollowUp(

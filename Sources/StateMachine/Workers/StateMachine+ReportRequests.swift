@@ -62,7 +62,7 @@ extension StateMachine {
     report.token = lease.token
     report.error =
       version >= .v4
-      ? message.error.prefix(bytes: FailureReport.mostError) : FailureReport.truncate(message.error)
+      ? message.error.prefix(bytes: FailureReport.maxErrorBytes) : FailureReport.truncate(message.error)
     report.details = AttemptDetails(message.report, signal: message.signal, reason: message.reason)
     // A signal is also an exit code, as in shells.
     report.exitCode =
@@ -78,15 +78,15 @@ extension StateMachine {
     case .completed, .unrecognized:
       throw .unknownValue("fail.outcome", value: message.outcome.rawValue)
     }
-    let most = ReportRules.longestDelay
+    let maximum = ReportRules.maxDelay
     switch message.next {
     case nil: break
     case .retryAfter(let span):
-      report.retryAfter = try Bounds.check(span: span, "fail.retry_after", most)
+      report.retryAfter = try Bounds.check(span: span, "fail.retry_after", maximum)
     case .final(let isFinal): report.isFinal = isFinal
     case .snooze(let span):
       report.outcome = .snoozed
-      report.retryAfter = try Bounds.check(span: span, "fail.snooze", most)
+      report.retryAfter = try Bounds.check(span: span, "fail.snooze", maximum)
     case .hold:
       guard version >= .v9 else { throw .meaningless("fail.hold") }
       // The hold keeps this execution back too, so that a release lets it start.
@@ -119,9 +119,9 @@ extension StateMachine {
       throw .required("chunk")
     }
     let lease = try lease(chunk.execution, chunk.token, "chunk")
-    guard chunk.data.count <= Int(StateMachine.mostLogBytes) else {
+    guard chunk.data.count <= Int(StateMachine.maxLogBytes) else {
       throw .tooLarge(
-        "chunk.data", bytes: UInt64(chunk.data.count), most: StateMachine.mostLogBytes)
+        "chunk.data", bytes: UInt64(chunk.data.count), maximum: StateMachine.maxLogBytes)
     }
     var report = LogChunkReport(
       execution: lease.execution, token: lease.token, offset: chunk.offset)
@@ -145,9 +145,9 @@ extension StateMachine {
     }
     let lease = try lease(report.execution, report.token, "progress")
     guard report.percent <= 100 else {
-      throw .outOfRange("progress.percent", value: Int64(report.percent), least: 0, most: 100)
+      throw .outOfRange("progress.percent", value: Int64(report.percent), minimum: 0, maximum: 100)
     }
-    try Bounds.check(text: report.message, "progress.message", ReportRules.longestProgressMessage)
+    try Bounds.check(text: report.message, "progress.message", ReportRules.maxProgressMessageBytes)
     let session = try sessionID(command, request.session)
     guard
       let cancelling = reportProgress(
@@ -166,7 +166,7 @@ extension StateMachine {
       throw .required("extend")
     }
     let lease = try lease(extend.execution, extend.token, "extend")
-    guard let span = try Bounds.check(span: extend.by, "extend.by", StateMachine.mostExtension)
+    guard let span = try Bounds.check(span: extend.by, "extend.by", StateMachine.maxExtension)
     else { throw .required("extend.by") }
     let session = try sessionID(command, request.session)
     guard let deadline = extendLease(lease, by: span, session: session, &output) else {

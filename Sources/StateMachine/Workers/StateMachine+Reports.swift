@@ -17,7 +17,7 @@ extension StateMachine {
     }
     guard UInt64(report.result.count) <= settings.resultLimit else {
       let fault = AttemptFault.resultTooLarge(
-        bytes: UInt64(report.result.count), most: settings.resultLimit)
+        bytes: UInt64(report.result.count), maximum: settings.resultLimit)
       endAttempt(
         slot, record(of: slot, .failed, by: .complete, fault: fault, details: report.details),
         retryAfter: nil,
@@ -115,7 +115,7 @@ extension StateMachine {
     case .snoozed where executions[slot].snoozes < 1_000:
       executions[slot].snoozes += 1
       output.insert(Keys.attempt(report.execution, attempt.number), attempt.encoded())
-      let pause = max(ReportRules.shortestSnooze, report.retryAfter ?? .zero)
+      let pause = max(ReportRules.minSnooze, report.retryAfter ?? .zero)
       returnToQueue(slot, notBefore: time + pause, &output)
     case .memory, .lost:
       endLost(slot, attempt, waits: true, &output)
@@ -143,7 +143,7 @@ extension StateMachine {
   }
 
   /// The longest extension of a deadline in one call.
-  static let mostExtension = TimeSpan.hours(24)
+  static let maxExtension = TimeSpan.hours(24)
 
   /// Moves an attempt's deadline to `span` from the entry's time, unless it is already later.
   /// - Returns: the deadline; nil if the lease has ended.
@@ -151,7 +151,7 @@ extension StateMachine {
     _ lease: LeaseID, by span: TimeSpan, session: RecordID, _ output: inout ApplyOutput
   ) -> Instant? {
     guard let slot = self.lease(lease.execution, lease.token, session) else { return nil }
-    let asked = time + min(max(span, .zero), StateMachine.mostExtension)
+    let asked = time + min(max(span, .zero), StateMachine.maxExtension)
     let wanted = min(asked, totalEnd(of: slot) ?? asked)
     if executions[slot].cancelling == nil && wanted > executions[slot].deadline {
       executions[slot].deadline = wanted

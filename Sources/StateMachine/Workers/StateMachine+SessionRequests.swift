@@ -14,13 +14,13 @@ extension StateMachine {
     try Bounds.check(text: hello.host, "hello.host", 255)
     try Bounds.check(labels: hello.labels, "hello.labels")
     guard (1...10_000).contains(hello.capacity) else {
-      throw .outOfRange("hello.capacity", value: Int64(hello.capacity), least: 1, most: 10_000)
+      throw .outOfRange("hello.capacity", value: Int64(hello.capacity), minimum: 1, maximum: 10_000)
     }
-    for (field, count, most) in [
+    for (field, count, maximum) in [
       ("hello.queues", hello.queues.count, 256), ("hello.handlers", hello.handlers.count, 4_096),
       ("hello.isolation", hello.isolation.count, 64),
-    ] where count > most {
-      throw .tooMany(field, count: count, most: most)
+    ] where count > maximum {
+      throw .tooMany(field, count: count, maximum: maximum)
     }
     for (place, queue) in hello.queues.enumerated() {
       if let refusal = Names.refuse(queue, "hello.queues[\(place)]") { throw refusal }

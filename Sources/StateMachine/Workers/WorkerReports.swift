@@ -40,7 +40,7 @@ struct FailureReport: Sendable {
   var details = AttemptDetails()
 
   /// Longer errors are truncated to this many bytes.
-  static let mostError = 8_192
+  static let maxErrorBytes = 8_192
 }
 
 struct FailureResult: Sendable, Hashable {
@@ -52,8 +52,8 @@ extension FailureReport {
   /// Shortens an error that is too long, at the end of a whole character. Only for machine version
   /// 3: its result depends on the toolchain's Unicode tables.
   static func truncate(_ text: String) -> String {
-    guard text.utf8.count > mostError else { return text }
-    var end = text.utf8.index(text.utf8.startIndex, offsetBy: mostError)
+    guard text.utf8.count > maxErrorBytes else { return text }
+    var end = text.utf8.index(text.utf8.startIndex, offsetBy: maxErrorBytes)
     while end.samePosition(in: text) == nil { end = text.utf8.index(before: end) }
     return String(text[..<end])
   }

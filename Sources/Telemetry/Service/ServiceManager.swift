@@ -13,7 +13,7 @@ public final class ServiceManager: Sendable {
 
   /// A start is given more time in steps, and not for ever: it may hang on a dead disk.
   private static let startStep = TimeSpan.seconds(5)
-  private static let longestStart = TimeSpan.minutes(30)
+  private static let maxStart = TimeSpan.minutes(30)
 
   /// Nil if NOTIFY_SOCKET names no local socket.
   ///
@@ -35,7 +35,7 @@ public final class ServiceManager: Sendable {
     let extend = Bytes("EXTEND_TIMEOUT_USEC=\((step * 6).microseconds)\n".utf8)
     socket.send(extend + ServiceManager.line(status))
     return Task { [socket] in
-      for _ in 0..<ServiceManager.longestStart.microseconds / step.microseconds {
+      for _ in 0..<ServiceManager.maxStart.microseconds / step.microseconds {
         guard (try? await Task.sleep(for: .microseconds(step.microseconds))) != nil else { return }
         socket.send(extend)
       }

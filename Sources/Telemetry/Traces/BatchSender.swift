@@ -80,9 +80,9 @@ final class BatchSender {
     -> TimeSpan
   {
     let doubled = options.firstBackoff * (Int64(1) << min(failures - 1, 20))
-    let most = min(doubled, options.longestBackoff).microseconds
-    let own = TimeSpan.microseconds(.random(in: most / 2...most))
-    return max(own, min(asked ?? .zero, options.longestBackoff * 10))
+    let maximum = min(doubled, options.maxBackoff).microseconds
+    let own = TimeSpan.microseconds(.random(in: maximum / 2...maximum))
+    return max(own, min(asked ?? .zero, options.maxBackoff * 10))
   }
 
   private func pause(_ span: TimeSpan) {

@@ -10,7 +10,7 @@ public struct Collector: Sendable, CustomStringConvertible {
     public let description: String
   }
 
-  public static let mostHeaderBytes = 16 << 10
+  public static let maxHeaderBytes = 16 << 10
   /// Those that the exporter sets, or that would change how a request is framed.
   private static let ownHeaders = [
     "host", "connection", "content-type", "content-length", "content-encoding", "transfer-encoding",
@@ -86,8 +86,8 @@ public struct Collector: Sendable, CustomStringConvertible {
 
   /// Adds headers to every request: a `Name: value` on each line that is not empty or a `#` comment.
   public mutating func addHeaders(_ text: Bytes) throws(Problem) {
-    guard text.count <= Collector.mostHeaderBytes else {
-      throw Problem(description: "it is larger than \(ByteCount(Collector.mostHeaderBytes))")
+    guard text.count <= Collector.maxHeaderBytes else {
+      throw Problem(description: "it is larger than \(ByteCount(Collector.maxHeaderBytes))")
     }
     for (place, raw) in text.split(separator: 0x0A, omittingEmptySubsequences: false).enumerated() {
       let line = Collector.trimmed(raw)

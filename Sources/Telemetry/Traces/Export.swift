@@ -30,7 +30,7 @@ enum ExportResult: Hashable, Sendable {
 final class Export: ChannelInboundHandler {
   typealias InboundIn = HTTPClientResponsePart
 
-  static let mostResponseBytes = 64 << 10
+  static let maxResponseBytes = 64 << 10
 
   private var completion: ((ExportResult) -> Void)?
   private var timer: Scheduled<Void>?
@@ -98,8 +98,8 @@ final class Export: ChannelInboundHandler {
     switch Export.unwrapInboundIn(data) {
     case .head(let head): self.head = head
     case .body(let part):
-      guard response.count + part.readableBytes <= Export.mostResponseBytes else {
-        return end(.refused("its answer is larger than \(ByteCount(Export.mostResponseBytes))"))
+      guard response.count + part.readableBytes <= Export.maxResponseBytes else {
+        return end(.refused("its answer is larger than \(ByteCount(Export.maxResponseBytes))"))
       }
       response += part.readableBytesView
     case .end: if let head { end(ExportResult(head, response)) }

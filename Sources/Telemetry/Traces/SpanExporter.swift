@@ -13,7 +13,7 @@ public struct SpanExporter: Sendable {
     public var timeout = TimeSpan.seconds(10)
     /// The pause before a retry doubles from the first to the longest.
     public var firstBackoff = TimeSpan.milliseconds(500)
-    public var longestBackoff = TimeSpan.seconds(30)
+    public var maxBackoff = TimeSpan.seconds(30)
     /// A batch is given up after this many requests.
     public var attempts = 8
     /// The least time between two warnings.

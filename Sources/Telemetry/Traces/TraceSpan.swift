@@ -17,7 +17,7 @@ public struct TraceSpan: Sendable {
   }
 
   /// Longer names and values are cut.
-  static let longestText = 256
+  static let maxText = 256
 
   public let name: String
   public let kind: Kind
@@ -35,7 +35,7 @@ public struct TraceSpan: Sendable {
     _ name: String, _ kind: Kind, _ context: SpanContext, parent: SpanContext?,
     from start: Instant, to end: Instant
   ) {
-    self.name = name.prefix(bytes: TraceSpan.longestText)
+    self.name = name.prefix(bytes: TraceSpan.maxText)
     self.kind = kind
     self.context = context
     self.parent = parent
@@ -46,7 +46,7 @@ public struct TraceSpan: Sendable {
   /// Does nothing if `text` is empty. Keys are literals, which bounds their number.
   public mutating func set(_ key: StaticString, _ text: String) {
     guard !text.isEmpty else { return }
-    attributes[key.description] = .text(text.prefix(bytes: TraceSpan.longestText))
+    attributes[key.description] = .text(text.prefix(bytes: TraceSpan.maxText))
   }
 
   public mutating func set(_ key: StaticString, number: some BinaryInteger) {

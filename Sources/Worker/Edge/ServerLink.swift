@@ -11,7 +11,7 @@ final class ServerLink {
   private static let download = "/carillon.v1.ModuleService/DownloadBundle"
   private static let getBundle = "/carillon.v1.ModuleService/GetBundle"
   /// The largest bundle, in bytes (docs: Limits).
-  private static let largestBundle = 64 << 20
+  private static let maxBundle = 64 << 20
 
   private let channel: ClusterChannel
   private let metadata: Metadata
@@ -107,7 +107,7 @@ final class ServerLink {
   func download(_ hash: String, completion: @escaping (Result<Bytes, Failure>) -> Void) {
     let download = BundleDownload()
     let handlers = ClientStreamHandlers(
-      onMessage: { bytes in download.add(bytes, limit: ServerLink.largestBundle) },
+      onMessage: { bytes in download.add(bytes, limit: ServerLink.maxBundle) },
       onEnd: { reply in
         if let problem = download.problem { return completion(.failure(problem)) }
         guard reply.status.isOK else {

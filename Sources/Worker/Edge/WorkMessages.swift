@@ -69,7 +69,7 @@ extension RetryRequest.Hold {
       case .pool: .pool
       case .job: .job
       }
-    return Messages.Hold(scope: scope, name: name, span: max(ReportRules.shortestSnooze, span))
+    return Messages.Hold(scope: scope, name: name, span: max(ReportRules.minSnooze, span))
   }
 }
 

@@ -42,7 +42,7 @@ package final class InProcessLoop {
     self.logger = logger
     var settings = WorkerState.Settings()
     settings.capacity = Int(hello.capacity)
-    settings.longestOutage = .seconds(2)
+    settings.maxOutage = .seconds(2)
     state = WorkerState(settings: settings)
     server = ServerLink(channel, hasSpans: false)
     requests = AttemptRequests(channel, eventLoop: channel.turn.eventLoop)

@@ -9,7 +9,7 @@ import Units
 /// the masked lines, so it cannot expose a part of a secret.
 struct AttemptLog: Sendable {
   /// Longer lines are split into pieces of this many bytes.
-  static let longestLine = 16 << 10
+  static let maxLine = 16 << 10
   /// A line that is redrawn again and again, like a progress bar, is sent as it is after this time.
   static let redrawing = TimeSpan.seconds(1)
 
@@ -140,7 +140,7 @@ struct AttemptLog: Sendable {
     while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
       let line = rest[..<end]
       showRedrawn(besides: stream, now)
-      if unfinished[stream] == nil, line.count <= AttemptLog.longestLine {
+      if unfinished[stream] == nil, line.count <= AttemptLog.maxLine {
         add(stream, line, isEnded: true, time, now)
       } else {
         extend(stream, line, time, now)
@@ -162,8 +162,8 @@ struct AttemptLog: Sendable {
     }
     if bytes.contains(UInt8(ascii: "\r")) { line.isRedrawn = true }
     var rest = bytes
-    while line.bytes.count + rest.count > AttemptLog.longestLine {
-      let room = AttemptLog.longestLine - line.bytes.count
+    while line.bytes.count + rest.count > AttemptLog.maxLine {
+      let room = AttemptLog.maxLine - line.bytes.count
       line.bytes += rest.prefix(room)
       rest = rest.dropFirst(room)
       addPiece(stream, &line, now)

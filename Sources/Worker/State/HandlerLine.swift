@@ -55,7 +55,7 @@ enum HandlerLine: Hashable, Sendable {
     case "retry_after": self = .retryRequest(.retryAfter(try HandlerLine.readSpan(value, kind)))
     case "snooze":
       self = .retryRequest(
-        .snooze(max(ReportRules.shortestSnooze, try HandlerLine.readSpan(value, kind))))
+        .snooze(max(ReportRules.minSnooze, try HandlerLine.readSpan(value, kind))))
     case "error": self = .error(try HandlerLine.readError(value, kind))
     case "unfinished":
       self = .unfinished(value == .bool(false) ? nil : try HandlerLine.readError(value, kind))
@@ -92,33 +92,33 @@ enum HandlerLine: Hashable, Sendable {
     }
   }
 
-  /// Reads a text of at most `most` bytes without NUL characters.
+  /// Reads a text of at most `maximum` bytes without NUL characters.
   private static func readText(
-    _ value: JSON?, _ name: String, most: Int
+    _ value: JSON?, _ name: String, maximum: Int
   ) throws(Problem) -> String {
     guard let value else { return "" }
     guard let text = value.text else { throw Problem("\(name) is a text") }
     guard !text.containsNUL else { throw Problem("\(name) holds a NUL character") }
-    guard text.utf8.count <= most else {
-      throw Problem("\(name) has \(text.utf8.count) bytes, at most \(most) are allowed")
+    guard text.utf8.count <= maximum else {
+      throw Problem("\(name) has \(text.utf8.count) bytes, at most \(maximum) are allowed")
     }
     return text
   }
 
   private static func readError(_ value: JSON, _ name: String) throws(Problem) -> String {
-    try readText(value, name, most: .max).prefix(bytes: maxErrorBytes)
+    try readText(value, name, maximum: .max).prefix(bytes: maxErrorBytes)
   }
 
   private static func readEvent(
     _ name: JSON, _ line: JSON, _ number: Int
   ) throws(Problem) -> EmittedEvent {
-    var event = EmittedEvent(name: try readText(name, "name", most: ReportRules.longestEventName))
+    var event = EmittedEvent(name: try readText(name, "name", maximum: ReportRules.maxEventNameBytes))
     guard ReportRules.isEventName(event.name) else {
       throw Problem(
         "'\(event.name)' is no event name: dotted parts of letters, digits, '_' and '-', as "
           + "'vm.created'")
     }
-    event.key = try readText(line["key"], "key", most: ReportRules.longestEventKey)
+    event.key = try readText(line["key"], "key", maximum: ReportRules.maxEventKeyBytes)
     if let payload = line["payload"] { event.payload = Bytes(payload.encoded.utf8) }
     if let time = line["not_before"] {
       event.notBefore = time.text.flatMap { Instant(rfc3339: $0) }
@@ -138,9 +138,9 @@ enum HandlerLine: Hashable, Sendable {
       throw Problem("progress is a number from 0 to 100")
     }
     // A message that is too long is truncated, since the attempt should not fail for it.
-    let message = try readText(line["message"], "message", most: .max)
+    let message = try readText(line["message"], "message", maximum: .max)
     return Progress(
-      percent: UInt32(value), message: message.prefix(bytes: ReportRules.longestProgressMessage),
+      percent: UInt32(value), message: message.prefix(bytes: ReportRules.maxProgressMessageBytes),
       line: number)
   }
 
@@ -158,19 +158,19 @@ enum HandlerLine: Hashable, Sendable {
     }
     guard let seconds = value["seconds"] else { throw Problem("hold needs seconds") }
     return RetryRequest.Hold(
-      scope: scope, name: try readText(value["name"], "the name of hold", most: 256),
+      scope: scope, name: try readText(value["name"], "the name of hold", maximum: 256),
       span: try readSpan(seconds, "seconds"), snoozes: snoozes)
   }
 
   /// Seconds, to the microsecond, or a text with a unit.
   private static func readSpan(_ value: JSON, _ name: String) throws(Problem) -> TimeSpan {
-    let most = Double(ReportRules.longestDelay.microseconds / 1_000_000)
-    if let span = value.text.flatMap({ TimeSpan(text: $0) }), span <= ReportRules.longestDelay {
+    let maximum = Double(ReportRules.maxDelay.microseconds / 1_000_000)
+    if let span = value.text.flatMap({ TimeSpan(text: $0) }), span <= ReportRules.maxDelay {
       return span
     }
-    guard let seconds = decimal(value), (0...most).contains(seconds) else {
+    guard let seconds = decimal(value), (0...maximum).contains(seconds) else {
       throw Problem(
-        "\(name) is a number of seconds from 0 to \(Int(most)), or a text such as '10m'")
+        "\(name) is a number of seconds from 0 to \(Int(maximum)), or a text such as '10m'")
     }
     return TimeSpan(microseconds: Int64((seconds * 1_000_000).rounded()))
   }

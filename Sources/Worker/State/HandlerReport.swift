@@ -77,8 +77,8 @@ struct HandlerReport: Sendable {
     do throws(HandlerLine.Problem) {
       switch try HandlerLine(parsing: line, number: lines, masker: masker) {
       case .event(let event):
-        guard events.count < ReportRules.mostEvents else {
-          throw HandlerLine.Problem("an attempt emits at most \(ReportRules.mostEvents) events")
+        guard events.count < ReportRules.maxEvents else {
+          throw HandlerLine.Problem("an attempt emits at most \(ReportRules.maxEvents) events")
         }
         events.append(event)
       case .error(let text): self.error = text

@@ -53,7 +53,7 @@ extension WorkerState {
   /// Pauses a long log after the server has accepted a part.
   mutating func pauseLog(_ token: UInt64, _ now: Monotonic) {
     guard let place = place(token), attempts[place].logAccepted >= settings.longLog else { return }
-    let span = min(now - attempts[place].logSent, settings.longestLogPause)
+    let span = min(now - attempts[place].logSent, settings.maxLogPause)
     attempts[place].logPausedUntil = now + span
   }
 

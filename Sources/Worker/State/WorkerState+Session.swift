@@ -90,7 +90,7 @@ extension WorkerState {
     _ reason: String, _ now: Monotonic, _ actions: inout [WorkerAction]
   ) {
     let wait = backoff
-    backoff = min(settings.longestBackoff, TimeSpan(microseconds: backoff.microseconds * 8 / 5))
+    backoff = min(settings.maxBackoff, TimeSpan(microseconds: backoff.microseconds * 8 / 5))
     reportEnd(reason, now, &actions)
     waitToReconnect(wait, now)
   }
@@ -109,7 +109,7 @@ extension WorkerState {
   ) {
     let since = failingSince ?? now
     failingSince = since
-    guard now >= since + settings.longestOutage else {
+    guard now >= since + settings.maxOutage else {
       if link == .open {
         actions.append(
           .note("the stream has ended (\(reason)); running attempts keep their leases"))
@@ -203,7 +203,7 @@ extension WorkerState {
   mutating func sendCredit(_ actions: inout [WorkerAction]) {
     guard link == .open else { return }
     let acceptsLeases =
-      drainUntil == nil && unenforced != nil && changes.count < settings.mostChanges
+      drainUntil == nil && unenforced != nil && changes.count < settings.maxChanges
     // An attempt keeps its slot until its last lines are sent, which bounds how many wait here.
     let busy = attempts.count { !$0.isOver || $0.log.oldest != nil }
     let free = acceptsLeases ? max(0, settings.capacity - busy - blockedSlots) : 0

@@ -17,10 +17,10 @@ struct WorkerState: Sendable {
     /// How long to wait for a `Welcome` before another address is tried.
     var welcomeTimeout = TimeSpan.seconds(2)
     var firstBackoff = TimeSpan.milliseconds(20)
-    var longestBackoff = TimeSpan.seconds(1)
+    var maxBackoff = TimeSpan.seconds(1)
     /// How long no session may last before that is a warning. An election, or the first start of the
     /// worker's own node, takes less.
-    var longestOutage = TimeSpan.seconds(5)
+    var maxOutage = TimeSpan.seconds(5)
     /// The longest time that a line waits for others to be sent with it.
     var logDelay = TimeSpan.milliseconds(100)
     /// How much of a log is sent together, in bytes on the wire.
@@ -30,13 +30,13 @@ struct WorkerState: Sendable {
     /// half the time.
     var logBudget: UInt64 = 32 << 10
     /// A longer log pauses after each part for as long as the part took, at most for
-    /// `longestLogPause`. That leaves half of the time to other writes.
+    /// `maxLogPause`. That leaves half of the time to other writes.
     var longLog: UInt64 = 256 << 10
-    var longestLogPause = TimeSpan.milliseconds(10)
+    var maxLogPause = TimeSpan.milliseconds(10)
     /// How long to wait before a change or a bundle that was refused for now is tried again.
     var retryDelay = TimeSpan.milliseconds(200)
     /// While more changes than this are unanswered, the worker asks for no more leases.
-    var mostChanges = 1_024
+    var maxChanges = 1_024
   }
 
   enum Link: Hashable, Sendable {

@@ -18,7 +18,7 @@ struct NeighboursCommand: AsyncParsableCommand {
       Habits:
       \(Habits.all.map { "  \($0.name): \($0.about)" }.joined(separator: "\n"))
       Exit status: 0 all well; 1 the leader changed, something failed, a median was above --limit, or
-      with --together an enqueue took more than \(longestTogether.rounded(to: 0)) s.
+      with --together an enqueue took more than \(maxTogether.rounded(to: 0)) s.
       """)
 
   @Option(help: "Addresses, separated by commas.") var endpoint = ""
@@ -40,7 +40,7 @@ struct NeighboursCommand: AsyncParsableCommand {
 
   /// All habits together saturate a small machine, so the median shows only its size. A stall of the
   /// cluster shows in the slowest call.
-  private static let longestTogether = 2.0
+  private static let maxTogether = 2.0
 
   func run() async throws {
     guard (1...86_400).contains(seconds), (1...10_000).contains(rate), limit ?? 1 >= 1, changes >= 0
@@ -71,7 +71,7 @@ struct NeighboursCommand: AsyncParsableCommand {
       report.rows.append(row)
       faults += row.faults(
         limit: together ? limit : limit ?? 5,
-        longest: together ? NeighboursCommand.longestTogether : nil, changes: UInt64(changes)
+        longest: together ? NeighboursCommand.maxTogether : nil, changes: UInt64(changes)
       ).map { "beside \(row.habit): \($0)" }
       BenchCommand.printError(
         "\(row.habit): enqueue p99 \(row.beside.enqueue.p99.rounded(to: 1)) ms, "
@@ -204,13 +204,13 @@ struct NeighboursRun: Sendable {
   {
     let end = ContinuousClock.now + limit
     var last = try await status(client)
-    var least = last.waiting
+    var minimum = last.waiting
     var secondsLeft = 60
     while last.waiting > waiting, secondsLeft > 0, .now < end {
       try await Task.sleep(for: .seconds(1))
       last = try await status(client)
-      secondsLeft = last.waiting < least ? 60 : secondsLeft - 1
-      least = min(least, last.waiting)
+      secondsLeft = last.waiting < minimum ? 60 : secondsLeft - 1
+      minimum = min(minimum, last.waiting)
     }
     return last
   }

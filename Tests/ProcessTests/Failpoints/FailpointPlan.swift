@@ -184,13 +184,13 @@ enum FailpointPlan {
     return cases
   }
 
-  /// Cuts the power at each point, or at `most` of them: alternately of one node and of all three.
+  /// Cuts the power at each point, or at `maximum` of them: alternately of one node and of all three.
   static func powerCuts(
-    at points: [String], most: Int?, _ random: inout SeededGenerator
+    at points: [String], maximum: Int?, _ random: inout SeededGenerator
   ) -> [FailpointCase] {
     let points = shuffled(points, &random)
     let first = Int(random.below(2))
-    return points.prefix(most ?? points.count).enumerated().map { number, point in
+    return points.prefix(maximum ?? points.count).enumerated().map { number, point in
       var testCase = drawn(point, .power, &random)
       testCase.isEverywhere = number % 2 == first
       return testCase

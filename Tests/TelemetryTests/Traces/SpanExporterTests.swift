@@ -113,7 +113,7 @@ import Units
     let exporter = SpanExporterTests.start(tracer, spans: 5, try await mock.listen(), log) {
       $0.batch = 2
       $0.firstBackoff = .hours(1)
-      $0.longestBackoff = .hours(1)
+      $0.maxBackoff = .hours(1)
     }
     try await eventually("the refusal") { !log.lines.isEmpty }
     tracer.record(TracerTests.span())

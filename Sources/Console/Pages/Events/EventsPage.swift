@@ -6,7 +6,7 @@ import Units
 /// `/events`: the newest events, and those that come.
 enum EventsPage {
   /// Of a burst, the newest so many are sent.
-  private static let mostAtOnce = 50
+  private static let maxAtOnce = 50
   /// A stream looks up what so many chains have started, each time that it sends.
   private static let maxLiveChains = 8
 
@@ -122,7 +122,7 @@ enum EventsPage {
     return try LiveStream(gathering: .milliseconds(250)).response(cursor, visit) { items in
       guard let position = items.last?.position else { return [] }
       var rows = HTML()
-      let newest = try items.suffix(mostAtOnce).reversed().map {
+      let newest = try items.suffix(maxAtOnce).reversed().map {
         try SubscribeResponse(decoding: $0.message).item
       }
       var events: [Event] = []
@@ -130,9 +130,9 @@ enum EventsPage {
       let started = try await StartedJobs(by: events, maxChains: maxLiveChains, visit)
       let table = table(.streamed)
       for event in events { rows += table.row(event.id, cells(event, passwords, started)) }
-      if items.count > mostAtOnce {
+      if items.count > maxAtOnce {
         let remark = HTML.muted(
-          "about \((items.count - mostAtOnce).grouped) more came too fast to show")
+          "about \((items.count - maxAtOnce).grouped) more came too fast to show")
         rows += table.row("", ["", "", "", "", remark, ""])
       }
       return [LiveStream.Piece(markup: rows, position: position)]

@@ -9,7 +9,7 @@ enum ApprovalPages {
   /// Nil from a leader of an earlier release, which lacks the filter.
   static func waiting(_ visit: Visit) async throws -> ListExecutionsResponse? {
     do {
-      return try await visit.executions(filter, visit.moduleTerm, most: 10, oldestFirst: true)
+      return try await visit.executions(filter, visit.moduleTerm, maximum: 10, oldestFirst: true)
     } catch let problem as HTTPProblem where problem.failure.code == .invalidArgument {
       return nil
     }

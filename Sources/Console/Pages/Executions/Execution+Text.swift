@@ -7,14 +7,14 @@ extension Execution.State {
 
 extension Waiting {
   /// Where the API's sentence has a time, this one has it in the viewer's zone.
-  func html(bytes most: Int) -> HTML {
+  func html(bytes maximum: Int) -> HTML {
     switch reason {
     case .notBefore where untilTime != nil: "not before \(HTML.time(untilTime))"
     case .window where untilTime != nil:
       "<code>WINDOW</code> its queue is closed until \(HTML.time(untilTime))"
     case .frozen:
       "<code>FROZEN</code> until \(untilTime.map { HTML.time($0) } ?? "somebody unfreezes it")"
-    default: "\(HTML.code(reason.word)) \(HTML.excerpt(detail, bytes: most))"
+    default: "\(HTML.code(reason.word)) \(HTML.excerpt(detail, bytes: maximum))"
     }
   }
 }
@@ -44,7 +44,7 @@ extension Execution {
   }
 
   /// The last attempt's error, after what the cluster has concluded.
-  func ending(bytes most: Int) -> HTML {
+  func ending(bytes maximum: Int) -> HTML {
     let conclusion: HTML =
       switch endReason {
       // The number of attempts says that.
@@ -58,7 +58,7 @@ extension Execution {
         "<code>ATTEMPT_LOST</code> its attempt was cut off, and its job forbids another"
       default: .code(endReason)
       }
-    return .line(conclusion, .excerpt(error, bytes: most))
+    return .line(conclusion, .excerpt(error, bytes: maximum))
   }
 
   /// The retries and timeouts that its request has set.
@@ -93,12 +93,12 @@ extension Visit {
   }
 
   func executions(
-    _ terms: String..., most: UInt32, oldestFirst: Bool = false
+    _ terms: String..., maximum: UInt32, oldestFirst: Bool = false
   ) async throws -> ListExecutionsResponse {
     try await read(
       Methods.ExecutionService.listExecutions,
       ListExecutionsRequest(
-        pageSize: most, filter: FilterText.all(terms), orderBy: oldestFirst ? "create_time asc" : ""
+        pageSize: maximum, filter: FilterText.all(terms), orderBy: oldestFirst ? "create_time asc" : ""
       ))
   }
 

@@ -81,7 +81,7 @@ struct ExecutionQuery {
   }
 
   private static func matchesNothing(_ term: String, _ visit: Visit) async throws -> Bool {
-    let list = try await visit.executions(term, most: 1)
+    let list = try await visit.executions(term, maximum: 1)
     return list.executions.isEmpty && list.nextPageToken.isEmpty
   }
 }

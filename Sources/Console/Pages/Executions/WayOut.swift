@@ -53,7 +53,7 @@ enum WayOut {
     async throws -> HTML
   {
     func running(_ term: String) async throws -> HTML {
-      let front = try await visit.executions("state = RUNNING", term, most: 5, oldestFirst: true)
+      let front = try await visit.executions("state = RUNNING", term, maximum: 5, oldestFirst: true)
       let links = front.executions.map { one -> HTML in
         "\(HTML.execution(one.id)) (\(HTML.span(one.age(at: visit.now))))"
       }

@@ -27,7 +27,7 @@ enum JobPages {
       ?? JobSummary(name: job.name, running: job.count("RUNNING"), waiting: job.count("WAITING"))
     let days: ListJobDaysResponse = try await visit.read(
       Methods.JobService.listJobDays, ListJobDaysRequest(job: job.name))
-    let stored = try await visit.executions(scope, most: 24).executions
+    let stored = try await visit.executions(scope, maximum: 24).executions
     let recent = try await visit.withReasons(Array(stored.prefix(10)))
     let actions = [
       job.isEnabled ? rights.button("Run…", job.link / "run", isMain: true) : "",

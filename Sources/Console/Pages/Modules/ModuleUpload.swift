@@ -13,8 +13,8 @@ import Units
 enum ModuleUpload {
   static let link = Link.modules / "-" / "apply"
   /// As the node's.
-  private static let mostBytes = 64 << 20
-  private static let mostManifestBytes = 1 << 20
+  private static let maxBytes = 64 << 20
+  private static let maxManifestBytes = 1 << 20
   private static let manifestName = "module.json"
 
   static func apply(_ visit: Visit) async throws -> Form {
@@ -69,7 +69,7 @@ enum ModuleUpload {
       guard visit.may(.operator) else {
         throw Failure(.permissionDenied, .permissionDenied, "only an operator may upload a module")
       }
-      members = try await visit.node.access.withBody(of: request, most: mostBytes) { archive in
+      members = try await visit.node.access.withBody(of: request, maximum: maxBytes) { archive in
         let pool = NIOThreadPool.singleton
         let manifest = try await pool.runIfActive { try ModuleUpload.manifest(in: archive) }
         let hash = try await pool.runIfActive { ContentHash(of: archive).description }
@@ -96,7 +96,7 @@ enum ModuleUpload {
           var content = Bytes()
           // Of two entries with one name the later counts, as when it is unpacked.
           while case let piece = try reader.piece(), !piece.isEmpty {
-            if entry.path == manifestName, content.count <= mostManifestBytes { content += piece }
+            if entry.path == manifestName, content.count <= maxManifestBytes { content += piece }
           }
           if entry.path == manifestName { found = content }
         }
@@ -110,7 +110,7 @@ enum ModuleUpload {
       }
       throw refusal("it has no \(manifestName) at its top\(hint ?? "")")
     }
-    guard found.count <= mostManifestBytes else {
+    guard found.count <= maxManifestBytes else {
       throw refusal("its \(manifestName) has more than 1 MiB")
     }
     do {

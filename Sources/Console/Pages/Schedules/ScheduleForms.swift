@@ -79,8 +79,8 @@ enum ScheduleForms {
   private static func nameCountedSkips(_ visit: Visit) async throws {
     let schedule = try await visit.schedule()
     guard schedule.skipNext > 0 else { return }
-    let most = min(1_000, schedule.skipNext + UInt32(schedule.skippedTimes.count))
-    let times = try await SchedulePage.coming(schedule, most: most, visit).filter(\.skipped)
+    let maximum = min(1_000, schedule.skipNext + UInt32(schedule.skippedTimes.count))
+    let times = try await SchedulePage.coming(schedule, maximum: maximum, visit).filter(\.skipped)
       .compactMap(\.dueTime)
     guard !times.isEmpty else { return }
     try await visit.perform(

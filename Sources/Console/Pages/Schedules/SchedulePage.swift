@@ -3,7 +3,7 @@ import Units
 
 /// `/schedules/JOB/NAME`: every due time answers for itself.
 enum SchedulePage {
-  private static let mostPast: UInt32 = 15
+  private static let maxPast: UInt32 = 15
 
   /// A due time that is decided, or a range of them.
   struct Decision {
@@ -21,7 +21,7 @@ enum SchedulePage {
     let visit = visit.over(module: job?.module, queue: job?.queue, name: schedule.job)
     let payload = try await visit.passwords(ofJob: schedule.job).hiding(in: schedule.payload)
     let past = try await past(schedule, visit)
-    let coming = try await coming(schedule, most: 10, visit)
+    let coming = try await coming(schedule, maximum: 10, visit)
     let preview: PreviewScheduleResponse? = try? await visit.read(
       Methods.ScheduleService.previewSchedule,
       PreviewScheduleRequest(schedule: schedule.id, count: 1))
@@ -89,7 +89,7 @@ enum SchedulePage {
     return #"<ol class="due-times">\#(before)<li class="now">now</li>\#(after)</ol>"#
   }
 
-  static func coming(_ schedule: Schedule, most: UInt32, _ visit: Visit) async throws
+  static func coming(_ schedule: Schedule, maximum: UInt32, _ visit: Visit) async throws
     -> [ForecastResponse.Item]
   {
     // A forecast leaves out what is paused or disabled, unless the filter names that.
@@ -100,7 +100,7 @@ enum SchedulePage {
     let forecast: ForecastResponse? = try await visit.readIfServed(
       Methods.ScheduleService.forecast,
       ForecastRequest(
-        range: TimeRange(endTime: visit.now + .hours(24 * 1_000)), filter: filter, pageSize: most))
+        range: TimeRange(endTime: visit.now + .hours(24 * 1_000)), filter: filter, pageSize: maximum))
     return forecast?.items ?? []
   }
 
@@ -108,9 +108,9 @@ enum SchedulePage {
   private static func past(_ schedule: Schedule, _ visit: Visit) async throws -> [Decision] {
     let runs = try await visit.executions(
       FilterText.term("job", schedule.job), FilterText.term("schedule", schedule.name),
-      most: mostPast)
+      maximum: maxPast)
     let skips: ListSkipsResponse? = try await visit.readIfServed(
-      Methods.ScheduleService.listSkips, ListSkipsRequest(pageSize: mostPast, schedule: schedule.id)
+      Methods.ScheduleService.listSkips, ListSkipsRequest(pageSize: maxPast, schedule: schedule.id)
     )
     var backfills: [String] = []
     if skips?.skips.contains(where: { !$0.madeUpBy.isEmpty }) == true {
@@ -122,7 +122,7 @@ enum SchedulePage {
     let all =
       try await visit.withReasons(runs.executions).map(decision)
       + (skips?.skips ?? []).map { decision($0, of: schedule, backfills: backfills, visit) }
-    return Array(all.sorted { $0.time > $1.time }.prefix(Int(mostPast)))
+    return Array(all.sorted { $0.time > $1.time }.prefix(Int(maxPast)))
   }
 
   static func decision(_ execution: Execution) -> Decision {

@@ -63,9 +63,9 @@ struct Setting {
       default: value == .number(0) && field.oneof == nil
       }
     guard isZero, Setting.defaults[name] != nil else { return value }
-    let least = max(1, Settings.range(of: name)?.values.lowerBound ?? 1)
+    let minimum = max(1, Settings.range(of: name)?.values.lowerBound ?? 1)
     let smallest: FieldValue =
-      field.kind == .span ? .span(.milliseconds(Int64(clamping: least))) : .number(least)
+      field.kind == .span ? .span(.milliseconds(Int64(clamping: minimum))) : .number(minimum)
     throw Problem(
       "\(name) cannot be \(text): zero stands for its default, \(defaultText)",
       hint:

@@ -36,7 +36,7 @@ struct HostList: ClusterCommand {
     Printer(format: cluster.output).list(hosts.items, names: \.name, table: HostText.table)
   }
 
-  static func read(_ filter: String, limit: Int = Listing<Host>.most, on cluster: Cluster)
+  static func read(_ filter: String, limit: Int = Listing<Host>.maximum, on cluster: Cluster)
     async throws -> Listing<Host>
   {
     try await Listing<Host>(limit: limit, filter: filter) { size, token in
