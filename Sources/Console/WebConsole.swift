@@ -12,7 +12,7 @@ package final class WebConsole: Pages {
     trusted-types carillon
     """
 
-  private let admission = Admission()
+  private let visitorCheck = VisitorCheck()
   private let views = Views()
 
   package init(under base: BasePath = .root) { Link.base = base }
@@ -57,7 +57,7 @@ package final class WebConsole: Pages {
     if !isPost, let asset = Assets.response(to: here, request.headers) { return asset }
     let route = Routes.find(here.segments)
     let token = Cookie.session.value(in: request.headers).flatMap { try? AccessToken(checking: $0) }
-    var visit = Visit(
+    var visit = RequestContext(
       here: here, names: route?.names ?? [], input: here.query,
       node: NodeCaller(access: access, token: token))
     visit.module = ModuleSwitch.chosen(in: request.headers)
@@ -97,17 +97,17 @@ package final class WebConsole: Pages {
   }
 
   /// The visit with its visitor; nil if that one has to sign in.
-  private func admit(_ visit: Visit, onlyReads: Bool = false) async throws -> Visit? {
-    guard var admitted = try await admission.admit(visit.node) else { return nil }
+  private func admit(_ visit: RequestContext, onlyReads: Bool = false) async throws -> RequestContext? {
+    guard var admitted = try await visitorCheck.admit(visit.node) else { return nil }
     admitted.node.hasCaughtUp = onlyReads
     return views.complete(visit, admitted)
   }
 
   private func refresh(
-    _ render: @escaping @Sendable (Visit) async throws -> Page, _ visit: Visit,
+    _ render: @escaping @Sendable (RequestContext) async throws -> Page, _ visit: RequestContext,
     _ headers: HTTPFields
   ) async throws -> Response {
-    guard let local = try await admission.admitLocally(visit.node) else {
+    guard let local = try await visitorCheck.admitLocally(visit.node) else {
       throw WebConsole.signedOut
     }
     let known = views.complete(visit, local)
@@ -125,7 +125,7 @@ package final class WebConsole: Pages {
   }
 
   private func post(
-    _ make: @Sendable (Visit) async throws -> Form, _ visit: Visit, _ headers: HTTPFields
+    _ make: @Sendable (RequestContext) async throws -> Form, _ visit: RequestContext, _ headers: HTTPFields
   ) async throws -> Response {
     var visit = visit
     visit.purpose = visit.input.value(Form.previewName) == nil ? .submit : .preview
@@ -142,7 +142,7 @@ package final class WebConsole: Pages {
       }
       visit.node.token = session
     }
-    let admitted: Visit?
+    let admitted: RequestContext?
     do {
       admitted = try await admit(visit)
     } catch {
@@ -165,7 +165,7 @@ package final class WebConsole: Pages {
     return response
   }
 
-  private func signIn(_ visit: Visit, isPost: Bool, _ headers: HTTPFields) async throws -> Response
+  private func signIn(_ visit: RequestContext, isPost: Bool, _ headers: HTTPFields) async throws -> Response
   {
     let next = SignIn.next(visit.input)
     let action = Link.signIn.with("next", next == .overview ? "" : next.text)
@@ -186,7 +186,7 @@ package final class WebConsole: Pages {
     }
   }
 
-  private func signOut(_ visit: Visit) async throws -> Response {
+  private func signOut(_ visit: RequestContext) async throws -> Response {
     var response = Response.redirect(to: .signIn)
     do {
       if visit.node.token != nil { try await visit.perform(Methods.AccessService.signOut, Empty()) }

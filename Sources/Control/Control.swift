@@ -25,7 +25,7 @@ struct Clusterctl: AsyncParsableCommand {
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
       SecretCommand.self,
-      SnapshotCommand.self, ReleaseCommand.self, RecoverCommand.self,
+      SnapshotCommand.self, ReleaseCommand.self, RecoverClusterCommand.self,
       DoctorCommand.self, LogLevelCommand.self, CompactCommand.self, ZonesCommand.self,
       VersionCommand.self, CompletionCommand.self, ReferenceCommand.self,
     ])

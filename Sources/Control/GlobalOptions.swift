@@ -69,7 +69,7 @@ struct GlobalOptions: ParsableArguments {
 
   /// The longest time for one call.
   func callTimeout() throws(Problem) -> TimeSpan {
-    guard let timeout = SpanText.parse(timeoutText), timeout > .zero else {
+    guard let timeout = DurationText.parse(timeoutText), timeout > .zero else {
       throw Problem(
         "'\(timeoutText)' is no time span", hint: "write a number and ms, s, m or h: 10s",
         status: .usage)

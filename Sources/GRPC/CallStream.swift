@@ -25,7 +25,7 @@ class CallStream: HTTP2.Stream {
   final var deadline = Monotonic.distantFuture
   /// Owned by `DeadlineWheel`.
   final var wheelSlot = -1
-  final var wheelPlace = 0
+  final var wheelIndex = 0
 
   /// The call is over for its owner: it gets no more callbacks and cannot queue anything.
   final var isEnded = false

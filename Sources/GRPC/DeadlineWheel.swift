@@ -4,7 +4,7 @@ internal import Units
 /// scheme 7). Nearly every call ends long before its deadline, so insertion and removal must be
 /// cheap: O(1), and no allocation once the slots have grown.
 ///
-/// Invariant: a watched stream is at `slots[stream.wheelSlot][stream.wheelPlace]`; a stream that is
+/// Invariant: a watched stream is at `slots[stream.wheelSlot][stream.wheelIndex]`; a stream that is
 /// not watched has `wheelSlot` -1.
 struct DeadlineWheel {
   /// A tick is 2^20 ns, 1.05 ms. Level n has 256 slots of 256^n ticks.
@@ -36,7 +36,7 @@ struct DeadlineWheel {
     let shift = UInt64(8 * level)
     let slot = level << 8 | Int(tick >> shift & 255)
     stream.wheelSlot = slot
-    stream.wheelPlace = slots[slot].count
+    stream.wheelIndex = slots[slot].count
     slots[slot].append(stream)
     count += 1
     return Monotonic(nanoseconds: ((tick >> shift) << shift) << DeadlineWheel.tickBits)
@@ -45,12 +45,12 @@ struct DeadlineWheel {
   mutating func remove(_ stream: CallStream) {
     let slot = stream.wheelSlot
     if slot < 0 { return }
-    let place = stream.wheelPlace
+    let place = stream.wheelIndex
     let last = slots[slot].count - 1
     if place != last {
       let moved = slots[slot][last]
       slots[slot][place] = moved
-      moved.wheelPlace = place
+      moved.wheelIndex = place
     }
     slots[slot].removeLast()
     stream.wheelSlot = -1

@@ -49,7 +49,7 @@ extension Node {
     case .renewed(let id, let isConfirmed):
       let completion = sessions.renewals.removeValue(forKey: id.rawValue)
       completion?(isConfirmed)
-    case .notices(let notices): notifyWatchers(of: notices)
+    case .leaderEffects(let leaderEffects): notifyWatchers(of: leaderEffects)
     case .role(let term, let leader, let isLeader, let isReady):
       roleChanged(term, leader: leader, isLeading: isLeader && isReady)
     case .members(let placed, let records): membersChanged(placed, records)

@@ -27,13 +27,13 @@ extension Node {
     for body in watchers.eventBodies { body(0, 0) }
   }
 
-  func notifyWatchers(of notices: [Notice]) {
-    for case .granted(let grant) in notices where !grant.schedule.isEmpty {
+  func notifyWatchers(of leaderEffects: [LeaderEffect]) {
+    for case .granted(let grant) in leaderEffects where !grant.schedule.isEmpty {
       lateness.add(grant.granted - grant.due)
     }
     guard watchers.count > 0 else { return }
-    for notice in notices {
-      switch notice {
+    for leaderEffect in leaderEffects {
+      switch leaderEffect {
       case .changed(let id), .consumerChanged(let id):
         for body in watchers.bodies(for: id) { body(.changed) }
       case .finished(let id), .operationEnded(let id):

@@ -18,7 +18,7 @@ extension ScriptCluster {
     case "cut": blockedLinks.formUnion(arguments)
     case "heal": blockedLinks = []
     case "double":
-      guard let place = messagePlace(arguments), network.indices.contains(place) else {
+      guard let place = messageIndex(arguments), network.indices.contains(place) else {
         return refuse("no such message is under way")
       }
       network.append(network[place])
@@ -194,13 +194,13 @@ extension ScriptCluster {
   }
 
   /// `#2` is the third message in flight.
-  private func messagePlace(_ arguments: [String]) -> Int? {
+  private func messageIndex(_ arguments: [String]) -> Int? {
     arguments.first { $0.hasPrefix("#") }.flatMap { Int($0.dropFirst()) }
   }
 
   /// `deliver`, `deliver 3`, `deliver n1>n2`, or `deliver #2`.
   private func deliver(_ arguments: [String]) {
-    if let place = messagePlace(arguments) {
+    if let place = messageIndex(arguments) {
       guard network.indices.contains(place) else {
         return refuse("no message \(place) is under way")
       }
@@ -217,7 +217,7 @@ extension ScriptCluster {
   }
 
   private func drop(_ arguments: [String]) {
-    if let place = messagePlace(arguments) {
+    if let place = messageIndex(arguments) {
       guard network.indices.contains(place) else {
         return refuse("no message \(place) is under way")
       }

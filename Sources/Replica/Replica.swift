@@ -55,7 +55,7 @@ public struct Replica: Sendable {
   /// The largest command that was applied and that `popLargestCommand` has not yet returned.
   var maxCommand: (kind: CommandKind, size: Int)?
   /// The notices of this turn.
-  var notices: [Notice] = []
+  var leaderEffects: [LeaderEffect] = []
   /// Nil unless the node has metrics.
   var authored: AuthoredEntries?
   var reportedMembers: [MemberRecord] = []
@@ -188,9 +188,9 @@ public struct Replica: Sendable {
     writeAndFlushIfDue()
     requestRepairs()
     reportMembers()
-    if !notices.isEmpty {
-      effects.append(.notices(notices))
-      notices.removeAll()
+    if !leaderEffects.isEmpty {
+      effects.append(.leaderEffects(leaderEffects))
+      leaderEffects.removeAll()
     }
     setAlarm()
   }

@@ -32,7 +32,7 @@ struct JobService {
         let payloads = Payloads(
           Payload(bytes: request.payload, contentType: request.contentType),
           for: [.nameOrID(request.job)])
-        let warnings = AnswerWarnings(request.idleFieldWarnings(), in: \Execution.warnings)
+        let warnings = AnswerWarnings(request.ignoredFieldWarnings(), in: \Execution.warnings)
         guard request.wait, !request.validateOnly else {
           return context.submit(command, call, payloads, warnings: warnings)
         }
@@ -45,7 +45,7 @@ struct JobService {
           }
           let additions = AnswerWarnings(Execution.self) {
             $0.disposition = made.disposition
-            $0.warnings += request.idleFieldWarnings()
+            $0.warnings += request.ignoredFieldWarnings()
           }
           Waiter.await(made.id, call, context, warnings: additions)
         }

@@ -46,7 +46,7 @@ struct JobWrites {
     try checks.job(request.job, at: "job")
     // The zone may be meant for the schedule that the job has.
     if mask.contains("zone") { _ = try checks.zone(job.zone, at: "job.zone") }
-    let found = request.idleFieldWarnings() + warnings(about: job, checks, mask)
+    let found = request.ignoredFieldWarnings() + warnings(about: job, checks, mask)
     let namesNetwork =
       mask.contains("resources.network") || hasNetworkField(EncodedMessage(body).messages(1))
     let all = AnswerWarnings(Job.self) { answer in
@@ -90,7 +90,7 @@ struct JobWrites {
 
   private static func warnings(about job: Job, _ checks: Checks, _ mask: [String] = []) -> [String]
   {
-    var warnings = job.idleFieldWarnings(mask: mask)
+    var warnings = job.ignoredFieldWarnings(mask: mask)
     // Release 0.2.0 accepted any zone without a schedule, so this is no refusal.
     do throws(Failure) {
       if mask.isEmpty { _ = try checks.zone(job.zone, at: "zone") }

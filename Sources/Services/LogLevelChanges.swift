@@ -14,7 +14,7 @@ final class LogLevelChanges {
     var span: TimeSpan
   }
 
-  static let usualSpan = TimeSpan.hours(1)
+  static let usualDuration = TimeSpan.hours(1)
   static let maxDuration = TimeSpan.hours(7 * 24)
 
   private unowned let node: Node
@@ -37,7 +37,7 @@ final class LogLevelChanges {
         "a change lasts for up to 7 days, not \(span); log.level in the configuration lasts for good"
       )
     }
-    return Change(level: level, parts: parts, span: span == .zero ? usualSpan : span)
+    return Change(level: level, parts: parts, span: span == .zero ? usualDuration : span)
   }
 
   private static func unknown(_ field: String, _ text: String, _ names: [String]) -> Failure {

@@ -34,7 +34,7 @@ struct RequeueFilter: Sendable {
   /// Apply knows only `failed_only` as the reason why an execution is left out.
   func warnings(about request: RequeueExecutionsRequest) -> AnswerWarnings? {
     let warnings =
-      request.idleFieldWarnings()
+      request.ignoredFieldWarnings()
       + (mistake.map { ["nothing is requeued, because of the \($0)"] } ?? [])
     guard matches != nil else {
       return AnswerWarnings(warnings, in: \RequeueExecutionsResponse.warnings)

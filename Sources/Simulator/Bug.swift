@@ -151,7 +151,7 @@ package struct Bug: Sendable {
       "miscounts-lost", .miscountsLost,
       "A lost attempt adds its execution to the waiting ones twice"),
     state(
-      "depends-on-life", .dependsOnLife,
+      "depends-on-life", .dependsOnLifetime,
       "The digest depends on how many entries the process has applied, and differs after a replay",
       needs: [.kill]),
     state(

@@ -67,7 +67,7 @@ public struct StateMachine: Sendable {
   var successors: [Hash128: SortedDeque<RecordID>] = [:]
   var throttles = ThrottleWindows()
   /// Deleted jobs whose executions are still to be cancelled.
-  var sweeps: [Sweep] = []
+  var jobCancellations: [JobCancellation] = []
   /// Accepted batches that still have executions to create.
   var batches: [PendingBatch] = []
   /// By queue slot: how many executions of `batches` are still to be created.
@@ -99,7 +99,7 @@ public struct StateMachine: Sendable {
 
   /// Known bugs that tests switch on; empty otherwise.
   package var mutations: StateMutations = []
-  /// Entries applied since this value was created; only the mutation `dependsOnLife` uses it.
+  /// Entries applied since this value was created; only the mutation `dependsOnLifetime` uses it.
   var age: UInt64 = 0
 
   private let passedByReference = PassedByReference()
@@ -188,7 +188,7 @@ public struct StateMachine: Sendable {
       }
     }
     digest = hash
-    if mutations.contains(.dependsOnLife), age % 64 == 0 { digest.low &+= 1 }
+    if mutations.contains(.dependsOnLifetime), age % 64 == 0 { digest.low &+= 1 }
   }
 
   /// Lets the frozen code of machine versions 1 and 2 apply the batch to this state.

@@ -30,7 +30,7 @@ package struct StateMutations: OptionSet, Sendable {
   /// A lost attempt adds its execution to the waiting ones twice.
   package static let miscountsLost = StateMutations(rawValue: 1 << 11)
   /// The digest depends on how many entries the process has applied, and differs after a replay.
-  package static let dependsOnLife = StateMutations(rawValue: 1 << 12)
+  package static let dependsOnLifetime = StateMutations(rawValue: 1 << 12)
   /// A deposed leader can end a session, because its term is not compared.
   package static let takesDeposedLosses = StateMutations(rawValue: 1 << 13)
   /// A session that was lost keeps its leases.

@@ -39,7 +39,7 @@ struct DueCommand: AsyncParsableCommand {
       options: try clientFlags.options(), seconds: 1, rate: 1, extent: .full)
     let client = try await run.connect()
     for job in 0..<DueCommand.jobs {
-      try await client.makeJob("due-\(job)", queue: "due", handler: LifeLoad.handler)
+      try await client.makeJob("due-\(job)", queue: "due", handler: LifecycleLoad.handler)
     }
     let due = Instant(seconds: WallClock.now.seconds + 5 + Int64(schedules / 1_000))
     try await client.each(0..<schedules) { number in
@@ -65,7 +65,7 @@ struct DueCommand: AsyncParsableCommand {
   }
 
   /// The lateness of each execution, sorted. Throws if one is missing or arrives twice.
-  private func lateness(_ client: HabitClient, _ due: Instant) async throws -> [TimeSpan] {
+  private func lateness(_ client: WorkloadClient, _ due: Instant) async throws -> [TimeSpan] {
     let loop = client.calls.eventLoop
     let done = loop.makePromise(of: [TimeSpan].self)
     let wanted = schedules
@@ -73,7 +73,7 @@ struct DueCommand: AsyncParsableCommand {
       var late: [TimeSpan] = []
       var seen: Set<String> = []
       let connection = client.connection(to: client.leader, Turn(eventLoop: loop))
-      let worker = LifeWorker(name: "due", queue: "due", connection: connection, capacity: 1_000)
+      let worker = LifecycleWorker(name: "due", queue: "due", connection: connection, capacity: 1_000)
       func end(_ error: String?) {
         worker.close()
         connection.close()

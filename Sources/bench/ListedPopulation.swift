@@ -12,7 +12,7 @@ struct ListedPopulation: Sendable {
   private static let jobs = 100
   private static let batch = 500
 
-  func create(_ client: HabitClient) async throws {
+  func create(_ client: WorkloadClient) async throws {
     try await client.each(0..<ListedPopulation.jobs + 1) { number in
       var job = Job(name: "\(name)-\(number)", handler: "none", queue: name)
       job.indexedLabels = [IndexedLabel(key: "vm", pointer: "/vm")]
@@ -26,7 +26,7 @@ struct ListedPopulation: Sendable {
     }
   }
 
-  private func enqueue(_ numbers: Range<Int>, job: Int, _ client: HabitClient) async throws {
+  private func enqueue(_ numbers: Range<Int>, job: Int, _ client: WorkloadClient) async throws {
     let requests = numbers.map {
       EnqueueRequest(
         job: "\(name)-\(job)", payload: Bytes("{\"vm\":\"vm-\($0 % (count / 100))\"}".utf8))
@@ -35,16 +35,16 @@ struct ListedPopulation: Sendable {
       Methods.ExecutionService.enqueueBatch, EnqueueBatchRequest(requests: requests).encoded())
   }
 
-  func cancel(_ client: HabitClient) async throws { try await client.purge(name) }
+  func cancel(_ client: WorkloadClient) async throws { try await client.purge(name) }
 
-  func delete(_ client: HabitClient) async throws {
+  func delete(_ client: WorkloadClient) async throws {
     try await client.each(0..<ListedPopulation.jobs + 1) {
       try await client.deleteJob("\(name)-\($0)")
     }
   }
 
   /// - Parameter state: that all executions are in.
-  func filters(state: String, _ client: HabitClient) async throws -> [(name: String, text: String)]
+  func filters(state: String, _ client: WorkloadClient) async throws -> [(name: String, text: String)]
   {
     let oldest = ListExecutionsRequest(pageSize: 1, orderBy: "create_time asc", job: "\(name)-7")
     let page = try ListExecutionsResponse(

@@ -38,7 +38,7 @@ struct ListsCommand: AsyncParsableCommand {
     await client.calls.close()
   }
 
-  private func measure(_ population: ListedPopulation, state: String, _ client: HabitClient)
+  private func measure(_ population: ListedPopulation, state: String, _ client: WorkloadClient)
     async throws
   {
     // Lets the disks finish what was written.
@@ -55,11 +55,11 @@ struct ListsCommand: AsyncParsableCommand {
       let page = try ListExecutionsResponse(decoding: answer)
       guard page.note?.stoppedEarly != true else { throw BenchFailure("'\(filter)' stopped early") }
       let (first, sorted) = (times[0], times.sorted())
-      let figures = [first, sorted[sorted.count / 2], sorted[sorted.count - 1]].map(
+      let statistics = [first, sorted[sorted.count / 2], sorted[sorted.count - 1]].map(
         ListsCommand.milliseconds)
       print(
-        "\(state), \(name): \(page.executions.count) rows; first \(figures[0]) ms, "
-          + "median \(figures[1]), slowest \(figures[2])")
+        "\(state), \(name): \(page.executions.count) rows; first \(statistics[0]) ms, "
+          + "median \(statistics[1]), slowest \(statistics[2])")
     }
   }
 

@@ -74,19 +74,19 @@ struct LoadCommand: AsyncParsableCommand {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let runner = Runner(on: group.next(), disk: disk)
     for place in targets.indices { try await targets[place].measureRest() }
-    var all: [[Figures]] = []
+    var all: [[Statistics]] = []
     for work in works {
       for clients in counts {
-        var repeated = [[Figures]](repeating: [], count: targets.count)
+        var repeated = [[Statistics]](repeating: [], count: targets.count)
         for number in 1...repeats {
           for (place, target) in targets.enumerated() {
             let setting = Setting(
               target: target, work: work, clients: clients, payload: payload, hasKeys: keys,
               isLean: client == .lean && target.kind == .carillon, usesWorkQueue: workQueue)
-            let figures = try await measure(
+            let statistics = try await measure(
               setting, beside: targets.first { $0.kind != target.kind }, runner)
-            repeated[place].append(figures)
-            LoadCommand.printProgress(figures, number, of: repeats)
+            repeated[place].append(statistics)
+            LoadCommand.printProgress(statistics, number, of: repeats)
           }
         }
         all += repeated
@@ -104,7 +104,7 @@ struct LoadCommand: AsyncParsableCommand {
   /// Makes a run and waits for its background work. It is made again if the other system did not rest.
   private func measure(
     _ setting: Setting, beside other: Target?, _ runner: Runner
-  ) async throws -> Figures {
+  ) async throws -> Statistics {
     func waitForRest(_ target: Target) async throws -> Double {
       let wait = try await target.rest.wait(
         afterLoadOf: warmUp + seconds, ProcessCPU(pids: target.pids).coresInNextSecond)
@@ -116,14 +116,14 @@ struct LoadCommand: AsyncParsableCommand {
     let others = ProcessCPU(pids: other?.pids ?? [])
     for _ in 0..<4 {
       let (before, start) = (try others.requireSeconds(), ContinuousClock.now)
-      var figures = try await runner.run(setting, warmUp: warmUp, seconds: seconds)
+      var statistics = try await runner.run(setting, warmUp: warmUp, seconds: seconds)
       let cores =
         try (others.requireSeconds() - before) / max(1, start.duration(to: .now) / .seconds(1))
       let later = try await waitForRest(setting.target)
-      figures.laterMicrosecondsPerOperation = later * 1e6 / Double(figures.allOperations)
-      guard let other, figures.errors == 0, cores > other.rest.maxCores else { return figures }
+      statistics.laterMicrosecondsPerOperation = later * 1e6 / Double(statistics.allOperations)
+      guard let other, statistics.errors == 0, cores > other.rest.maxCores else { return statistics }
       BenchCommand.printError(
-        "\(figures.system) runs again: the other system used \(cores.rounded(to: 2)) cores")
+        "\(statistics.system) runs again: the other system used \(cores.rounded(to: 2)) cores")
       _ = try await waitForRest(other)
     }
     throw BenchFailure("the other system was busy during four runs of \(setting.target.kind)")
@@ -149,17 +149,17 @@ struct LoadCommand: AsyncParsableCommand {
     return [ours, try Target(.etcd, etcdEndpoints, etcdPids ?? "")]
   }
 
-  private static func printProgress(_ figures: Figures, _ number: Int, of repeats: Int) {
+  private static func printProgress(_ statistics: Statistics, _ number: Int, of repeats: Int) {
     var line =
-      "\(figures.system) \(figures.work) clients=\(figures.clients) \(number)/\(repeats): "
-      + "\(figures.operationsPerSecond.rounded(to: 0)) ops/s, "
-      + "p50 \(figures.p50Microseconds.rounded(to: 0)) µs, "
-      + "p99 \(figures.p99Microseconds.rounded(to: 0)) µs, "
-      + "\(figures.cpuMicrosecondsPerOperation.rounded(to: 1)) µs CPU/op"
-    if let flushes = figures.flushesPerOperation {
+      "\(statistics.system) \(statistics.work) clients=\(statistics.clients) \(number)/\(repeats): "
+      + "\(statistics.operationsPerSecond.rounded(to: 0)) ops/s, "
+      + "p50 \(statistics.p50Microseconds.rounded(to: 0)) µs, "
+      + "p99 \(statistics.p99Microseconds.rounded(to: 0)) µs, "
+      + "\(statistics.cpuMicrosecondsPerOperation.rounded(to: 1)) µs CPU/op"
+    if let flushes = statistics.flushesPerOperation {
       line += ", \(flushes.rounded(to: 3)) flushes/op"
     }
-    if let error = figures.firstError { line += "; \(figures.errors) errors, first: \(error)" }
+    if let error = statistics.firstError { line += "; \(statistics.errors) errors, first: \(error)" }
     BenchCommand.printError(line)
   }
 }

@@ -19,13 +19,13 @@ struct PacedCommand: AsyncParsableCommand {
   @Option(help: "Seconds without lives before that.") var idle = 0
   @Option(help: "Workers, each with a connection of its own.") var workers = 1
   @Option(help: "Bytes of each payload.") var payload = 256
-  @Option(help: "Also publish an event for so many lives.") var livesPerEvent: Int?
+  @Option(help: "Also publish an event for so many lives.") var lifecyclesPerEvent: Int?
   @Flag(help: "Give each call an idempotency key.") var keys = false
   @OptionGroup var clientFlags: ClientFlags
 
   func run() async throws {
     let maxWorkers = max(1, min(9_900, Int(clamping: carillon_raise_open_files()) - 64))
-    guard [rate, seconds, interval, livesPerEvent ?? 1].allSatisfy((1...1_000_000).contains),
+    guard [rate, seconds, interval, lifecyclesPerEvent ?? 1].allSatisfy((1...1_000_000).contains),
       (0...3_600).contains(idle), (2...8_192).contains(payload), (1...maxWorkers).contains(workers)
     else {
       throw ValidationError(

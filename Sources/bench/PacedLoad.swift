@@ -6,7 +6,7 @@ import Units
 /// Lives and events at a fixed rate. A life's latency counts from its due time, so that stalls show.
 actor PacedLoad {
   /// Beyond this many, lives that are due wait, and the rate falls.
-  private static let maxOpenLives = 2_048
+  private static let maxOpenLifecycles = 2_048
   /// As often as real workers renew a session of ten seconds.
   private static let beatMicroseconds = 3_333_333
 
@@ -15,7 +15,7 @@ actor PacedLoad {
   private lazy var turn = Turn(eventLoop: eventLoop)
   private var callers: [any Caller] = []
   private var connections: [ClientConnection] = []
-  private var workers: [LifeWorker] = []
+  private var workers: [LifecycleWorker] = []
   private var requests: [(enqueue: Bytes, publish: Bytes)] = []
   private var meter = Meter()
   private var dueTimes: [RecordID: Monotonic] = [:]
@@ -63,8 +63,8 @@ actor PacedLoad {
     for _ in 0..<4 { callers.append(LibraryCaller(connection(), hasKeys: options.keys)) }
     lastBeat = turn.now
     for number in 0..<options.workers {
-      let worker = LifeWorker(
-        name: "paced-\(number)", queue: LifeLoad.queue, connection: connection(),
+      let worker = LifecycleWorker(
+        name: "paced-\(number)", queue: LifecycleLoad.queue, connection: connection(),
         capacity: UInt32(max(16, 1_000 / options.workers)))
       worker.onCompleted = { [self] in completed($0, $1) }
       worker.onEnd = { [self] in failure = "the stream of worker \(number) ended: \($0)" }
@@ -85,7 +85,7 @@ actor PacedLoad {
       (meter, events) = (Meter(), 0)
       meter.isOpen = true
       while turn.now < start + .seconds(Int64(end)) {
-        while rate > 0, open < Self.maxOpenLives,
+        while rate > 0, open < Self.maxOpenLifecycles,
           case let due = start + .microseconds(Int64(begun * 1_000_000 / rate)), due <= turn.now
         {
           begin(begun, due: due)
@@ -136,7 +136,7 @@ actor PacedLoad {
       }
       if early.remove(id) == nil { dueTimes[id] = due } else { end(due) }
     }
-    guard let lives = options.livesPerEvent, number.isMultiple(of: lives) else { return }
+    guard let lives = options.lifecyclesPerEvent, number.isMultiple(of: lives) else { return }
     caller.call(Work.publish.path, request.publish) { [self] result in
       if case .failure(let error) = result { meter.fail("\(error)") } else { events += 1 }
     }

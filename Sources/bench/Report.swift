@@ -1,11 +1,11 @@
 /// The medians of all runs and, if a peer system ran too, Carillon's figures divided by the peer's.
 struct Report {
-  var runs: [Figures] = []
-  var ratios: [Figures] = []
+  var runs: [Statistics] = []
+  var ratios: [Statistics] = []
 
   /// - Parameter repeats: the runs of each setting and system. Carillon's come before the peer's.
-  init(_ repeats: [[Figures]]) {
-    runs = repeats.compactMap { Figures.median(of: $0) }
+  init(_ repeats: [[Statistics]]) {
+    runs = repeats.compactMap { Statistics.median(of: $0) }
     guard let ours = runs.first?.system else { return }
     for run in runs where run.system == ours {
       let peer = runs.first {
@@ -43,16 +43,16 @@ struct Report {
     }.joined(separator: "\n")
   }
 
-  private static func cells(_ figures: Figures, digits: Int, finer: Int) -> [String] {
+  private static func cells(_ statistics: Statistics, digits: Int, finer: Int) -> [String] {
     [
-      figures.system, figures.work, "\(figures.clients)", "\(figures.payloadBytes)",
-      figures.operationsPerSecond.rounded(to: digits),
-      figures.p50Microseconds.rounded(to: digits),
-      figures.p99Microseconds.rounded(to: digits),
-      figures.cpuMicrosecondsPerOperation.rounded(to: finer),
-      figures.flushesPerOperation?.rounded(to: 3) ?? "-",
-      figures.laterMicrosecondsPerOperation?.rounded(to: finer) ?? "-",
-      figures.loadMicrosecondsPerOperation.rounded(to: finer),
+      statistics.system, statistics.work, "\(statistics.clients)", "\(statistics.payloadBytes)",
+      statistics.operationsPerSecond.rounded(to: digits),
+      statistics.p50Microseconds.rounded(to: digits),
+      statistics.p99Microseconds.rounded(to: digits),
+      statistics.cpuMicrosecondsPerOperation.rounded(to: finer),
+      statistics.flushesPerOperation?.rounded(to: 3) ?? "-",
+      statistics.laterMicrosecondsPerOperation?.rounded(to: finer) ?? "-",
+      statistics.loadMicrosecondsPerOperation.rounded(to: finer),
     ]
   }
 }

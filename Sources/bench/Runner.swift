@@ -36,7 +36,7 @@ actor Runner {
   /// - Parameters:
   ///   - warmUp: seconds of load before the measurement.
   ///   - seconds: seconds of the measurement.
-  func run(_ setting: Setting, warmUp: Double, seconds: Double) async throws -> Figures {
+  func run(_ setting: Setting, warmUp: Double, seconds: Double) async throws -> Statistics {
     runs += 1
     let leader =
       try await setting.target.kind == .jetstream
@@ -84,7 +84,7 @@ actor Runner {
     if let flushesBefore, let flushesAfter {
       flushesPerOperation = Double(flushesAfter - flushesBefore) / Double(meter.operations)
     }
-    return Figures(
+    return Statistics(
       system: setting.target.kind.rawValue, work: setting.work.rawValue, clients: setting.clients,
       payloadBytes: setting.payload, hasKeys: setting.hasKeys,
       operationsPerSecond: Double(meter.operations) / span,
@@ -131,7 +131,7 @@ actor Runner {
     let end = clock.now + .milliseconds(Int(seconds * 1000))
     while clock.now < end {
       try await Task.sleep(until: min(end, clock.now + .milliseconds(500)), clock: clock)
-      (load as? LifeLoad)?.keepAlive()
+      (load as? LifecycleLoad)?.keepAlive()
     }
   }
 
@@ -164,7 +164,7 @@ actor Runner {
       }
     case (.carillon, .life):
       workerConnections = callers.map { _ in connection() }
-      let load = LifeLoad(
+      let load = LifecycleLoad(
         turn: turn, callers: callers, connections: workerConnections, clients: setting.clients,
         request: request)
       let error = await withCheckedContinuation { continuation in
@@ -245,7 +245,7 @@ actor Runner {
   /// Creates a job for each kind of work. Jobs of an earlier run are reused.
   func createJobs(_ target: Target, _ leader: Address) async throws {
     for work in [Work.enqueue, .life] {
-      let job = Job(name: work.name, handler: LifeLoad.handler, queue: work.name)
+      let job = Job(name: work.name, handler: LifecycleLoad.handler, queue: work.name)
       let reply = await call(
         target, leader, Methods.JobService.createJob.path, CreateJobRequest(job: job).encoded())
       guard reply.status.isOK || reply.status.code == .alreadyExists else {

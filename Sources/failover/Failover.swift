@@ -6,7 +6,7 @@ import Units
 /// The namespaces in which the process runs, and the owner of its ledger. Set before anything else.
 struct RunContext: Sendable {
   var namespaces: Namespaces
-  var owner: Ledger.Owner
+  var owner: CleanupLedger.Owner
 }
 
 /// `failover`: injects faults into a cluster, and reports what its clients saw.
@@ -132,7 +132,7 @@ struct RunCommand: ParsableCommand {
   }
 
   func run(_ context: RunContext) async throws {
-    let ledger = try Ledger(owner: context.owner)
+    let ledger = try CleanupLedger(owner: context.owner)
     Namespaces.onSignal { ledger.interrupted() }
     defer { ledger.close() }
     let found = try Session.read(scenario, folder: scenarios)
@@ -167,7 +167,7 @@ struct CleanCommand: ParsableCommand {
     commandName: "clean", abstract: "Remove what a killed run has left.")
 
   func run() throws {
-    let undone = Ledger.clean()
+    let undone = CleanupLedger.clean()
     for line in undone { print("undone: \(line)") }
     if undone.isEmpty { print("nothing was left") }
   }
@@ -180,5 +180,5 @@ struct WatchCommand: ParsableCommand {
   @Argument var pid: Int32
   @Argument var started: UInt64
 
-  func run() throws { Ledger.waitAndClean(pid: pid, started: started) }
+  func run() throws { CleanupLedger.waitAndClean(pid: pid, started: started) }
 }

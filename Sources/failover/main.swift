@@ -2,13 +2,13 @@ import FaultLab
 import Glibc
 
 /// A run that creates a cluster enters namespaces of its own, before any thread is started.
-let owner = Ledger.Owner.current
+let owner = CleanupLedger.Owner.current
 let words = CommandLine.arguments.dropFirst()
 let runs = words.first == "run" && !words.contains { $0 == "--help" || $0 == "-h" }
 let makesCluster = runs && !words.contains { $0.hasPrefix("--endpoint") }
 if runs {
-  Ledger.cleanFirst()
-  Ledger.watch(over: owner)
+  CleanupLedger.cleanFirst()
+  CleanupLedger.watch(over: owner)
 }
 let namespaces = makesCluster ? Namespaces.enter() : Namespaces.shared(reason: "no cluster is made")
 Namespaces.holdSignals()

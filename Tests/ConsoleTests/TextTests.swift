@@ -26,10 +26,10 @@ import Units
   }
 
   @Test func aCommandQuotesWhatAShellWouldRead() {
-    let command = Command("job disable", "a").option("note", "it's $(x)").option("empty", "")
+    let command = CLICommand("job disable", "a").option("note", "it's $(x)").option("empty", "")
     #expect(command.text == #"clusterctl job disable a --note 'it'\''s $(x)'"#)
-    #expect(Command("x", "-a").option("note", "-n").text == "clusterctl x --note=-n -- -a")
-    #expect(Command.quoted("'\u{301}").utf8.elementsEqual("''\\''\u{301}'".utf8))
+    #expect(CLICommand("x", "-a").option("note", "-n").text == "clusterctl x --note=-n -- -a")
+    #expect(CLICommand.quoted("'\u{301}").utf8.elementsEqual("''\\''\u{301}'".utf8))
   }
 
   @Test(arguments: ["2027-03-28T06:00", "2028-02-29T23:59:59Z", "2027-03-28T06:00:00.000250Z"])

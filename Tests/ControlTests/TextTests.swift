@@ -77,7 +77,7 @@ import Units
       ("2w", 1_209_600_000_000), ("15us", 15), ("0s", 0),
     ] as [(String, Int64)])
   func parsesTimeSpans(_ text: String, _ microseconds: Int64) {
-    #expect(SpanText.parse(text) == .microseconds(microseconds))
+    #expect(DurationText.parse(text) == .microseconds(microseconds))
   }
 
   @Test(
@@ -95,7 +95,7 @@ import Units
   func refusesInvalidIntervals(_ text: String) { #expect(Timing.interval(text) == nil) }
 
   @Test(arguments: ["", "5", "5q", "s", "-5s", "1.5h", "5 s", "٣s", "99999999999999999999s"])
-  func refusesInvalidTimeSpans(_ text: String) { #expect(SpanText.parse(text) == nil) }
+  func refusesInvalidTimeSpans(_ text: String) { #expect(DurationText.parse(text) == nil) }
 
   @Test(
     arguments: [
@@ -104,7 +104,7 @@ import Units
     ] as [(String, Int64)])
   func parsesMoments(_ text: String, _ microseconds: Int64) {
     #expect(
-      SpanText.moment(text, now: .epoch) == .instant(Instant(microseconds: microseconds)))
+      DurationText.moment(text, now: .epoch) == .instant(Instant(microseconds: microseconds)))
   }
 
   @Test(
@@ -113,7 +113,7 @@ import Units
       ("2027-03-27 02:30:05", 1_806_114_605_000_000),
     ] as [(String, Int64)])
   func momentWithoutAZoneIsLocalTime(_ text: String, _ microseconds: Int64) throws {
-    let moment = try #require(SpanText.moment(text, now: .epoch))
+    let moment = try #require(DurationText.moment(text, now: .epoch))
     #expect(moment == .wall(Instant(microseconds: microseconds)))
     // Tables show the same time, whatever the time zone of this machine is.
     let shown = TimeText.moment(moment.local, now: .epoch)
@@ -124,7 +124,7 @@ import Units
     "2027-02-30", "2027-13-01", "2027-3-1", "2027-03-27T24:00", "2027-03-27T02:30x", "yesterday",
   ])
   func refusesInvalidMoments(_ text: String) {
-    #expect(SpanText.moment(text, now: .epoch) == nil)
+    #expect(DurationText.moment(text, now: .epoch) == nil)
   }
 
   @Test(

@@ -8,13 +8,13 @@ struct ReportTests {
   private func report(_ change: (inout RunReport) -> Void = { _ in }) throws -> RunReport {
     var scenario = try Scenario(parsing: "about a <test>\nload enqueue 5/s", path: "s.scenario")
     scenario.tries = 2
-    var figures = Figures()
-    figures.tries = 2
-    figures.operations = 20
-    figures.acknowledged = 20
-    figures.gaps = [12.5, 40]
-    figures.lost = 0
-    figures.doubled = 0
+    var statistics = Statistics()
+    statistics.tries = 2
+    statistics.operations = 20
+    statistics.acknowledged = 20
+    statistics.gaps = [12.5, 40]
+    statistics.lost = 0
+    statistics.doubled = 0
     let start = Monotonic(nanoseconds: 5_000_000_000)
     let samples = (0..<20).map { number in
       Recorder.Sample(
@@ -22,7 +22,7 @@ struct ReportTests {
         ended: start + .milliseconds(Int64(number) * 10 + 3), isAcknowledged: true, isWrite: true)
     }
     var report = RunReport(
-      scenario: scenario, seed: 7, figures: figures, checkers: [("witness", .holds)],
+      scenario: scenario, seed: 7, statistics: statistics, checkers: [("witness", .holds)],
       violations: [], brokenLimits: [], failures: [], notes: [], errors: [],
       marks: [Run.Mark(time: .milliseconds(50), kind: .fault, text: "kill leader: n1 & \"n2\"")],
       history: [], samples: samples, start: start,
@@ -43,8 +43,8 @@ struct ReportTests {
 
   @Test func unmeasuredFiguresAreNull() throws {
     let unread = try report {
-      $0.figures.lost = nil
-      $0.figures.doubled = nil
+      $0.statistics.lost = nil
+      $0.statistics.doubled = nil
       $0.failures = ["the cluster was not whole again"]
     }
     #expect(unread.json.contains(#""lost":null,"doubled":null"#))
@@ -62,12 +62,12 @@ struct ReportTests {
   @Test func brokenLimitViolationAndFailureEachFailTheRun() throws {
     #expect(try report().hasPassed)
     #expect(
-      try !report { $0.brokenLimits = [RunReport.BrokenLimit(figure: .gapP99, maximum: 30, was: 40)] }
+      try !report { $0.brokenLimits = [RunReport.BrokenLimit(statistic: .gapP99, maximum: 30, was: 40)] }
         .hasPassed)
     #expect(try !report { $0.violations = ["witness: no"] }.hasPassed)
     #expect(try !report { $0.failures = ["n1 broke down"] }.hasPassed)
     let table = try report {
-      $0.brokenLimits = [RunReport.BrokenLimit(figure: .gapP99, maximum: 30, was: 40)]
+      $0.brokenLimits = [RunReport.BrokenLimit(statistic: .gapP99, maximum: 30, was: 40)]
     }
     .table
     #expect(table.contains("LIMIT  gap-p99 is 40 ms, at most 30 ms is allowed"))
@@ -81,8 +81,8 @@ struct ReportTests {
       $0.draws = [
         ("cut", Run.Draw(drawn: 4, effective: 3)), ("kill", Run.Draw(drawn: 2, effective: 2)),
       ]
-      $0.figures.leases = 9
-      $0.figures.leasesLost = 1
+      $0.statistics.leases = 9
+      $0.statistics.leasesLost = 1
       $0.checkers = [("witness", .undecided(2))]
     }
     #expect(full.json.contains(#""errors":[{"text":"UNAVAILABLE: <no>","count":3}]"#))

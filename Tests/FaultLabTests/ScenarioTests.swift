@@ -41,7 +41,7 @@ struct ScenarioTests {
         .lose(percent: 20, .node(0), .clients, bothWays: true), .heal,
       ])
     #expect(scenario.steps.map(\.line) == [11, 12, 10])
-    #expect(scenario.limits.map(\.figure) == [.gapP99, .lost])
+    #expect(scenario.limits.map(\.statistic) == [.gapP99, .lost])
     #expect(scenario.limits[0].maximum == 150)
   }
 
@@ -256,7 +256,7 @@ struct ScenarioTests {
       try parse("load workers 1 dying every 200ms").loads == [
         .workers(1, holding: .zero, dying: .milliseconds(200))
       ])
-    #expect(scenario.limits.map(\.figure) == [.leasesLost])
+    #expect(scenario.limits.map(\.statistic) == [.leasesLost])
   }
 
   @Test func refusesAScenarioWithoutALoad() {

@@ -81,7 +81,7 @@ extension ProcessTests {
             rate: 1_000, for: .milliseconds(1), first: 1_000_000)
           return more.acknowledged == 1
         }
-        print(samples.figures)
+        print(samples.statistics)
         #expect(samples.acknowledged > 100)
         let found = try await storedExecutions(cluster)
         #expect(ids(samples).subtracting(found).isEmpty, "acknowledged, and lost")

@@ -27,7 +27,7 @@ extension ProcessTests {
           try cluster.start(leader)
           return await load.value
         }
-        print("kill -9 of the leader: \(run.samples.figures)")
+        print("kill -9 of the leader: \(run.samples.statistics)")
         #expect(run.samples.failures.prefix(3) == [])
         run.check(history)
         try await cluster.waitForAllVoters()
@@ -48,7 +48,7 @@ extension ProcessTests {
           try cluster.start(leader)
           return await load.value
         }
-        print("SIGTERM of the leader: \(run.samples.figures)")
+        print("SIGTERM of the leader: \(run.samples.statistics)")
         #expect(run.samples.failures.prefix(3) == [])
         run.check(history)
         try await cluster.waitForAllVoters()
@@ -73,7 +73,7 @@ extension ProcessTests {
           #expect(after.failures.prefix(3) == [])
           return before + after
         }
-        print("kill -9 of all three: \(run.samples.figures)")
+        print("kill -9 of all three: \(run.samples.statistics)")
         #expect(run.samples.acknowledged > 400)
         run.check(history)
       }
@@ -178,7 +178,7 @@ final class LoadRun {
         return page.executions.isEmpty && running.executions.isEmpty
       }
     } catch {
-      for worker in workers { print(await worker.figures) }
+      for worker in workers { print(await worker.statistics) }
       for state in [Execution.State.pending, .running] {
         let page: ListExecutionsResponse = try await cluster.read(
           Methods.ExecutionService.listExecutions,
@@ -187,7 +187,7 @@ final class LoadRun {
       }
       throw error
     }
-    for worker in workers { print(await worker.figures) }
+    for worker in workers { print(await worker.statistics) }
     let executions = try await cluster.executions(of: job)
     #expect(executions.count >= acknowledged)
     history.finals = executions.map { History.Final($0) }

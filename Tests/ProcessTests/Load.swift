@@ -81,7 +81,7 @@ extension [Load.Sample] {
     return zip(times.dropFirst(), times).map { $0 - $1 }.max() ?? .zero
   }
 
-  var figures: String {
+  var statistics: String {
     "\(count) asked, \(acknowledged) acknowledged, \(failures.count) failed, longest gap "
       + "\(maxGap.inMilliseconds) ms, slowest \((map(\.latency).max() ?? .zero).inMilliseconds) ms"
   }

@@ -46,7 +46,7 @@ extension ProcessTests {
           #expect(again.status == 0, "\(again.text)")
           return await load.value
         }
-        print("a dead node replaced: \(run.samples.figures)")
+        print("a dead node replaced: \(run.samples.statistics)")
         #expect(run.samples.failures.prefix(3) == [])
         run.check(history)
         let status = try await cluster.status()
@@ -99,7 +99,7 @@ extension ProcessTests {
           }
           return await load.value
         }
-        print("1, 3, 5, 3, 1 nodes: \(run.samples.figures)")
+        print("1, 3, 5, 3, 1 nodes: \(run.samples.statistics)")
         #expect(run.samples.failures.prefix(3) == [])
         run.check(history)
         let last = try await cluster.ctl(

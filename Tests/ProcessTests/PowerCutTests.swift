@@ -93,7 +93,7 @@ extension ProcessTests {
         }
         print(
           "power cuts, seed \(PowerCutTests.seed): \(PowerCutTests.rounds) rounds, "
-            + "\(FailpointCoverage.text(kinds)); \(run.samples.figures)")
+            + "\(FailpointCoverage.text(kinds)); \(run.samples.statistics)")
         print("  " + Set(exitReasons).sorted().joined(separator: "\n  "))
         run.check(history)
       }

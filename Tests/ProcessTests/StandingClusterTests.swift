@@ -30,12 +30,12 @@ extension ProcessTests {
           let status = try await harness.exitStatus(within: .seconds(150))
           #expect(status == 0, "run \(run):\n\(harness.output.prefix(3_000))")
           let line = try #require(harness.output.split(separator: "\n").first)
-          let figures = try #require(
+          let statistics = try #require(
             try JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any])
-          #expect(figures["client_errors"] as? Double == 0)
-          #expect(figures["lost"] as? Double == 0)
-          #expect(figures["doubled"] as? Double == 0)
-          #expect((figures["operations"] as? Double ?? 0) > 200)
+          #expect(statistics["client_errors"] as? Double == 0)
+          #expect(statistics["lost"] as? Double == 0)
+          #expect(statistics["doubled"] as? Double == 0)
+          #expect((statistics["operations"] as? Double ?? 0) > 200)
         }
       }
     }

@@ -36,7 +36,7 @@ actor StreamWorker {
     self.clock = clock
   }
 
-  var figures: String {
+  var statistics: String {
     "\(name): \(grants.count) grants, \(reports.count) answered, \(pending.count) not, "
       + "\(streams) streams, \(sessions) sessions, \(stream == nil ? "not " : "")welcome"
   }

@@ -161,7 +161,7 @@ struct Leader {
 
   /// The grants of the last entry.
   var grants: [Grant] {
-    recording.output.notices.compactMap { if case .granted(let grant) = $0 { grant } else { nil } }
+    recording.output.leaderEffects.compactMap { if case .granted(let grant) = $0 { grant } else { nil } }
   }
 
   // MARK: Shorthands

@@ -13,7 +13,7 @@ import Units
         {"name": "b", "retries": 1, "isolation": "sandbox", "resources": {"network": false}}]},
        "events": {"listeners": [{"handler": "on.sh", "writablePaths": ["/srv"]}]}}}
       """
-    let warnings = ModuleDeploys.idleKeyWarnings(in: Bytes(manifest.utf8))
+    let warnings = ModuleDeploys.ignoredKeyWarnings(in: Bytes(manifest.utf8))
     #expect(
       warnings.map { $0.components(separatedBy: " has no effect")[0] } == [
         "'a': resources.network", "'flow': concurrencyPerKey", "'on.sh': writable_paths",

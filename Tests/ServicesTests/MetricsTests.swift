@@ -259,12 +259,12 @@ import Units
 
   @Test func consumersBeyondTheLimitShareTheirWorstFigures() {
     let consumers = (1...4 as ClosedRange<Int64>).map { number in
-      var figures = ConsumerFigures()
-      (figures.name, figures.lost, figures.isPaused) = ("c\(number)", UInt64(number), number == 2)
-      figures.oldestPending = Instant(seconds: number)
-      figures.laggingAfter = .seconds(number == 3 ? 60 : 1)
-      figures.cutTime = Instant(seconds: 6 * number)
-      return figures
+      var statistics = ConsumerStatistics()
+      (statistics.name, statistics.lost, statistics.isPaused) = ("c\(number)", UInt64(number), number == 2)
+      statistics.oldestPending = Instant(seconds: number)
+      statistics.laggingAfter = .seconds(number == 3 ? 60 : 1)
+      statistics.cutTime = Instant(seconds: 6 * number)
+      return statistics
     }
     var text = MetricsText()
     ConsumerMetrics(consumers, maxNamed: 1).write(to: &text, at: Instant(seconds: 10))

@@ -78,7 +78,7 @@ import Units
     node.send(.endSilence, Empty(), session: grant.session)
     #expect(abandon(grant, &node).hostRule == .workerInContact)
     #expect(abandon(grant, &node) { ($0.force, $0.attempt) = (true, 1) }.isSuccess)
-    let isTold = node.output.notices.contains {
+    let isTold = node.output.leaderEffects.contains {
       if case .leaseEnded(grant.session, grant.execution, grant.token) = $0 { true } else { false }
     }
     #expect(isTold && node.machine.session(grant.session) != nil)

@@ -54,7 +54,7 @@ import Units
 
     /// Of the requests to end an attempt in the last entry.
     var graces: [TimeSpan] {
-      node.output.notices.compactMap {
+      node.output.leaderEffects.compactMap {
         if case .cancelRequested(_, _, _, _, let grace) = $0 { grace } else { nil }
       }
     }

@@ -112,7 +112,7 @@ import Units
 
   @Test func ageOfItsDueTimeIsNeitherDelayNorTimeInTheQueue() throws {
     var scene = try Scene(.skip)
-    let oldest = scene.node.machine.workFigures().queues.flatMap(\.depths).compactMap(\.oldest)
+    let oldest = scene.node.machine.workStatistics().queues.flatMap(\.depths).compactMap(\.oldest)
     #expect(oldest == [scene.node.clock])
     let listed = try ExecutionListTests.pages(scene.node, ListExecutionsRequest())
     #expect(listed.flatMap(\.executions).map(\.dueTime) == [scene.past])

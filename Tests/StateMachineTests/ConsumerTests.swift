@@ -85,10 +85,10 @@ import Units
     node.publish(numbered: 0..<1_100)
     #expect(node.shownConsumer.lag == 1_100)
     node.leadConsumers()
-    #expect(node.machine.consumerFigures().map(\.lag) == [1_100])
+    #expect(node.machine.consumerStatistics().map(\.lag) == [1_100])
     #expect(node.machine.consumers[0].size == 0 && node.machine.consumers[0].progress.next > 1_200)
     node.acknowledge(node.fetch(100))
-    #expect(node.machine.consumerFigures().map(\.lag) == [1_000])
+    #expect(node.machine.consumerStatistics().map(\.lag) == [1_000])
   }
 
   @Test func eventsBehindAStuckKeyAreBounded() {

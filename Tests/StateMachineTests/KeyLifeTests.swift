@@ -6,7 +6,7 @@ import Units
 @testable import StateMachine
 
 /// Idempotency keys with short lives, and the reserve for operators.
-@Suite struct KeyLifeTests {
+@Suite struct KeyLifetimeTests {
   private func command(
     _ kind: CommandKind, _ request: some WireMessage, key: String, ttl: UInt16 = 0
   ) -> Command {

@@ -19,7 +19,7 @@ import Units
     let before = node.machine.memoryLines
     for term in [Term(1), Term(3)] {
       node.propose(.sessionLost, SessionLostCommand(session: session, term: term).encoded())
-      #expect(node.output.notices.isEmpty, "of term \(term), in an entry of term 2")
+      #expect(node.output.leaderEffects.isEmpty, "of term \(term), in an entry of term 2")
       #expect(node.machine.allSessions.map(\.id) == [session])
     }
     #expect(node.machine.memoryLines.count == before.count)

@@ -69,13 +69,13 @@ import Units
     _ = node.job("one")
     for _ in 0..<2 {
       let batch = EnqueueBatchRequest(
-        requests: Array(repeating: EnqueueRequest(job: "one"), count: Sweep.maximum * 3 / 4))
+        requests: Array(repeating: EnqueueRequest(job: "one"), count: JobCancellation.maximum * 3 / 4))
       #expect(node.send(.enqueueBatch, batch).isSuccess)
     }
     #expect(
       node.send(.deleteJob, DeleteJobRequest(job: "one", liveExecutions: .cancel)).isSuccess)
-    #expect(node.machine.sweeps.first?.left.count ?? 0 > Sweep.maximum)
-    #expect(try node.reloaded().sweeps == node.machine.sweeps)
+    #expect(node.machine.jobCancellations.first?.left.count ?? 0 > JobCancellation.maximum)
+    #expect(try node.reloaded().jobCancellations == node.machine.jobCancellations)
   }
 
   /// Each entry cancels a few executions, the oldest first. A node that starts meanwhile continues
@@ -88,7 +88,7 @@ import Units
     var running: [Grant] = []
     for job in ["one", "other", "one"] {
       let batch = EnqueueBatchRequest(
-        requests: Array(repeating: EnqueueRequest(job: job), count: Sweep.maximum * 3 / 4))
+        requests: Array(repeating: EnqueueRequest(job: job), count: JobCancellation.maximum * 3 / 4))
       #expect(node.send(.enqueueBatch, batch).isSuccess)
       if running.isEmpty { running = node.dispatch([session], credits: 10) }
     }
@@ -98,7 +98,7 @@ import Units
     // Loading thousands of executions takes most of this test's time.
     let restarts = Sample.oneIn(5, of: stride(from: 30, through: 300, by: 30))
     var entries = 0
-    while !node.machine.sweeps.isEmpty, entries < 1_000 {
+    while !node.machine.jobCancellations.isEmpty, entries < 1_000 {
       let before = node.machine.executions.count
       node.tick(after: .milliseconds(1))
       #expect(before - node.machine.executions.count <= StateMachine.sweptPerEntry)
@@ -106,9 +106,9 @@ import Units
       guard restarts.contains(entries) else { continue }
       #expect(try node.reloaded().memoryLines == node.machine.memoryLines, "entry \(entries)")
     }
-    #expect(entries >= Sweep.maximum * 3 / 2 / StateMachine.sweptPerEntry)
+    #expect(entries >= JobCancellation.maximum * 3 / 2 / StateMachine.sweptPerEntry)
     // Running executions are left for their worker to end.
-    #expect(node.machine.executions.count == Sweep.maximum * 3 / 4 + running.count)
+    #expect(node.machine.executions.count == JobCancellation.maximum * 3 / 4 + running.count)
     #expect(
       running.allSatisfy { grant in
         node.machine.executions.slot(of: grant.execution).map {

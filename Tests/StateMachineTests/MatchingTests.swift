@@ -62,7 +62,7 @@ import Units
     let detail = node.machine.liveExecution(execution)?.waiting?.detail
     #expect(detail == "the worker 'n1' could run it, and drains")
     #expect(node.send(.drainWorker, DrainWorkerRequest(worker: "n1", undo: true)).isSuccess)
-    #expect(node.output.notices.contains(.sessionResumed(session)))
+    #expect(node.output.leaderEffects.contains(.sessionResumed(session)))
     #expect(node.dispatch([session]).count == 1)
   }
 

@@ -25,7 +25,7 @@ import Units
     return node
   }
 
-  private func figures(_ operation: Operation) -> [UInt64] {
+  private func statistics(_ operation: Operation) -> [UInt64] {
     [operation.total, operation.done, operation.skipped, operation.failed]
   }
 
@@ -35,11 +35,11 @@ import Units
     #expect(try node.proceed(id, steps: 0).counting)
     let later = node.enqueue("a")
     let counted = try node.proceed(id, steps: 1)
-    #expect(!counted.counting && figures(counted) == [5_000, 0, 0, 0])
-    #expect(try figures(node.proceed(id, steps: 2)) == [5_000, 200, 0, 0])
+    #expect(!counted.counting && statistics(counted) == [5_000, 0, 0, 0])
+    #expect(try statistics(node.proceed(id, steps: 2)) == [5_000, 200, 0, 0])
     node.machine = try node.reloaded()
     let ended = try node.proceed(id)
-    #expect(ended.state == .succeeded && figures(ended) == [5_000, 5_000, 0, 0])
+    #expect(ended.state == .succeeded && statistics(ended) == [5_000, 5_000, 0, 0])
     #expect(node.machine.executions.sortedSlots().map { node.machine.executions[$0].id } == [later])
   }
 
@@ -50,9 +50,9 @@ import Units
     // A new leader may propose a step that the old one has committed.
     let step = try #require(node.nextStep(of: first))
     for _ in 0..<2 { node.propose(.operationStep, step) }
-    #expect(try figures(node.proceed(first, steps: 0)) == [250, 100, 0, 0])
-    #expect(try figures(node.proceed(second)) == [250, 150, 100, 0])
-    #expect(try figures(node.proceed(first)) == [250, 100, 150, 0])
+    #expect(try statistics(node.proceed(first, steps: 0)) == [250, 100, 0, 0])
+    #expect(try statistics(node.proceed(second)) == [250, 150, 100, 0])
+    #expect(try statistics(node.proceed(first)) == [250, 100, 150, 0])
     var request = ListExecutionsRequest(
       pageSize: 1_000, filter: "state = PENDING", orderBy: "create_time")
     request.includePayloads = true
@@ -69,13 +69,13 @@ import Units
     let letter = node.machine.deadLetters.sorted()[1].id
     #expect(try node.runToEnd(OperationSpec(.discard) { $0.ids = [letter] }).done == 1)
     node.propose(.operationStep, step)
-    #expect(try figures(node.proceed(id)) == [3, 2, 1, 0])
+    #expect(try statistics(node.proceed(id)) == [3, 2, 1, 0])
 
     let purge = try node.start(OperationSpec(.purge) { $0.subject = "default" })
     let purging = try #require(node.nextStep(of: purge))
     let grant = try #require(node.dispatch([node.session("other")], credits: 1).first)
     node.propose(.operationStep, purging)
-    #expect(try figures(node.proceed(purge)) == [2, 1, 1, 0])
+    #expect(try statistics(node.proceed(purge)) == [2, 1, 1, 0])
     #expect(node.machine.liveExecution(grant.execution)?.cancelling == false)
   }
 
@@ -85,7 +85,7 @@ import Units
     let step = try #require(node.nextStep(of: id))
     let grant = try #require(node.dispatch([node.session()], credits: 1).first)
     node.propose(.operationStep, step)
-    #expect(try figures(node.proceed(id)) == [2, 1, 1, 0])
+    #expect(try statistics(node.proceed(id)) == [2, 1, 1, 0])
     #expect(node.machine.liveExecution(grant.execution)?.cancelling == false)
   }
 
@@ -111,7 +111,7 @@ import Units
     node.dispatch([node.session("other")])
     node.tick(after: .seconds(1))
     let ended = try node.proceed(id)
-    #expect(ended.state == .succeeded && ended.error == nil && figures(ended) == [5, 5, 0, 0])
+    #expect(ended.state == .succeeded && ended.error == nil && statistics(ended) == [5, 5, 0, 0])
   }
 
   @Test func stepsWithLargePayloadsStaySmall() throws {
@@ -131,7 +131,7 @@ import Units
     node.send(.deleteJob, DeleteJobRequest(job: "a"))
     let ended = try node.runToEnd(OperationSpec(.requeue, where: "job = a"))
     #expect(
-      figures(ended) == [12, 0, 0, 12]
+      statistics(ended) == [12, 0, 0, 12]
         && ended.itemErrors.map(\.reason) == Array(repeating: "NOT_FOUND", count: 10))
     #expect(try node.runToEnd(OperationSpec(.discard, where: "state:*")).done == 12)
   }
@@ -182,7 +182,7 @@ import Units
     let id = try node.start(OperationSpec(.cancel, where: "job = a"))
     #expect(node.nextStep(of: id) == nil)
     for _ in 0..<7 { node.tick(after: .milliseconds(5)) }
-    #expect(try figures(node.proceed(id)) == [1_401, 1_401, 0, 0])
+    #expect(try statistics(node.proceed(id)) == [1_401, 1_401, 0, 0])
   }
 
   @Test func runningAndEndedOperationsAreBounded() throws {
@@ -214,7 +214,7 @@ import Units
       node.audited.map { [$0.principal, $0.method, $0.subject] } == [
         ["bob", "CancelExecutions", "state:*"]
       ])
-    #expect(try figures(node.proceed(id, steps: 1)) == [250, 100, 0, 0])
+    #expect(try statistics(node.proceed(id, steps: 1)) == [250, 100, 0, 0])
 
     #expect(
       node.query(.getOperation, GetOperationRequest(operation: id.text), by: "eve").reason

@@ -41,7 +41,7 @@ import Units
     for _ in 0..<2 { node.settleMessage(first, error: "550 no") }
     #expect(node.deliverMessages().map(\.seal.recipient) == ["z@b"])
     #expect(node.listedNotices().first.map { "\($0.tries) \($0.lastError)" } == "1 550 no")
-    #expect(node.machine.noticeFigures.blocked.map(\.recipient) == [SingleNode.ops])
+    #expect(node.machine.noticeStatistics.blocked.map(\.recipient) == [SingleNode.ops])
 
     node.send(.deleteJob, DeleteJobRequest(job: "a"))
     node.tick(after: .hours(10_000))
@@ -132,7 +132,7 @@ import Units
     let plain = all.filter { $0.job == "a" }
     #expect(changes > 3 && plain.reduce(0) { $0 + Int($1.count) } == changes)
     #expect(plain.last?.kind == (isFailing ? .failed : .recovered))
-    #expect(all.reduce(0) { $0 + Int($1.count) } == node.troubles.count)
+    #expect(all.reduce(0) { $0 + Int($1.count) } == node.alerts.count)
     var neverRestarted = SingleNode(wantsAnswers: false)
     for entry in node.log { neverRestarted.apply(entry: entry) }
     #expect(neverRestarted.machine.digest == node.machine.digest)

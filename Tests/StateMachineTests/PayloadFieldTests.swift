@@ -50,7 +50,7 @@ import Units
     for pointer in ["a", "/~", "/~2", "/" + String(repeating: "a", count: 256)] {
       #expect(field([IndexedLabel(key: "k", pointer: pointer)]) == "job.indexed_labels[0].pointer")
     }
-    let large = Bytes(repeating: 0x20, count: JobReading.maxSchemaBytes + 1)
+    let large = Bytes(repeating: 0x20, count: JobValidation.maxSchemaBytes + 1)
     #expect(node.job("a") { $0.payloadSchema = large }.reason == .payloadTooLarge)
   }
 

@@ -19,7 +19,7 @@ import Units
     var lastOffset: UInt64 = 0
 
     mutating func update(with output: ApplyOutput) {
-      for notice in output.notices {
+      for notice in output.leaderEffects {
         switch notice {
         case .granted(let grant):
           #expect(leases[grant.execution] == nil, "two leases on \(grant.execution)")

@@ -44,8 +44,8 @@ import Units
     let undelivered = node.query(.listNotices, ListNoticesRequest(undelivered: true))
       .message(ListNoticesResponse.self)?.notices
     #expect(undelivered?.map(\.lastError) == ["554 no"])
-    let figures = node.machine.noticeFigures
-    #expect(figures.undelivered == 1 && figures.blocked.map(\.reason) == ["554 no"])
+    let statistics = node.machine.noticeStatistics
+    #expect(statistics.undelivered == 1 && statistics.blocked.map(\.reason) == ["554 no"])
 
     // A retry must not send the failure after the recovery that is under way.
     node.runOnce(succeeds: true)
@@ -53,7 +53,7 @@ import Units
     retry(&node)
     #expect(node.deliverMessages().flatMap(\.notices).map(\.kind) == [.recovered])
     #expect(states(node) == [.superseded, .delivered, .delivered])
-    #expect(node.machine.noticeFigures.undelivered == 0)
+    #expect(node.machine.noticeStatistics.undelivered == 0)
     try node.continueReloaded()
   }
 
@@ -116,10 +116,10 @@ import Units
     let failure = RecordHeartbeatCommand(settingsVersion: 2, error: "404").encoded()
     node.propose(.recordHeartbeat, failure)
     try node.continueReloaded()
-    #expect(node.machine.noticeFigures.heartbeatError == "404")
+    #expect(node.machine.noticeStatistics.heartbeatError == "404")
     set("https://b")
     node.propose(.recordHeartbeat, failure)
-    #expect(node.machine.noticeFigures.heartbeatError == "")
+    #expect(node.machine.noticeStatistics.heartbeatError == "")
   }
 
   /// One job's outputs are folded beyond 100, and those of many jobs leave capacity for alerts.
@@ -169,6 +169,6 @@ import Units
     #expect(received.map(\.id) == received.map(\.id).sorted())
     #expect(received.last?.kind == (changes % 2 == 1 ? .failed : .recovered))
     #expect(node.listedNotices().reduce(0) { $0 + Int($1.count) } == changes)
-    #expect(node.machine.noticeFigures.undelivered == 0)
+    #expect(node.machine.noticeStatistics.undelivered == 0)
   }
 }

@@ -86,7 +86,7 @@ import Units
     let worker = try #require(second.message(Worker.self))
     let deadline = node.clock + .seconds(60)
     #expect(worker.drain == WorkResponse.Drain(deadlineTime: deadline, note: "new disk"))
-    #expect(node.output.notices.contains(.sessionDrained(grant.session, deadline: deadline)))
+    #expect(node.output.leaderEffects.contains(.sessionDrained(grant.session, deadline: deadline)))
     #expect(worker.handlers == [HandlerName(name: "run", version: "2.1", bundle: "b0")])
     #expect(try node.reloaded().allSessions == node.machine.allSessions)
     let resumed = node.send(.drainWorker, DrainWorkerRequest(worker: "w", undo: true))

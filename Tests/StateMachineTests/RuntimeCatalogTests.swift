@@ -47,7 +47,7 @@ import Units
     node.approve(asked[0])
     node.send(.refuseExecution, RefuseExecutionRequest(execution: asked[1]))
     node.tick(after: .seconds(2))
-    return (node.records(.event) + SingleNode.troubled().records(.event)).compactMap(
+    return (node.records(.event) + SingleNode.withAlerts().records(.event)).compactMap(
       EventReads.event)
   }
 

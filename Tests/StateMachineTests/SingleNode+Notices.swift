@@ -49,7 +49,7 @@ extension SingleNode {
   }
 
   /// The events about troubles, without their prefix.
-  var troubles: [String] {
+  var alerts: [String] {
     records(.event).compactMap(EventReads.event).map { String($0.name.trimmingPrefix("job.")) }
       .filter { ["failing", "recovered", "slow", "late", "stale"].contains($0) }
   }
@@ -81,7 +81,7 @@ extension SingleNode {
   }
 
   /// A job that has had every kind of notice.
-  static func troubled() -> SingleNode {
+  static func withAlerts() -> SingleNode {
     var node = notifying { ($0.longerThan, $0.successWithin) = (.seconds(5), .hours(1)) }
     _ = node.enqueue("a")
     node.idle(for: .hours(5))

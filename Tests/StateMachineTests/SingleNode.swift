@@ -155,7 +155,7 @@ struct SingleNode {
 
   /// The grants of the last entry.
   var grants: [Grant] {
-    output.notices.compactMap { if case .granted(let grant) = $0 { grant } else { nil } }
+    output.leaderEffects.compactMap { if case .granted(let grant) = $0 { grant } else { nil } }
   }
 
   @discardableResult

@@ -5,19 +5,19 @@ import Units
 @testable import StateMachine
 
 /// When a notice is decided. `OutboxTests` has what becomes of it.
-@Suite struct TroubleTests {
+@Suite struct AlertTests {
   @Test func eachTroubleIsToldOnceAndOneRecoveryEndsThem() throws {
-    var node = SingleNode.troubled()
+    var node = SingleNode.withAlerts()
     try node.continueReloaded()
-    #expect(node.troubles == ["late", "stale", "slow", "failing", "recovered"])
+    #expect(node.alerts == ["late", "stale", "slow", "failing", "recovered"])
     let notices = node.listedNotices()
     try #require(
       notices.map(\.kind) == [.didNotStart, .noSuccess, .ranTooLong, .failed, .recovered])
     #expect(notices[3].error == "no" && notices[3].host == "w" && notices[3].attempt == 1)
     node.idle(for: .minutes(59))
-    #expect(node.troubles.count == 5)
+    #expect(node.alerts.count == 5)
     node.idle(for: .minutes(2))
-    #expect(node.troubles.last == "stale")
+    #expect(node.alerts.last == "stale")
   }
 
   @Test func onlyTheLastAttemptCountsAndATimeoutIsAFailure() {
@@ -25,7 +25,7 @@ import Units
     _ = node.job("b") { $0.notify = NotifyPolicy(to: [SingleNode.ops]) }
     node.runOnce("b", succeeds: false)
     node.tick(after: .seconds(5))
-    #expect(node.troubles.isEmpty && node.startAll().count == 1)
+    #expect(node.alerts.isEmpty && node.startAll().count == 1)
     for _ in 0..<2 { node.tick(after: .hours(48)) }
     #expect(node.listedNotices().filter { $0.kind == .failed }.map(\.reason) == ["TIMEOUT"])
   }
@@ -36,7 +36,7 @@ import Units
     node.send(.deleteJob, DeleteJobRequest(job: "a"))
     node.job("b", notify: nil)
     for succeeds in [false, true] { node.runOnce("b", succeeds: succeeds) }
-    #expect(node.troubles.isEmpty && node.records(.jobWatch).isEmpty)
+    #expect(node.alerts.isEmpty && node.records(.jobWatch).isEmpty)
     #expect(node.machine.soonestNoticeCheck == nil)
   }
 
@@ -53,12 +53,12 @@ import Units
     for _ in 0..<3 { _ = node.enqueue("a") }
     for _ in 0..<3 {
       node.idle(for: .hours(1))
-      #expect(node.troubles == ["late"])
+      #expect(node.alerts == ["late"])
       for grant in node.dispatch([node.machine.allSessions[0].id], credits: 1) {
         node.complete(grant)
       }
     }
-    #expect(node.troubles == ["late", "recovered"])
+    #expect(node.alerts == ["late", "recovered"])
   }
 
   @Test(arguments: [false, true]) func expiredExecutionDidNotStart(isPaused: Bool) {
@@ -103,9 +103,9 @@ import Units
     node.send(.resumeSchedule, ResumeScheduleRequest(schedule: "a"))
     try node.continueReloaded()
     node.idle(for: .minutes(14))
-    #expect(node.troubles == [])
+    #expect(node.alerts == [])
     node.idle(for: .minutes(2))
-    #expect(node.troubles == (subject == "schedule" ? ["stale"] : ["late", "stale"]))
+    #expect(node.alerts == (subject == "schedule" ? ["stale"] : ["late", "stale"]))
   }
 
   @Test func editsDoNotPutOffNoSuccess() {
@@ -116,7 +116,7 @@ import Units
         UpdateJobRequest(job: Job(name: "a", priority: priority), updateMask: ["priority"]))
       node.idle(for: .hours(1))
     }
-    #expect(node.troubles == ["stale"])
+    #expect(node.alerts == ["stale"])
   }
 
   @Test func restartDoesNotRepeatAnOverrun() throws {
@@ -128,7 +128,7 @@ import Units
     node.runOnce(succeeds: true)
     try node.continueReloaded()
     node.idle(for: .seconds(6))
-    #expect(node.troubles == ["slow"])
+    #expect(node.alerts == ["slow"])
   }
 
   @Test func channelsHearWhatTheySubscribeToAndViewersSeeTheirOwn() throws {

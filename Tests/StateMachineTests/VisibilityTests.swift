@@ -56,7 +56,7 @@ import Units
     case .listOutcomes: [ListOutcomesRequest(job: team.name)]
     // `ConsumerTests` has these.
     case .getConsumer, .listConsumers, .listDeadEvents, .deliveryPlan, .eventOffsets: []
-    // `TroubleTests` has these.
+    // `AlertTests` has these.
     case .getNoticeSettings, .getNoticeChannel, .listNoticeChannels, .listNotices: []
     // `CalendarTests` has these.
     case .getCalendar, .listCalendars: []

@@ -40,7 +40,7 @@ enum DurationCharts {
       })
   }
 
-  static func days(_ days: [ListJobDaysResponse.Day], scope: String, _ visit: Visit) -> HTML {
+  static func days(_ days: [ListJobDaysResponse.Day], scope: String, _ visit: RequestContext) -> HTML {
     let isLong = visit.input["range"] == ChartRange.Kind.months.rawValue
     let range = ChartRange(isLong ? .months : .month, now: visit.now)
     let days = days.filter { $0.completed > 0 && range.place(of: $0.startTime) != nil }

@@ -14,7 +14,7 @@ struct OutcomeChart {
   /// - Parameter scope: the filter for the executions that `days` counts.
   /// - Parameter job: whose minutes are read: empty for the cluster's, nil if the scope has none.
   static func section(
-    _ days: ListJobDaysResponse, scope: String, minutesOf job: String?, _ visit: Visit
+    _ days: ListJobDaysResponse, scope: String, minutesOf job: String?, _ visit: RequestContext
   )
     async throws -> HTML
   {

@@ -19,16 +19,16 @@ protocol EditableResource: WireMessage {
   static func rows(for stored: Self?) -> [FormRow<Self>]
 
   /// The one that the address names.
-  static func find(_ visit: Visit) async throws -> Self
-  func create(_ visit: Visit) async throws
-  func update(_ mask: [String], version: UInt64, _ visit: Visit) async throws
-  func delete(version: UInt64, _ visit: Visit) async throws
+  static func find(_ visit: RequestContext) async throws -> Self
+  func create(_ visit: RequestContext) async throws
+  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws
+  func delete(version: UInt64, _ visit: RequestContext) async throws
 }
 
 extension EditableResource {
   var link: Link { Self.home / name }
 
-  func editButtons(_ visit: Visit) -> [HTML] {
+  func editButtons(_ visit: RequestContext) -> [HTML] {
     let visit = visit.over(name: name)
     return [visit.button("Edit…", link / "edit"), visit.button("Delete…", link / "delete")]
   }
@@ -36,7 +36,7 @@ extension EditableResource {
   /// - Parameter next: the token of the next page.
   static func listPage(
     _ title: String, tabs: HTML, _ listing: Listing, _ table: Table, next: String, example: String,
-    ifEmpty hint: HTML, _ visit: Visit
+    ifEmpty hint: HTML, _ visit: RequestContext
   ) -> Page {
     let new = visit.over(name: nil).button("New \(noun)…", home / "-" / "new", isMain: true)
     return Page(

@@ -35,7 +35,7 @@ struct Field: Sendable {
   /// Whether its fold is open from the start.
   var opensGroup = false
   var placeholder = ""
-  var offers = Offers()
+  var offers = Suggestions()
   /// The name of a list of suggestions that `forms.js` knows.
   var suggests = ""
   /// Set if `initial` leaves out passwords.

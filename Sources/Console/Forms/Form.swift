@@ -29,7 +29,7 @@ struct Form: Sendable {
   var about = HTML()
   /// What follows from the input, such as the next due times. It is renewed while somebody types.
   var preview: HTML?
-  var command: Command?
+  var command: CLICommand?
   /// Of the record as it is.
   var version: UInt64 = 0
   /// Whether it cannot be undone.
@@ -40,7 +40,7 @@ struct Form: Sendable {
   private var action: (@Sendable (FormValues) async throws -> Outcome)?
 
   /// - Parameter back: where Cancel leads, unless the visitor came with another page.
-  init(_ title: String, _ fields: [Field] = [], _ visit: Visit, back: Link) {
+  init(_ title: String, _ fields: [Field] = [], _ visit: RequestContext, back: Link) {
     self.title = title
     values = FormValues(fields: fields, input: visit.input, isPosted: visit.purpose != .view)
     here = visit.here
@@ -72,7 +72,7 @@ struct Form: Sendable {
   }
 
   /// Sets `preview` from a dry run, or from its refusal.
-  mutating func tryOut(_ visit: Visit, _ dryRun: (FormValues) async throws -> HTML) async throws {
+  mutating func tryOut(_ visit: RequestContext, _ dryRun: (FormValues) async throws -> HTML) async throws {
     guard visit.purpose != .submit else { return }
     do {
       preview = try await dryRun(values)
@@ -84,7 +84,7 @@ struct Form: Sendable {
   }
 
   /// Answers a POST. Whatever goes wrong, the answer has what was typed.
-  static func handle(_ make: @Sendable (Visit) async throws -> Form, _ visit: Visit) async throws
+  static func handle(_ make: @Sendable (RequestContext) async throws -> Form, _ visit: RequestContext) async throws
     -> Outcome
   {
     var problem: HTTPProblem?
@@ -185,7 +185,7 @@ struct Form: Sendable {
   }
 
   /// For a form that cannot be shown again, because its record is gone or the node does not answer.
-  static func kept(_ visit: Visit, after problem: HTTPProblem) -> Page {
+  static func kept(_ visit: RequestContext, after problem: HTTPProblem) -> Page {
     let passwords = Set(visit.input[passwordsName].split(whereSeparator: \.isNewline))
     let secrets = secretNames(in: visit.input.pairs).filter { !visit.input[$0].isEmpty }
     let asked = secrets.enumerated().map { place, name in

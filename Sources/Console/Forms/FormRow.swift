@@ -51,7 +51,7 @@ struct FormRow<Record: WireMessage>: Sendable {
   }
 
   /// The command with the option that sets what the form holds.
-  func adding(to command: Command, _ values: FormValues) -> Command {
+  func adding(to command: CLICommand, _ values: FormValues) -> CLICommand {
     let text = isExact ? values[path] : values.text(path)
     if let clearFlag {
       guard !text.isEmpty else { return command.flag(named: clearFlag) }
@@ -93,7 +93,7 @@ extension Array {
   }
 
   /// The command with an option for each change.
-  func command<Record>(_ start: Command, _ values: FormValues) -> Command
+  func command<Record>(_ start: CLICommand, _ values: FormValues) -> CLICommand
   where Element == FormRow<Record> {
     let changed = values.changed
     return filter { changed.contains($0.path) }.reduce(start) { $1.adding(to: $0, values) }

@@ -3,13 +3,13 @@ import Units
 
 /// The forms that create, change and delete a named record.
 enum ResourceForms<Resource: EditableResource> {
-  static func create(_ visit: Visit) async throws -> Form {
+  static func create(_ visit: RequestContext) async throws -> Form {
     let rows = Resource.rows(for: nil)
     let name = Field("name", "Name", hint: Resource.nameHint).required
     var form = Form(
       "New \(Resource.noun)", [name] + rows.map { $0.field(Resource()) }, visit, back: Resource.home
     )
-    form.command = rows.command(Command(noun: Resource.noun, "create", [form["name"]]), form.values)
+    form.command = rows.command(CLICommand(noun: Resource.noun, "create", [form["name"]]), form.values)
     return form.submits("Create") { values in
       var record = try rows.read(values, into: Resource())
       record.name = values.text("name")
@@ -18,7 +18,7 @@ enum ResourceForms<Resource: EditableResource> {
     }
   }
 
-  static func edit(_ visit: Visit) async throws -> Form {
+  static func edit(_ visit: RequestContext) async throws -> Form {
     let stored = try await Resource.find(visit)
     let rows = Resource.rows(for: stored).filter {
       $0.path != "labels" || FormValues.canEdit(stored.labels)
@@ -27,7 +27,7 @@ enum ResourceForms<Resource: EditableResource> {
       "Edit the \(Resource.noun) \(stored.name)", rows.map { $0.field(stored) }, visit,
       back: stored.link)
     (form.about, form.version) = (stored.editing, stored.version)
-    form.command = rows.command(Command(noun: Resource.noun, "update", [stored.name]), form.values)
+    form.command = rows.command(CLICommand(noun: Resource.noun, "update", [stored.name]), form.values)
     return form.submits("Save") { values in
       let mask = Set(values.changed.map { String($0.prefix { $0 != "." }) }).sorted()
       // An empty mask would mean every field.
@@ -37,11 +37,11 @@ enum ResourceForms<Resource: EditableResource> {
     }
   }
 
-  static func delete(_ visit: Visit) async throws -> Form {
+  static func delete(_ visit: RequestContext) async throws -> Form {
     let stored = try await Resource.find(visit)
     var form = Form("Delete the \(Resource.noun) \(stored.name)", [], visit, back: stored.link)
     (form.about, form.destroys, form.version) = (stored.deletion, true, stored.version)
-    form.command = Command(noun: Resource.noun, "delete", [stored.name])
+    form.command = CLICommand(noun: Resource.noun, "delete", [stored.name])
     return form.submits("Delete") { values in
       try await stored.delete(version: values.version, visit)
       return .done("The \(Resource.noun) \(stored.name) is deleted.", at: Resource.home)

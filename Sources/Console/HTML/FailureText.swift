@@ -5,7 +5,7 @@ extension Failure {
   func entry(_ key: String) -> String? { metadata.first { $0.key == key }?.value }
 
   /// What a person can do about it, where the message does not say.
-  var wayOut: String {
+  var remedy: String {
     if let hint = hint ?? entry("hint"), !hint.isEmpty { return hint }
     if entry("outcome") == "unknown" {
       return "Look whether it happened. Sending this form again does not do it twice."
@@ -37,7 +37,7 @@ extension HTML {
   static func failure(_ failure: Failure, in filter: String = "") -> HTML {
     """
     <p>\(failure.message)</p>\(mistake(failure, in: filter))\
-    \(if: !failure.wayOut.isEmpty, "<p>\(failure.wayOut)</p>")
+    \(if: !failure.remedy.isEmpty, "<p>\(failure.remedy)</p>")
     """
   }
 

@@ -18,7 +18,7 @@ struct Listing {
 
   /// - Parameter field: what a bare word is looked for in.
   /// - Parameter terms: what the page asks for beside the typed filter.
-  init(_ visit: Visit, searching field: String, within terms: [String] = []) {
+  init(_ visit: RequestContext, searching field: String, within terms: [String] = []) {
     self.init(
       visit, at: visit.here, typed: FilterText.search(visit.input["filter"], in: field),
       within: terms, problem: nil)
@@ -26,7 +26,7 @@ struct Listing {
 
   /// For a page that makes a filter of the typed text itself, and may have a `problem` with its controls.
   init(
-    _ visit: Visit, at here: Link, typed search: String, within terms: [String], problem: Failure?
+    _ visit: RequestContext, at here: Link, typed search: String, within terms: [String], problem: Failure?
   ) {
     (self.here, self.problem) = (here, problem)
     typed = visit.input["filter"].trimmed
@@ -39,7 +39,7 @@ struct Listing {
 
   /// A filter or page that the node cannot read gives an empty list, with the reason beside the box.
   mutating func read<Answer: WireMessage>(
-    _ method: Messages.Method, _ request: some WireMessage, _ visit: Visit
+    _ method: Messages.Method, _ request: some WireMessage, _ visit: RequestContext
   ) async throws -> Answer {
     guard problem == nil else { return Answer() }
     do {

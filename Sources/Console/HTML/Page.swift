@@ -44,7 +44,7 @@ extension Page {
     #"<main id="main" tabindex="-1" data-title="\#(title)" data-refresh="\#(refresh)">\#(content)</main>"#
   }
 
-  func document(for visit: Visit, strip: HTML, modules: HTML, notice: String) -> HTML {
+  func document(for visit: RequestContext, strip: HTML, modules: HTML, notice: String) -> HTML {
     var top = Link(segments: Array(visit.here.segments.prefix(1)))
     if [.pools, .holds].contains(top) { top = .queues }
     if top == .hosts { top = .workers }

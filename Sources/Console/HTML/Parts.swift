@@ -86,7 +86,7 @@ extension HTML {
 }
 
 /// Buttons, which are left out for those whose role does not permit the action.
-extension Visit {
+extension RequestContext {
   /// Leads to a form.
   func button(
     _ label: String, _ target: Link, for role: Access.Role = .operator, isMain: Bool = false

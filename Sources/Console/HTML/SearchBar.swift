@@ -66,7 +66,7 @@ struct SearchBar {
   }
 
   /// `/search/jobs`: the names to suggest for what has been typed.
-  static func suggestJobs(_ visit: Visit) async throws -> Response {
+  static func suggestJobs(_ visit: RequestContext) async throws -> Response {
     let part = FilterText.term(
       "name", visit.input["q"].trimmed.lowercased().prefix(bytes: 128), ":")
     let module = FilterText.term("module", visit.input["module"])

@@ -3,7 +3,7 @@ import Units
 
 /// The lines above every page: who leads, and whatever stops all work.
 enum StatusStrip {
-  static func html(_ status: ClusterStatus?, _ visit: Visit) -> HTML {
+  static func html(_ status: ClusterStatus?, _ visit: RequestContext) -> HTML {
     guard let status else { return #"<div id="strip"></div>"# }
     var alarms = HTML(status.freezes.map { freeze($0, visit) })
     if status.held {
@@ -43,7 +43,7 @@ enum StatusStrip {
       status.tolerates == 0 ? "may lose none" : "may lose \(status.tolerates)")
   }
 
-  private static func freeze(_ freeze: FreezeRecord, _ visit: Visit) -> HTML {
+  private static func freeze(_ freeze: FreezeRecord, _ visit: RequestContext) -> HTML {
     let end: HTML = freeze.pause?.untilTime.map { " until \(HTML.time($0))" } ?? ""
     var pause = freeze.pause
     pause?.startTime = nil

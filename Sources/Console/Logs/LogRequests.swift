@@ -10,11 +10,11 @@ import Units
 enum LogRequests {
   /// The log of one attempt, as the address names it.
   private struct Source: Sendable {
-    let visit: Visit
+    let visit: RequestContext
     let attempt: UInt32
     var stream: LogLine.Stream { visit.input["stream"] == "stderr" ? .stderr : .unspecified }
 
-    init(_ visit: Visit, attempt: UInt32? = nil) {
+    init(_ visit: RequestContext, attempt: UInt32? = nil) {
       self.visit = visit
       self.attempt = attempt ?? UInt32(visit.input["attempt"]) ?? 0
     }
@@ -36,7 +36,7 @@ enum LogRequests {
     }
   }
 
-  static func section(_ execution: Execution, attempt: UInt32, _ visit: Visit) async throws -> HTML
+  static func section(_ execution: Execution, attempt: UInt32, _ visit: RequestContext) async throws -> HTML
   {
     let source = Source(visit, attempt: attempt)
     let isFiltered = source.stream == .stderr
@@ -82,7 +82,7 @@ enum LogRequests {
   }
 
   /// Blocks of lines. The header `Link` names those before them.
-  static func earlier(_ visit: Visit) async throws -> Response {
+  static func earlier(_ visit: RequestContext) async throws -> Response {
     let source = Source(visit)
     let tail = try await LogTail(before: LogTail.Place(visit.input), maximum: 4_000, bytes: 512 << 10)
     {
@@ -97,7 +97,7 @@ enum LogRequests {
   }
 
   /// The lines after a position, on into later attempts.
-  static func follow(_ visit: Visit) throws -> Response {
+  static func follow(_ visit: RequestContext) throws -> Response {
     let position = visit.input["position"]
     // It comes back in `id:`, where a line end would begin another field.
     guard position.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
@@ -121,7 +121,7 @@ enum LogRequests {
   }
 
   /// Plain text, as the handler wrote it.
-  static func download(_ visit: Visit) async throws -> Response {
+  static func download(_ visit: RequestContext) async throws -> Response {
     let source = Source(visit)
     let first = try await source.page("", 200, tail: false)
     let body = ResponseBody { writer in

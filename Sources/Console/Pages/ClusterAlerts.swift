@@ -24,10 +24,10 @@ struct ClusterAlerts {
     ]
   }
 
-  private let visit: Visit
+  private let visit: RequestContext
   private let status: ClusterStatus
 
-  init(_ visit: Visit) async throws {
+  init(_ visit: RequestContext) async throws {
     self.visit = visit
     status = try await visit.read(
       Methods.ClusterService.getStatus, GetStatusRequest(local: true, alerts: true, omitJobs: true))

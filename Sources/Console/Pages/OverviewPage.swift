@@ -21,13 +21,13 @@ enum OverviewPage {
     }
   }
 
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let status = try await visit.status()
     var parts = Parts()
-    let attention = try await parts.load("The health of jobs") { try await Attention(visit) }
+    let attention = try await parts.load("The health of jobs") { try await FailingJobsTable(visit) }
     let alerts = try await parts.load("The alerts") { try await ClusterAlerts(visit) }
-    let troubled =
-      try await parts.load("The consumers") { try await ConsumerPages.troubled(visit) } ?? []
+    let withAlerts =
+      try await parts.load("The consumers") { try await ConsumerPages.withAlerts(visit) } ?? []
     let approvals =
       try await parts.load("The approvals") { try await ApprovalPages.waiting(visit) } ?? nil
     let summary = attention?.summary ?? SummarizeJobsResponse()
@@ -37,7 +37,7 @@ enum OverviewPage {
         actions: visit.button("Cluster", .cluster, for: .viewer))
     }
     // A loss cannot be fixed, so it is shown, and does not call for a person for ever.
-    let withDeadLetters = troubled.count { $0.deadLetters > 0 && (alerts == nil || !$0.lagging) }
+    let withDeadLetters = withAlerts.count { $0.deadLetters > 0 && (alerts == nil || !$0.lagging) }
     func count(_ kind: Alert.Kind) -> UInt64 { alerts?.count(of: kind) ?? 0 }
     let needy = sentence(about: [
       (summary.count("NEEDS_ATTENTION"), "job"), (count(.absentHost), "host"),
@@ -73,7 +73,7 @@ enum OverviewPage {
         HTML(down), .warnings(status.warnings), parts.failures, summary.cutWarning,
         attention == nil ? "" : tiles(summary, isWhole ? status : nil),
         ApprovalPages.section(approvals, visit), alerts?.html ?? "", attention?.html ?? "",
-        ConsumerPages.attention(troubled, visit), welcome(status, visit), recent ?? "",
+        ConsumerPages.attention(withAlerts, visit), welcome(status, visit), recent ?? "",
       ])
   }
 
@@ -85,7 +85,7 @@ enum OverviewPage {
     return "\(list) need\(needy.reduce(0) { $0 + $1.count } == 1 ? "s" : "") you"
   }
 
-  private static func activity(running: UInt64, isWhole: Bool, _ visit: Visit) async throws -> HTML
+  private static func activity(running: UInt64, isWhole: Bool, _ visit: RequestContext) async throws -> HTML
   {
     let operations: ListOperationsResponse? = try await visit.readIfServed(
       Methods.OperationService.listOperations,
@@ -125,7 +125,7 @@ enum OverviewPage {
     return #"<nav class="tiles" id="tiles" aria-label="Figures">\#(tiles)</nav>"#
   }
 
-  private static func welcome(_ status: ClusterStatus, _ visit: Visit) -> HTML {
+  private static func welcome(_ status: ClusterStatus, _ visit: RequestContext) -> HTML {
     guard status.jobs == 0, !status.executions.isEmpty else { return "" }
     return .callout(
       .running, "There are no jobs yet. Schedule a command, or upload a module with its handlers.",
@@ -133,7 +133,7 @@ enum OverviewPage {
         + visit.button("Upload a module…", .modules / "-" / "apply"))
   }
 
-  private static func next(_ visit: Visit) async throws -> HTML {
+  private static func next(_ visit: RequestContext) async throws -> HTML {
     var firsts: [ForecastResponse.Item] = []
     for _ in 0..<3 where firsts.count < 5 {
       let forecast: ForecastResponse? = try await visit.readIfServed(
@@ -156,7 +156,7 @@ enum OverviewPage {
       table.html(ifEmpty: "Nothing is due within a day."))
   }
 
-  private static func longest(of running: UInt64, _ visit: Visit) async throws -> HTML {
+  private static func longest(of running: UInt64, _ visit: RequestContext) async throws -> HTML {
     var table = Table("longest", ["Job", .init("Progress", .wide), .init("For", .number)])
     for execution in try await visit.executions(
       "state = RUNNING", visit.moduleTerm, maximum: 5, oldestFirst: true

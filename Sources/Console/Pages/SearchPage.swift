@@ -15,14 +15,14 @@ struct SearchPage {
   private static let maxRead: UInt32 = 500
   private static let maxGuesses: UInt64 = 32
 
-  private let visit: Visit
+  private let visit: RequestContext
   private let text: String
   private let words: [String]
   private var sections: [HTML] = []
   /// Links that continue the searches that stopped early.
   private var unfinished: [HTML] = []
 
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let text = visit.input["q"].trimmed.prefix(bytes: 400)
     let search = TypedSearch(text, fields: ExecutionQuery.fields)
     var page = SearchPage(visit: visit, text: text, words: search.words)

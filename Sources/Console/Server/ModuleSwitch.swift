@@ -50,7 +50,7 @@ struct ModuleSwitch: Sendable {
   }
 
   /// Empty if there is nothing to choose.
-  func html(_ visit: Visit) -> HTML {
+  func html(_ visit: RequestContext) -> HTML {
     guard names.count > 1 || isCut || !visit.module.isEmpty else { return "" }
     let action = ModuleSwitch.address.with("next", visit.here.text)
     let choices = ([""] + names).map { name -> HTML in

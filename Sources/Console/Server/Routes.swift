@@ -4,13 +4,13 @@ import Messages
 /// Every address of the console. `*` stands for a name or an id; `-` is neither.
 enum Routes {
   enum Handler: Sendable {
-    case page(@Sendable (Visit) async throws -> Page)
+    case page(@Sendable (RequestContext) async throws -> Page)
     /// GET shows it and changes nothing; POST carries it out.
-    case form(@Sendable (Visit) async throws -> Form)
+    case form(@Sendable (RequestContext) async throws -> Form)
     /// A stream, a file or a part of a page.
-    case data(@Sendable (Visit) async throws -> Response)
+    case data(@Sendable (RequestContext) async throws -> Response)
     /// A POST whose body is a file.
-    case upload(@Sendable (Visit, Request) async throws -> Response)
+    case upload(@Sendable (RequestContext, Request) async throws -> Response)
   }
 
   private static let all: [(String, Handler)] = [

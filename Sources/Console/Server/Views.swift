@@ -14,7 +14,7 @@ final class Views: Sendable {
   private let switches = SharedResults<ModuleSwitch>(
     fresh: .seconds(2), unchanged: .seconds(2), maximum: 256)
 
-  func complete(_ visit: Visit, _ admitted: Admission.Admitted) -> Visit {
+  func complete(_ visit: RequestContext, _ admitted: VisitorCheck.Admitted) -> RequestContext {
     var visit = visit
     (visit.identity, visit.node) = (admitted.identity, admitted.node)
     let (key, index, node) = (visit.rights, admitted.index, admitted.node)
@@ -27,7 +27,7 @@ final class Views: Sendable {
   }
 
   /// A whole page. It is never shared, so that people see what they have just done.
-  func show(_ visit: Visit, _ headers: HTTPFields, _ render: () async throws -> Page) async throws
+  func show(_ visit: RequestContext, _ headers: HTTPFields, _ render: () async throws -> Page) async throws
     -> Response
   {
     var page: Page
@@ -51,8 +51,8 @@ final class Views: Sendable {
 
   /// The parts of a page that change, or 304.
   func refresh(
-    _ visit: Visit, at index: String, _ headers: HTTPFields,
-    _ render: @escaping @Sendable () async throws -> (Page, Visit)
+    _ visit: RequestContext, at index: String, _ headers: HTTPFields,
+    _ render: @escaping @Sendable () async throws -> (Page, RequestContext)
   ) async throws -> Response {
     let body = try await refreshed.value(Views.key(visit), at: .now, index: index) {
       let (page, visit) = try await render()
@@ -72,11 +72,11 @@ final class Views: Sendable {
     switches.forgetAll()
   }
 
-  private static func key(_ visit: Visit) -> String {
+  private static func key(_ visit: RequestContext) -> String {
     "\(visit.here.text) \(visit.module) \(visit.rights)"
   }
 
-  private func moduleSwitch(_ visit: Visit) async -> HTML {
+  private func moduleSwitch(_ visit: RequestContext) async -> HTML {
     guard ModuleSwitch.isShown(at: visit.here), visit.may(.viewer) else { return "" }
     let known = try? await switches.value(visit.rights, at: .now, index: "") {
       try await ModuleSwitch.read(visit.node)
@@ -84,7 +84,7 @@ final class Views: Sendable {
     return (known ?? ModuleSwitch()).html(visit)
   }
 
-  private static func strip(_ visit: Visit) async -> HTML {
+  private static func strip(_ visit: RequestContext) async -> HTML {
     StatusStrip.html(visit.may(.viewer) ? try? await visit.status() : nil, visit)
   }
 }

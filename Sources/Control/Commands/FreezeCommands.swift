@@ -57,7 +57,7 @@ extension MomentText {
     }
     if let until { return try read(until, "--until").local }
     guard let span else { return nil }
-    guard let length = SpanText.parse(span), length > .zero else {
+    guard let length = DurationText.parse(span), length > .zero else {
       throw Problem("--for '\(span)' is no time span", hint: "as in 90m or 2h", status: .usage)
     }
     return try read(span, "--for").local

@@ -203,7 +203,7 @@ enum JobText {
     add("queue", "\(job.queue), priority \(job.priority)")
     // A job with steps has no attempts.
     if job.steps.isEmpty {
-      let timeout = job.timeouts?.attempt.map { SpanText.exact($0) }
+      let timeout = job.timeouts?.attempt.map { DurationText.exact($0) }
       add("timeout", timeout ?? (job.isCommand ? "none" : ""))
       if let retries = job.retry?.retries { add("retries", "\(retries)") }
     }

@@ -28,7 +28,7 @@ struct LogLevelCommand: ClusterCommand {
   var span = "1h"
 
   func validate() throws {
-    guard let time = SpanText.parse(span), time > .zero else {
+    guard let time = DurationText.parse(span), time > .zero else {
       throw ValidationError(
         "--for '\(span)' is no time span: write a number and s, m, h or d, as in 10m")
     }
@@ -37,7 +37,7 @@ struct LogLevelCommand: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let members = try await Roster(cluster).chosen(node)
     let request = SetLogLevelRequest(
-      level: level.lowercased(), label: part ?? "", expiresAfter: SpanText.parse(span)
+      level: level.lowercased(), label: part ?? "", expiresAfter: DurationText.parse(span)
     ).encoded()
     let problems = await concurrently(members) { member -> Problem? in
       guard let address = member.address else {

@@ -82,7 +82,7 @@ struct ChangeOptions: ParsableArguments {
 
   var waitLimit: TimeSpan {
     get throws {
-      guard let span = SpanText.parse(wait) else {
+      guard let span = DurationText.parse(wait) else {
         throw Problem(
           "'\(wait)' is no time span", hint: "write a number and ms, s, m or h: 10m",
           status: .usage)

@@ -194,7 +194,7 @@ enum Timing {
       guard let count = UInt32(digits), count > 0 else { return nil }
       return Interval(every: count, unit: unit)
     }
-    guard !text.contains("d"), !text.contains("w"), let span = SpanText.parse(text),
+    guard !text.contains("d"), !text.contains("w"), let span = DurationText.parse(text),
       span >= .seconds(1), span.microseconds % 1_000_000 == 0,
       let seconds = UInt32(exactly: span.microseconds / 1_000_000)
     else { return nil }
@@ -243,7 +243,7 @@ struct SchedulePreview: ClusterCommand {
       request.definition = definition
     }
     if let after {
-      guard let time = SpanText.moment(after, now: TimeText.now()) else {
+      guard let time = DurationText.moment(after, now: TimeText.now()) else {
         throw Problem("'\(after)' is no moment", hint: "as in 2027-03-27", status: .usage)
       }
       request.afterTime = try await time.resolved(in: zone, on: cluster)

@@ -24,10 +24,10 @@ extension FieldValue {
         throw wrong("size", "write a whole number and B, KiB, MiB, GiB or TiB: 512MiB")
       }
       self = .number(size)
-    case .span: self = .span(try SpanText.read(text, name))
+    case .span: self = .span(try DurationText.read(text, name))
     case .time:
-      guard SpanText.parse(text) == nil,
-        case .instant(let time)? = SpanText.moment(text, now: .epoch)
+      guard DurationText.parse(text) == nil,
+        case .instant(let time)? = DurationText.moment(text, now: .epoch)
       else { throw wrong("moment with an offset", "as in 2027-03-28T02:30:00Z or …+01:00") }
       self = .time(time)
     case .choice(let choices):
@@ -76,7 +76,7 @@ extension FieldValue {
     case (.text(let text), _): text
     case (.texts(let texts), _): texts.joined(separator: " ")
     case (.bytes(let bytes), _): JSONLine.payload(bytes)
-    case (.span(let span), _): SpanText.exact(span)
+    case (.span(let span), _): DurationText.exact(span)
     case (.time(let time), _): TimeText.utc(time)
     case (.labels(let labels), _): labels.map { "\($0.key)=\($0.value)" }.joined(separator: " ")
     case (.list(let items), .list(SecretReference.typeName)):

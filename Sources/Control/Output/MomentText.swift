@@ -1,7 +1,7 @@
 internal import Messages
 internal import Units
 
-/// Reads the ends of a range of time: what `SpanText.moment` reads, and `now`, `yesterday`, `today`,
+/// Reads the ends of a range of time: what `DurationText.moment` reads, and `now`, `yesterday`, `today`,
 /// `tomorrow` and a time of day such as `06:00`.
 struct MomentText {
   /// Where spans and times of day lie, seen from now.
@@ -55,14 +55,14 @@ struct MomentText {
     if let days = ["yesterday": -1, "today": 0, "tomorrow": 1][word] {
       return .wall(midnight + MomentText.day * Int64(days + (isEnd ? 1 : 0)))
     }
-    if let span = SpanText.parse(text) {
+    if let span = DurationText.parse(text) {
       return .instant(direction == .past ? now - span : now + span)
     }
     let clock = text.dropFirst().first == ":" ? "0" + text : text
-    switch SpanText.moment("1970-01-01T" + clock, now: now) {
+    switch DurationText.moment("1970-01-01T" + clock, now: now) {
     case .wall(let time): return .wall(nearest(time, to: wall))
     case .instant(let time): return .instant(nearest(time, to: now))
-    case nil: return SpanText.moment(text, now: now)
+    case nil: return DurationText.moment(text, now: now)
     }
   }
 

@@ -39,7 +39,7 @@ final class Lab {
   let scenario: Scenario
   let options: LabOptions
   let namespaces: Namespaces
-  let ledger: Ledger
+  let ledger: CleanupLedger
   let folder: String
   private(set) var nodes: [LabNode] = []
   private(set) var network: LabNetwork?
@@ -69,7 +69,7 @@ final class Lab {
   }
 
   init(
-    _ scenario: Scenario, _ options: LabOptions, namespaces: Namespaces, ledger: Ledger,
+    _ scenario: Scenario, _ options: LabOptions, namespaces: Namespaces, ledger: CleanupLedger,
     folder: String
   ) throws {
     self.scenario = scenario

@@ -57,7 +57,7 @@ final class LabNode {
   ///   - excused: exit statuses that the present faults explain.
   func start(
     _ prefix: [String], _ arguments: [String], environment: [String: String], network: Int32,
-    ledger: Ledger?, excused: Set<Int32> = []
+    ledger: CleanupLedger?, excused: Set<Int32> = []
   ) throws {
     guard pid == nil, !Namespaces.isEnding.load(ordering: .sequentiallyConsistent) else { return }
     logBegan = System.text(logPath)?.utf8.count ?? 0

@@ -67,7 +67,7 @@ actor RunLoad {
   static func start(
     _ scenario: Scenario, _ options: LabOptions, _ recorder: Recorder, _ names: LabNames,
     on eventLoop: any EventLoop, addresses: [Address], clientOptions: ClientOptions,
-    folder: String?, ledger: Ledger, firstOffset: UInt64
+    folder: String?, ledger: CleanupLedger, firstOffset: UInt64
   ) async throws -> RunLoad {
     let loads = scenario.loads
     let seed = options.seed
@@ -110,7 +110,7 @@ actor RunLoad {
   }
 
   private func startOthers(
-    _ options: LabOptions, _ folder: String?, _ ledger: Ledger
+    _ options: LabOptions, _ folder: String?, _ ledger: CleanupLedger
   ) async throws {
     for load in loads {
       switch load {

@@ -19,8 +19,8 @@ final class StockClient: Sendable {
   private let output: String
   private let log: String
   private let process: UInt32
-  private let ledger: Ledger
-  private let item: Ledger.Item?
+  private let ledger: CleanupLedger
+  private let item: CleanupLedger.Item?
 
   /// Checks that everything the stock client needs is installed, before a cluster is started.
   static func check(_ scenario: Scenario, _ options: LabOptions) throws(LabError) {
@@ -43,7 +43,7 @@ final class StockClient: Sendable {
 
   init(
     _ options: LabOptions, _ addresses: [Address], _ names: LabNames, in folder: String,
-    rate: Int, process: UInt32, number: Int, ledger: Ledger
+    rate: Int, process: UInt32, number: Int, ledger: CleanupLedger
   ) throws {
     self.ledger = ledger
     guard let python = options.python else {

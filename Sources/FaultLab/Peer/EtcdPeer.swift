@@ -24,7 +24,7 @@ public actor EtcdPeer {
   private let tries: Int
   private let folder: String
   private let namespaces: Namespaces
-  private let ledger: Ledger
+  private let ledger: CleanupLedger
   private let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
   private let addresses: [Address]
   private var pids: [Int32?] = [nil, nil, nil]
@@ -32,7 +32,7 @@ public actor EtcdPeer {
 
   public init(
     _ tuning: Tuning, rate: Int, tries: Int, options: LabOptions, namespaces: Namespaces,
-    ledger: Ledger,
+    ledger: CleanupLedger,
     printProgress: @escaping @Sendable (String) -> Void
   ) {
     self.tuning = tuning
@@ -48,7 +48,7 @@ public actor EtcdPeer {
   }
 
   /// - Returns: a report's figures, without checkers: etcd's guarantees are not ours to judge.
-  public func run() async throws -> Figures {
+  public func run() async throws -> Statistics {
     guard System.find("etcd") != nil else {
       throw LabError(.unavailable, "etcd is missing: tools/setup --bench installs it")
     }

@@ -6,41 +6,41 @@ extension RunReport {
   public var table: String {
     var rows: [(String, String)] = [
       ("scenario", scenario.name + (scenario.about.isEmpty ? "" : ": \(scenario.about)")),
-      ("tries", "\(figures.tries), seed \(seed)"),
+      ("tries", "\(statistics.tries), seed \(seed)"),
       (
         "operations",
-        "\(figures.operations), \(figures.acknowledged) acknowledged, p50 "
-          + "\(RunReport.text(figures.latencyP50)) ms, p99 "
-          + "\(RunReport.text(figures.latencyP99)) ms, slowest "
-          + "\(RunReport.text(figures.slowest)) ms"
+        "\(statistics.operations), \(statistics.acknowledged) acknowledged, p50 "
+          + "\(RunReport.text(statistics.latencyP50)) ms, p99 "
+          + "\(RunReport.text(statistics.latencyP99)) ms, slowest "
+          + "\(RunReport.text(statistics.slowest)) ms"
       ),
       (
         "write gap",
-        "p50 \(RunReport.text(figures.value(.gapP50))) ms, p99 "
-          + "\(RunReport.text(figures.value(.gapP99))) ms, max "
-          + "\(RunReport.text(figures.value(.gapMax))) ms"
+        "p50 \(RunReport.text(statistics.value(.gapP50))) ms, p99 "
+          + "\(RunReport.text(statistics.value(.gapP99))) ms, max "
+          + "\(RunReport.text(statistics.value(.gapMax))) ms"
       ),
-      ("client errors", "\(figures.clientErrors)"),
-      ("lost, doubled", "\(RunReport.number(figures.lost)), \(RunReport.number(figures.doubled))"),
+      ("client errors", "\(statistics.clientErrors)"),
+      ("lost, doubled", "\(RunReport.number(statistics.lost)), \(RunReport.number(statistics.doubled))"),
     ]
-    if figures.leases > 0 {
-      rows.append(("leases", "\(figures.leases), \(RunReport.number(figures.leasesLost)) not kept"))
+    if statistics.leases > 0 {
+      rows.append(("leases", "\(statistics.leases), \(RunReport.number(statistics.leasesLost)) not kept"))
     }
-    if let due = figures.due {
+    if let due = statistics.due {
       rows.append(
         (
           "due times",
-          "\(due), \(RunReport.number(figures.missed)) missed, late p99 "
-            + "\(RunReport.text(figures.lateP99)) ms, max "
-            + "\(RunReport.text(figures.lateMax)) ms (decided: p99 "
-            + "\(RunReport.text(figures.decidedLateP99)) ms)"
+          "\(due), \(RunReport.number(statistics.missed)) missed, late p99 "
+            + "\(RunReport.text(statistics.lateP99)) ms, max "
+            + "\(RunReport.text(statistics.lateMax)) ms (decided: p99 "
+            + "\(RunReport.text(statistics.decidedLateP99)) ms)"
         ))
     }
     rows.append(
       (
         "leader",
-        "\(RunReport.number(figures.leaderChanges)) changes beside the faults', settled within "
-          + (figures.leaderMax.map { "\(RunReport.text($0)) ms" } ?? "– (nobody led)")
+        "\(RunReport.number(statistics.leaderChanges)) changes beside the faults', settled within "
+          + (statistics.leaderMax.map { "\(RunReport.text($0)) ms" } ?? "– (nobody led)")
       ))
     rows.append(
       (
@@ -55,9 +55,9 @@ extension RunReport {
       name + String(repeating: " ", count: width + 2 - name.count) + value
     }
     for limit in brokenLimits {
-      let unit = limit.figure.isTime ? " ms" : ""
+      let unit = limit.statistic.isTime ? " ms" : ""
       lines.append(
-        "LIMIT  \(limit.figure.rawValue) is \(RunReport.text(limit.was))\(unit), at most "
+        "LIMIT  \(limit.statistic.rawValue) is \(RunReport.text(limit.was))\(unit), at most "
           + "\(RunReport.text(limit.maximum))\(unit) is allowed")
     }
     for violation in violations.prefix(10) { lines.append("BROKEN \(violation)") }
@@ -99,29 +99,29 @@ extension RunReport {
   public var json: String {
     var writer = JSONObject()
     writer.add("scenario", text: scenario.name)
-    writer.add("tries", number: Double(figures.tries))
+    writer.add("tries", number: Double(statistics.tries))
     writer.add("seed", number: Double(seed))
     writer.add("passed", raw: hasPassed ? "true" : "false")
-    writer.add("gap_p50_ms", number: figures.value(.gapP50))
-    writer.add("gap_p99_ms", number: figures.value(.gapP99))
-    writer.add("gap_max_ms", number: figures.value(.gapMax))
-    writer.add("client_errors", number: Double(figures.clientErrors))
-    writer.add("lost", number: figures.lost.map(Double.init))
-    writer.add("doubled", number: figures.doubled.map(Double.init))
-    writer.add("late_p99_ms", number: figures.lateP99)
-    writer.add("late_max_ms", number: figures.lateMax)
-    writer.add("decided_late_p99_ms", number: figures.decidedLateP99)
-    writer.add("due", number: figures.due.map(Double.init))
-    writer.add("missed", number: figures.missed.map(Double.init))
-    writer.add("leases", number: Double(figures.leases))
-    writer.add("leases_lost", number: figures.value(.leasesLost))
-    writer.add("leader_max_ms", number: figures.leaderMax)
-    writer.add("leader_changes", number: figures.leaderChanges.map(Double.init))
-    writer.add("operations", number: Double(figures.operations))
-    writer.add("acknowledged", number: Double(figures.acknowledged))
-    writer.add("latency_p50_ms", number: figures.latencyP50)
-    writer.add("latency_p99_ms", number: figures.latencyP99)
-    writer.add("slowest_ms", number: figures.slowest)
+    writer.add("gap_p50_ms", number: statistics.value(.gapP50))
+    writer.add("gap_p99_ms", number: statistics.value(.gapP99))
+    writer.add("gap_max_ms", number: statistics.value(.gapMax))
+    writer.add("client_errors", number: Double(statistics.clientErrors))
+    writer.add("lost", number: statistics.lost.map(Double.init))
+    writer.add("doubled", number: statistics.doubled.map(Double.init))
+    writer.add("late_p99_ms", number: statistics.lateP99)
+    writer.add("late_max_ms", number: statistics.lateMax)
+    writer.add("decided_late_p99_ms", number: statistics.decidedLateP99)
+    writer.add("due", number: statistics.due.map(Double.init))
+    writer.add("missed", number: statistics.missed.map(Double.init))
+    writer.add("leases", number: Double(statistics.leases))
+    writer.add("leases_lost", number: statistics.value(.leasesLost))
+    writer.add("leader_max_ms", number: statistics.leaderMax)
+    writer.add("leader_changes", number: statistics.leaderChanges.map(Double.init))
+    writer.add("operations", number: Double(statistics.operations))
+    writer.add("acknowledged", number: Double(statistics.acknowledged))
+    writer.add("latency_p50_ms", number: statistics.latencyP50)
+    writer.add("latency_p99_ms", number: statistics.latencyP99)
+    writer.add("slowest_ms", number: statistics.slowest)
     var verdicts = JSONObject()
     for (name, verdict) in checkers {
       let word =
@@ -135,10 +135,10 @@ extension RunReport {
     }
     writer.add("checkers", raw: verdicts.text)
     writer.add(
-      "gaps_ms", raw: "[" + figures.gaps.map(JSONObject.number).joined(separator: ",") + "]")
+      "gaps_ms", raw: "[" + statistics.gaps.map(JSONObject.number).joined(separator: ",") + "]")
     writer.add(
       "gaps_after_ms",
-      raw: "[" + figures.gapStarts.map(JSONObject.number).joined(separator: ",") + "]")
+      raw: "[" + statistics.gapStarts.map(JSONObject.number).joined(separator: ",") + "]")
     writer.add(
       "left_out", raw: "[" + notes.map(JSONString.quoted).joined(separator: ",") + "]")
     var drawn = JSONObject()
@@ -158,7 +158,7 @@ extension RunReport {
     writer.add("errors", raw: "[" + errorObjects.joined(separator: ",") + "]")
     let complaints =
       brokenLimits.map {
-        "\($0.figure.rawValue) is \(RunReport.text($0.was)), at most \(RunReport.text($0.maximum))"
+        "\($0.statistic.rawValue) is \(RunReport.text($0.was)), at most \(RunReport.text($0.maximum))"
       } + violations.prefix(20) + failures.prefix(5)
     writer.add(
       "complaints", raw: "[" + complaints.map(JSONString.quoted).joined(separator: ",") + "]")

@@ -14,14 +14,14 @@ public struct RunReport: Sendable {
 
   /// A limit of the scenario that does not hold.
   public struct BrokenLimit: Hashable, Sendable {
-    public var figure: Scenario.Figure
+    public var statistic: Scenario.Statistic
     public var maximum: Double
     public var was: Double?
   }
 
   public var scenario: Scenario
   public var seed: UInt64
-  public var figures: Figures
+  public var statistics: Statistics
   public var checkers: [(name: String, verdict: Verdict)]
   /// What the checkers found, in words.
   public var violations: [String]
@@ -52,7 +52,7 @@ public struct RunReport: Sendable {
     var finalState = finalState
     finalState.samples = withoutExplainedErrors(
       finalState.samples, run.lab == nil ? nil : run.faultyPeriods)
-    let figures = measure(run.tries, finalState, changes)
+    let statistics = measure(run.tries, finalState, changes)
     var checkers: [(name: String, verdict: Verdict)] = []
     for promise in Violation.Promise.allCases {
       checkers.append((promise.rawValue, verdict(on: promise, finalState)))
@@ -67,7 +67,7 @@ public struct RunReport: Sendable {
     }
     var failures = run.failures
     let hasFailedOnce = scenario.startsOnce && finalState.finals.contains { $0.state == .failed }
-    if scenario.loads.contains(where: \.isDying), figures.leasesLost == 0, !hasFailedOnce {
+    if scenario.loads.contains(where: \.isDying), statistics.leasesLost == 0, !hasFailedOnce {
       failures.append("no worker died with a lease: the fault did not strike")
     }
     for (kind, draw) in run.draws where draw.effective == 0 && draw.drawn >= RunReport.fewDraws {
@@ -91,13 +91,13 @@ public struct RunReport: Sendable {
     }
     var brokenLimits: [BrokenLimit] = []
     for limit in scenario.limits {
-      let was = figures.value(limit.figure)
+      let was = statistics.value(limit.statistic)
       if was.map({ $0 > limit.maximum }) ?? true {
-        brokenLimits.append(BrokenLimit(figure: limit.figure, maximum: limit.maximum, was: was))
+        brokenLimits.append(BrokenLimit(statistic: limit.statistic, maximum: limit.maximum, was: was))
       }
     }
     return RunReport(
-      scenario: scenario, seed: run.options.seed, figures: figures, checkers: checkers,
+      scenario: scenario, seed: run.options.seed, statistics: statistics, checkers: checkers,
       violations: violations, brokenLimits: brokenLimits, failures: failures,
       draws: run.draws.map { ($0.key.rawValue, $0.value) }.sorted { $0.name < $1.name },
       consumers: consumers,
@@ -199,12 +199,12 @@ public struct RunReport: Sendable {
 
   static func measure(
     _ tries: [Run.Try], _ finalState: RunLoad.FinalState, _ changes: [LeaderWatch.Change]
-  ) -> Figures {
-    var figures = Figures()
-    figures.tries = tries.count
-    figures.operations = finalState.samples.count
-    figures.acknowledged = finalState.samples.count { $0.isAcknowledged }
-    figures.clientErrors = finalState.samples.count { $0.error != nil }
+  ) -> Statistics {
+    var statistics = Statistics()
+    statistics.tries = tries.count
+    statistics.operations = finalState.samples.count
+    statistics.acknowledged = finalState.samples.count { $0.isAcknowledged }
+    statistics.clientErrors = finalState.samples.count { $0.error != nil }
     let writes = finalState.samples.filter { $0.isWrite && $0.isAcknowledged }
     let times = writes.map(\.ended).sorted()
     for pass in tries {
@@ -212,54 +212,54 @@ public struct RunReport: Sendable {
       guard
         let gap = Gaps.longest(from: start, since: pass.began, to: pass.ended, times)
       else { continue }
-      figures.gaps.append(Double(gap.span.microseconds) / 1_000)
-      figures.gapStarts.append(Double((gap.began - start).microseconds) / 1_000)
+      statistics.gaps.append(Double(gap.span.microseconds) / 1_000)
+      statistics.gapStarts.append(Double((gap.began - start).microseconds) / 1_000)
     }
     let latencies = writes.map { Double(($0.ended - $0.due).microseconds) / 1_000 }
-    figures.slowest = latencies.max() ?? 0
-    figures.latencyP50 = Figures.percentile(latencies, 50)
-    figures.latencyP99 = Figures.percentile(latencies, 99)
-    leases(finalState, into: &figures)
+    statistics.slowest = latencies.max() ?? 0
+    statistics.latencyP50 = Statistics.percentile(latencies, 50)
+    statistics.latencyP99 = Statistics.percentile(latencies, 99)
+    leases(finalState, into: &statistics)
     if finalState.isRead {
-      count(finalState, into: &figures)
-      schedule(finalState, into: &figures)
+      count(finalState, into: &statistics)
+      schedule(finalState, into: &statistics)
     }
-    leaders(tries, changes, into: &figures)
-    return figures
+    leaders(tries, changes, into: &statistics)
+    return statistics
   }
 
   /// Counts lost and doubled executions by their markers alone, which is simpler than any checker.
-  private static func count(_ finalState: RunLoad.FinalState, into figures: inout Figures) {
+  private static func count(_ finalState: RunLoad.FinalState, into statistics: inout Statistics) {
     var stored: [UInt64: Int] = [:]
     for final in finalState.finals {
       if let marker = final.marker { stored[marker, default: 0] += 1 }
     }
-    figures.lost = finalState.recording.calls.count { call in
+    statistics.lost = finalState.recording.calls.count { call in
       guard case .enqueue(let marker, _, _) = call.operation, case .execution? = call.answer
       else { return false }
       return stored[marker] == nil
     }
-    figures.doubled = stored.values.reduce(0) { $0 + max(0, $1 - 1) }
+    statistics.doubled = stored.values.reduce(0) { $0 + max(0, $1 - 1) }
   }
 
   /// The load's workers never fail an attempt or return a lease. An execution that is granted again
   /// therefore means a lost lease.
-  private static func leases(_ finalState: RunLoad.FinalState, into figures: inout Figures) {
+  private static func leases(_ finalState: RunLoad.FinalState, into statistics: inout Statistics) {
     var tokens: [RecordID: Set<RecordID>] = [:]
     for case .grant(let execution, let token, _) in finalState.recording.observations.map(
       \.observation)
     {
       tokens[execution, default: []].insert(token)
     }
-    figures.leases = tokens.values.reduce(0) { $0 + $1.count }
+    statistics.leases = tokens.values.reduce(0) { $0 + $1.count }
     // Before all work has ended an execution may still be granted again.
-    if finalState.isRead, figures.leases > 0 { figures.leasesLost = figures.leases - tokens.count }
+    if finalState.isRead, statistics.leases > 0 { statistics.leasesLost = statistics.leases - tokens.count }
   }
 
   /// Every second is due, from the one after the schedule's creation was acknowledged to one second
   /// before the request to pause it: a due time at that moment may be decided or not. If the nodes
   /// have other clocks than this machine, the range is from the first firing to the last.
-  private static func schedule(_ finalState: RunLoad.FinalState, into figures: inout Figures) {
+  private static func schedule(_ finalState: RunLoad.FinalState, into statistics: inout Statistics) {
     var seconds = finalState.ticks.map(\.due.seconds)
     if let period = finalState.schedulePeriod,
       period.lowerBound.seconds + 2 <= period.upperBound.seconds
@@ -273,21 +273,21 @@ public struct RunReport: Sendable {
         covered[tick.due.seconds - back, default: 0] += 1
       }
     }
-    figures.due = Int(last - first) + 1
+    statistics.due = Int(last - first) + 1
     let times = (first...last).map { covered[$0] ?? 0 }
-    figures.missed = times.count { $0 == 0 }
-    figures.doubled = (figures.doubled ?? 0) + times.reduce(0) { $0 + max(0, $1 - 1) }
+    statistics.missed = times.count { $0 == 0 }
+    statistics.doubled = (statistics.doubled ?? 0) + times.reduce(0) { $0 + max(0, $1 - 1) }
     let late = finalState.ticks.map {
       Double((($0.granted ?? $0.decided) - $0.due).microseconds) / 1_000
     }
-    figures.lateP99 = Figures.percentile(late, 99)
-    figures.lateMax = late.max()
+    statistics.lateP99 = Statistics.percentile(late, 99)
+    statistics.lateMax = late.max()
     let decided = finalState.ticks.map { Double(($0.decided - $0.due).microseconds) / 1_000 }
-    figures.decidedLateP99 = Figures.percentile(decided, 99)
+    statistics.decidedLateP99 = Statistics.percentile(decided, 99)
   }
 
   private static func leaders(
-    _ tries: [Run.Try], _ changes: [LeaderWatch.Change], into figures: inout Figures
+    _ tries: [Run.Try], _ changes: [LeaderWatch.Change], into statistics: inout Statistics
   ) {
     var longest: Double? = tries.isEmpty ? nil : 0
     for pass in tries {
@@ -301,7 +301,7 @@ public struct RunReport: Sendable {
       let took = Double((within.time - fault).microseconds) / 1_000
       longest = longest.map { max($0, took) }
     }
-    figures.leaderMax = longest
+    statistics.leaderMax = longest
     // A new term is a new leader, also where the same node won it.
     var began: [(term: UInt64, time: Monotonic)] = []
     for change in changes where change.leader != nil && began.last?.term != change.term {
@@ -315,6 +315,6 @@ public struct RunReport: Sendable {
       }
       unexpected -= min(count, pass.expectedLeaderChanges)
     }
-    figures.leaderChanges = began.isEmpty ? nil : max(0, unexpected)
+    statistics.leaderChanges = began.isEmpty ? nil : max(0, unexpected)
   }
 }

@@ -41,32 +41,32 @@ struct Timeline {
   }
 
   private var section: String {
-    let figures = report.figures
+    let statistics = report.statistics
     var rows: [(String, String)] = [
-      ("tries", "\(figures.tries) (seed \(report.seed))"),
-      ("operations", "\(figures.operations), \(figures.acknowledged) acknowledged"),
+      ("tries", "\(statistics.tries) (seed \(report.seed))"),
+      ("operations", "\(statistics.operations), \(statistics.acknowledged) acknowledged"),
       (
         "latency from when it was due",
-        [("p50", figures.latencyP50), ("p99", figures.latencyP99), ("slowest", figures.slowest)]
+        [("p50", statistics.latencyP50), ("p99", statistics.latencyP99), ("slowest", statistics.slowest)]
           .map { "\($0.0) \(RunReport.text($0.1)) ms" }.joined(separator: ", ")
       ),
       (
         "longest write gap of a try",
-        [("p50", Scenario.Figure.gapP50), ("p99", .gapP99), ("max", .gapMax)]
-          .map { "\($0.0) \(RunReport.text(figures.value($0.1))) ms" }.joined(separator: ", ")
+        [("p50", Scenario.Statistic.gapP50), ("p99", .gapP99), ("max", .gapMax)]
+          .map { "\($0.0) \(RunReport.text(statistics.value($0.1))) ms" }.joined(separator: ", ")
       ),
-      ("client errors", "\(figures.clientErrors)"),
-      ("lost, doubled", "\(RunReport.number(figures.lost)), \(RunReport.number(figures.doubled))"),
+      ("client errors", "\(statistics.clientErrors)"),
+      ("lost, doubled", "\(RunReport.number(statistics.lost)), \(RunReport.number(statistics.doubled))"),
       (
         "leases",
-        figures.leases == 0
-          ? "none" : "\(figures.leases), \(RunReport.number(figures.leasesLost)) not kept"
+        statistics.leases == 0
+          ? "none" : "\(statistics.leases), \(RunReport.number(statistics.leasesLost)) not kept"
       ),
       (
         "due times",
-        figures.due.map {
-          "\($0), \(RunReport.number(figures.missed)) missed, late p99 "
-            + "\(RunReport.text(figures.lateP99)) ms"
+        statistics.due.map {
+          "\($0), \(RunReport.number(statistics.missed)) missed, late p99 "
+            + "\(RunReport.text(statistics.lateP99)) ms"
         } ?? "none"
       ),
       (
@@ -88,7 +88,7 @@ struct Timeline {
     }
     let complaints =
       report.brokenLimits.map {
-        "\($0.figure.rawValue) is \(RunReport.text($0.was)), at most "
+        "\($0.statistic.rawValue) is \(RunReport.text($0.was)), at most "
           + "\(RunReport.text($0.maximum)) is allowed"
       } + report.violations.prefix(50) + report.failures
     return """

@@ -6,7 +6,7 @@ internal import Units
 
 /// What each step of a scenario does to the cluster.
 extension Run {
-  private func leaderPlace() async throws -> Int {
+  private func leaderIndex() async throws -> Int {
     let last = System.now + .seconds(10)
     while System.now < last {
       if let name = await watch?.leader, let place = lab?.place(named: name) { return place }
@@ -19,12 +19,12 @@ extension Run {
     guard let lab else { return [] }
     let found: [Int]
     switch selector {
-    case .leader: found = [try await leaderPlace()]
+    case .leader: found = [try await leaderIndex()]
     case .follower:
-      let leader = try await leaderPlace()
+      let leader = try await leaderIndex()
       found = lab.running.filter { $0 != leader }.prefix(1).map { $0 }
     case .followers:
-      let leader = try await leaderPlace()
+      let leader = try await leaderIndex()
       found = lab.running.filter { $0 != leader }
     case .all: found = lab.members.sorted()
     case .victim: return victims

@@ -50,7 +50,7 @@ public actor Run {
   let scenario: Scenario
   let options: LabOptions
   private let namespaces: Namespaces
-  private let ledger: Ledger
+  private let ledger: CleanupLedger
   private let printProgress: @Sendable (String) -> Void
   let group: MultiThreadedEventLoopGroup
   let names: LabNames
@@ -86,7 +86,7 @@ public actor Run {
   var draws: [Action.RandomMix.Kind: Draw] = [:]
 
   public init(
-    _ scenario: Scenario, _ options: LabOptions, namespaces: Namespaces, ledger: Ledger,
+    _ scenario: Scenario, _ options: LabOptions, namespaces: Namespaces, ledger: CleanupLedger,
     printProgress: @escaping @Sendable (String) -> Void
   ) {
     self.scenario = scenario

@@ -50,7 +50,7 @@ public struct Session: Sendable {
   }
 
   /// - Returns: whether all passed.
-  public func run(_ scenarios: [Scenario], namespaces: Namespaces, ledger: Ledger) async throws
+  public func run(_ scenarios: [Scenario], namespaces: Namespaces, ledger: CleanupLedger) async throws
     -> Bool
   {
     // Checked first, so that a run of an hour does not fail at its end because of a bad path.
@@ -75,7 +75,7 @@ public struct Session: Sendable {
 
   private func printProgress(_ line: String) { if !isQuiet { System.printError(line) } }
 
-  private func runPeer(_ scenarios: [Scenario], namespaces: Namespaces, ledger: Ledger) async throws
+  private func runPeer(_ scenarios: [Scenario], namespaces: Namespaces, ledger: CleanupLedger) async throws
   {
     var rate = 500
     for case .enqueue(let own) in scenarios.first?.loads ?? [] { rate = own }
@@ -83,24 +83,24 @@ public struct Session: Sendable {
       let peer = EtcdPeer(
         tuning, rate: rate, tries: options.tries ?? scenarios.first?.tries ?? 10,
         options: options, namespaces: namespaces, ledger: ledger, printProgress: printProgress)
-      let figures = try await peer.run()
-      let gaps = [Scenario.Figure.gapP50, .gapP99, .gapMax].map { figures.value($0) }
+      let statistics = try await peer.run()
+      let gaps = [Scenario.Statistic.gapP50, .gapP99, .gapMax].map { statistics.value($0) }
       if output == .json {
         var writer = JSONObject()
         writer.add("scenario", text: "etcd \(tuning.rawValue), kill -9 of the leader")
-        writer.add("tries", number: Double(figures.tries))
+        writer.add("tries", number: Double(statistics.tries))
         writer.add("gap_p50_ms", number: gaps[0])
         writer.add("gap_p99_ms", number: gaps[1])
         writer.add("gap_max_ms", number: gaps[2])
-        writer.add("client_errors", number: Double(figures.clientErrors))
-        writer.add("operations", number: Double(figures.operations))
+        writer.add("client_errors", number: Double(statistics.clientErrors))
+        writer.add("operations", number: Double(statistics.operations))
         System.printOutput(writer.text)
       } else {
         System.printOutput(
-          "etcd \(tuning.rawValue), kill -9 of the leader, \(figures.tries) tries at \(rate)/s: "
+          "etcd \(tuning.rawValue), kill -9 of the leader, \(statistics.tries) tries at \(rate)/s: "
             + "write gap "
             + "p50 \(RunReport.text(gaps[0])) ms, p99 \(RunReport.text(gaps[1])) ms, max "
-            + "\(RunReport.text(gaps[2])) ms, \(figures.clientErrors) client errors")
+            + "\(RunReport.text(gaps[2])) ms, \(statistics.clientErrors) client errors")
       }
     }
   }

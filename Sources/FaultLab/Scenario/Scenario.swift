@@ -103,14 +103,14 @@ public struct Scenario: Hashable, Sendable {
 
   /// The upper bound of a figure.
   public struct Limit: Hashable, Sendable {
-    public var figure: Figure
+    public var statistic: Statistic
     /// Milliseconds where the figure is a time, else a count.
     public var maximum: Double
     public var line: Int
   }
 
   /// What a run measures and a scenario may bound.
-  public enum Figure: String, Hashable, Sendable, CaseIterable {
+  public enum Statistic: String, Hashable, Sendable, CaseIterable {
     case gapP50 = "gap-p50"
     case gapP99 = "gap-p99"
     case gapMax = "gap-max"

@@ -147,16 +147,16 @@ extension Scenario {
   }
 
   private static func limit(_ line: inout ScenarioLine) throws(LabError) -> Limit {
-    let figure = try line.choice(Figure.allCases.map { ($0.rawValue, $0) }, "a figure")
+    let statistic = try line.choice(Statistic.allCases.map { ($0.rawValue, $0) }, "a figure")
     let sign = line.next()
-    guard sign == "<=" || (sign == "=" && !figure.isTime) else {
-      throw line.wrong("'\(figure.rawValue)' is bounded with '<=', not with '\(sign)'")
+    guard sign == "<=" || (sign == "=" && !statistic.isTime) else {
+      throw line.wrong("'\(statistic.rawValue)' is bounded with '<=', not with '\(sign)'")
     }
     let maximum =
-      figure.isTime
+      statistic.isTime
       ? Double(try line.duration().microseconds) / 1_000
       : Double(try line.number(in: 0...1_000_000_000, "a count"))
-    return Limit(figure: figure, maximum: maximum, line: line.number)
+    return Limit(statistic: statistic, maximum: maximum, line: line.number)
   }
 
   /// Checks rules that concern several lines.

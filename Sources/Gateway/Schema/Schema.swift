@@ -35,7 +35,7 @@ final class Schema: Sendable {
         aliases: ShortNames.spellings(of: message.name, fields[place]) { fields[$0] })
     }
     enums = declared.enums
-    places = declared.messagePlaces
+    places = declared.messageIndexes
   }
 
   private static func isUsed(_ file: String) -> Bool {
@@ -59,7 +59,7 @@ private struct Declarations {
   ]
 
   private(set) var messages: [(name: String, descriptor: WireView)] = []
-  private(set) var messagePlaces: [String: Int] = [:]
+  private(set) var messageIndexes: [String: Int] = [:]
   private(set) var enums: [EnumType] = []
   private var named: [String: Field.Kind] = [
     "google.protobuf.Timestamp": .timestamp, "google.protobuf.Duration": .duration,
@@ -91,7 +91,7 @@ private struct Declarations {
         continue
       }
       named[name] = .message(messages.count)
-      messagePlaces[name] = messages.count
+      messageIndexes[name] = messages.count
       messages.append((name, descriptor))
       add(messages: descriptor.messages(3), enums: descriptor.messages(4), in: name)
     }

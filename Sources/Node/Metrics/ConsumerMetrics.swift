@@ -6,12 +6,12 @@ import Units
 /// and out of the sum, which would look like lost events.
 struct ConsumerMetrics {
   private let count: Int
-  private var series: [ConsumerFigures]
+  private var series: [ConsumerStatistics]
   /// The remaining consumers, which are reported together in the last series.
-  private let others: ArraySlice<ConsumerFigures>
+  private let others: ArraySlice<ConsumerStatistics>
 
   /// - Parameter consumers: the oldest first.
-  init(_ consumers: [ConsumerFigures], maxNamed: Int = 200) {
+  init(_ consumers: [ConsumerStatistics], maxNamed: Int = 200) {
     count = consumers.count
     series = Array(consumers.prefix(maxNamed))
     others = consumers.dropFirst(maxNamed)
@@ -19,8 +19,8 @@ struct ConsumerMetrics {
   }
 
   /// Has the worst of the times. A paused consumer's age is left out, since it must raise no alarm.
-  private static func sum(of consumers: ArraySlice<ConsumerFigures>) -> ConsumerFigures {
-    var sum = ConsumerFigures()
+  private static func sum(of consumers: ArraySlice<ConsumerStatistics>) -> ConsumerStatistics {
+    var sum = ConsumerStatistics()
     sum.name = JobOutcomes.other
     for (_, path) in counts { sum[keyPath: path] = consumers.reduce(0) { $0 + $1[keyPath: path] } }
     sum.oldestPending = consumers.filter { !$0.isPaused }.compactMap(\.oldestPending).min()
@@ -28,7 +28,7 @@ struct ConsumerMetrics {
     return sum
   }
 
-  private static var counts: [(MetricFamily, WritableKeyPath<ConsumerFigures, UInt64>)] {
+  private static var counts: [(MetricFamily, WritableKeyPath<ConsumerStatistics, UInt64>)] {
     [
       (Family.consumerLag, \.lag), (Family.consumerInFlight, \.inFlight),
       (Family.consumerDeadLetters, \.deadLetters), (Family.consumerAcknowledged, \.acknowledged),

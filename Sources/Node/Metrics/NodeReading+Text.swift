@@ -32,7 +32,7 @@ extension NodeReading {
     text.add(Family.failedNoticeTries, count: notices.failedTries)
   }
 
-  private func writeTotals(_ work: WorkFigures, to text: inout MetricsText) {
+  private func writeTotals(_ work: WorkStatistics, to text: inout MetricsText) {
     for state in JobOutcomes.outcomes {
       text.add(Family.endedExecutions, [state.name.lowercased()], count: work.counts.ended(state))
     }
@@ -59,7 +59,7 @@ extension NodeReading {
     text.add(Family.freezes, count: work.freezes)
   }
 
-  private func writePools(_ work: WorkFigures, to text: inout MetricsText) {
+  private func writePools(_ work: WorkStatistics, to text: inout MetricsText) {
     for pool in work.pools { text.add(Family.poolUnits, [pool.name], count: pool.units) }
     for pool in work.pools { text.add(Family.poolUsedUnits, [pool.name], count: pool.inUse) }
     for pool in work.pools {
@@ -68,7 +68,7 @@ extension NodeReading {
     text.add(Family.holds, count: work.holds)
   }
 
-  private func writeQueues(_ queues: [WorkFigures.QueueFigures], to text: inout MetricsText) {
+  private func writeQueues(_ queues: [WorkStatistics.QueueStatistics], to text: inout MetricsText) {
     let depths = queues.flatMap { queue in
       queue.depths.map { ([queue.name ?? JobOutcomes.other, $0.reason.lowercased()], $0) }
     }

@@ -17,11 +17,11 @@ struct NodeReading: Sendable {
   var outcomes: JobOutcomes
   var namedJobs: [(id: RecordID, name: String)]
   /// The rest only at the leader.
-  var work: WorkFigures?
-  var consumers: [ConsumerFigures] = []
+  var work: WorkStatistics?
+  var consumers: [ConsumerStatistics] = []
   var alerts = AlertReport()
   var delayedEvents = 0
-  var notices = NoticeFigures()
+  var notices = NoticeStatistics()
   var lastSuccesses: [(job: String, time: Instant)] = []
   var members: [MemberReading] = []
 
@@ -45,11 +45,11 @@ extension Node {
       gauge: maintenance.gauge, outcomes: outcomes,
       namedJobs: replicaBox?.read { $0.machine.oldestJobs(outcomes.limit) } ?? [])
     guard isLeading, end == nil, let replicaBox else { return reading }
-    reading.work = replicaBox.read { $0.machine.workFigures() }
-    reading.consumers = replicaBox.read { $0.machine.consumerFigures() }
+    reading.work = replicaBox.read { $0.machine.workStatistics() }
+    reading.consumers = replicaBox.read { $0.machine.consumerStatistics() }
     reading.alerts = replicaBox.read { [clock = reading.clock] in $0.machine.alerts(at: clock) }
     reading.delayedEvents = replicaBox.read { $0.machine.delayedEventCount }
-    reading.notices = replicaBox.read { $0.machine.noticeFigures }
+    reading.notices = replicaBox.read { $0.machine.noticeStatistics }
     reading.lastSuccesses = replicaBox.read { $0.machine.lastSuccesses(maxCount: 10_000) }
     reading.members = reading.status.members.map { read($0, in: reading.status) }
     return reading

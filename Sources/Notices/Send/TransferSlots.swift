@@ -7,7 +7,7 @@ struct TransferSlots<Transfer: AnyObject> {
   private var running: [String: Int] = [:]
   private var waiting: [(receiver: String, transfer: Transfer)] = []
 
-  enum Admission { case runs, waits, refused }
+  enum SlotDecision { case runs, waits, refused }
 
   init(maxRunning: Int, maxPerReceiver: Int, maxWaiting: Int) {
     self.maxRunning = maxRunning
@@ -15,7 +15,7 @@ struct TransferSlots<Transfer: AnyObject> {
     self.maxWaiting = maxWaiting
   }
 
-  mutating func admit(_ transfer: Transfer, to receiver: String) -> Admission {
+  mutating func admit(_ transfer: Transfer, to receiver: String) -> SlotDecision {
     if running.values.reduce(0, +) < maxRunning, running[receiver, default: 0] < maxPerReceiver {
       running[receiver, default: 0] += 1
       return .runs

@@ -83,7 +83,7 @@ public enum ReplicaEffect: Sendable {
   // MARK: Watchers, at every node
 
   /// Changes of the state, in order, after they were applied here.
-  case notices([Notice])
+  case leaderEffects([LeaderEffect])
 
   // MARK: The cluster
 

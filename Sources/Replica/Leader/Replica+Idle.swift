@@ -6,7 +6,7 @@ public import Units
 extension Replica {
   private static let idleCheckInterval = TimeSpan.seconds(1)
   /// Shorter spans are the pause between two polls, or a reconnect.
-  private static let minimumIdleSpan = TimeSpan.seconds(5)
+  private static let minIdleDuration = TimeSpan.seconds(5)
 
   /// O(sessions), once a second.
   mutating func watchIdleWorkers() {
@@ -38,7 +38,7 @@ extension Replica {
   public var idleWorkers: [(session: RecordID, name: String, span: TimeSpan)] {
     guard isLeader, leadership.isReady else { return [] }
     return leadership.sessions.sessions.compactMap { session in
-      guard let since = session.idleSince, now - since >= Replica.minimumIdleSpan else {
+      guard let since = session.idleSince, now - since >= Replica.minIdleDuration else {
         return nil
       }
       // The session of a worker that is gone lasts for a while, and requests nothing either.

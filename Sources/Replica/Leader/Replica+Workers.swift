@@ -118,8 +118,8 @@ extension Replica {
 
   /// Reports a change to the session concerned, whether its entry is from this term or an earlier
   /// one.
-  mutating func act(on notice: Notice) {
-    switch notice {
+  mutating func act(on leaderEffect: LeaderEffect) {
+    switch leaderEffect {
     case .granted(let grant): push(grant)
     case .cancelRequested(let session, let execution, let token, let reason, let grace):
       guard isAttached(session) else { return }

@@ -56,15 +56,15 @@ extension Replica {
     store.logged += UInt64(payload.count)
     if store.dirtySince == nil, !output.changes.isEmpty { store.dirtySince = now }
     overlay.put(output.changes)
-    let grants = output.notices.count { if case .granted = $0 { true } else { false } }
+    let grants = output.leaderEffects.count { if case .granted = $0 { true } else { false } }
     load.add(commands: output.outcomes.count + grants, at: now)
     // One command may make thousands of records.
     budget -= max(1, output.outcomes.count, output.changes.count / 4)
     if let entry { answer(entry, output.outcomes) }
     answerHeld()
-    if !output.notices.isEmpty {
-      if isReady { for notice in output.notices { act(on: notice) } }
-      notices.append(contentsOf: output.notices)
+    if !output.leaderEffects.isEmpty {
+      if isReady { for leaderEffect in output.leaderEffects { act(on: leaderEffect) } }
+      leaderEffects.append(contentsOf: output.leaderEffects)
     }
     // Entries without changes fill the log too, and cannot be compacted before the next flush.
     if output.changes.isEmpty { store.unflushedBytes += payload.count }

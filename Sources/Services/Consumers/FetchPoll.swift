@@ -32,7 +32,7 @@ final class FetchPoll: GroupMember {
       ).clientFailure
     }
     guard wait >= .zero, wait <= FetchPoll.maxWait else {
-      throw Refusal.spanOutOfRange("wait", value: wait, maximum: FetchPoll.maxWait).clientFailure
+      throw Refusal.durationOutOfRange("wait", value: wait, maximum: FetchPoll.maxWait).clientFailure
     }
   }
 

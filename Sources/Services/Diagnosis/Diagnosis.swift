@@ -71,7 +71,7 @@ struct Diagnosis {
     facts.knownVersion = node.options.machineVersion
     facts.zones = node.zones?.release
     facts.keys = node.readMachine { $0.keyUsage }
-    facts.notices = node.readMachine { $0.noticeFigures } ?? NoticeFigures()
+    facts.notices = node.readMachine { $0.noticeStatistics } ?? NoticeStatistics()
     facts.alerts = node.readMachine { [now = facts.now] in $0.alerts(at: now) }
     facts.trial = node.trial
     facts.workers =

@@ -69,7 +69,7 @@ struct Facts {
   var keys: KeyUsage?
   var secretKeys: SecretKeys?
   var keyWarning: String?
-  var notices = NoticeFigures()
+  var notices = NoticeStatistics()
   /// Nil while the node belongs to no cluster.
   var alerts: AlertReport?
   var trial = WorkerTrial()

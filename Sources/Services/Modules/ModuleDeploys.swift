@@ -15,7 +15,7 @@ struct ModuleDeploys {
     let node = context.node
     let request = (try? ApplyModuleRequest(decoding: command.body)) ?? ApplyModuleRequest()
     let idle =
-      ModuleDeploys.idleKeyWarnings(in: request.manifest)
+      ModuleDeploys.ignoredKeyWarnings(in: request.manifest)
       + node.warnings(aboutSecretsIn: request.manifest)
       + (node.readMachine { $0.noticeWarnings(about: request) } ?? [])
     guard let hash = ContentHash(text: request.bundle) else {
@@ -63,7 +63,7 @@ struct ModuleDeploys {
   }
 
   /// Reads the text, because a message cannot tell `"network": false` from an absent key.
-  static func idleKeyWarnings(in manifest: Bytes) -> [String] {
+  static func ignoredKeyWarnings(in manifest: Bytes) -> [String] {
     let capabilities = (try? JSON(parsing: manifest))?["capabilities"]
     var warnings: [String] = []
     for case .array(let items)? in [

@@ -30,7 +30,7 @@ extension Job {
   }
 
   private var flowWarnings: [String] {
-    guard !steps.isEmpty else { return target?.idleWarnings ?? [] }
+    guard !steps.isEmpty else { return target?.ignoredFieldWarnings ?? [] }
     let fields: [(path: String, isSet: Bool)] = [
       ("config", !config.isEmpty), ("placement", placement != nil), ("resources", resources != nil),
       ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),

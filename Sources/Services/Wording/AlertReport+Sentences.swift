@@ -66,7 +66,7 @@ extension AlertReport {
       time: recipient.since)
   }
 
-  private func alert(about consumer: ConsumerFigures) -> Alert {
+  private func alert(about consumer: ConsumerStatistics) -> Alert {
     let age = AlertReport.text(now - (consumer.oldestPending ?? now))
     let behind = consumer.lag == 1 ? "1 event" : "\(consumer.lag) events"
     let check =

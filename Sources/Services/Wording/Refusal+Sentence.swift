@@ -47,12 +47,12 @@ extension Refusal {
     case .tooLarge(_, let bytes, let maximum): "it has \(bytes) bytes, at most \(maximum) are allowed"
     case .tooMany(_, let count, let maximum): "\(count) are given, at most \(maximum) may be"
     case .outOfRange(let field, let value, let minimum, let maximum)
-    where Refusal.isSpanSetting(field) || field.hasSuffix("rate.period"):
+    where Refusal.isDurationSetting(field) || field.hasSuffix("rate.period"):
       "it is \(TimeSpan.milliseconds(minimum).exactText) to \(TimeSpan.milliseconds(maximum).exactText), "
         + "not \(TimeSpan.milliseconds(value).exactText)"
     case .outOfRange(_, let value, let minimum, let maximum):
       "it is \(minimum) to \(maximum), not \(value)"
-    case .spanOutOfRange(_, let value, let maximum):
+    case .durationOutOfRange(_, let value, let maximum):
       "\(value < .zero ? value.description : value.exactText) is not between 0s and \(maximum.exactText)"
     case .timeOutOfRange(_, let after, let latest):
       "it has to be after \(Instant(seconds: after.seconds)), the cluster's time, and at most "
@@ -280,7 +280,7 @@ extension Refusal {
   }
 
   /// Apply checks the spans among the settings as milliseconds.
-  private static func isSpanSetting(_ field: String) -> Bool {
+  private static func isDurationSetting(_ field: String) -> Bool {
     if field.contains("notify.") || ["settings.digest_window", "settings.timeout"].contains(field) {
       return true
     }

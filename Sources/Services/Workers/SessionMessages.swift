@@ -56,7 +56,7 @@ extension Node {
 
 extension Hello {
   func warnings(beside welcome: Welcome) -> [String] {
-    var warnings = idleFieldWarnings()
+    var warnings = ignoredFieldWarnings()
     if let ttl, let inForce = welcome.ttl, ttl != inForce {
       warnings.append(
         "ttl has no effect: the session's is \(inForce), the cluster's setting session_ttl")

@@ -37,7 +37,7 @@ extension StateMachine {
 
   func shows(schedule text: String, to visibility: Visibility) -> Bool {
     !visibility.isLimited
-      || visibility.shows(job: (try? schedulePlace(text)).map { schedules[$0].job } ?? .none)
+      || visibility.shows(job: (try? scheduleIndex(text)).map { schedules[$0].job } ?? .none)
   }
 
   func shows(module text: String, to visibility: Visibility) -> Bool {

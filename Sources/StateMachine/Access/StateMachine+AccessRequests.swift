@@ -45,7 +45,7 @@ extension StateMachine {
   private mutating func add(
     _ request: CreateTokenRequest, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> CreateTokenResponse {
-    var token = try AccessReading.token(request, at: time)
+    var token = try AccessValidation.token(request, at: time)
     token.creator = command.principal
     // A certificate's grant is never renewed.
     token.hasFixedExpiry =
@@ -80,8 +80,8 @@ extension StateMachine {
   mutating func rotateToken(
     _ request: RotateTokenRequest, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let hash = try AccessReading.hash(request.secretHash)
-    let lifetime = try AccessReading.lifetime(request.lifetime)
+    let hash = try AccessValidation.hash(request.secretHash)
+    let lifetime = try AccessValidation.lifetime(request.lifetime)
     let overlap = try Bounds.check(span: request.overlap, "overlap", .hours(24 * 30)) ?? .zero
     var token = try bearerToken(request.token)
     if token.secretHash != hash {
@@ -157,7 +157,7 @@ extension StateMachine {
   private mutating func add(
     _ message: Binding, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> BindingRecord {
-    var binding = try AccessReading.binding(message, at: version)
+    var binding = try AccessValidation.binding(message, at: version)
     for (place, name) in message.modules.enumerated() where modules.place(ofName: name) == nil {
       throw .unknownReference("binding.modules[\(place)]", kind: .module, name: name)
     }

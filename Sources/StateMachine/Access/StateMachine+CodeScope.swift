@@ -10,7 +10,7 @@ extension StateMachine {
     else { return [] }
     let old = Rendering.jobSource(self, slot)
     // The update itself refuses a mask that cannot be merged.
-    guard let merged = try? JobReading.merge(old, new, request.updateMask, at: version) else {
+    guard let merged = try? JobValidation.merge(old, new, request.updateMask, at: version) else {
       return []
     }
     return codeItems(from: old, to: merged)

@@ -249,7 +249,7 @@ extension StateMachine {
     let new = request.job ?? Job()
     let before = item(job: new.name.isEmpty ? new.id : new.name)
     let old = Job(module: before.target.module, queue: before.target.queue)
-    var merged = (try? JobReading.merge(old, new, request.updateMask, at: version)) ?? old
+    var merged = (try? JobValidation.merge(old, new, request.updateMask, at: version)) ?? old
     merged.name = before.target.name
     return [before] + defining(merged)
   }
@@ -285,7 +285,7 @@ extension StateMachine {
   }
 
   private func scope(schedule text: String, movedTo queue: String = "") -> CommandScope {
-    let place = try? schedulePlace(text)
+    let place = try? scheduleIndex(text)
     let target = jobs.directory.target(of: place.map { schedules[$0].job } ?? .none)
     // A schedule's own queue takes the same right as an enqueue into it.
     let named =

@@ -17,7 +17,7 @@ extension StateMachine {
     guard let shown = access.token(credential), shown.principal == command.principal,
       time < shown.end(of: credential)
     else { throw .signIn(.credentialEnded) }
-    let hash = try AccessReading.hash(request.secretHash)
+    let hash = try AccessValidation.hash(request.secretHash)
     let ticket = shown.ticket(credential)
     if ticket != nil, request.isTicket { throw .signIn(.ticketForTicket) }
     if ticket == .used {

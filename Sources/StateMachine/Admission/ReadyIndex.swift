@@ -360,13 +360,13 @@ extension ReadyIndex {
   func tallies(in wanted: [Int32], limit: Int, hasGates: (Int32) -> Bool) -> [QueueTallies] {
     var result = Array(repeating: QueueTallies(), count: wanted.count)
     guard let highest = wanted.max() else { return result }
-    var queuePlaces = Array(repeating: -1, count: Int(highest) + 1)
-    for (place, queue) in wanted.enumerated() { queuePlaces[Int(queue)] = place }
-    var kindPlaces = [Int32](repeating: -1, count: min(kinds.count, limit))
+    var queueIndexes = Array(repeating: -1, count: Int(highest) + 1)
+    for (place, queue) in wanted.enumerated() { queueIndexes[Int(queue)] = place }
+    var kindIndexes = [Int32](repeating: -1, count: min(kinds.count, limit))
     for group in 0..<min(groups.count, limit) where groups[group].items.count > 0 {
       let (queue, kind) = (groups[group].queue, Int(groups[group].kind))
-      guard queue <= highest, queuePlaces[Int(queue)] >= 0 else { continue }
-      let place = queuePlaces[Int(queue)]
+      guard queue <= highest, queueIndexes[Int(queue)] >= 0 else { continue }
+      let place = queueIndexes[Int(queue)]
       let (count, oldest) = (groups[group].items.count, groups[group].items.oldest)
       let new = Tally(group: Int32(group), kind: Int32(kind), count: count, oldest: oldest)
       if let reason = groups[group].jobReason, reason != .gate {
@@ -378,10 +378,10 @@ extension ReadyIndex {
         }
       } else if hasGates(Int32(group)) {
         result[place].gated.append(new)
-      } else if kind < kindPlaces.count, kindPlaces[kind] >= 0 {
-        result[place].startable[Int(kindPlaces[kind])].add(count, oldest: oldest)
+      } else if kind < kindIndexes.count, kindIndexes[kind] >= 0 {
+        result[place].startable[Int(kindIndexes[kind])].add(count, oldest: oldest)
       } else {
-        if kind < kindPlaces.count { kindPlaces[kind] = Int32(result[place].startable.count) }
+        if kind < kindIndexes.count { kindIndexes[kind] = Int32(result[place].startable.count) }
         result[place].startable.append(new)
       }
     }

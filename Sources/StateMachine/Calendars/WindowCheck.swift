@@ -4,12 +4,12 @@ import Units
 /// The bounds of exclusion windows. `Services` checks their expressions and zones.
 public enum WindowCheck {
   public static let maxCount = 16
-  private static let maxSpan = TimeSpan.hours(24 * 366)
+  private static let maxDuration = TimeSpan.hours(24 * 366)
   private static let maxNoteBytes = 256
 
   static let manifestKeys = [
-    ManifestKey("cron", .text(maximum: ScheduleReading.maxExpressionBytes), "", "when it begins"),
-    ManifestKey("span", .span(maximum: maxSpan), "", "how long it lasts"),
+    ManifestKey("cron", .text(maximum: ScheduleValidation.maxExpressionBytes), "", "when it begins"),
+    ManifestKey("span", .span(maximum: maxDuration), "", "how long it lasts"),
     ManifestKey("timezone", .text(maximum: 255), "the schedule's", "in which `cron` is read"),
     ManifestKey("note", .text(maximum: maxNoteBytes), "none", "for people"),
   ]
@@ -22,10 +22,10 @@ public enum WindowCheck {
     for (index, window) in windows.enumerated() {
       let path = isInManifest ? "\(field)/\(index)/" : "\(field)[\(index)]."
       if window.cron.isEmpty { throw .required(path + "cron") }
-      try Bounds.check(text: window.cron, path + "cron", ScheduleReading.maxExpressionBytes)
+      try Bounds.check(text: window.cron, path + "cron", ScheduleValidation.maxExpressionBytes)
       try Bounds.check(text: window.zone, path + "zone", 255)
       try Bounds.check(text: window.note, path + "note", maxNoteBytes)
-      guard let span = try Bounds.check(span: window.span, path + "span", maxSpan),
+      guard let span = try Bounds.check(span: window.span, path + "span", maxDuration),
         span >= .seconds(1)
       else { throw .calendar(CalendarRefusal(.shortWindow, field: path + "span")) }
     }

@@ -8,6 +8,6 @@ extension Settings {
 
   /// The values that the setting at `path` may have. Those of a span are milliseconds.
   public static func range(of path: String) -> (values: ClosedRange<UInt64>, isSpan: Bool)? {
-    SettingsReading.range(of: path)
+    SettingsValidation.range(of: path)
   }
 }

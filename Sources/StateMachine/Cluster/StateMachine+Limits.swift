@@ -41,7 +41,7 @@ extension StateMachine {
         }
         if case .remove = change {
           added -= 1
-        } else if item.slot.flatMap({ schedulePlace(of: $0, change.name) }) == nil {
+        } else if item.slot.flatMap({ scheduleIndex(of: $0, change.name) }) == nil {
           added += 1
         }
       }
@@ -67,6 +67,6 @@ extension StateMachine {
   /// - Parameter job: nil for a new job.
   func lacksDefaultSchedule(_ job: Int32?) -> Bool {
     guard let job else { return true }
-    return schedulePlace(of: job, "default") == nil
+    return scheduleIndex(of: job, "default") == nil
   }
 }

@@ -12,7 +12,7 @@ extension StateMachine {
       throw .versionMismatch(
         .settings, name: "cluster", has: settings.number, expected: request.expectedVersion)
     }
-    var new = try SettingsReading.read(
+    var new = try SettingsValidation.read(
       message, over: settings, request.updateMask, version: version)
     if request.validateOnly {
       return answer(output) { Rendering.settings(new, at: version).encoded() }
@@ -25,7 +25,7 @@ extension StateMachine {
       keepEarlierSettings(&output)
       settings = new
       output.put(Keys.key(.setting), settings.encoded())
-      output.notices.append(.settingsChanged)
+      output.leaderEffects.append(.settingsChanged)
       var text = JSONText()
       text.member("version", new.number)
       text.member("principal", new.author)

@@ -9,7 +9,7 @@ struct ConsumerDefinition: Sendable {
   let matcher: EventMatcher
 
   static let maxInFlight: UInt32 = 10_000
-  static let maxSpan = TimeSpan.hours(24)
+  static let maxDuration = TimeSpan.hours(24)
   static let defaultLaggingAfter = TimeSpan.minutes(10)
   static let maxLaggingAfter = TimeSpan.hours(24 * 366)
 
@@ -52,7 +52,7 @@ struct ConsumerDefinition: Sendable {
       ("acknowledge_timeout", given.acknowledgeTimeout), ("backoff.delay", given.backoff?.delay),
       ("backoff.max_delay", given.backoff?.maxDelay),
     ] {
-      _ = try Bounds.check(span: span, "consumer.\(field)", ConsumerDefinition.maxSpan)
+      _ = try Bounds.check(span: span, "consumer.\(field)", ConsumerDefinition.maxDuration)
     }
     _ = try Bounds.check(
       span: given.laggingAfter, "consumer.lagging_after", ConsumerDefinition.maxLaggingAfter)

@@ -76,7 +76,7 @@ struct ConsumerTable: Sendable {
   mutating func writeChanges(_ output: inout ApplyOutput) {
     while let id = changed.first {
       changed.remove(id)
-      output.notices.append(.consumerChanged(id))
+      output.leaderEffects.append(.consumerChanged(id))
       guard let index = resources.index(of: id) else { continue }
       output.put(Keys.key(.consumerProgress, id), self[index].progress.encoded())
     }

@@ -2,7 +2,7 @@ import Messages
 public import Units
 
 /// What metrics and alerts say about a consumer.
-public struct ConsumerFigures: Hashable, Sendable {
+public struct ConsumerStatistics: Hashable, Sendable {
   public var name = ""
   public var lag: UInt64 = 0
   public var inFlight: UInt64 = 0
@@ -29,29 +29,29 @@ public struct ConsumerFigures: Hashable, Sendable {
 
 extension Rendering {
   static func consumer(_ machine: StateMachine, _ state: ConsumerState) -> Consumer {
-    let figures = machine.figures(of: state)
+    let statistics = machine.statistics(of: state)
     var message = state.definition.message
     message.id = text(state.id)
     message.acknowledgedOffset = state.acknowledgedOffset
     message.deliveredOffset = min(state.progress.delivered, state.progress.next - 1)
-    message.lag = figures.lag
+    message.lag = statistics.lag
     message.counting = machine.isCounting(state)
-    message.inFlight = UInt32(figures.inFlight)
-    message.deadLetters = figures.deadLetters
-    message.oldestPendingTime = figures.oldestPending
-    message.cutTime = figures.cutTime
-    message.acknowledged = figures.acknowledged
-    message.redeliveries = figures.redeliveries
+    message.inFlight = UInt32(statistics.inFlight)
+    message.deadLetters = statistics.deadLetters
+    message.oldestPendingTime = statistics.oldestPending
+    message.cutTime = statistics.cutTime
+    message.acknowledged = statistics.acknowledged
+    message.redeliveries = statistics.redeliveries
     message.coalesced = state.progress.coalesced
-    message.lost = figures.lost
-    message.lastDeliveryTime = figures.lastDelivery
+    message.lost = statistics.lost
+    message.lastDeliveryTime = statistics.lastDelivery
     message.waiting = machine.waiting(state)?.rawValue ?? ""
     return message
   }
 }
 
 extension StateMachine {
-  public func consumerFigures() -> [ConsumerFigures] { consumers.resources.all.map(figures) }
+  public func consumerStatistics() -> [ConsumerStatistics] { consumers.resources.all.map(statistics) }
 
   /// The newest offset, if a plan that delivers nothing means that the consumer has read all events.
   public func liveOffset(ofConsumer id: RecordID) -> UInt64? {
@@ -65,28 +65,28 @@ extension StateMachine {
     consumer.progress.counted < events.next
   }
 
-  fileprivate func figures(of consumer: ConsumerState) -> ConsumerFigures {
+  fileprivate func statistics(of consumer: ConsumerState) -> ConsumerStatistics {
     let (window, progress) = (consumer.window, consumer.progress)
-    var figures = ConsumerFigures()
-    figures.name = consumer.name
-    figures.lag = consumer.lag
-    figures.inFlight = UInt64(window.inFlight)
-    figures.deadLetters = UInt64(consumer.deadLetters.count)
-    figures.acknowledged = progress.acknowledged
-    figures.redeliveries = progress.redeliveries
-    figures.lost = progress.lost
-    figures.isPaused = consumer.definition.isPaused
-    figures.lastDelivery = progress.lastDelivery
-    figures.job = consumer.definition.message.job
-    figures.laggingAfter = consumer.definition.laggingAfter
+    var statistics = ConsumerStatistics()
+    statistics.name = consumer.name
+    statistics.lag = consumer.lag
+    statistics.inFlight = UInt64(window.inFlight)
+    statistics.deadLetters = UInt64(consumer.deadLetters.count)
+    statistics.acknowledged = progress.acknowledged
+    statistics.redeliveries = progress.redeliveries
+    statistics.lost = progress.lost
+    statistics.isPaused = consumer.definition.isPaused
+    statistics.lastDelivery = progress.lastDelivery
+    statistics.job = consumer.definition.message.job
+    statistics.laggingAfter = consumer.definition.laggingAfter
     // Replayed events are old by their nature, and would raise an alarm at once.
-    figures.oldestPending =
+    statistics.oldestPending =
       window.inOrder.first.flatMap { window[$0]?.event.time }
       ?? (progress.backlog > 0 ? progress.backlogTime : nil)
-    if let oldest = figures.oldestPending, let age = eventAge(of: consumer.definition.matcher) {
-      figures.cutTime = oldest + age
+    if let oldest = statistics.oldestPending, let age = eventAge(of: consumer.definition.matcher) {
+      statistics.cutTime = oldest + age
     }
-    return figures
+    return statistics
   }
 
   fileprivate func waiting(_ consumer: ConsumerState) -> ConsumerObstacle? {
@@ -113,7 +113,7 @@ extension StateMachine {
       return .refused(.notFound(.consumer, name: request.consumer))
     }
     let counted = Rendering.consumer(self, consumers[index])
-    let countedFigures = figures(of: consumers[index])
+    let countedStatistics = statistics(of: consumers[index])
     let age = eventAge(of: consumers[index].definition.matcher)
     let scan = EventScan(
       consumers[index].progress.counted..<events.next, maxMatches: .max, maxBytes: .max,
@@ -125,9 +125,9 @@ extension StateMachine {
       if message.oldestPendingTime == nil, let oldest = scan.matches.first?.time {
         (message.oldestPendingTime, message.cutTime) = (oldest, age.map { oldest + $0 })
       }
-      var figures = countedFigures
-      figures.oldestPending = message.oldestPendingTime
-      message.lagging = figures.isLagging(at: now)
+      var statistics = countedStatistics
+      statistics.oldestPending = message.oldestPendingTime
+      message.lagging = statistics.isLagging(at: now)
       return .answer(message.encoded())
     }
   }
@@ -148,7 +148,7 @@ extension StateMachine {
       isShown: { visibility.shows(name: $0.name) },
       { consumer in
         var message = Rendering.consumer(self, consumer)
-        message.lagging = figures(of: consumer).isLagging(at: now)
+        message.lagging = statistics(of: consumer).isLagging(at: now)
         return message
       },
       { consumer, field in
@@ -158,7 +158,7 @@ extension StateMachine {
         case "job": .text(consumer.definition.message.job)
         case "paused": .flag(consumer.definition.isPaused)
         case "lag": .number(consumer.lag)
-        case "lagging": .flag(figures(of: consumer).isLagging(at: now))
+        case "lagging": .flag(statistics(of: consumer).isLagging(at: now))
         case "dead_letters": .number(UInt64(consumer.deadLetters.count))
         case "lost": .number(consumer.progress.lost)
         case "creator": .text(consumer.definition.message.creator)

@@ -29,7 +29,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let index = try consumerOfClients(request.consumer)
     try check(request.marks, of: index)
-    let delay = try Bounds.check(span: request.delay, "delay", ConsumerDefinition.maxSpan)
+    let delay = try Bounds.check(span: request.delay, "delay", ConsumerDefinition.maxDuration)
     if request.final, delay != nil { throw .exclusive("delay", other: "final") }
     // Clients send stack traces here, and a refusal would only cost them the rejection.
     let reason =

@@ -44,7 +44,7 @@ extension StateMachine {
     let ofJob = requestRules(of: new.job)?.deduplication
     try own.over(ofJob).checkWindow("\(path)deduplication.window")
     if !own.keyPointer.isEmpty {
-      try IndexedLabelReading.check(pointer: own.keyPointer, "\(path)deduplication.key_pointer")
+      try IndexedLabelValidation.check(pointer: own.keyPointer, "\(path)deduplication.key_pointer")
       if !new.dedupKey.isEmpty {
         throw .exclusive("\(path)deduplication.key_pointer", other: "dedup_key")
       }

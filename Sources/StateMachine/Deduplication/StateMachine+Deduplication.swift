@@ -135,7 +135,7 @@ extension StateMachine {
     {
       executions[slot].options = live.options
       putLive(slot, &output)
-      output.notices.append(.changed(execution: live.id))
+      output.leaderEffects.append(.changed(execution: live.id))
     } else {
       changeWaiting(slot, &output) {
         ($0.due, $0.notBefore, $0.startBy) = (live.due, live.notBefore, live.startBy)

@@ -29,20 +29,20 @@ extension FieldTable<Job> {
     row(
       "timeouts.total", \.timeouts.orEmpty.total, "totalTimeout", .span(max: AttemptCheck.maxTotal),
       "none", "how long an execution [may take](retries.md#timeouts), with waits and retries",
-      check: spanCheck(max: AttemptCheck.maxTotal)),
+      check: durationCheck(max: AttemptCheck.maxTotal)),
     row(
-      "timeouts.progress", \.timeouts.orEmpty.progress, "progressTimeout", .span(max: maxSpan),
+      "timeouts.progress", \.timeouts.orEmpty.progress, "progressTimeout", .span(max: maxDuration),
       "none", "how long an attempt may show neither output nor progress",
-      check: spanCheck(max: maxSpan)),
+      check: durationCheck(max: maxDuration)),
     row(
       "timeouts.finish_within", \.timeouts.orEmpty.finishWithin, "finishWithin",
       .span(max: AttemptCheck.maxTotal), "none",
       "an execution that takes longer is reported as late",
-      check: spanCheck(max: AttemptCheck.maxTotal)),
+      check: durationCheck(max: AttemptCheck.maxTotal)),
     row(
       "timeouts.kill_grace", \.timeouts.orEmpty.killGrace, "killGrace",
-      .spanOrZero(max: AttemptCheck.maxGrace), "the cluster's", "between SIGTERM and SIGKILL",
-      check: spanCheck(max: AttemptCheck.maxGrace)),
+      .durationOrZero(max: AttemptCheck.maxGrace), "the cluster's", "between SIGTERM and SIGKILL",
+      check: durationCheck(max: AttemptCheck.maxGrace)),
   ]
 
   private static let logs: [JobField] = [
@@ -58,7 +58,7 @@ extension FieldTable<Job> {
       "whether more output is left out, or fails the attempt"),
   ]
 
-  private static func spanCheck(max: TimeSpan)
+  private static func durationCheck(max: TimeSpan)
     -> @Sendable (TimeSpan?, String) throws(Refusal) -> Void
   {
     { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, max) }

@@ -20,17 +20,17 @@ extension FieldTable<Job> {
       "hosts at a time"),
     flowRow(
       "target.wave_pause", \.target.orEmpty.wavePause, "target/wavePause",
-      .spanOrZero(max: maxSpan),
+      .durationOrZero(max: maxDuration),
       "none", "between two waves"),
     flowRow(
       "target.stop_after", \.target.orEmpty.stopAfter, "target/stopAfter", .number(0...10_000),
       "never", "failures after which no further wave begins"),
     flowRow(
       "target.wait_for_host", \.target.orEmpty.waitForHost, "target/waitForHost",
-      .spanOrZero(max: maxSpan), "5m", "how long a host may be away when it has its turn"),
+      .durationOrZero(max: maxDuration), "5m", "how long a host may be away when it has its turn"),
     flowRow(
       "target.seen_within", \.target.orEmpty.seenWithin, "target/seenWithin",
-      .spanOrZero(max: maxSpan), "24h", "a host without a worker counts if it had one this recently"
+      .durationOrZero(max: maxDuration), "24h", "a host without a worker counts if it had one this recently"
     ),
   ]
 

@@ -12,7 +12,7 @@ extension FieldTable<Job> {
       startLimits, attemptRules, requestRules,
     ].flatMap { $0 })
 
-  static let maxSpan = TimeSpan.hours(24 * 30)
+  static let maxDuration = TimeSpan.hours(24 * 30)
 
   private static let general: [JobField] = [
     JobField("module", \.module),
@@ -57,10 +57,10 @@ extension FieldTable<Job> {
     ),
     JobField(
       "retry.delay", \.retry.orEmpty.delay, since: .v9,
-      manifest: .init("retry/delay", .spanOrZero(max: maxSpan), "1s", "the first wait")),
+      manifest: .init("retry/delay", .durationOrZero(max: maxDuration), "1s", "the first wait")),
     JobField(
       "retry.max_delay", \.retry.orEmpty.maxDelay, since: .v9,
-      manifest: .init("retry/maxDelay", .spanOrZero(max: maxSpan), "300s", "the longest wait")),
+      manifest: .init("retry/maxDelay", .durationOrZero(max: maxDuration), "300s", "the longest wait")),
     JobField(
       "retry.jitter_percent", \.retry.orEmpty.jitterPercent, since: .v9,
       manifest: .init(
@@ -79,7 +79,7 @@ extension FieldTable<Job> {
     JobField(
       "timeouts.attempt", \.timeouts.orEmpty.attempt, since: .v6,
       manifest: .init(
-        "timeout", .span(max: maxSpan), "300s; a command: none", "how long an attempt may run")),
+        "timeout", .span(max: maxDuration), "300s; a command: none", "how long an attempt may run")),
     JobField(
       "timeouts.start_within", \.timeouts.orEmpty.startWithin, since: .v9,
       manifest: .init(
@@ -88,10 +88,10 @@ extension FieldTable<Job> {
     JobField(
       "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, since: .v9,
       manifest: .init(
-        "withoutContact", .span(max: maxSpan), "none",
+        "withoutContact", .span(max: maxDuration), "none",
         "how much longer an attempt [goes on](workers.md#long-jobs) without the cluster",
         since: .v9),
-      check: { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxSpan) }),
+      check: { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxDuration) }),
   ]
 
   private static let concurrency: [JobField] = [
@@ -106,7 +106,7 @@ extension FieldTable<Job> {
     JobField(
       "schedule", \.schedule,
       manifest: .init(
-        "schedule", .text(max: ScheduleReading.maxExpressionBytes), "none",
+        "schedule", .text(max: ScheduleValidation.maxExpressionBytes), "none",
         "when it runs by itself: cron, `@every 10m`, `@daily`, `@reboot`")),
     JobField(
       "zone", \.zone,
@@ -129,7 +129,7 @@ extension FieldTable<Job> {
     JobField(
       "resources.cpu_time", \.resources.orEmpty.cpuTime, since: .v9,
       manifest: .init(
-        "resources/cpuMilliseconds", .span(max: maxSpan), "no limit", "CPU time of each process")),
+        "resources/cpuMilliseconds", .span(max: maxDuration), "no limit", "CPU time of each process")),
     JobField(
       "resources.processes", \.resources.orEmpty.processes, since: .v9,
       manifest: .init(
@@ -169,7 +169,7 @@ extension FieldTable<Job> {
     JobField(
       "payload_schema", \.payloadSchema, since: .v6,
       manifest: .init(
-        "payloadSchema", .json(max: JobReading.maxSchemaBytes), "none",
+        "payloadSchema", .json(max: JobValidation.maxSchemaBytes), "none",
         "the [JSON Schema](schemas.md) that each payload has to satisfy", since: .v6)),
     JobField(
       "indexed_labels", \.indexedLabels, since: .v6,

@@ -11,7 +11,7 @@ extension FieldTable<Job> {
   ]
 
   private static let maxLimit = Int64(LimitCheck.maxCount)
-  private static let keyPointer = ManifestValue.text(max: IndexedLabelReading.maxPointer)
+  private static let keyPointer = ManifestValue.text(max: IndexedLabelValidation.maxPointer)
 
   private static let byKey: [JobField] = [
     row(
@@ -23,7 +23,7 @@ extension FieldTable<Job> {
     row(
       "fairness_pointer", \.fairnessPointer, "fairnessPointer", keyPointer, "none",
       "where the payload has the key for [fair shares](throttling.md#fair-shares): `/tenant`",
-      check: IndexedLabelReading.check(pointer:_:)),
+      check: IndexedLabelValidation.check(pointer:_:)),
     row(
       "fairness_weight", \.fairnessWeight, "fairnessWeight",
       .number(1...Int64(LimitOptions.maxWeight)), "1",
@@ -38,7 +38,7 @@ extension FieldTable<Job> {
     // Release 0.2.0 accepts any text here, but no limit by key.
     field.check = { job, field throws(Refusal) in
       guard let concurrency = job.concurrency, concurrency.limitPerKey > 0 else { return }
-      try IndexedLabelReading.check(pointer: concurrency.keyPointer, field)
+      try IndexedLabelValidation.check(pointer: concurrency.keyPointer, field)
     }
     return field
   }
@@ -59,7 +59,7 @@ extension FieldTable<Job> {
     row(
       "rate.key_pointer", \.rate.orEmpty.keyPointer, "rate/keyPointer", keyPointer, "none",
       "where the payload has a key; each key has the whole rate",
-      check: IndexedLabelReading.check(pointer:_:)),
+      check: IndexedLabelValidation.check(pointer:_:)),
   ]
 
   private static let pools = row(

@@ -16,8 +16,8 @@ extension FieldTable<Job> {
       "keep", "what happens if the key is taken"),
     row(
       "deduplication.key_pointer", \.deduplication.orEmpty.keyPointer, "deduplication/keyPointer",
-      .text(max: IndexedLabelReading.maxPointer), "one key for the job",
-      "where the payload has the key: `/host`", check: IndexedLabelReading.check(pointer:_:)),
+      .text(max: IndexedLabelValidation.maxPointer), "one key for the job",
+      "where the payload has the key: `/host`", check: IndexedLabelValidation.check(pointer:_:)),
     dedupWindow,
   ]
 

@@ -13,7 +13,7 @@ extension FieldTable<Schedule> {
     timing(
       "cron", \.cron,
       .init(
-        "cron", .optional(.text(max: ScheduleReading.maxExpressionBytes)), "`every` or `at`",
+        "cron", .optional(.text(max: ScheduleValidation.maxExpressionBytes)), "`every` or `at`",
         "a cron expression")),
     timing(
       "interval", \.interval,
@@ -54,7 +54,7 @@ extension FieldTable<Schedule> {
     ScheduleField(
       "lateness", \.lateness,
       manifest: .init(
-        "lateness", .spanOrZero(max: day), "the cluster's",
+        "lateness", .durationOrZero(max: day), "the cluster's",
         "a due time that is decided later is missed")),
     ScheduleField(
       "catch_up", \.catchUp,
@@ -62,7 +62,7 @@ extension FieldTable<Schedule> {
     ScheduleField(
       "catch_up_window", \.catchUpWindow,
       manifest: .init(
-        "catchUpWindow", .spanOrZero(max: day * 366), "the cluster's",
+        "catchUpWindow", .durationOrZero(max: day * 366), "the cluster's",
         "older ones never run")),
     ScheduleField(
       "catch_up_limit", \.catchUpLimit,

@@ -23,7 +23,7 @@ public enum DeferredOutcome: Hashable, Sendable {
 }
 
 /// What the leader has to do outside of the replicated state after an entry.
-public enum Notice: Hashable, Sendable {
+public enum LeaderEffect: Hashable, Sendable {
   /// Push the grant to the session, or answer its poll with it. A grant is much larger than the
   /// other notices, and each of them would take as much space.
   indirect case granted(Grant)
@@ -66,7 +66,7 @@ public struct ApplyOutput: Sendable {
   public var changes = ChangeList()
   /// One for each command of the entry.
   public var outcomes: [CommandOutcome] = []
-  public var notices: [Notice] = []
+  public var leaderEffects: [LeaderEffect] = []
   /// Set if the state after this entry is to be compared with that of the other nodes.
   public var check: CheckCommand?
   /// Set if this build cannot apply the entry.
@@ -89,7 +89,7 @@ public struct ApplyOutput: Sendable {
   public mutating func removeAll() {
     changes.removeAll()
     outcomes.removeAll(keepingCapacity: true)
-    notices.removeAll(keepingCapacity: true)
+    leaderEffects.removeAll(keepingCapacity: true)
     pending.removeAll()
     maxCommand = nil
     check = nil

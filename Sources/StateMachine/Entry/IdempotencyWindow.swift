@@ -4,8 +4,8 @@ import Units
 /// keep expiry at O(1) for each key.
 struct KeyLane: Hashable, Sendable {
   /// The lives that a client can ask for, in seconds. They are part of apply and never change.
-  static let shortLives: [UInt16] = [120, 300, 900, 3_600, 21_600]
-  static let all = (0..<2 * UInt8(1 + shortLives.count)).map { KeyLane(number: $0) }
+  static let shortLifetimes: [UInt16] = [120, 300, 900, 3_600, 21_600]
+  static let all = (0..<2 * UInt8(1 + shortLifetimes.count)).map { KeyLane(number: $0) }
 
   /// As stored: twice the place of its life, which is 0 for the cluster's setting, and 1 for a reserve.
   var number: UInt8 = 0
@@ -16,14 +16,14 @@ struct KeyLane: Hashable, Sendable {
 
   /// - Parameter window: the cluster's setting, which bounds every life.
   func life(within window: TimeSpan) -> TimeSpan {
-    number < 2 ? window : min(window, .seconds(Int64(KeyLane.shortLives[Int(number / 2) - 1])))
+    number < 2 ? window : min(window, .seconds(Int64(KeyLane.shortLifetimes[Int(number / 2) - 1])))
   }
 }
 
 extension KeyLane {
   /// The first lane that keeps a key for at least so many seconds; 0 asks for the cluster's setting.
   init(ttl: UInt16) {
-    let place = ttl == 0 ? nil : KeyLane.shortLives.firstIndex { ttl <= $0 }
+    let place = ttl == 0 ? nil : KeyLane.shortLifetimes.firstIndex { ttl <= $0 }
     self.init(number: place.map { 2 * UInt8($0 + 1) } ?? 0)
   }
 }

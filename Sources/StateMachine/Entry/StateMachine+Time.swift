@@ -16,7 +16,7 @@ extension StateMachine {
   static let pauseBetweenSteps = TimeSpan.milliseconds(5)
 
   /// Whether work that is split over several entries is unfinished.
-  var hasUnfinishedSteps: Bool { !sweeps.isEmpty || !batches.isEmpty || !removals.isEmpty }
+  var hasUnfinishedSteps: Bool { !jobCancellations.isEmpty || !batches.isEmpty || !removals.isEmpty }
 
   /// The soonest time at which something becomes due by itself; nil if nothing waits for time. O(1).
   public var soonestWakeUp: Instant? {
@@ -66,7 +66,7 @@ extension StateMachine {
       case .delays: endDelays()
       case .deadlines: enforceDeadlines(&output)
       case .steps:
-        advanceSweeps(&output)
+        advanceJobCancellations(&output)
         advanceBatches(&output)
         advanceRemovals(&output)
       // They follow the commands, in `finishEntry`.
@@ -118,7 +118,7 @@ extension StateMachine {
       } else if execution.cancelling == nil {
         requestEnd(item.slot, .timeout, &output)
       } else {
-        output.notices.append(
+        output.leaderEffects.append(
           .leaseEnded(
             session: execution.session, execution: execution.id, token: execution.token))
         endCancelled(
@@ -142,7 +142,7 @@ extension StateMachine {
     finishNotices(&output)
     applyChangedLimits()
     removeStaleTimers()
-    removeFinishedSweeps()
+    removeFinishedJobCancellations()
     if !entry.touchedRoots.isEmpty { writeChangedRoots(&output) }
     for job in entry.touchedJobs where jobs[job: job].isTouched {
       jobs[job: job].isTouched = false
@@ -159,7 +159,7 @@ extension StateMachine {
     record.number(entry.firstEvent)
     record.number(events.next - entry.firstEvent)
     output.insert(Keys.key(.eventIndex, entry.index.rawValue), record.bytes)
-    output.notices.append(
+    output.leaderEffects.append(
       .events(first: entry.firstEvent, count: events.next - entry.firstEvent))
   }
 }

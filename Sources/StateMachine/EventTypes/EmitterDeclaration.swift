@@ -9,14 +9,14 @@ struct EmitterDeclaration: Sendable, Hashable {
 
   static let keys = [
     ManifestKey(
-      "schema", .json(maximum: JobReading.maxSchemaBytes), "none",
+      "schema", .json(maximum: JobValidation.maxSchemaBytes), "none",
       "a JSON Schema that the event's payloads have to satisfy, whoever publishes it",
       since: .v9),
     ManifestKey(
       "retention", .object(.retentionRule), "the cluster's",
       "how long these events are kept, and how many", since: .v9),
     ManifestKey(
-      "owner", .text(maximum: EventTypeReading.maxOwnerBytes), "the module", "whom to ask about it",
+      "owner", .text(maximum: EventTypeValidation.maxOwnerBytes), "the module", "whom to ask about it",
       since: .v9),
   ]
 

@@ -139,7 +139,7 @@ extension StateMachine {
       }
     default: break
     }
-    return found.filter { (1...JobReading.maxSchemaBytes).contains($0.source.count) }
+    return found.filter { (1...JobValidation.maxSchemaBytes).contains($0.source.count) }
   }
 }
 

@@ -9,7 +9,7 @@ extension StateMachine {
     try Bounds.check(text: given.name, "event_type.name", ReportRules.maxEventNameBytes)
     if let refusal = Names.refuse(pattern: given.name, "event_type.name") { throw refusal }
     var type = EventTypeState(name: given.name, creator: command.principal, at: time)
-    try EventTypeReading.merge(given, into: &type, mask: [])
+    try EventTypeValidation.merge(given, into: &type, mask: [])
     try eventTypes.resources.checkNew(type.name, maxCount: EventTypeTable.maxCount)
     if TypePattern(type.name).hasWildcard, eventTypes.patterns.count >= EventTypeTable.maxPatterns {
       throw .tooManyTypePatterns(count: eventTypes.patterns.count)
@@ -27,7 +27,7 @@ extension StateMachine {
     guard let given = request.eventType else { throw .required("event_type") }
     let old = try eventType(given.nameOrID, "event_type.name", request.expectedVersion)
     var type = old
-    try EventTypeReading.merge(given, into: &type, mask: request.updateMask)
+    try EventTypeValidation.merge(given, into: &type, mask: request.updateMask)
     if type != old, !request.validateOnly {
       type.version += 1
       type.updated = time

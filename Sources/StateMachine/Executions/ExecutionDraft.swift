@@ -35,7 +35,7 @@ struct ExecutionDraft {
       if let refusal = Names.refuse(request.queue, "\(path)queue") { throw refusal }
       queue = request.queue
     }
-    priority = try JobReading.priority(request.priority, "\(path)priority")
+    priority = try JobValidation.priority(request.priority, "\(path)priority")
     if !request.dedupKey.isEmpty {
       try Bounds.check(text: request.dedupKey, "\(path)dedup_key", 256)
       dedupKey = request.dedupKey

@@ -18,7 +18,7 @@ struct ExecutionTable: Sendable {
   private var chunks: ContiguousArray<Chunk> = []
   /// Every chunk before this one is full.
   private var open = 0
-  private var places = PlaceTable()
+  private var places = IndexTable()
   private(set) var placements = LivePlacements()
   /// By slot of the job: its oldest and its newest execution.
   private var ends: ContiguousArray<(first: Int32, last: Int32)> = []

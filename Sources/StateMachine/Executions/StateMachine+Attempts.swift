@@ -20,7 +20,7 @@ extension StateMachine {
   mutating func requestEnd(_ slot: Int32, _ reason: CancelReason, _ output: inout ApplyOutput) {
     guard executions[slot].cancelling == nil else { return }
     executions[slot].cancelling = reason
-    noteSweep(of: jobs[job: executions[slot].job].id)
+    noteJobCancellation(of: jobs[job: executions[slot].job].id)
     let grace = killGrace(of: slot)
     // While an execution runs, `notBefore` holds the time at which the cluster ends it without a
     // report: after the attempt's timeout, the time to kill it, and the span after which its
@@ -49,11 +49,11 @@ extension StateMachine {
   ) {
     putLive(slot, &output)
     let execution = executions[slot]
-    output.notices.append(
+    output.leaderEffects.append(
       .cancelRequested(
         session: execution.session, execution: execution.id, token: execution.token,
         reason: reason, grace: grace))
-    output.notices.append(.changed(execution: execution.id))
+    output.leaderEffects.append(.changed(execution: execution.id))
   }
 
   /// Removes the lease from its session and from the counters; the execution must be running.
@@ -86,7 +86,7 @@ extension StateMachine {
     if !flows.isEmpty { blockForChildren(slot, &output) }
     addWaiting(slot)
     if !mutations.contains(.hidesReturns) { putLive(slot, &output) }
-    output.notices.append(.changed(execution: executions[slot].id))
+    output.leaderEffects.append(.changed(execution: executions[slot].id))
     if jobs[job: executions[slot].job].deletion == .deletedWithModule { sweep(slot) }
   }
 

@@ -42,6 +42,6 @@ extension StateMachine {
     addWaiting(slot)
     putLive(slot, &output)
     if !flows.isEmpty { flows.wake(before.id, at: time, &output) }
-    output.notices.append(.changed(execution: before.id))
+    output.leaderEffects.append(.changed(execution: before.id))
   }
 }

@@ -20,7 +20,7 @@ extension StateMachine {
       counts.waiting -= 1
     }
     executions.remove(slot)
-    noteSweep(of: job)
+    noteJobCancellation(of: job)
     removeWaiting(before)
     if roots.count > 0, roots[before.root] != nil {
       if before.root != before.id { roots[before.root]?.live -= 1 }
@@ -67,7 +67,7 @@ extension StateMachine {
       searchIndex.insert(before.id, ended, &output)
       outcomes.add(state, at: time, job: .none, &output)
       if !before.options.isHostRun {
-        jobs.addFigures(before.id, ended, to: before.job, at: version, &output)
+        jobs.addStatistics(before.id, ended, to: before.job, at: version, &output)
       }
     }
     output.delete(.live, before.id)
@@ -83,8 +83,8 @@ extension StateMachine {
     jobs[job: before.job].recordEnd(of: before.id, state, at: time)
     touch(before.job)
     releaseVersion(before.version, &output)
-    output.notices.append(.changed(execution: before.id))
-    output.notices.append(.finished(execution: before.id))
+    output.leaderEffects.append(.changed(execution: before.id))
+    output.leaderEffects.append(.finished(execution: before.id))
     if before.dedup != .zero { startCoalesced(after: before, &output) }
     let offset = events.next
     let event = announce(before, job: name, state, isNamedByRoot: namesEvent, &output)

@@ -74,7 +74,7 @@ extension StateMachine {
       Keys.log(report.execution, attempt: executions[slot].attempt, offset: report.offset),
       record.bytes)
     putLive(slot, &output)
-    output.notices.append(
+    output.leaderEffects.append(
       .logAppended(execution: report.execution, attempt: executions[slot].attempt))
     return (end, false)
   }

@@ -10,7 +10,7 @@ enum FlowCheck {
   /// The greatest values of the settings.
   static let maxDepth = 16
   static let maxWidth = 10_000
-  static let maxSpan = TimeSpan.hours(24 * 30)
+  static let maxDuration = TimeSpan.hours(24 * 30)
 
   /// Earlier releases accepted any values beside the mode ONE.
   static func target(_ target: Target?, _ field: String) throws(Refusal) {
@@ -21,9 +21,9 @@ enum FlowCheck {
       throw .outOfRange(
         "\(prefix)count", value: Int64(target.count), minimum: 1, maximum: Int64(maxWidth))
     }
-    _ = try Bounds.check(span: target.wavePause, "\(prefix)wave_pause", maxSpan)
-    _ = try Bounds.check(span: target.waitForHost, "\(prefix)wait_for_host", maxSpan)
-    _ = try Bounds.check(span: target.seenWithin, "\(prefix)seen_within", maxSpan)
+    _ = try Bounds.check(span: target.wavePause, "\(prefix)wave_pause", maxDuration)
+    _ = try Bounds.check(span: target.waitForHost, "\(prefix)wait_for_host", maxDuration)
+    _ = try Bounds.check(span: target.seenWithin, "\(prefix)seen_within", maxDuration)
   }
 
   private static func separator(in field: String) -> String {

@@ -36,7 +36,7 @@ extension Target {
   package static let runsOnce =
     "without the mode ALL or COUNT an execution runs once, on one worker"
 
-  package var idleWarnings: [String] {
+  package var ignoredFieldWarnings: [String] {
     Self.spreadFields.filter { !isSpread && $0.isSet(self) }.map {
       "\($0.path) has no effect: \(Self.runsOnce)"
     }
@@ -47,7 +47,7 @@ extension Target {
   var hostAge: TimeSpan { Self.bounded(seenWithin ?? .hours(24)) }
 
   private static func bounded(_ span: TimeSpan) -> TimeSpan {
-    min(max(span, .zero), FlowCheck.maxSpan)
+    min(max(span, .zero), FlowCheck.maxDuration)
   }
 
   /// A request's target replaces the job's if it has a mode. Otherwise it changes the values that it has.

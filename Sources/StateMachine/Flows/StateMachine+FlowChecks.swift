@@ -32,7 +32,7 @@ extension StateMachine {
   /// Whether a request's target without a mode acts depends on its job, so `Services` cannot warn.
   func warnings(about target: Target, of job: Int32) -> [String] {
     guard version >= .v9, target.mode == .unspecified else { return [] }
-    return target.over(flowDefinition(of: job)?.target).idleWarnings
+    return target.over(flowDefinition(of: job)?.target).ignoredFieldWarnings
   }
 
   // MARK: Definitions

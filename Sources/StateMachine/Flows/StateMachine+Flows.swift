@@ -62,7 +62,7 @@ extension StateMachine {
   /// Tells those who follow the parent, or one above it, with its children.
   func noteChange(below parent: RecordID, _ output: inout ApplyOutput) {
     guard let above = flows[parent]?.source.options.parent else { return }
-    output.notices.append(.changed(execution: parent))
+    output.leaderEffects.append(.changed(execution: parent))
     noteChange(below: above, &output)
   }
 

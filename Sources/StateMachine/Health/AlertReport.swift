@@ -32,7 +32,7 @@ public struct AlertReport: Sendable {
   public var hosts: [AbsentHost] = []
   /// In the other lists, the one that has waited longest or expires first comes first.
   public var recipients: [UnreachableRecipient] = []
-  public var consumers: [ConsumerFigures] = []
+  public var consumers: [ConsumerStatistics] = []
   public var tokens: [ExpiringToken] = []
 
   public init() {}
@@ -51,7 +51,7 @@ extension StateMachine {
     if !omitJobs { report.jobs = wordedHealth(at: report.now, visibility) }
     report.hosts = absentHosts.sorted { ($1.since, $0.name) < ($0.since, $1.name) }
     report.recipients = unreachableRecipients(visibility)
-    report.consumers = consumerFigures()
+    report.consumers = consumerStatistics()
       .filter { $0.isLagging(at: report.now) && visibility.shows(name: $0.name) }
       .sorted { ($0.oldestPending ?? .epoch, $0.name) < ($1.oldestPending ?? .epoch, $1.name) }
     if access.isOn, !self.visibility(for: principal, as: .admin).isLimited {
@@ -79,7 +79,7 @@ extension StateMachine {
   /// Notifications that only wait for their digest are no alert.
   private func unreachableRecipients(_ visibility: Visibility) -> [AlertReport.UnreachableRecipient]
   {
-    var blocked = noticeFigures.blocked
+    var blocked = noticeStatistics.blocked
     if visibility.isLimited, !blocked.isEmpty {
       let visible = noticeState.outboxes.notices.values.lazy.filter {
         $0.endTime == nil && visibility.shows(job: RecordID(text: $0.jobId) ?? .none)

@@ -38,7 +38,7 @@ extension StateMachine {
       // A pause is stored as an excuse only once, or a daily freeze would hide the problem for ever.
       var watch = noticeState.watches[id]
       let since = successExpectedSince(of: job, within: limit, at: time)
-      if let since, since > jobs[job: job].counts.figures.lastSuccess.time {
+      if let since, since > jobs[job: job].counts.statistics.lastSuccess.time {
         watch.expectedSince = since
       }
       noticeState.watches.set(watch, of: id, &output)
@@ -66,7 +66,7 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     var watch = noticeState.watches[jobs[job: job].id]
-    let (kind, isNew) = (problem.kind, !watch.troubles.contains(problem.kind))
+    let (kind, isNew) = (problem.kind, !watch.alerts.contains(problem.kind))
     let wanted = recipients(of: job, policy) { $0.includes(kind) }
     let known = Set(watch.notified.lazy.filter { $0.kind == kind }.map(\.recipient))
     let unaware = wanted.filter {
@@ -76,7 +76,7 @@ extension StateMachine {
     let notice = notice(about: problem, of: job)
     for recipient in unaware { noticeState.outboxes.add(notice, for: recipient, at: time, &output) }
     if isNew {
-      watch.troubles.append(kind)
+      watch.alerts.append(kind)
       addEvent(for: notice, executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
     }
     watch.notified.removeAll { $0.kind == kind }
@@ -146,7 +146,7 @@ extension StateMachine {
     guard let policy else { return }
     let notified = watch.notified
     if !execution.options.isHostRun {
-      if !watch.troubles.isEmpty || !watch.lapsed.isEmpty {
+      if !watch.alerts.isEmpty || !watch.lapsed.isEmpty {
         endAlerts(after: execution, ended, policy, &output)
       }
       if ended.state.isFailure { checkHealth(of: job, policy, after: execution, &output) }
@@ -222,10 +222,10 @@ extension StateMachine {
     if !wasStopped, wasSlow || execution.options.attempts?.isLate == true {
       lasting.append(.ranTooLong)
     }
-    for kind in watch.troubles where !lasting.contains(kind) { watch.lapse(kind) }
+    for kind in watch.alerts where !lasting.contains(kind) { watch.lapse(kind) }
     let over = ended.state == .completed ? watch.lapsed : []
     if !over.isEmpty { (watch.lapsed, watch.nextCheck) = ([], time) }
-    if watch.troubles.isEmpty { watch.lastNotified = .epoch }
+    if watch.alerts.isEmpty { watch.lastNotified = .epoch }
     noticeState.watches.set(watch, of: ended.job, &output)
     guard !over.isEmpty else { return }
 
@@ -233,14 +233,14 @@ extension StateMachine {
     address(&notice, from: execution.job, execution)
     // A pager resolves by job, so nobody is sent a recovery while another of its alerts lasts.
     let relieved = recipients(of: execution.job, policy) { kinds in
-      if kinds.alerts == [.recovered] { return watch.troubles.isEmpty }
+      if kinds.alerts == [.recovered] { return watch.alerts.isEmpty }
       return kinds.includes(.recovered) && over.contains(where: kinds.includes)
-        && !watch.troubles.contains(where: kinds.includes)
+        && !watch.alerts.contains(where: kinds.includes)
     }
     for recipient in relieved {
       noticeState.outboxes.add(notice, for: recipient, at: time, &output)
     }
-    if watch.troubles.isEmpty { addEvent(for: notice, execution) }
+    if watch.alerts.isEmpty { addEvent(for: notice, execution) }
   }
 
   private mutating func sendOutput(

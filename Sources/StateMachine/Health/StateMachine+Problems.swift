@@ -36,16 +36,16 @@ extension StateMachine {
   private func problemsOfHistory(of job: Int32, at now: Instant) -> [JobProblem] {
     var found: [JobProblem] = []
     let watch = noticeState.watches[jobs[job: job].id]
-    if let since = jobs[job: job].counts.figures.failingSince {
-      let figures = jobs[job: job].counts.figures
-      let lastState = figures.history.runs.last { $0.state.isFailure }?.state ?? .failed
+    if let since = jobs[job: job].counts.statistics.failingSince {
+      let statistics = jobs[job: job].counts.statistics
+      let lastState = statistics.history.runs.last { $0.state.isFailure }?.state ?? .failed
       let part = watch.failure?.part ?? .none
       found.append(
         JobProblem(
           reason: .lastRunFailed, since: since,
           grace: watch.failure?.isExcused == true ? nil : .zero,
-          execution: part == .none ? figures.lastFailure.execution : part,
-          count: max(figures.history.failures, 1),
+          execution: part == .none ? statistics.lastFailure.execution : part,
+          count: max(statistics.history.failures, 1),
           detail: watch.failure?.reason ?? lastState.name, step: watch.failure?.step ?? "",
           host: watch.failure?.host ?? ""))
     }
@@ -82,13 +82,13 @@ extension StateMachine {
   /// How long a run of the job may take; nil if there is no limit.
   func runLimit(of job: Int32) -> TimeSpan? {
     if let limit = ownNotifyPolicy(of: job)?.longerThan { return limit }
-    guard let usual = jobs[job: job].counts.figures.usualDuration else {
+    guard let usual = jobs[job: job].counts.statistics.usualDuration else {
       // A command that starts at boot may be a daemon.
       let isAtBoot = jobs[version: jobs[job: job].current].definition.message.atBoot
       return isAtBoot ? nil : StateMachine.firstRunLimit
     }
     // The longest recent run keeps a weekly full backup from alarming among its daily increments.
-    let longest = jobs[job: job].counts.figures.history.runs.lazy
+    let longest = jobs[job: job].counts.statistics.history.runs.lazy
       .filter { $0.state == .completed }.map(\.duration).max()
     return max(StateMachine.minRunLimit, usual * 5, (longest ?? .zero) * 2)
   }
@@ -119,7 +119,7 @@ extension StateMachine {
         found.append(
           JobProblem(
             reason: .runningTooLong, since: start, begins: start + limit, execution: live.id,
-            limit: limit, usualDuration: jobs[job: live.job].counts.figures.usualDuration,
+            limit: limit, usualDuration: jobs[job: live.job].counts.statistics.usualDuration,
             step: step, host: host))
       } else if live.job != job, live.isReady,
         var wait = problem(ofWaiting: slot, for: job, &reader)

@@ -12,9 +12,9 @@ enum AttemptCheck {
 
   /// - Parameter path: empty, or with a dot at its end.
   static func check(_ retry: RetryPolicy?, _ timeouts: Timeouts?, _ path: String) throws(Refusal) {
-    try JobReading.check(retry.orEmpty, "\(path)retry")
+    try JobValidation.check(retry.orEmpty, "\(path)retry")
     _ = try Bounds.check(
-      span: timeouts?.attempt, "\(path)timeouts.attempt", FieldTable<Job>.maxSpan)
+      span: timeouts?.attempt, "\(path)timeouts.attempt", FieldTable<Job>.maxDuration)
     _ = try Bounds.check(span: timeouts?.startWithin, "\(path)timeouts.start_within", maxTotal)
     let job = Job(retry: retry, timeouts: timeouts)
     for field in sharedFields { try field.check(job, path + field.path) }

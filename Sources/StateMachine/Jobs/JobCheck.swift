@@ -5,8 +5,8 @@ public enum JobCheck {
   /// Why a cluster would refuse the definition itself.
   public static func problem(of job: Job) -> String? {
     do throws(Refusal) {
-      _ = try JobReading.definition(job, "job", at: StateMachine.newestVersion)
-      _ = try ScheduleReading.ofJob(job, "job")
+      _ = try JobValidation.definition(job, "job", at: StateMachine.newestVersion)
+      _ = try ScheduleValidation.ofJob(job, "job")
       return nil
     } catch {
       // The full sentences are in Services, which clients do not link.
@@ -19,7 +19,7 @@ public enum JobCheck {
         case .badName(_, _, let name): "'\(name)' is no name of small letters, digits and '._-'"
         case .textTooLong(_, let bytes, let max): "it has \(bytes) bytes, and may have \(max)"
         case .tooMany(_, let count, let max): "it has \(count) items, and may have \(max)"
-        case .spanOutOfRange(_, let span, let max): "\(span) is more than \(max)"
+        case .durationOutOfRange(_, let span, let max): "\(span) is more than \(max)"
         default: "it is not valid (\(error.reason.rawValue))"
         }
       return error.failure(reason).message

@@ -3,7 +3,7 @@ import Units
 
 /// The message is the truth about a job. The definition holds what decisions read of it.
 extension JobDefinition {
-  /// The definition of a job that `JobReading` or `Manifest` has checked.
+  /// The definition of a job that `JobValidation` or `Manifest` has checked.
   init(_ job: Job, at version: UInt32) {
     self.init()
     name = job.name
@@ -28,7 +28,7 @@ extension JobDefinition {
     limits.processes = resources.processes
     limits.files = resources.openFiles
     limits.fileSize = resources.fileBytes
-    var stored = JobReading.stored(job)
+    var stored = JobValidation.stored(job)
     // Builds of earlier versions do not know the field, and drop it.
     if version < .v6 { stored.indexedLabels = [] }
     // The zone waits here for a schedule.

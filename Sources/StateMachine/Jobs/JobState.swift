@@ -192,7 +192,7 @@ struct JobCounts: Sendable, Hashable {
   var lastEnded = Instant.epoch
   var lastExecution = RecordID.none
   var lastState: UInt8 = 0
-  var figures = JobFigures()
+  var statistics = JobStatistics()
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 128)
@@ -208,7 +208,7 @@ struct JobCounts: Sendable, Hashable {
     record.time(lastEnded)
     record.id(lastExecution)
     record.byte(lastState)
-    if !figures.isEmpty { figures.write(to: &record) }
+    if !statistics.isEmpty { statistics.write(to: &record) }
   }
 
   init() {}
@@ -222,7 +222,7 @@ struct JobCounts: Sendable, Hashable {
     lastEnded = record.time()
     lastExecution = record.id()
     lastState = record.byte()
-    if !record.isAtEnd { figures = JobFigures(from: &record) }
+    if !record.isAtEnd { statistics = JobStatistics(from: &record) }
     if record.isDamaged { return nil }
   }
 }

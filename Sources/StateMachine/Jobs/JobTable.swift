@@ -255,12 +255,12 @@ struct JobTable: Sendable {
   }
 
   /// Figures have no effect on what is ready, so this avoids the checks of the subscript.
-  mutating func addFigures(
+  mutating func addStatistics(
     _ id: RecordID, _ ended: borrowing FinishedExecution, to job: Int32, at version: UInt32,
     _ output: inout ApplyOutput
   ) {
-    jobs[Int(job)].counts.figures.add(id, ended, &output)
-    if version >= .v9 { jobs[Int(job)].counts.figures.history.add(id, ended, &output) }
+    jobs[Int(job)].counts.statistics.add(id, ended, &output)
+    if version >= .v9 { jobs[Int(job)].counts.statistics.history.add(id, ended, &output) }
   }
 
   // MARK: What is ready

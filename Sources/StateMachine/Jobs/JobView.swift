@@ -14,7 +14,7 @@ extension Rendering {
     if machine.version >= .v9, job.resources == nil, definition.limits != AttemptLimits() {
       job.resources = definition.resourceLimits
     }
-    if let place = machine.schedulePlace(of: slot, "default") {
+    if let place = machine.scheduleIndex(of: slot, "default") {
       job.schedule = machine.schedules[place].expression
       let zone = machine.schedules[place].zone
       job.zone = zone == "UTC" ? "" : zone
@@ -58,9 +58,9 @@ extension Rendering {
       job.nextRunTime = next
     }
     job.counts = counts(of: state)
-    job.usualDuration = state.counts.figures.usualDuration
-    job.lastSuccess = state.counts.figures.lastSuccess.message
-    job.lastFailure = state.counts.figures.lastFailure.message
+    job.usualDuration = state.counts.statistics.usualDuration
+    job.lastSuccess = state.counts.statistics.lastSuccess.message
+    job.lastFailure = state.counts.statistics.lastFailure.message
     job.disabled = state.disableRecord?.message
     job.warnings += machine.noticeWarnings(for: [machine.jobs[version: state.current].definition])
     if let limit = job.logs?.limitBytes, limit > machine.settings.logLimit {

@@ -21,7 +21,7 @@ extension StateMachine {
     case "user": return .text(jobs[version: current].definition.message.user)
     case "enabled": return .flag(jobs[version: current].definition.isEnabled)
     case "create_time": return .time(jobs[job: slot].created)
-    case "failing": return .flag(jobs[job: slot].counts.figures.failingSince != nil)
+    case "failing": return .flag(jobs[job: slot].counts.statistics.failingSince != nil)
     case "last_state":
       return .text(ExecutionState(rawValue: jobs[job: slot].counts.lastState)?.name ?? "")
     default: return label(field, Rendering.jobSource(self, slot).labels)

@@ -6,9 +6,9 @@ extension StateMachine {
     _ request: CreateJobRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     guard let given = request.job else { throw .required("job") }
-    let job = JobReading.normalized(namingModule(given), at: version)
-    var definition = try JobReading.definition(job, at: version)
-    let schedule = try ScheduleReading.ofJob(job, "job")
+    let job = JobValidation.normalized(namingModule(given), at: version)
+    var definition = try JobValidation.definition(job, at: version)
+    let schedule = try ScheduleValidation.ofJob(job, "job")
     if let refusal = refuse(new: definition) { throw refusal }
     try checkClaims(job.pools, "job.pools")
     try resolveModule(of: &definition, "job.module")
@@ -63,14 +63,14 @@ extension StateMachine {
     }
     let before = Rendering.jobSource(self, slot)
     let old = jobs[version: jobs[job: slot].current].definition
-    var merged = try JobReading.merge(before, new, request.updateMask, at: version)
+    var merged = try JobValidation.merge(before, new, request.updateMask, at: version)
     merged.name = jobs[job: slot].name
-    var definition = try JobReading.definition(merged, at: version)
+    var definition = try JobValidation.definition(merged, at: version)
     definition.bundle = old.bundle
     // Earlier versions derived these values otherwise, so they only change if the request changes them.
     if merged.retry == before.retry { definition.backoff = old.backoff }
     if merged.resources == before.resources { definition.limits = old.limits }
-    let schedule = try ScheduleReading.ofJob(merged, "job")
+    let schedule = try ScheduleValidation.ofJob(merged, "job")
     try checkClaims(merged.pools, "job.pools")
     try resolveModule(of: &definition, "job.module")
     let addsSchedule = schedule != nil && lacksDefaultSchedule(slot)

@@ -22,7 +22,7 @@ extension StateMachine {
       guard named.updateValue(place, forKey: job.name) == nil else {
         throw .givenTwice("\(path).name", name: job.name)
       }
-      plans.append(try plan(JobReading.normalized(namingModule(job), at: version), path))
+      plans.append(try plan(JobValidation.normalized(namingModule(job), at: version), path))
     }
     let pruned = prunedJobs(request)
     for slot in pruned where jobs[job: slot].live > 0 {
@@ -35,7 +35,7 @@ extension StateMachine {
     // A schedule may move from one job of the set to another.
     added -= plans.count { plan in
       guard plan.schedule == nil, let slot = plan.slot,
-        let place = schedulePlace(of: slot, "default")
+        let place = scheduleIndex(of: slot, "default")
       else { return false }
       return !self.schedules[place].expression.isEmpty
     }
@@ -77,8 +77,8 @@ extension StateMachine {
   }
 
   private func plan(_ job: Job, _ path: String) throws(Refusal) -> JobPlan {
-    var definition = try JobReading.definition(job, path, at: version)
-    let schedule = try ScheduleReading.ofJob(job, path)
+    var definition = try JobValidation.definition(job, path, at: version)
+    let schedule = try ScheduleValidation.ofJob(job, path)
     try resolveModule(of: &definition, "\(path).module")
     try checkClaims(job.pools, "\(path).pools")
     guard let slot = jobs.slot(named: job.name), !jobs[job: slot].isHidden else {
@@ -117,7 +117,7 @@ extension StateMachine {
     }
     let before = Rendering.job(self, slot)
     item.before = before
-    item.changedFields = JobReading.changed(
+    item.changedFields = JobValidation.changed(
       Rendering.jobSource(self, slot), plan.message, at: version)
     let oldOwner = jobs[job: slot].owner
     let owner = request.owner.isEmpty ? oldOwner : request.owner

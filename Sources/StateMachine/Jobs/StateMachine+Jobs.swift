@@ -210,7 +210,7 @@ extension StateMachine {
     }
     jobs[job: slot].deletion = deletion
     put(job: slot, &output)
-    removeSweep(of: jobs[job: slot].id)
+    removeJobCancellation(of: jobs[job: slot].id)
     if !deletion.allowsRetries { insert(sweep(of: slot)) }
   }
 
@@ -220,7 +220,7 @@ extension StateMachine {
     let id = jobs[job: slot].id
     output.delete(Keys.key(.job, id))
     output.delete(Keys.key(.jobCounts, id))
-    jobs[job: slot].counts.figures.history.deleteDays(of: id, &output)
+    jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)
     removeWatch(of: id, &output)
     if version >= .v6, jobs[job: slot].counts.created > 0 {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])

@@ -102,7 +102,7 @@ extension StateMachine {
       else { return nil }
       var base = Schedule()
       (base.payload, base.contentType) = (old.payload, old.contentType)
-      given = try? ScheduleReading.merge(base, new, request.updateMask, at: version)
+      given = try? ScheduleValidation.merge(base, new, request.updateMask, at: version)
       if given?.payload != old.payload || given?.contentType != old.contentType { job = old.job }
     case .triggerSchedule:
       guard let request = try? TriggerScheduleRequest(decoding: command.body),
@@ -147,7 +147,7 @@ extension StateMachine {
       // Without the job the schema is still checked: an earlier command in the log may create it.
       let slot = jobs.slot(nameOrID: new.name.isEmpty ? new.id : new.name)
       let before = slot.map { Rendering.jobSource(self, $0) } ?? Job()
-      let merged = try? JobReading.merge(before, new, request.updateMask)
+      let merged = try? JobValidation.merge(before, new, request.updateMask)
       return merged.flatMap { change(to: $0, "job", replacing: slot) }.map { [$0] } ?? []
     case .applyJobs:
       let all = (try? ApplyJobsRequest(decoding: command.body))?.jobs ?? []
@@ -166,7 +166,7 @@ extension StateMachine {
   private func change(to job: Job, _ path: String, replacing slot: Int32?) -> SchemaChange? {
     guard !job.payloadSchema.isEmpty else { return nil }
     // A job's `schedule` does not show a one-shot schedule named `default`, and so cannot clear it.
-    let shown = slot.flatMap { schedulePlace(of: $0, "default") }.map { schedules[$0].expression }
+    let shown = slot.flatMap { scheduleIndex(of: $0, "default") }.map { schedules[$0].expression }
     return change(
       job.name, path, job.payloadSchema, replacing: slot, setsSchedule: !job.schedule.isEmpty,
       replaced: job.schedule.isEmpty && shown?.isEmpty == false ? ["default"] : [])
@@ -197,9 +197,9 @@ extension StateMachine {
     _ name: String, _ path: String, _ schema: Bytes, replacing slot: Int32?, setsSchedule: Bool,
     replaced: [String], payloads: [SchedulePayload] = []
   ) -> SchemaChange? {
-    guard !schema.isEmpty, schema.count <= JobReading.maxSchemaBytes else { return nil }
+    guard !schema.isEmpty, schema.count <= JobValidation.maxSchemaBytes else { return nil }
     let isNew = slot.flatMap { payloadSchema(ofJob: jobs[job: $0].id) }?.schema != schema
-    let adds = setsSchedule && slot.flatMap { schedulePlace(of: $0, "default") } == nil
+    let adds = setsSchedule && slot.flatMap { scheduleIndex(of: $0, "default") } == nil
     guard isNew || adds || !payloads.isEmpty else { return nil }
     return SchemaChange(
       name: slot.map { jobs[job: $0].name } ?? name, path: path, schema: schema,

@@ -4,7 +4,7 @@ import Units
 /// A gate that a handler has closed for a while.
 struct ActiveHold: Sendable, Hashable {
   static let maxCount = 10_000
-  static let maxSpan = TimeSpan.hours(24)
+  static let maxDuration = TimeSpan.hours(24)
 
   var gate: GateID
   var name: String
@@ -51,7 +51,7 @@ extension StateMachine {
   }
 
   func checkHold(_ hold: Hold, by slot: Int32) throws(Refusal) {
-    guard try Bounds.check(span: hold.span, "hold.span", ActiveHold.maxSpan) != nil else {
+    guard try Bounds.check(span: hold.span, "hold.span", ActiveHold.maxDuration) != nil else {
       throw .required("hold.span")
     }
     guard let gate = gate(for: hold, by: slot) else {

@@ -32,7 +32,7 @@ extension JobDefinition {
     let same = [(current, present), (self, new)].first {
       FieldTable.job.differencesInValues($1, job).isEmpty
     }
-    var merged = same?.0 ?? JobDefinition(JobReading.normalized(job, at: version), at: version)
+    var merged = same?.0 ?? JobDefinition(JobValidation.normalized(job, at: version), at: version)
     merged.bundle = bundle
     return merged
   }

@@ -56,7 +56,7 @@ extension JobDefinition {
     }
     if concurrency != base.concurrency { job.concurrency = new.concurrency }
     if limits != base.limits { job.resources = new.resources }
-    return JobReading.stored(job).encoded()
+    return JobValidation.stored(job).encoded()
   }
 
   func differencesUpToVersion8(from other: JobDefinition) -> [String] {

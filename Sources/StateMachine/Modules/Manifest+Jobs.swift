@@ -50,7 +50,7 @@ extension Manifest {
     if isCommand, !job.isCommand { throw .badLaunch(item.field("command"), rule: .blank, text: "") }
     // A listener is named after its handler's file, which a command lacks.
     if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
-    job = JobReading.normalized(job, at: version)
+    job = JobValidation.normalized(job, at: version)
     try Manifest.completeFlow(of: &job, item)
     try Manifest.completeRequestRules(of: &job, item)
     for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules
@@ -68,7 +68,7 @@ extension Manifest {
     var definition = JobDefinition(job, at: StateMachine.newestVersion)
     if version < .v9 {
       // Earlier versions keep the limits of a module's job out of its message.
-      var stored = JobReading.stored(job)
+      var stored = JobValidation.stored(job)
       stored.resources = nil
       definition.resource = stored.encoded()
     }
@@ -109,7 +109,7 @@ extension Manifest {
       schedule.payload = Bytes((try object.string("payload") ?? "").utf8)
     }
     // A plan cannot refuse, so nothing may pass here that a request could not have.
-    _ = try ScheduleReading.definition(schedule, MachineSettings().forManifests, object.field)
+    _ = try ScheduleValidation.definition(schedule, MachineSettings().forManifests, object.field)
     return schedule
   }
 

@@ -118,7 +118,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .indexedLabel: [
       ManifestKey("key", .text(maximum: Bounds.labelKey), "", "of the label"),
       ManifestKey(
-        "pointer", .text(maximum: IndexedLabelReading.maxPointer), "none",
+        "pointer", .text(maximum: IndexedLabelValidation.maxPointer), "none",
         "where the payload has the label's value, as a JSON pointer: `/customer/id`"),
     ],
   ]

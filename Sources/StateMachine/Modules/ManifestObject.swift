@@ -115,7 +115,7 @@ struct ManifestObject {
     for (place, item) in items.enumerated() {
       let path = "\(field(name))/\(place)"
       guard let text = item.text else { throw .wrongType(path, expected: .string) }
-      try IndexedLabelReading.check(pointer: text, path)
+      try IndexedLabelValidation.check(pointer: text, path)
       pointers.append(text)
     }
     return pointers
@@ -170,7 +170,7 @@ struct ManifestObject {
     guard case .span(let maximum) = part.value(of: name), let value = value(name) else { return nil }
     let span = value.integer.map { .milliseconds($0) } ?? value.text.flatMap { TimeSpan(text: $0) }
     guard let span, span >= min else { throw .wrongType(field(name), expected: .span) }
-    guard span <= maximum else { throw .spanOutOfRange(field(name), value: span, maximum: maximum) }
+    guard span <= maximum else { throw .durationOutOfRange(field(name), value: span, maximum: maximum) }
     return span
   }
 

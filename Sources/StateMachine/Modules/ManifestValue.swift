@@ -147,7 +147,7 @@ extension ManifestValue<[SecretReference]> {
 extension ManifestValue<TimeSpan?> {
   static func span(max: TimeSpan) -> Self { span(min: .milliseconds(1), max: max) }
 
-  static func spanOrZero(max: TimeSpan) -> Self { span(min: .zero, max: max) }
+  static func durationOrZero(max: TimeSpan) -> Self { span(min: .zero, max: max) }
 
   private static func span(min: TimeSpan, max: TimeSpan) -> Self {
     .optional(
@@ -209,7 +209,7 @@ extension ManifestValue<[IndexedLabel]> {
           IndexedLabel(key: try label.text("key") ?? "", pointer: try label.text("pointer") ?? ""))
       }
       let field = object.field(key)
-      try IndexedLabelReading.check(labels, field) { "\(field)/\($0)/\($1)" }
+      try IndexedLabelValidation.check(labels, field) { "\(field)/\($0)/\($1)" }
       return labels
     }
   }

@@ -97,7 +97,7 @@ extension StateMachine {
   /// Finds the request that applies an earlier version of a module again.
   func rollback(_ request: RollbackModuleRequest) -> QueryStep {
     do throws(Refusal) {
-      let place = try modulePlace(request.module)
+      let place = try moduleIndex(request.module)
       try expect(request.expectedVersion, ofModule: place)
       let module = modules.modules[place]
       let wanted = request.moduleVersion

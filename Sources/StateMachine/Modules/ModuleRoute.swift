@@ -27,7 +27,7 @@ struct ModuleRoute: Sendable, Hashable {
     ManifestKey("description", .text(maximum: Bounds.text), "none", "for people"),
     ManifestKey("role", .choice(roles.map(\.name)), "`publisher`", "what a caller needs"),
     ManifestKey(
-      "key", .text(maximum: IndexedLabelReading.maxPointer), "none",
+      "key", .text(maximum: IndexedLabelValidation.maxPointer), "none",
       "where the body has the event's key, as a JSON pointer: `/vm/id`"),
     ManifestKey("dedup", .object(.dedup), "none", "which calls are repeats"),
     ManifestKey(
@@ -48,7 +48,7 @@ struct ModuleRoute: Sendable, Hashable {
     if let refusal = Names.refuse(event: event, item.field("event")) { throw refusal }
     description = try item.text("description") ?? ""
     keyPointer = try item.text("key") ?? ""
-    try IndexedLabelReading.check(pointer: keyPointer, item.field("key"))
+    try IndexedLabelValidation.check(pointer: keyPointer, item.field("key"))
     if let word = try item.string("role") {
       guard let named = ModuleRoute.roles.first(where: { $0.name == word }) else {
         throw .unknownMember(item.field("role"), allowed: ModuleRoute.roles.map(\.name))

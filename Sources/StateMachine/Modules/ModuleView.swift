@@ -17,7 +17,7 @@ extension Rendering {
         name: handler.definition.name, path: handler.definition.handler.withoutNUL)
       item.schedule = handler.schedule
       if item.schedule.isEmpty, let first = handler.schedules.first {
-        item.schedule = (try? ScheduleReading.expression(of: first)) ?? ""
+        item.schedule = (try? ScheduleValidation.expression(of: first)) ?? ""
       }
       item.timeout = handler.definition.statedTimeout
       item.retries = handler.definition.attempts - 1

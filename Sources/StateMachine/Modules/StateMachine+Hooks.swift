@@ -90,7 +90,7 @@ extension StateMachine {
   private func openRoute(
     _ request: CallHookRequest
   ) throws(Refusal) -> (module: ModuleState, route: ModuleRoute) {
-    let module = modules.modules[try modulePlace(request.module)]
+    let module = modules.modules[try moduleIndex(request.module)]
     guard let route = module.routes.first(where: { $0.name == request.route }) else {
       throw .notFound(.route, name: "\(module.name)/\(request.route)")
     }

@@ -4,7 +4,7 @@ import Units
 extension StateMachine {
   static let maxModules = 1_000
 
-  func modulePlace(_ text: String) throws(Refusal) -> Int {
+  func moduleIndex(_ text: String) throws(Refusal) -> Int {
     guard let place = modules.place(nameOrID: text) else { throw .notFound(.module, name: text) }
     return place
   }
@@ -182,7 +182,7 @@ extension StateMachine {
     _ name: String, _ expected: UInt64, _ disableRecord: DisableRecord?, _ command: Invocation,
     _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try modulePlace(name)
+    let place = try moduleIndex(name)
     try expect(expected, ofModule: place)
     var module = modules.modules[place]
     var changes: [ApplyModuleResponse.Change] = []
@@ -217,7 +217,7 @@ extension StateMachine {
   mutating func deleteModule(
     _ request: DeleteModuleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try modulePlace(request.module)
+    let place = try moduleIndex(request.module)
     try expect(request.expectedVersion, ofModule: place)
     let module = modules.modules[place]
     guard !module.isEnabled else {

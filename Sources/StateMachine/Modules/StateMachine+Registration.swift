@@ -59,7 +59,7 @@ extension StateMachine {
       slot = create(item.definition, module: module.id, principal: principal, &output)
     }
     for change in item.schedules {
-      switch (change, schedulePlace(of: slot, change.name)) {
+      switch (change, scheduleIndex(of: slot, change.name)) {
       case (.setDefault(let expression, let zone), _):
         var wanted = ScheduleState()
         wanted.expression = expression

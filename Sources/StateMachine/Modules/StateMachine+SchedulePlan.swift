@@ -14,7 +14,7 @@ extension StateMachine {
     if !names.contains("default") { planPlainSchedule(handler, since: before, &item, &changes) }
     for name in names {
       var change = ModulePlan.Change(kind: "schedule", name: "\(item.definition.name)/\(name)")
-      let place = item.slot.flatMap { schedulePlace(of: $0, name) }
+      let place = item.slot.flatMap { scheduleIndex(of: $0, name) }
       if let step = plan(handler.schedule(name), since: before?.schedule(name), place, &change) {
         item.schedules.append(step)
       }
@@ -42,7 +42,7 @@ extension StateMachine {
     var merged = table.deploy(
       declared, over: current, since: before ?? Schedule(zone: current.zone))
     // The manifest's end may lie before an operator's start.
-    if (try? ScheduleReading.definition(merged, settings.forManifests, "")) == nil {
+    if (try? ScheduleValidation.definition(merged, settings.forManifests, "")) == nil {
       merged = declared
     }
     let wanted = definition(of: merged)
@@ -59,7 +59,7 @@ extension StateMachine {
   }
 
   private func definition(of declared: Schedule) -> ScheduleState {
-    guard let schedule = try? ScheduleReading.definition(declared, settings.forManifests, "") else {
+    guard let schedule = try? ScheduleValidation.definition(declared, settings.forManifests, "") else {
       preconditionFailure(
         "a manifest has the schedule '\(declared.name)', which a request could not")
     }
@@ -88,7 +88,7 @@ extension StateMachine {
     let isSame =
       declared?.schedule == handler.schedule
       && (declared?.zone == handler.zone || version >= .v9 && handler.schedule.isEmpty)
-    guard let slot = item.slot, let place = schedulePlace(of: slot, "default") else {
+    guard let slot = item.slot, let place = scheduleIndex(of: slot, "default") else {
       guard !handler.schedule.isEmpty else { return }
       guard item.slot != nil else {
         // The schedule is created together with its job, whose change reports it.

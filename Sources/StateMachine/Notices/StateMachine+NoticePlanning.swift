@@ -13,7 +13,7 @@ public struct OutgoingNotices: Hashable, Sendable {
 }
 
 /// The state of delivery, for metrics and the doctor.
-public struct NoticeFigures: Sendable {
+public struct NoticeStatistics: Sendable {
   public var undelivered = 0
   public var delivered: UInt64 = 0
   public var failedTries: UInt64 = 0
@@ -144,7 +144,7 @@ extension StateMachine {
     var job = jobs[version: chosen].definition.message
     job.version = jobs[version: chosen].number
     job.masking = settings.masking(with: job.masking)
-    if let index = schedulePlace(of: slot, "default")
+    if let index = scheduleIndex(of: slot, "default")
       ?? state.schedules.first.flatMap(schedules.place(of:))
     {
       job.zone = schedules[index].zone
@@ -162,12 +162,12 @@ extension StateMachine {
   }
 
   /// O(recipients + rejected notifications).
-  public var noticeFigures: NoticeFigures {
-    var figures = NoticeFigures()
-    figures.undelivered = noticeState.outboxes.undeliveredCount
-    figures.delivered = noticeState.outboxes.deliveredCount
-    figures.failedTries = noticeState.outboxes.failedTries
-    figures.heartbeatError = noticeState.settings.heartbeatError
+  public var noticeStatistics: NoticeStatistics {
+    var statistics = NoticeStatistics()
+    statistics.undelivered = noticeState.outboxes.undeliveredCount
+    statistics.delivered = noticeState.outboxes.deliveredCount
+    statistics.failedTries = noticeState.outboxes.failedTries
+    statistics.heartbeatError = noticeState.settings.heartbeatError
     for (recipient, outbox) in noticeState.outboxes.byRecipient where outbox.count > 0 {
       let failure = outbox.tries > 0 ? outbox.lastError : nil
       let rejected = outbox.rejected.values.min().flatMap { noticeState.outboxes.notices[$0] }
@@ -175,18 +175,18 @@ extension StateMachine {
       if outbox.count > outbox.rejected.count,
         let reason = noticeObstacle(for: recipient) ?? failure
       {
-        figures.blocked.append((recipient, min(outbox.oldestArrival, rejectedSince), reason))
+        statistics.blocked.append((recipient, min(outbox.oldestArrival, rejectedSince), reason))
       } else if let rejected {
-        figures.blocked.append((recipient, rejectedSince, rejected.lastError))
+        statistics.blocked.append((recipient, rejectedSince, rejected.lastError))
       }
     }
-    figures.blocked.sort { ($0.since, $0.recipient) < ($1.since, $1.recipient) }
-    return figures
+    statistics.blocked.sort { ($0.since, $0.recipient) < ($1.since, $1.recipient) }
+    return statistics
   }
 
   /// Of the oldest jobs in service; the epoch if a job has had none.
   public func lastSuccesses(maxCount: Int) -> [(job: String, time: Instant)] {
     jobs.order.prefix(maxCount).filter { jobs[job: $0].deletion == .none }
-      .map { (jobs[job: $0].name, jobs[job: $0].counts.figures.lastSuccess.time) }
+      .map { (jobs[job: $0].name, jobs[job: $0].counts.statistics.lastSuccess.time) }
   }
 }

@@ -58,7 +58,7 @@ extension StateMachine {
     if policy.successWithin != nil || jobs[job: job].live > 0 { watch.nextCheck = time }
     // A new recipient is notified of the problems that the job already has.
     if version >= .v10,
-      jobs[job: job].counts.figures.failingSince != nil || !watch.misses.isEmpty
+      jobs[job: job].counts.statistics.failingSince != nil || !watch.misses.isEmpty
     {
       watch.nextCheck = time
     }
@@ -120,7 +120,7 @@ extension StateMachine {
       return time + limit
     }
     var watch = noticeState.watches[jobs[job: job].id]
-    if since > jobs[job: job].counts.figures.lastSuccess.time { watch.expectedSince = since }
+    if since > jobs[job: job].counts.statistics.lastSuccess.time { watch.expectedSince = since }
     noticeState.watches.set(watch, of: jobs[job: job].id, &output)
     guard since + limit <= time else { return since + limit }
     raise(JobNotice(kind: .noSuccess, limit: limit), job, nil, &output)
@@ -133,14 +133,14 @@ extension StateMachine {
     let (watch, queue) = (
       noticeState.watches[jobs[job: job].id], jobs[version: jobs[job: job].current].queue
     )
-    let since = max(watch.expectedSince, jobs[job: job].counts.figures.lastSuccess.time)
+    let since = max(watch.expectedSince, jobs[job: job].counts.statistics.lastSuccess.time)
     guard since + limit <= now else { return since }
     guard !isStopped(job, in: queue), !areSchedulesStopped(of: job) else { return nil }
     // A pause after the alert does not end it.
-    if version >= .v10, watch.troubles.contains(.noSuccess) { return since }
+    if version >= .v10, watch.alerts.contains(.noSuccess) { return since }
     let resumed = lastResumption(of: queue) { freeze in
       covers(freeze, job: job) || covers(freeze, queue: queue)
-        || schedulePlaces(of: job).contains { covers(freeze, schedule: $0) }
+        || scheduleIndexes(of: job).contains { covers(freeze, schedule: $0) }
     }
     let isExcused = resumed + limit > now && resumed + StateMachine.maxExcuseAge > since + limit
     return isExcused ? resumed : since
@@ -191,12 +191,12 @@ extension StateMachine {
     guard !ids.isEmpty else { return false }
     if freezes.inForce.contains(where: { $0.stopsSchedules && !$0.isPartial }) { return true }
     return ids.count <= StateMachine.maxPausedSchedules
-      && !schedulePlaces(of: job).contains {
+      && !scheduleIndexes(of: job).contains {
         schedules[$0].isActive && freeze(leavingOut: time, of: $0) == nil
       }
   }
 
-  private func schedulePlaces(of job: Int32) -> [Int] {
+  private func scheduleIndexes(of job: Int32) -> [Int] {
     jobs[job: job].schedules.prefix(StateMachine.maxPausedSchedules).compactMap(
       schedules.place(of:))
   }

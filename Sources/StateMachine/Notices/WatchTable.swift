@@ -10,7 +10,7 @@ struct JobWatch: Hashable, Sendable {
   }
 
   /// The kinds that were announced and have not ended, in that order.
-  var troubles: [NotifyPolicy.Kind] = []
+  var alerts: [NotifyPolicy.Kind] = []
   /// The time without a success counts from here at the earliest.
   var expectedSince = Instant.epoch
   /// When the job or its module was last enabled.
@@ -19,7 +19,7 @@ struct JobWatch: Hashable, Sendable {
 
   // The other fields are set from machine version 10 on.
 
-  /// Who has been sent each of `troubles`.
+  /// Who has been sent each of `alerts`.
   var notified: [Notified] = []
   /// The kinds that have ended without a completed run, so that their recovery is still to be announced.
   var lapsed: [NotifyPolicy.Kind] = []
@@ -31,8 +31,8 @@ struct JobWatch: Hashable, Sendable {
 
   /// Ends an alert, so that its problem is announced again if it returns.
   mutating func lapse(_ kind: NotifyPolicy.Kind) {
-    guard troubles.contains(kind) else { return }
-    troubles.removeAll { $0 == kind }
+    guard alerts.contains(kind) else { return }
+    alerts.removeAll { $0 == kind }
     notified.removeAll { $0.kind == kind }
     if !lapsed.contains(kind) { lapsed.append(kind) }
   }
@@ -40,10 +40,10 @@ struct JobWatch: Hashable, Sendable {
   fileprivate func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
-    record.numbers(troubles.map { UInt64($0.rawValue) })
+    record.numbers(alerts.map { UInt64($0.rawValue) })
     for time in [expectedSince, enabled, nextCheck] { record.time(time) }
     let earlier = JobWatch(
-      troubles: troubles, expectedSince: expectedSince, enabled: enabled, nextCheck: nextCheck)
+      alerts: alerts, expectedSince: expectedSince, enabled: enabled, nextCheck: nextCheck)
     guard self != earlier else { return record.bytes }
     record.numbers(notified.map { UInt64($0.kind.rawValue) })
     record.texts(notified.map(\.recipient))
@@ -63,7 +63,7 @@ struct JobWatch: Hashable, Sendable {
       numbers.map { NotifyPolicy.Kind(rawValue: Int32(clamping: $0)) }
     }
     var watch = JobWatch(
-      troubles: kinds(record.numbers()), expectedSince: record.time(), enabled: record.time(),
+      alerts: kinds(record.numbers()), expectedSince: record.time(), enabled: record.time(),
       nextCheck: record.time())
     guard !record.isAtEnd else { return watch }
     watch.notified = zip(kinds(record.numbers()), record.texts()).map(Notified.init)

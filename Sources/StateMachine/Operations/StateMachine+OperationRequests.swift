@@ -84,7 +84,7 @@ extension StateMachine {
     if state == .succeeded, operation.handled < operation.tally.count {
       operation.skipped += operation.tally.count - operation.handled
     }
-    output.notices.append(.operationEnded(operation.id))
+    output.leaderEffects.append(.operationEnded(operation.id))
     announceOperation("operation.ended", operation, by: operation.cancelledBy, &output)
   }
 

@@ -106,7 +106,7 @@ extension StateMachine {
       makeReady(executions[slot], at: slot)
     }
     putLive(slot, &output)
-    output.notices.append(.changed(execution: before.id))
+    output.leaderEffects.append(.changed(execution: before.id))
   }
 
   /// - Returns: false if a full queue has stopped it before the end of the step.

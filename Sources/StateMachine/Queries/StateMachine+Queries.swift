@@ -35,7 +35,7 @@ extension StateMachine {
       guard shows(schedule: request.schedule, to: visibility) else {
         return .refused(.notFound(.schedule, name: request.schedule))
       }
-      return found({ () throws(Refusal) in try schedulePlace(request.schedule) }) {
+      return found({ () throws(Refusal) in try scheduleIndex(request.schedule) }) {
         Rendering.schedule(self, $0).encoded()
       }
     case .listSchedules:
@@ -91,7 +91,7 @@ extension StateMachine {
     case .listWorkers: return try listWorkers(ListWorkersRequest(decoding: query.body))
     case .getWorker:
       let request = try GetWorkerRequest(decoding: query.body)
-      return found({ () throws(Refusal) in try workerPlace(request.worker) }) {
+      return found({ () throws(Refusal) in try workerIndex(request.worker) }) {
         visibility.view(of: Rendering.worker(self, $0)).encoded()
       }
     case .listHosts: return try listHosts(ListHostsRequest(decoding: query.body))
@@ -131,7 +131,7 @@ extension StateMachine {
       guard shows(module: request.module, to: visibility) else {
         return .refused(.notFound(.module, name: request.module))
       }
-      return found({ () throws(Refusal) in try modulePlace(request.module) }) {
+      return found({ () throws(Refusal) in try moduleIndex(request.module) }) {
         Rendering.module(modules.modules[$0]).encoded()
       }
     case .rollback:

@@ -265,7 +265,7 @@ extension StateMachine {
     for slot in jobs.order where !jobs[job: slot].deletion.allowsRetries {
       insert(sweep(of: slot))
     }
-    removeFinishedSweeps()
+    removeFinishedJobCancellations()
   }
 
   private func token(of execution: RecordID) -> RecordID {

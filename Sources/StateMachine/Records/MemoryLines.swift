@@ -98,7 +98,7 @@ extension StateMachine {
     lines.append("deadlines \(timers(deadlines) { executions.isDue($0) })")
     lines += timers(timeLimits) { isPending(limit: $0) }.map { "time limit \($0)" }
     lines.append("wake \(soonestWakeUp.map { "\($0)" } ?? "never")")
-    for sweep in sweeps {
+    for sweep in jobCancellations {
       let left = sweep.left.filter {
         executions.slot(of: $0).map { executions[$0].cancelling == nil } ?? false
       }

@@ -50,7 +50,7 @@ enum Bounds {
   {
     guard let span else { return nil }
     guard span >= .zero, span <= maximum else {
-      throw .spanOutOfRange(field(), value: span, maximum: maximum)
+      throw .durationOutOfRange(field(), value: span, maximum: maximum)
     }
     return span
   }

@@ -20,7 +20,7 @@ extension Refusal {
 
   private var status: (StatusCode, Reason) {
     switch self {
-    case .required, .tooMany, .textTooLong, .outOfRange, .spanOutOfRange, .unknownValue, .badHash,
+    case .required, .tooMany, .textTooLong, .outOfRange, .durationOutOfRange, .unknownValue, .badHash,
       .badPath, .badLabelKey, .givenTwice, .exclusive, .endsBeforeStart, .notUpdatable,
       .reservedSource, .wrongType, .unknownMember, .meaningless, .numberExpected, .noTiming,
       .ambiguous, .chunkSize, .rerunNotConfirmed, .badSecretHash, .publisherScope, .badPointer,
@@ -89,7 +89,7 @@ extension Refusal {
   private var field: String? {
     switch self {
     case .required(let field), .tooMany(let field, _, _), .textTooLong(let field, _, _),
-      .outOfRange(let field, _, _, _), .spanOutOfRange(let field, _, _),
+      .outOfRange(let field, _, _, _), .durationOutOfRange(let field, _, _),
       .unknownValue(let field, _),
       .badHash(let field), .badPath(let field, _), .badLabelKey(let field, _),
       .givenTwice(let field, _), .exclusive(let field, _), .endsBeforeStart(let field),

@@ -35,7 +35,7 @@ extension Refusal {
       record.signed(value)
       record.signed(minimum)
       record.signed(maximum)
-    case .spanOutOfRange(let field, let value, let maximum):
+    case .durationOutOfRange(let field, let value, let maximum):
       record.number(7)
       record.shortText(field)
       record.span(value)

@@ -15,7 +15,7 @@ public enum Refusal: Error, Hashable, Sendable {
   case tooMany(String, count: Int, maximum: Int)
   case outOfRange(String, value: Int64, minimum: Int64, maximum: Int64)
   /// The range of a span starts at zero.
-  case spanOutOfRange(String, value: TimeSpan, maximum: TimeSpan)
+  case durationOutOfRange(String, value: TimeSpan, maximum: TimeSpan)
   case timeOutOfRange(String, after: Instant, latest: Instant)
   /// A value of an enumeration that is unknown, or not allowed here.
   case unknownValue(String, value: Int32)

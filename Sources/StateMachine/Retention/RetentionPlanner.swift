@@ -58,15 +58,15 @@ public struct RetentionPlanner: Sendable {
       hasOtherWork = machine.ledger.isOpen
       return step.answer()
     }
-    let census = Census(machine)
-    let typeCensus = TypeCensus(machine)
+    let census = LedgerBackfill(machine)
+    let seriesBackfill = EventSeriesBackfill(machine)
     let types = machine.eventTypes.resources.all.filter(\.hasRule)
     let events = EventTrim(machine, exempt: types.map { machine.eventLedger[$0.id] }, now: now)
-    let needsCount = census.hasWork || events.needsCount || typeCensus.hasWork
+    let needsCount = census.hasWork || events.needsCount || seriesBackfill.hasWork
     hasOtherWork = needsCount
     countedLast = needsCount && !countedLast
     if countedLast {
-      return census.read(step) { events.count($0) { typeCensus.read($0) { $0.answer() } } }
+      return census.read(step) { events.count($0) { seriesBackfill.read($0) { $0.answer() } } }
     }
     let expiry = expiry(machine, now: now, maxSeries: Int(step.budget.executions))
     let history = HistoryTrim(machine, now: now)

@@ -10,7 +10,7 @@ enum RetentionValidation {
   static func check(_ retention: Retention?, _ path: String) throws(Refusal) {
     for group in OutcomeGroup.allCases {
       guard let age = group.rule(in: retention)?.age, age < .zero || age > maxAge else { continue }
-      throw .spanOutOfRange("\(path).\(group.name).age", value: age, maximum: maxAge)
+      throw .durationOutOfRange("\(path).\(group.name).age", value: age, maximum: maxAge)
     }
     try check(keepLast: retention?.keepLast, path)
   }

@@ -100,6 +100,6 @@ extension StateMachine {
 
   /// The schedule that a request names.
   public func schedule(named text: String) -> ScheduleState? {
-    (try? schedulePlace(text)).map { schedules[$0] }
+    (try? scheduleIndex(text)).map { schedules[$0] }
   }
 }

@@ -45,7 +45,7 @@ extension StateMachine {
     zones.hash = hash
     zones.bundle = command.bundle
     output.put(Keys.key(.zones), command.bundle)
-    output.notices.append(.zonesChanged)
+    output.leaderEffects.append(.zonesChanged)
     for place in schedules.schedules.indices {
       // The due time of a one-shot schedule does not change; it is only confirmed.
       guard schedules[place].next != nil else { continue }

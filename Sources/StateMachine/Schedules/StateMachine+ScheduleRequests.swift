@@ -18,9 +18,9 @@ extension StateMachine {
     if version >= .v9, message.zone.isEmpty, ["", "default"].contains(message.name) {
       message.zone = jobs[version: jobs[job: slot].current].definition.message.zone
     }
-    let definition = try ScheduleReading.definition(message, settings, "schedule")
+    let definition = try ScheduleValidation.definition(message, settings, "schedule")
     try checkReferences(of: definition)
-    guard schedulePlace(of: slot, definition.name) == nil else {
+    guard scheduleIndex(of: slot, definition.name) == nil else {
       throw .scheduleExists(definition.name, job: jobs[job: slot].name)
     }
     guard UInt64(schedules.schedules.count) < settings.schedules else {
@@ -38,13 +38,13 @@ extension StateMachine {
     guard let message = request.schedule else {
       throw .required("schedule")
     }
-    let place = try schedulePlace(message.reference, "schedule")
+    let place = try scheduleIndex(message.reference, "schedule")
     try expect(request.expectedVersion, ofSchedule: place)
-    var merged = try ScheduleReading.merge(
+    var merged = try ScheduleValidation.merge(
       Rendering.schedule(self, place), message, request.updateMask, at: version)
     merged.name = schedules[place].name
     if version < .v9 { ScheduleState.Options().fill(&merged) }
-    let definition = try ScheduleReading.definition(merged, settings, "schedule")
+    let definition = try ScheduleValidation.definition(merged, settings, "schedule")
     try checkReferences(of: definition)
     let isEnabledByOmission =
       request.updateMask.isEmpty && message.enabled == nil && !schedules[place].isEnabled
@@ -61,7 +61,7 @@ extension StateMachine {
   mutating func deleteSchedule(
     _ request: DeleteScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try schedulePlace(request.schedule)
+    let place = try scheduleIndex(request.schedule)
     try expect(request.expectedVersion, ofSchedule: place)
     if !request.validateOnly {
       removeSchedule(at: place, principal: command.principal, &output)
@@ -73,7 +73,7 @@ extension StateMachine {
     _ request: PauseScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
-    let place = try schedulePlace(request.schedule)
+    let place = try scheduleIndex(request.schedule)
     let until = version >= .v9 ? try checkedEnd(request.untilTime) : nil
     pauseSchedule(
       at: place, note: request.note, until: until ?? .epoch, principal: command.principal, &output)
@@ -83,7 +83,7 @@ extension StateMachine {
   mutating func resumeSchedule(
     _ request: ResumeScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try schedulePlace(request.schedule)
+    let place = try scheduleIndex(request.schedule)
     resumeSchedule(at: place, principal: command.principal, &output)
     return answer(output) { Rendering.schedule(self, place).encoded() }
   }
@@ -91,8 +91,8 @@ extension StateMachine {
   mutating func triggerSchedule(
     _ request: TriggerScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try schedulePlace(request.schedule)
-    let overlap = try ScheduleReading.overlap(request.overlap, "overlap")
+    let place = try scheduleIndex(request.schedule)
+    let overlap = try ScheduleValidation.overlap(request.overlap, "overlap")
     guard UInt64(request.payload.count) <= settings.payloadLimit else {
       throw .tooLarge("payload", bytes: UInt64(request.payload.count), maximum: settings.payloadLimit)
     }

@@ -7,7 +7,7 @@ extension StateMachine {
   /// The place of a schedule. It is named by `job/name`, by a name that only one schedule has, by
   /// its job's name if it is called `default`, or by id. Names come before ids, because a name may
   /// look like another schedule's id.
-  func schedulePlace(_ text: String, _ field: String = "schedule") throws(Refusal) -> Int {
+  func scheduleIndex(_ text: String, _ field: String = "schedule") throws(Refusal) -> Int {
     if text.isEmpty {
       throw .required(field)
     }
@@ -19,7 +19,7 @@ extension StateMachine {
       let owner = String(text[..<slash])
       let name = String(text[text.utf8.index(after: slash)...])
       if let job = jobs.slot(nameOrID: owner), !jobs[job: job].isSuspended,
-        let place = schedulePlace(of: job, name)
+        let place = scheduleIndex(of: job, name)
       {
         return place
       }
@@ -34,20 +34,20 @@ extension StateMachine {
     }
     // A job's own name stands for its schedule named `default`.
     if let job = jobs.slot(named: text), !jobs[job: job].isSuspended,
-      let place = schedulePlace(of: job, "default")
+      let place = scheduleIndex(of: job, "default")
     {
       return place
     }
     if let byID { return byID }
     if let job = jobs.slot(nameOrID: text), !jobs[job: job].isSuspended,
-      let place = schedulePlace(of: job, "default")
+      let place = scheduleIndex(of: job, "default")
     {
       return place
     }
     throw .notFound(.schedule, name: text)
   }
 
-  func schedulePlace(of job: Int32, _ name: String) -> Int? {
+  func scheduleIndex(of job: Int32, _ name: String) -> Int? {
     schedules.place(of: jobs[job: job].id, named: name)
   }
 
@@ -120,7 +120,7 @@ extension StateMachine {
   mutating func setDefaultSchedule(
     _ slot: Int32, _ schedule: ScheduleState?, principal: String, _ output: inout ApplyOutput
   ) {
-    let place = schedulePlace(of: slot, "default")
+    let place = scheduleIndex(of: slot, "default")
     switch (place, schedule) {
     case (let place?, let schedule?):
       // Fields that a job cannot set stay as they are in the schedule.

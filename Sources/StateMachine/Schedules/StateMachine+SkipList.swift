@@ -10,7 +10,7 @@ extension StateMachine {
       return .refused(.notFound(.schedule, name: request.schedule))
     }
     let place: Int
-    do throws(Refusal) { place = try schedulePlace(request.schedule) } catch {
+    do throws(Refusal) { place = try scheduleIndex(request.schedule) } catch {
       return .refused(error)
     }
     let (id, name) = (schedules[place].id, scheduleKey(place))

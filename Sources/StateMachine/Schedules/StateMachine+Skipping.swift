@@ -10,7 +10,7 @@ extension StateMachine {
   mutating func skipDueTimes(
     _ request: SkipDueTimesRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try schedulePlace(request.schedule)
+    let place = try scheduleIndex(request.schedule)
     let maximum = StateMachine.maxSkipped
     guard request.count == 0 || request.dueTimes.isEmpty else {
       throw .exclusive("count", other: "due_times")

@@ -26,7 +26,7 @@ struct LiveSearch {
     }
     let isDescending = isDescending
     chunks.sort { isDescending ? $0.ids.maximum > $1.ids.maximum : $0.ids.minimum < $1.ids.minimum }
-    let sieve = BriefSieve(jobs: jobs, queues: queues, labels: labels)
+    let sieve = LiveFilter(jobs: jobs, queues: queues, labels: labels)
     for chunk in chunks where mayMatch(table.summary(of: chunk.number)) {
       let briefs = table.summary(of: chunk.number).briefs
       for step in briefs.indices {

@@ -61,9 +61,9 @@ extension StateMachine {
     touch(before.job)
     setEndTimer(slot)
     if !mutations.contains(.hidesGrants) { putLive(slot, &output) }
-    output.notices.append(.granted(makeGrant(slot)))
+    output.leaderEffects.append(.granted(makeGrant(slot)))
     if let parent = before.options.flow?.parent { noteChange(below: parent, &output) }
-    output.notices.append(.changed(execution: before.id))
+    output.leaderEffects.append(.changed(execution: before.id))
   }
 
   /// The lease that runs in `slot`, as its worker receives it.
@@ -121,7 +121,7 @@ extension StateMachine {
       guard let slot = executions.slot(of: lease.execution), executions[slot].phase == .running,
         executions[slot].token == lease.token
       else { continue }
-      output.notices.append(
+      output.leaderEffects.append(
         .leaseEnded(
           session: executions[slot].session, execution: lease.execution, token: lease.token))
       if executions[slot].cancelling != nil {

@@ -137,7 +137,7 @@ extension StateMachine {
       executions[slot].progress = percent
       executions[slot].progressMessage = message
       putLive(slot, &output)
-      output.notices.append(.changed(execution: lease.execution))
+      output.leaderEffects.append(.changed(execution: lease.execution))
     }
     return executions[slot].cancelling != nil
   }

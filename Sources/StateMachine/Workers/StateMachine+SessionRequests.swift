@@ -111,7 +111,7 @@ extension StateMachine {
   mutating func drainWorker(
     _ request: DrainWorkerRequest, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try workerPlace(request.worker)
+    let place = try workerIndex(request.worker)
     let span = try Bounds.check(span: request.deadline, "deadline", .hours(24 * 30))
     try Bounds.check(text: request.note, "note")
     let order = DrainOrder(deadline: span.map { time + $0 }, note: request.note)
@@ -121,7 +121,7 @@ extension StateMachine {
 
   /// Finds a session by its id as printed, or by its worker's name if only one session has that
   /// name. An id in another spelling is tried last, because a host's name may look like one.
-  func workerPlace(_ text: String) throws(Refusal) -> Int {
+  func workerIndex(_ text: String) throws(Refusal) -> Int {
     let id = RecordID(text: text)
     let byID = id.flatMap { sessions.place(of: $0) }
     if let byID, id?.text == text { return byID }

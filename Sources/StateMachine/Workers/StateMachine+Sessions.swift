@@ -16,7 +16,7 @@ extension StateMachine {
     sessions.append(session)
     flows.departed.remove(replacedBy: session, &output)
     output.insert(Keys.key(.session, session.id), session.encoded())
-    output.notices.append(.sessionOpened(session.id))
+    output.leaderEffects.append(.sessionOpened(session.id))
     announceWorker("worker.connected", session, &output)
     return session.id
   }
@@ -74,7 +74,7 @@ extension StateMachine {
         continue
       }
       let attempt = record(of: slot, outcome, details: details)
-      output.notices.append(
+      output.leaderEffects.append(
         .leaseEnded(session: session.id, execution: id, token: executions[slot].token))
       if executions[slot].cancelling != nil {
         endCancelled(slot, attempt, &output)
@@ -90,7 +90,7 @@ extension StateMachine {
     sessions.remove(at: place)
     noteDeparture(of: session, isLost: outcome == .lost, &output)
     output.delete(Keys.key(.session, session.id))
-    output.notices.append(.sessionClosed(session.id))
+    output.leaderEffects.append(.sessionClosed(session.id))
     announceWorker(event, session, reason: details.reason, &output)
   }
 
@@ -109,7 +109,7 @@ extension StateMachine {
     sessions[place].isDraining = !undo
     let session = sessions[place]
     output.put(Keys.key(.session, session.id), session.encoded())
-    output.notices.append(
+    output.leaderEffects.append(
       undo ? .sessionResumed(session.id) : .sessionDrained(session.id, deadline: deadline))
     announceWorker(undo ? "worker.resumed" : "worker.draining", session, note: note, &output)
   }

@@ -52,13 +52,13 @@ public struct SpanContext: Hashable, Sendable {
     self.init(trace: trace, span: span, flags: UInt8(flags) & SpanContext.knownFlags)
   }
 
-  public var traceparent: String { "00-\(trace)-\(spanText)-\(Hex.text(UInt64(flags), digits: 2))" }
+  public var traceparent: String { "00-\(trace)-\(durationText)-\(Hex.text(UInt64(flags), digits: 2))" }
   public var isSampled: Bool { flags & SpanContext.sampledFlag != 0 }
 
   /// The fields by which a log line is joined with its trace.
-  public var logFields: Logger.Metadata { ["trace_id": "\(trace)", "span_id": "\(spanText)"] }
+  public var logFields: Logger.Metadata { ["trace_id": "\(trace)", "span_id": "\(durationText)"] }
 
-  private var spanText: String { Hex.text(span, digits: 16) }
+  private var durationText: String { Hex.text(span, digits: 16) }
 
   /// A new span of the same trace.
   public func child() -> SpanContext {

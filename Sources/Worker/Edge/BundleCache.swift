@@ -23,9 +23,9 @@ final class BundleCache {
   private var removal: (hash: String, waiting: Int)?
   private var unpackCount: UInt64 = 0
   private var timer: Scheduled<Void>?
-  private var isSweeping = false
+  private var isCancellingJobs = false
   /// Something changed during the sweep that runs.
-  private var needsSweep = false
+  private var needsCancellation = false
   private var isChecking = false
   private var isClosed = false
   /// The bundles that could not be removed, so that the log names each once.
@@ -107,9 +107,9 @@ final class BundleCache {
   /// because until then handlers of an earlier process may run.
   func sweep() {
     guard !isClosed else { return }
-    needsSweep = isSweeping
-    guard !isSweeping else { return }
-    isSweeping = true
+    needsCancellation = isCancellingJobs
+    guard !isCancellingJobs else { return }
+    isCancellingJobs = true
     timer?.cancel()
     // Not on the worker's own thread, where attempts would wait for thousands of files.
     let store = store
@@ -146,8 +146,8 @@ final class BundleCache {
   }
 
   private func swept() {
-    isSweeping = false
-    if needsSweep { return sweep() }
+    isCancellingJobs = false
+    if needsCancellation { return sweep() }
     let interval = TimeAmount.microseconds(ledger.limits.sweepInterval.microseconds)
     timer = eventLoop.assumeIsolated().scheduleTask(in: interval) { [weak self] in self?.sweep() }
     if !isChecking { check(foundDeleted: false) }

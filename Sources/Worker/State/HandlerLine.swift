@@ -52,10 +52,10 @@ enum HandlerLine: Hashable, Sendable {
     switch kind {
     case "name": self = .event(try HandlerLine.readEvent(value, line, number))
     case "progress": self = .progress(try HandlerLine.readProgress(value, line, number))
-    case "retry_after": self = .retryRequest(.retryAfter(try HandlerLine.readSpan(value, kind)))
+    case "retry_after": self = .retryRequest(.retryAfter(try HandlerLine.readDuration(value, kind)))
     case "snooze":
       self = .retryRequest(
-        .snooze(max(ReportRules.minSnooze, try HandlerLine.readSpan(value, kind))))
+        .snooze(max(ReportRules.minSnooze, try HandlerLine.readDuration(value, kind))))
     case "error": self = .error(try HandlerLine.readError(value, kind))
     case "unfinished":
       self = .unfinished(value == .bool(false) ? nil : try HandlerLine.readError(value, kind))
@@ -159,11 +159,11 @@ enum HandlerLine: Hashable, Sendable {
     guard let seconds = value["seconds"] else { throw Problem("hold needs seconds") }
     return RetryRequest.Hold(
       scope: scope, name: try readText(value["name"], "the name of hold", maximum: 256),
-      span: try readSpan(seconds, "seconds"), snoozes: snoozes)
+      span: try readDuration(seconds, "seconds"), snoozes: snoozes)
   }
 
   /// Seconds, to the microsecond, or a text with a unit.
-  private static func readSpan(_ value: JSON, _ name: String) throws(Problem) -> TimeSpan {
+  private static func readDuration(_ value: JSON, _ name: String) throws(Problem) -> TimeSpan {
     let maximum = Double(ReportRules.maxDelay.microseconds / 1_000_000)
     if let span = value.text.flatMap({ TimeSpan(text: $0) }), span <= ReportRules.maxDelay {
       return span

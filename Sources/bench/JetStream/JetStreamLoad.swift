@@ -4,7 +4,7 @@ import Units
 /// Closed-loop clients that publish to a stream. For a life, workers pull and acknowledge each message,
 /// and the operation ends when the server has confirmed both. Confined to one event loop.
 final class JetStreamLoad: Load {
-  /// A worker asks for the next batch while it has another one to come, as `LifeWorker` does with credit.
+  /// A worker asks for the next batch while it has another one to come, as `LifecycleWorker` does with credit.
   private static let batch = 256
   private static let pullRequest = Bytes("{\"batch\":\(batch)}".utf8)
   private static let acknowledgement = Bytes("+ACK".utf8)

@@ -11,7 +11,7 @@ final class MeasuredClient {
   static let job = "measured"
 
   private let channel: ClusterChannel
-  private let worker: LifeWorker
+  private let worker: LifecycleWorker
   private let connection: ClientConnection
   private let interval: Int64
   private let total: Int
@@ -19,7 +19,7 @@ final class MeasuredClient {
   private let request = EnqueueRequest(job: MeasuredClient.job, payload: Bytes("{}".utf8)).encoded()
 
   private var enqueueMeter = Meter()
-  private var lifeMeter = Meter()
+  private var lifecycleMeter = Meter()
   private var start = Monotonic.zero
   private var asked = 0
   private var answered = 0
@@ -40,21 +40,21 @@ final class MeasuredClient {
   ) {
     channel = ClusterChannel(turn: turn, addresses: addresses, options: options, seed: seed)
     connection = ClientConnection(turn: turn, address: leader, options: options)
-    worker = LifeWorker(
+    worker = LifecycleWorker(
       name: MeasuredClient.job, queue: MeasuredClient.job, connection: connection, capacity: 256)
     interval = 1_000_000 / Int64(rate)
     total = rate * seconds
     self.onEnd = onEnd
     enqueueMeter.isOpen = true
-    lifeMeter.isOpen = true
+    lifecycleMeter.isOpen = true
   }
 
   func run() {
     worker.onCompleted = { [self] execution, error in completed(execution, error) }
-    worker.onEnd = { [self] status in lifeMeter.fail("the worker's stream ended: \(status)") }
+    worker.onEnd = { [self] status in lifecycleMeter.fail("the worker's stream ended: \(status)") }
     worker.open { [self] error in
       if let error {
-        lifeMeter.fail("the worker cannot work: \(error)")
+        lifecycleMeter.fail("the worker cannot work: \(error)")
         return end()
       }
       worker.reopensOn = channel.turn.eventLoop
@@ -85,7 +85,7 @@ final class MeasuredClient {
     worker.credit()
     let last = start + .microseconds(Int64(total) * interval) + MeasuredClient.completionTimeout
     if channel.turn.now > last {
-      lifeMeter.fail("\(running.count) executions were not completed")
+      lifecycleMeter.fail("\(running.count) executions were not completed")
       return end()
     }
     channel.turn.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(500)) {
@@ -111,7 +111,7 @@ final class MeasuredClient {
           break
         }
         if let then = early.removeValue(forKey: id) {
-          lifeMeter.record(max(then, now) - due)
+          lifecycleMeter.record(max(then, now) - due)
         } else {
           running[id] = due
         }
@@ -121,10 +121,10 @@ final class MeasuredClient {
   }
 
   private func completed(_ execution: RecordID, _ error: String?) {
-    if let error { lifeMeter.fail("Complete: \(error)") }
+    if let error { lifecycleMeter.fail("Complete: \(error)") }
     let now = channel.turn.now
     if let due = running.removeValue(forKey: execution) {
-      lifeMeter.record(now - due)
+      lifecycleMeter.record(now - due)
     } else {
       early[execution] = now
     }
@@ -143,7 +143,7 @@ final class MeasuredClient {
     worker.close()
     channel.close()
     connection.close()
-    onEnd(Latencies(enqueue: Latency(enqueueMeter), life: Latency(lifeMeter)))
+    onEnd(Latencies(enqueue: Latency(enqueueMeter), life: Latency(lifecycleMeter)))
   }
 }
 

@@ -16,7 +16,7 @@ struct NeighboursCommand: AsyncParsableCommand {
       A well-behaved client enqueues at a fixed rate, and its worker completes each execution. That is
       measured alone, then beside each habit, and the p99 of both are compared.
       Habits:
-      \(Habits.all.map { "  \($0.name): \($0.about)" }.joined(separator: "\n"))
+      \(Workloads.all.map { "  \($0.name): \($0.about)" }.joined(separator: "\n"))
       Exit status: 0 all well; 1 the leader changed, something failed, a median was above --limit, or
       with --together an enqueue took more than \(maxTogether.rounded(to: 0)) s.
       """)
@@ -50,13 +50,13 @@ struct NeighboursCommand: AsyncParsableCommand {
           + "--changes 0 or more")
     }
     let chosen = try habits.split(separator: ",").map { name in
-      guard let habit = Habits.all.first(where: { $0.name == name }) else {
+      guard let habit = Workloads.all.first(where: { $0.name == name }) else {
         throw ValidationError(
-          "there is no habit '\(name)': \(Habits.all.map(\.name).joined(separator: ", "))")
+          "there is no habit '\(name)': \(Workloads.all.map(\.name).joined(separator: ", "))")
       }
       return habit
     }
-    let all = chosen.isEmpty ? Habits.all : chosen
+    let all = chosen.isEmpty ? Workloads.all : chosen
     if list { return print(all.map(\.name).joined(separator: "\n")) }
     guard !endpoint.isEmpty else {
       throw ValidationError("--endpoint must name the cluster's nodes")
@@ -76,7 +76,7 @@ struct NeighboursCommand: AsyncParsableCommand {
       BenchCommand.printError(
         "\(row.habit): enqueue p99 \(row.beside.enqueue.p99.rounded(to: 1)) ms, "
           + "\(row.enqueueRatio.rounded(to: 1)) times; life \(row.beside.life.p99.rounded(to: 1)) ms, "
-          + "\(row.lifeRatio.rounded(to: 1)) times; \(row.leaderChanges) changes of leader")
+          + "\(row.lifecycleRatio.rounded(to: 1)) times; \(row.leaderChanges) changes of leader")
     }
     print(output == .json ? report.json : report.table)
     for fault in faults { BenchCommand.printError(fault) }
@@ -105,16 +105,16 @@ struct NeighboursRun: Sendable {
     self.extent = extent
   }
 
-  func connect() async throws -> HabitClient {
+  func connect() async throws -> WorkloadClient {
     try await client(Client.connect(to: addresses, options: options, on: group.next()))
   }
 
-  func measure(_ habits: [any Habit]) async throws -> NeighbourRow {
+  func measure(_ habits: [any Workload]) async throws -> NeighbourRow {
     let calls = try await Client.connect(to: addresses, options: options, on: group.next())
     let loop = group.next()
     do {
       try await client(calls).makeJob(
-        MeasuredClient.job, queue: MeasuredClient.job, handler: LifeLoad.handler)
+        MeasuredClient.job, queue: MeasuredClient.job, handler: LifecycleLoad.handler)
     } catch let error as CallError where error.status.code == .alreadyExists {}
     // Lets the disks finish what the habit before has left, which would flatter the ratio.
     if extent == .full { try await Task.sleep(for: .seconds(5)) }
@@ -156,7 +156,7 @@ struct NeighboursRun: Sendable {
   }
 
   /// Says at once if a habit fails, since the others may go on for an hour.
-  private static func act(_ habit: any Habit, _ client: HabitClient) async throws {
+  private static func act(_ habit: any Workload, _ client: WorkloadClient) async throws {
     let began = ContinuousClock.now
     do { try await habit.act(client) } catch {
       if error is CancellationError { throw error }
@@ -167,8 +167,8 @@ struct NeighboursRun: Sendable {
     }
   }
 
-  private func client(_ calls: Client) async throws -> HabitClient {
-    HabitClient(
+  private func client(_ calls: Client) async throws -> WorkloadClient {
+    WorkloadClient(
       calls: calls, addresses: addresses, leader: try await leader(calls), options: options,
       extent: extent)
   }

@@ -10,7 +10,7 @@ struct NeighbourRow: Sendable {
   var habitError: String?
 
   var enqueueRatio: Double { beside.enqueue.p99 / max(alone.enqueue.p99, 0.001) }
-  var lifeRatio: Double { beside.life.p99 / max(alone.life.p99, 0.001) }
+  var lifecycleRatio: Double { beside.life.p99 / max(alone.life.p99, 0.001) }
 
   /// What is wrong with this result. A median may be at most `limit` times the undisturbed one;
   /// medians are compared because a busy machine affects them less than the tail. Medians below ten
@@ -55,7 +55,7 @@ struct NeighboursReport: Sendable {
     }
     var widths = lines[0].indices.map { column in lines.map { $0[column].count }.max() ?? 0 }
     // The same for all habits, so that the rows of several runs make one table.
-    widths[0] = Habits.all.map(\.name.count).reduce(widths[0], max)
+    widths[0] = Workloads.all.map(\.name.count).reduce(widths[0], max)
     return lines.map { line in
       line.enumerated().map { column, cell in
         let space = String(repeating: " ", count: widths[column] - cell.count)
@@ -69,7 +69,7 @@ struct NeighboursReport: Sendable {
       name, seen.enqueue.p50.rounded(to: 2), seen.enqueue.p99.rounded(to: 2),
       seen.enqueue.slowest.rounded(to: 0), row.map { $0.enqueueRatio.rounded(to: 1) } ?? "",
       seen.life.p50.rounded(to: 2), seen.life.p99.rounded(to: 2), seen.life.slowest.rounded(to: 0),
-      row.map { $0.lifeRatio.rounded(to: 1) } ?? "", row.map { "\($0.leaderChanges)" } ?? "",
+      row.map { $0.lifecycleRatio.rounded(to: 1) } ?? "", row.map { "\($0.leaderChanges)" } ?? "",
       "\(seen.errors)",
     ]
   }
@@ -79,7 +79,7 @@ struct NeighboursReport: Sendable {
       "{\"beside\":\"\(row.habit)\",\"alone\":\(NeighboursReport.json(row.alone)),"
         + "\"disturbed\":\(NeighboursReport.json(row.beside)),"
         + "\"enqueue_p99_ratio\":\(row.enqueueRatio.rounded(to: 2)),"
-        + "\"life_p99_ratio\":\(row.lifeRatio.rounded(to: 2)),"
+        + "\"life_p99_ratio\":\(row.lifecycleRatio.rounded(to: 2)),"
         + "\"leader_changes\":\(row.leaderChanges)}"
     }
     return "{\"rows\":[\(rows.joined(separator: ","))]}"

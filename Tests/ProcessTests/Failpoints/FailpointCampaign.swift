@@ -62,7 +62,7 @@ struct FailpointCampaign: Sendable {
         isOver.withLock { $0 = true }
         return await load.value
       }
-      print("at failpoints: \(run.samples.figures)")
+      print("at failpoints: \(run.samples.statistics)")
       run.check(history)
       coverage = cluster.coverage
     }

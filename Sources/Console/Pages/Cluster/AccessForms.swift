@@ -4,7 +4,7 @@ import Units
 
 /// Gives and takes roles and tokens.
 enum AccessForms {
-  static func grant(_ visit: Visit) async throws -> Form {
+  static func grant(_ visit: RequestContext) async throws -> Form {
     let roles = Access.Role.grantable.reversed().map { (value: $0.word, label: $0.name) }
     let narrowings = [
       ("modules", "Modules"), ("queues", "Queues"), ("names", "Names, with * for any text"),
@@ -23,7 +23,7 @@ enum AccessForms {
       + narrowings.map { Field($0, $1, hint: "With commas between them.").under("Only over some") }
     var form = Form("Grant a role", fields, visit, back: .access)
     form.about = "It replaces the principal's binding of the same role."
-    form.command = Command("access grant", form["principal"], form["role"].lowercased())
+    form.command = CLICommand("access grant", form["principal"], form["role"].lowercased())
       .options("module", form.values.list("modules")).options("queue", form.values.list("queues"))
       .options("name", form.values.list("names")).option("days", form["lifetime"]).flag("new-token")
       .flag("fixed-expiry", if: form.values.flag("fixed_expiry"))
@@ -48,7 +48,7 @@ enum AccessForms {
     }
   }
 
-  static func rotate(_ visit: Visit) async throws -> Form {
+  static func rotate(_ visit: RequestContext) async throws -> Form {
     let token = try await token(visit)
     let overlaps = [
       ("0s", "No longer"), ("1h", "For an hour"), ("24h", "For a day"), ("168h", "For a week"),
@@ -61,7 +61,7 @@ enum AccessForms {
     ]
     var form = Form("Rotate a token of \(token.principal)", fields, visit, back: .access)
     form.about = "\(HTML.code(token.id)) gets a new secret. Its sign-ins end with the old one."
-    form.command = Command("access rotate", token.id).option("overlap", form["overlap"])
+    form.command = CLICommand("access rotate", token.id).option("overlap", form["overlap"])
       .option("days", form["lifetime"])
     return form.submits("Rotate") { values in
       let overlap = try values.span("overlap")
@@ -76,7 +76,7 @@ enum AccessForms {
 
   /// Draws a secret, sends the request with its hash, and shows the secret.
   private static func issue(
-    _ method: Messages.Method, to principal: String, _ visit: Visit,
+    _ method: Messages.Method, to principal: String, _ visit: RequestContext,
     request: (Bytes) -> some WireMessage
   ) async throws -> Form.Outcome {
     var random = SystemRandomNumberGenerator()
@@ -97,7 +97,7 @@ enum AccessForms {
     return .show(Page("New token", refresh: 0, [shown]))
   }
 
-  private static func token(_ visit: Visit) async throws -> Token {
+  private static func token(_ visit: RequestContext) async throws -> Token {
     let list: ListTokensResponse = try await visit.read(
       Methods.AccessService.listTokens, ListTokensRequest(pageSize: 1_000, filter: owner(visit)))
     guard let token = list.tokens.first(where: { $0.id == visit.name }) else {
@@ -106,20 +106,20 @@ enum AccessForms {
     return token
   }
 
-  static func revoke(_ visit: Visit) async throws -> Form {
+  static func revoke(_ visit: RequestContext) async throws -> Form {
     let token = try await token(visit)
     var form = Form("Revoke a token of \(token.principal)", [], visit, back: .access)
     form.about = "\(HTML.code(token.id)) stops working at once, with its open streams."
     if token.parent.isEmpty { form.about += " So do the sign-ins that were made with it." }
     form.destroys = true
-    form.command = Command("access revoke").option("id", token.id)
+    form.command = CLICommand("access revoke").option("id", token.id)
     return form.submits("Revoke", done: "Revoked.") { _ in
       try await visit.perform(
         Methods.AccessService.revokeToken, RevokeTokenRequest(token: token.id))
     }
   }
 
-  static func unbind(_ visit: Visit) async throws -> Form {
+  static func unbind(_ visit: RequestContext) async throws -> Form {
     let list: ListBindingsResponse = try await visit.read(
       Methods.AccessService.listBindings, ListBindingsRequest(pageSize: 1_000, filter: owner(visit))
     )
@@ -130,7 +130,7 @@ enum AccessForms {
       "Take the role \(binding.role.name) from \(binding.principal)", [], visit, back: .access)
     form.about = "The principal keeps its tokens and its other roles."
     (form.destroys, form.version) = (true, binding.version)
-    form.command = Command("access revoke").option("binding", binding.name)
+    form.command = CLICommand("access revoke").option("binding", binding.name)
     return form.submits("Remove", done: "Removed.") { values in
       try await visit.perform(
         Methods.AccessService.deleteBinding,
@@ -139,7 +139,7 @@ enum AccessForms {
   }
 
   /// The API reads tokens and bindings only as lists, so the address names their principal.
-  private static func owner(_ visit: Visit) -> String {
+  private static func owner(_ visit: RequestContext) -> String {
     FilterText.term("principal", visit.input["of"])
   }
 }

@@ -3,7 +3,7 @@ import Units
 
 /// `/cluster/access` and `/cluster/audit`: who may do what, and who did what.
 enum AccessPages {
-  static func access(_ visit: Visit) async throws -> Page {
+  static func access(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "principal")
     let bindings: ListBindingsResponse = try await listing.read(
       Methods.AccessService.listBindings,
@@ -69,7 +69,7 @@ enum AccessPages {
       ])
   }
 
-  static func audit(_ visit: Visit) async throws -> Page {
+  static func audit(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "principal")
     let list: ListAuditEventsResponse = try await listing.read(
       Methods.AccessService.listAuditEvents,

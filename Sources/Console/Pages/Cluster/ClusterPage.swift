@@ -5,7 +5,7 @@ import Units
 enum ClusterPage {
   static let members = Link.cluster / "members"
 
-  static func heading(about: HTML = "", actions: [HTML] = [], _ visit: Visit) -> HTML {
+  static func heading(about: HTML = "", actions: [HTML] = [], _ visit: RequestContext) -> HTML {
     var views: [(HTML, Link)] = [("Members", .cluster)]
     if visit.overCluster.may(.viewer) { views.append(("Settings", SettingsPages.link)) }
     if visit.overCluster.may(.admin) {
@@ -15,7 +15,7 @@ enum ClusterPage {
       + .tabs("Views", views.map { ($0, $1, $1.segments == visit.here.segments) })
   }
 
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let status = try await visit.status()
     var table = Table(
       "members",
@@ -25,13 +25,13 @@ enum ClusterPage {
         .init("Up for", .number), .init("Release", .minor), .actions,
       ])
     for member in status.members {
-      let hasFigures = member.up && member.uptime != nil
+      let hasStatistics = member.up && member.uptime != nil
       table.add(
         member.name,
         [
           "<b>\(member.name)</b>", role(member), .code(member.address), remarks(member, status),
-          hasFigures ? .text(member.lag.grouped) : "",
-          hasFigures ? .text(ByteCount(member.freeBytes).description) : "",
+          hasStatistics ? .text(member.lag.grouped) : "",
+          hasStatistics ? .text(ByteCount(member.freeBytes).description) : "",
           .span(member.uptime),
           .text(member.version),
           status.members.count > 1 ? actions(member, visit.overCluster) : "",
@@ -91,7 +91,7 @@ enum ClusterPage {
         ? .muted(.text(member.workers.of("worker slot"))) : nil)
   }
 
-  private static func actions(_ member: ClusterMember, _ visit: Visit) -> HTML {
+  private static func actions(_ member: ClusterMember, _ visit: RequestContext) -> HTML {
     let link = members / member.name
     return HTML([
       member.up && member.role == .follower

@@ -4,7 +4,7 @@ import Units
 /// Changes of the members and of the leader. Each is refused if the members have changed since the form
 /// was shown.
 enum MemberForms {
-  private static func form(_ title: String, _ fields: [Field] = [], _ visit: Visit) async throws
+  private static func form(_ title: String, _ fields: [Field] = [], _ visit: RequestContext) async throws
     -> Form
   {
     let list: ListMembersResponse = try await visit.read(
@@ -14,17 +14,17 @@ enum MemberForms {
     return form
   }
 
-  static func transfer(_ visit: Visit) async throws -> Form {
+  static func transfer(_ visit: RequestContext) async throws -> Form {
     var form = Form("Make \(visit.name) the leader", [], visit, back: .cluster)
     form.about = "Writes wait for some milliseconds. Running executions go on."
-    form.command = Command("leader transfer", visit.name)
+    form.command = CLICommand("leader transfer", visit.name)
     return form.submits("Transfer", done: "\(visit.name) leads.") { _ in
       try await visit.perform(
         Methods.ClusterService.transferLeadership, TransferLeadershipRequest(member: visit.name))
     }
   }
 
-  static func add(_ visit: Visit) async throws -> Form {
+  static func add(_ visit: RequestContext) async throws -> Form {
     let fields = [
       Field("name", "Name", hint: "Such as n4.").required,
       Field("address", "Address", hint: "HOST:PORT, as the other nodes reach it.").required,
@@ -33,7 +33,7 @@ enum MemberForms {
     var form = try await form("Add a member", fields, visit)
     form.about =
       "The cluster lets this node in when it asks, and gives it a vote once it has caught up."
-    form.command = Command("member add", form["name"], form["address"]).flag(
+    form.command = CLICommand("member add", form["name"], form["address"]).flag(
       "learner", if: form.values.flag("learner")
     ).flag("no-wait")
     return form.submits("Add", done: "It is announced. Its row shows how to start it.") { values in
@@ -46,10 +46,10 @@ enum MemberForms {
     }
   }
 
-  static func promote(_ visit: Visit) async throws -> Form {
+  static func promote(_ visit: RequestContext) async throws -> Form {
     var form = try await form("Give \(visit.name) a vote", [], visit)
     form.about = "It counts for the majority from then on."
-    form.command = Command("member promote", visit.name)
+    form.command = CLICommand("member promote", visit.name)
     return form.submits("Promote", done: "\(visit.name) is promoted.") { values in
       try await visit.perform(
         Methods.ClusterService.promoteMember,
@@ -57,12 +57,12 @@ enum MemberForms {
     }
   }
 
-  static func remove(_ visit: Visit) async throws -> Form {
+  static func remove(_ visit: RequestContext) async throws -> Form {
     var form = try await form("Remove the member \(visit.name)", [], visit)
     let status = try await visit.status()
     form.about = "It leaves for good. To come back, it has to join with an empty data directory."
     form.destroys = true
-    form.command = Command("member remove", visit.name)
+    form.command = CLICommand("member remove", visit.name)
     try await form.tryOut(visit) { _ in
       try await visit.perform(
         Methods.ClusterService.removeMember,

@@ -30,21 +30,21 @@ extension Secret: EditableResource {
     ]
   }
 
-  static func find(_ visit: Visit) async throws -> Secret {
+  static func find(_ visit: RequestContext) async throws -> Secret {
     try await visit.read(Methods.SecretService.getSecret, GetSecretRequest(secret: visit.name))
   }
 
-  func create(_ visit: Visit) async throws {
+  func create(_ visit: RequestContext) async throws {
     try await visit.perform(Methods.SecretService.createSecret, CreateSecretRequest(secret: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: Visit) async throws {
+  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.SecretService.updateSecret,
       UpdateSecretRequest(secret: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: Visit) async throws {
+  func delete(version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.SecretService.deleteSecret,
       DeleteSecretRequest(secret: name, expectedVersion: version))

@@ -8,7 +8,7 @@ enum SecretPages {
     hint: "One line, which is never shown again. For a file, use the command below."
   ).required
 
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
     let list: ListSecretsResponse = try await listing.read(
       Methods.SecretService.listSecrets,
@@ -40,7 +40,7 @@ enum SecretPages {
       ])
   }
 
-  static func one(_ visit: Visit) async throws -> Page {
+  static func one(_ visit: RequestContext) async throws -> Page {
     let secret = try await Secret.find(visit)
     let uses = Link.audit.with("filter", FilterText.term("subject", secret.name))
     let details = HTML.facts([
@@ -66,12 +66,12 @@ enum SecretPages {
   }
 
   /// The value is no row, so that it never gets into the command line.
-  static func create(_ visit: Visit) async throws -> Form {
+  static func create(_ visit: RequestContext) async throws -> Form {
     let rows = Secret.rows(for: nil)
     let name = Field("name", "Name", hint: Secret.nameHint).required
     var form = Form(
       "New secret", [name, value] + rows.map { $0.field(Secret()) }, visit, back: .secrets)
-    form.command = rows.command(Command("secret set", form["name"]), form.values)
+    form.command = rows.command(CLICommand("secret set", form["name"]), form.values)
     return form.submits("Create") { values in
       let secret = try rows.read(
         values, into: Secret(name: values.text("name"), value: values.bytes("value")))
@@ -80,24 +80,24 @@ enum SecretPages {
     }
   }
 
-  static func set(_ visit: Visit) async throws -> Form {
+  static func set(_ visit: RequestContext) async throws -> Form {
     let stored = try await Secret.find(visit)
     var form = Form("New value for \(stored.name)", [value], visit, back: stored.link)
     (form.about, form.version) = ("Attempts that start afterwards get it.", stored.version)
-    form.command = Command("secret set", stored.name)
+    form.command = CLICommand("secret set", stored.name)
     return form.submits("Save", done: "Saved.") { values in
       try await Secret(name: stored.name, value: values.bytes("value")).update(
         ["value"], version: values.version, visit)
     }
   }
 
-  static func rotate(_ visit: Visit) async throws -> Form {
+  static func rotate(_ visit: RequestContext) async throws -> Form {
     var form = Form("Rotate the key", [], visit, back: .secrets)
     form.about = """
       Seals all secrets with the last key of the key file. First add one with \
       \(HTML.code("clusterctl secret key new FILE")), and copy the file to every node.
       """
-    form.command = Command("secret key rotate")
+    form.command = CLICommand("secret key rotate")
     return form.submits("Rotate", done: "The last key seals all secrets.") { _ in
       try await visit.perform(Methods.SecretService.rotateSecretKey, RotateSecretKeyRequest())
     }

@@ -12,7 +12,7 @@ enum SettingsPages {
   ]
   static let rows = groups.flatMap { $1.under($0) }
 
-  static func show(_ visit: Visit) async throws -> Page {
+  static func show(_ visit: RequestContext) async throws -> Page {
     let stored = try await stored(visit)
     let sections = groups.map { title, rows -> HTML in
       var table = Table(
@@ -31,7 +31,7 @@ enum SettingsPages {
       "Settings", refresh: 5, [ClusterPage.heading(about: about, visit)] + sections + [changes])
   }
 
-  private static func changes(_ visit: Visit) async throws -> HTML {
+  private static func changes(_ visit: RequestContext) async throws -> HTML {
     let history: ListSettingsHistoryResponse? = try await visit.readIfServed(
       Methods.SettingsService.listSettingsHistory, ListSettingsHistoryRequest(pageSize: 21))
     guard let history, history.settings.count > 1 else { return "" }
@@ -50,7 +50,7 @@ enum SettingsPages {
     return .section("Recent changes", table.html)
   }
 
-  static func edit(_ visit: Visit) async throws -> Form {
+  static func edit(_ visit: RequestContext) async throws -> Form {
     let stored = try await stored(visit)
     let fields = rows.map { row in
       var field = row.field(stored)
@@ -85,14 +85,14 @@ enum SettingsPages {
     return settings
   }
 
-  static func command(_ values: FormValues) -> Command? {
+  static func command(_ values: FormValues) -> CLICommand? {
     let emptied = values.changed.filter { values.text($0).isEmpty }
     let assigned = values.changed.flatMap { name in values.lines(name).map { "\(name)=\($0)" } }
-    let reset = emptied.isEmpty ? nil : Command(noun: "settings", "reset", emptied)
-    return assigned.isEmpty ? reset : Command(noun: "settings", "set", assigned).after(reset)
+    let reset = emptied.isEmpty ? nil : CLICommand(noun: "settings", "reset", emptied)
+    return assigned.isEmpty ? reset : CLICommand(noun: "settings", "set", assigned).after(reset)
   }
 
-  private static func stored(_ visit: Visit) async throws -> Settings {
+  private static func stored(_ visit: RequestContext) async throws -> Settings {
     try await visit.read(Methods.SettingsService.getSettings, GetSettingsRequest())
   }
 

@@ -92,23 +92,23 @@ extension Consumer: EditableResource {
       hint: "With a job: how often one chain of events may come back to it."),
   ]
 
-  static func find(_ visit: Visit) async throws -> Consumer {
+  static func find(_ visit: RequestContext) async throws -> Consumer {
     try await visit.read(
       Methods.ConsumerService.getConsumer, GetConsumerRequest(consumer: visit.name))
   }
 
-  func create(_ visit: Visit) async throws {
+  func create(_ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.ConsumerService.createConsumer, CreateConsumerRequest(consumer: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: Visit) async throws {
+  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.ConsumerService.updateConsumer,
       UpdateConsumerRequest(consumer: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: Visit) async throws {
+  func delete(version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.ConsumerService.deleteConsumer,
       DeleteConsumerRequest(consumer: name, expectedVersion: version))

@@ -3,11 +3,11 @@ import Units
 
 /// Actions on a consumer and its dead letters.
 enum ConsumerForms {
-  static func pause(_ visit: Visit) async throws -> Form {
+  static func pause(_ visit: RequestContext) async throws -> Form {
     let until = Field("until_time", "Until", .moment, hint: "Empty is until somebody resumes it.")
     var form = form("Pause", [.note, until], visit)
     form.about = "Nothing is delivered meanwhile. Its events wait, as long as retention keeps them."
-    form.command = Command("consumer pause", visit.name).option("note", form["note"])
+    form.command = CLICommand("consumer pause", visit.name).option("note", form["note"])
       .option("until", form.values.stamp("until_time"))
     return form.submits("Pause", done: "The consumer \(visit.name) is paused.") { values in
       try await visit.perform(
@@ -18,17 +18,17 @@ enum ConsumerForms {
     }
   }
 
-  static func resume(_ visit: Visit) async throws -> Form {
+  static func resume(_ visit: RequestContext) async throws -> Form {
     var form = form("Resume", [], visit)
     form.about = "What waits for it is delivered."
-    form.command = Command("consumer resume", visit.name)
+    form.command = CLICommand("consumer resume", visit.name)
     return form.submits("Resume", done: "The consumer \(visit.name) is resumed.") { _ in
       try await visit.perform(
         Methods.ConsumerService.resumeConsumer, ResumeConsumerRequest(consumer: visit.name))
     }
   }
 
-  static func seek(_ visit: Visit) async throws -> Form {
+  static func seek(_ visit: RequestContext) async throws -> Form {
     let consumer = try await Consumer.find(visit)
     let fields = [
       Field("offset", "Continue at offset", .number, hint: "1 is the oldest stored event."),
@@ -41,7 +41,7 @@ enum ConsumerForms {
       Its dead letters stay.
       """
     (form.destroys, form.version) = (true, consumer.version)
-    form.command = Command("consumer seek", consumer.name)
+    form.command = CLICommand("consumer seek", consumer.name)
       .option("offset", form.values.text("offset")).option("time", form.values.stamp("time"))
     return form.submits("Move", done: "The consumer \(consumer.name) is moved.") { values in
       var request = SeekConsumerRequest(consumer: consumer.name, expectedVersion: values.version)
@@ -56,7 +56,7 @@ enum ConsumerForms {
 
   /// The form carries the offset that it was shown with. So it skips no event that came later, and a form
   /// that is sent twice is recognized as a repeat.
-  static func skip(_ visit: Visit) async throws -> Form {
+  static func skip(_ visit: RequestContext) async throws -> Form {
     let consumer = try await Consumer.find(visit)
     let newest: ListEventsResponse = try await visit.read(
       Methods.EventService.listEvents, ListEventsRequest(pageSize: 1, omitPayloads: true))
@@ -68,7 +68,7 @@ enum ConsumerForms {
       continues with the next event that is published. Its dead letters stay.
       """
     (form.destroys, form.version) = (true, consumer.version)
-    form.command = Command("consumer seek", consumer.name).flag("to-end", if: true)
+    form.command = CLICommand("consumer seek", consumer.name).flag("to-end", if: true)
     return form.submits("Skip them", done: "The events of \(consumer.name) are skipped.") {
       values in
       guard let offset = try values.number("offset") as UInt64? else {
@@ -81,8 +81,8 @@ enum ConsumerForms {
     }
   }
 
-  static func requeue(_ visit: Visit) async throws -> Form {
-    var form = deadLetters("Requeue", Command("consumer dead-letters requeue", visit.name), visit)
+  static func requeue(_ visit: RequestContext) async throws -> Form {
+    var form = deadLetters("Requeue", CLICommand("consumer dead-letters requeue", visit.name), visit)
     form.about = "They are delivered again, also if later events of their key are done."
     return try await BulkForms.counted(form, "Requeue", of: "dead letter", visit) {
       try await visit.write(
@@ -91,8 +91,8 @@ enum ConsumerForms {
     }
   }
 
-  static func discard(_ visit: Visit) async throws -> Form {
-    var form = deadLetters("Discard", Command("consumer dead-letters discard", visit.name), visit)
+  static func discard(_ visit: RequestContext) async throws -> Form {
+    var form = deadLetters("Discard", CLICommand("consumer dead-letters discard", visit.name), visit)
     form.about =
       "They leave the list of dead letters and the overview, and are not delivered again."
     form.destroys = true
@@ -103,11 +103,11 @@ enum ConsumerForms {
     }
   }
 
-  private static func form(_ verb: String, _ fields: [Field], _ visit: Visit) -> Form {
+  private static func form(_ verb: String, _ fields: [Field], _ visit: RequestContext) -> Form {
     Form("\(verb) the consumer \(visit.name)", fields, visit, back: .consumer(visit.name))
   }
 
-  private static func deadLetters(_ verb: String, _ command: Command, _ visit: Visit) -> Form {
+  private static func deadLetters(_ verb: String, _ command: CLICommand, _ visit: RequestContext) -> Form {
     let field = Field("filter", "Filter", hint: #"Such as reason:"timeout". Empty is all."#)
     var form = form("\(verb) dead letters of", [field], visit)
     let filter = form.values.text("filter")

@@ -4,7 +4,7 @@ import Units
 
 /// `/consumers`: who is behind, and why?
 enum ConsumerPages {
-  private static let troubles = "dead_letters > 0 OR lost > 0"
+  private static let alerts = "dead_letters > 0 OR lost > 0"
   private static let maxOnOverview = 8
   private static let reasons = [
     "HELD": "The cluster is held after a restore.", "JOB_MISSING": "Its job does not exist.",
@@ -14,7 +14,7 @@ enum ConsumerPages {
     "WINDOW_FULL": "Too many events wait behind others that are not acknowledged.",
   ]
 
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
     let list: ListConsumersResponse = try await listing.read(
       Methods.ConsumerService.listConsumers,
@@ -45,7 +45,7 @@ enum ConsumerPages {
       ifEmpty: "None yet. A consumer gets each of its events until it acknowledges it.", visit)
   }
 
-  static func one(_ visit: Visit) async throws -> Page {
+  static func one(_ visit: RequestContext) async throws -> Page {
     let consumer = try await Consumer.find(visit)
     let actions = [
       consumer.pause == nil ? pauseButton(consumer, visit) : "",
@@ -54,7 +54,7 @@ enum ConsumerPages {
       visit.over(name: consumer.name).button(
         "Replay…", Link.replay.with("consumer", consumer.name)),
     ]
-    let figures = HTML.facts([
+    let statistics = HTML.facts([
       ("Lag", lag(consumer)), ("Oldest", .span(consumer.oldestPendingTime.map { visit.now - $0 })),
       (consumer.job.isEmpty ? "Last event fetched" : "Last run enqueued", lastDelivery(consumer)),
       ("In flight", .text(consumer.inFlight.grouped)),
@@ -72,24 +72,24 @@ enum ConsumerPages {
           actions: actions + consumer.editButtons(visit)),
         lagWarning(consumer, visit), standstill(consumer, visit),
         .callout(.warning, losses(consumer)),
-        #"<div class="figures">\#(figures)</div>"#, try await deadLetters(consumer, visit),
+        #"<div class="figures">\#(statistics)</div>"#, try await deadLetters(consumer, visit),
         .section("Details", details(consumer)),
       ])
   }
 
   /// Those with dead letters come first.
-  static func troubled(_ visit: Visit) async throws -> [Consumer] {
+  static func withAlerts(_ visit: RequestContext) async throws -> [Consumer] {
     let list: ListConsumersResponse? = try await visit.readIfServed(
-      Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: 200, filter: troubles))
+      Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: 200, filter: alerts))
     let all = list?.consumers ?? []
     return all.filter { $0.deadLetters > 0 } + all.filter { $0.deadLetters == 0 }
   }
 
   /// Their section of the overview.
-  static func attention(_ troubled: [Consumer], _ visit: Visit) -> HTML {
+  static func attention(_ withAlerts: [Consumer], _ visit: RequestContext) -> HTML {
     var table = Table(
       "troubled", ["Consumer", .init("Why", .wide), .init("Lag", .number), .actions])
-    for one in troubled.prefix(maxOnOverview) {
+    for one in withAlerts.prefix(maxOnOverview) {
       let hasDead = one.deadLetters > 0
       table.add(
         one.name,
@@ -102,11 +102,11 @@ enum ConsumerPages {
     }
     return .section(
       "Consumers",
-      aside: .link("All with dead letters or losses", Link.consumers.with("filter", troubles)),
+      aside: .link("All with dead letters or losses", Link.consumers.with("filter", alerts)),
       table.isEmpty ? "" : table.html)
   }
 
-  private static func deadLetters(_ consumer: Consumer, _ visit: Visit) async throws -> HTML {
+  private static func deadLetters(_ consumer: Consumer, _ visit: RequestContext) async throws -> HTML {
     guard consumer.deadLetters > 0 else { return "" }
     var listing = Listing(visit, searching: "reason")
     let list: ListDeadLettersResponse
@@ -150,7 +150,7 @@ enum ConsumerPages {
   }
 
   private static func remedies(
-    _ consumer: Consumer, _ filter: String, extent: String = "", _ visit: Visit
+    _ consumer: Consumer, _ filter: String, extent: String = "", _ visit: RequestContext
   )
     -> HTML
   {
@@ -188,7 +188,7 @@ enum ConsumerPages {
     ])
   }
 
-  private static func standstill(_ consumer: Consumer, _ visit: Visit) -> HTML {
+  private static func standstill(_ consumer: Consumer, _ visit: RequestContext) -> HTML {
     if let pause = consumer.pause {
       let about = HTML.line(pause.untilTime.map { "until \(HTML.time($0))" }, .author(of: pause))
       return .callout(.paused, "\(badge(consumer)) \(about)", actions: pauseButton(consumer, visit))
@@ -198,7 +198,7 @@ enum ConsumerPages {
       .waiting, "\(Badge.html(consumer.waiting, .waiting)) \(reasons[consumer.waiting] ?? "")")
   }
 
-  private static func lagWarning(_ consumer: Consumer, _ visit: Visit) -> HTML {
+  private static func lagWarning(_ consumer: Consumer, _ visit: RequestContext) -> HTML {
     guard consumer.lagging else { return "" }
     let age = HTML.span(consumer.oldestPendingTime.map { visit.now - $0 })
     return .callout(
@@ -206,7 +206,7 @@ enum ConsumerPages {
       actions: skipButton(consumer.name, visit))
   }
 
-  static func skipButton(_ name: String, _ visit: Visit) -> HTML {
+  static func skipButton(_ name: String, _ visit: RequestContext) -> HTML {
     visit.over(name: name).button("Skip to the end…", .consumer(name) / "skip")
   }
 
@@ -232,7 +232,7 @@ enum ConsumerPages {
     "\(consumer.lag.grouped)\(if: consumer.counting, "+")"
   }
 
-  private static func pauseButton(_ consumer: Consumer, _ visit: Visit) -> HTML {
+  private static func pauseButton(_ consumer: Consumer, _ visit: RequestContext) -> HTML {
     consumer.pause == nil
       ? visit.over(name: consumer.name).button("Pause…", consumer.link / "pause")
       : visit.over(name: consumer.name).post("Resume", consumer.link / "resume")

@@ -39,7 +39,7 @@ struct EventGraph {
       .sorted { ($0.name, $0.kind.rawValue) < ($1.name, $1.kind.rawValue) }
   }
 
-  init(_ visit: Visit) async throws {
+  init(_ visit: RequestContext) async throws {
     let modules: ListModulesResponse = try await visit.read(
       Methods.ModuleService.listModules, ListModulesRequest(pageSize: EventGraph.maxRecords))
     let consumers: ListConsumersResponse? = try await visit.readIfServed(
@@ -122,7 +122,7 @@ struct EventGraph {
     }
   }
 
-  private mutating func summarize(_ nodes: [Node], _ visit: Visit) async throws {
+  private mutating func summarize(_ nodes: [Node], _ visit: RequestContext) async throws {
     let terms = nodes.filter { $0.kind == .job && jobs[$0.name] == nil }
       .map { FilterText.term("name", $0.name) }
     // So many of the longest names fit into a filter.
@@ -141,7 +141,7 @@ struct EventGraph {
 
   /// A manifest says only that its module publishes an event. The chains of the listeners' last runs
   /// show which job does, and that job then stands for the module.
-  private mutating func addPublishers(_ visit: Visit) async throws {
+  private mutating func addPublishers(_ visit: RequestContext) async throws {
     let all = nodes
     var (seen, traces) = (Set<String>(), 0)
     for job in all.compactMap({ $0.kind == .job ? jobs[$0.name] : nil }) {

@@ -6,9 +6,9 @@ struct EventGraphPage {
   private typealias Node = EventGraph.Node
 
   private let graph: EventGraph
-  private let visit: Visit
+  private let visit: RequestContext
 
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let page = EventGraphPage(graph: try await EventGraph(visit), visit: visit)
     let parts = GraphLayout.parts(of: page.graph.shownEdges)
     let nothing: HTML = """

@@ -4,7 +4,7 @@ import Units
 
 /// `/events/ID`: what caused it, and what followed.
 enum EventPage {
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let event = try await find(visit)
     let payload = try await visit.eventPasswords().payload(of: event)
     let all = Link.events.with("system", event.system ? "true" : "")
@@ -34,12 +34,12 @@ enum EventPage {
       ])
   }
 
-  static func payload(_ visit: Visit) async throws -> Response {
+  static func payload(_ visit: RequestContext) async throws -> Response {
     .download(
       "\(visit.name).payload", try await visit.eventPasswords().payload(of: find(visit)).bytes)
   }
 
-  static func publish(_ visit: Visit) async throws -> Form {
+  static func publish(_ visit: RequestContext) async throws -> Form {
     let fields = [
       Field("name", "Name", hint: "Such as vm.created.").required, Field("key", "Key"),
       Field("payload", "Payload", .lines(6), hint: "JSON, or nothing."),
@@ -47,7 +47,7 @@ enum EventPage {
     ]
     var form = Form("Publish an event", fields, visit, back: .events)
     form.about = "Each listener for its name gets an execution."
-    form.command = Command("event publish", form["name"]).option("key", form["key"])
+    form.command = CLICommand("event publish", form["name"]).option("key", form["key"])
       .option("payload", form.values.text("payload")).option(
         "not-before", form.values.stamp("not_before_time"))
     return form.submits("Publish") { values in
@@ -62,11 +62,11 @@ enum EventPage {
     }
   }
 
-  static func cancel(_ visit: Visit) async throws -> Form {
+  static func cancel(_ visit: RequestContext) async throws -> Form {
     var form = Form("Cancel the delayed event", [], visit, back: .event(visit.name))
     form.about = "\(HTML.id(visit.name, .event(visit.name))) is removed, and never published."
     form.destroys = true
-    form.command = Command("event cancel", visit.name)
+    form.command = CLICommand("event cancel", visit.name)
     return form.submits("Cancel it") { _ in
       try await visit.perform(
         Methods.EventService.cancelEvent, CancelEventRequest(event: visit.name))
@@ -74,7 +74,7 @@ enum EventPage {
     }
   }
 
-  private static func find(_ visit: Visit) async throws -> Event {
+  private static func find(_ visit: RequestContext) async throws -> Event {
     try await visit.read(Methods.EventService.getEvent, GetEventRequest(event: visit.name))
   }
 }

@@ -17,7 +17,7 @@ struct EventQuery {
   let typed: String
   let time: TimeWindow
 
-  init(_ visit: Visit) {
+  init(_ visit: RequestContext) {
     input = visit.input
     time = TimeWindow(input, now: visit.now)
     let (bar, search) = (SearchBar(input), TypedSearch(input["filter"], fields: EventQuery.fields))
@@ -57,7 +57,7 @@ struct EventQuery {
 
   /// Offsets around the chosen times, as filter terms: the node seeks by offset, but not by time. Later
   /// pages get them from their address, since a page token belongs to its filter.
-  func offsets(_ visit: Visit) async throws -> String {
+  func offsets(_ visit: RequestContext) async throws -> String {
     guard input["page"].isEmpty else { return input["page.offsets"] }
     guard !isDelayed, time.problem == nil else { return "" }
     var terms: [String] = []
@@ -68,7 +68,7 @@ struct EventQuery {
     return FilterText.all(terms)
   }
 
-  private func seek(_ time: Instant, _ visit: Visit) async throws -> (before: UInt64, after: UInt64)
+  private func seek(_ time: Instant, _ visit: RequestContext) async throws -> (before: UInt64, after: UInt64)
   {
     func first(from offset: UInt64) async throws -> ListEventsResponse {
       try await visit.read(
@@ -94,7 +94,7 @@ struct EventQuery {
   }
 
   /// Most events are the runtime's, so one call may find few others. It goes on for a moment.
-  func read(_ listing: inout Listing, _ visit: Visit) async throws -> ListEventsResponse {
+  func read(_ listing: inout Listing, _ visit: RequestContext) async throws -> ListEventsResponse {
     var list = ListEventsResponse(nextPageToken: listing.pageToken)
     let deadline = Instant.now + .milliseconds(150)
     for _ in 0..<EventQuery.maxRounds {

@@ -38,23 +38,23 @@ extension EventType: EditableResource {
     return general + retention.under("Retention")
   }
 
-  static func find(_ visit: Visit) async throws -> EventType {
+  static func find(_ visit: RequestContext) async throws -> EventType {
     try await visit.read(
       Methods.EventService.getEventType, GetEventTypeRequest(eventType: visit.name))
   }
 
-  func create(_ visit: Visit) async throws {
+  func create(_ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.EventService.createEventType, CreateEventTypeRequest(eventType: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: Visit) async throws {
+  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.EventService.updateEventType,
       UpdateEventTypeRequest(eventType: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: Visit) async throws {
+  func delete(version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.EventService.deleteEventType,
       DeleteEventTypeRequest(eventType: name, expectedVersion: version))

@@ -3,7 +3,7 @@ import Units
 
 /// `/event-types`: which events are there, who emits them, and who listens?
 enum EventTypePages {
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
     let list: ListEventTypesResponse = try await listing.read(
       Methods.EventService.listEventTypes,
@@ -31,7 +31,7 @@ enum EventTypePages {
       example: "system = false", ifEmpty: "There is none that you may see.", visit)
   }
 
-  static func one(_ visit: Visit) async throws -> Page {
+  static func one(_ visit: RequestContext) async throws -> Page {
     let type = try await EventType.find(visit)
     func links(_ names: [String], _ target: (String) -> Link) -> HTML {
       guard !names.isEmpty else { return .muted("none") }

@@ -20,7 +20,7 @@ enum EventsPage {
       ])
   }
 
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let query = EventQuery(visit)
     let offsets = try await query.offsets(visit)
     let later = query.time.pinning(visit.here).with("page.offsets", offsets)
@@ -68,7 +68,7 @@ enum EventsPage {
       ])
   }
 
-  private static func heading(_ query: EventQuery, _ shown: [Event], _ visit: Visit) -> HTML {
+  private static func heading(_ query: EventQuery, _ shown: [Event], _ visit: RequestContext) -> HTML {
     let replay = ReplayForm.link(for: query.selection)
       .with(
         "filter.include_system", shown.contains(where: \.system) ? "true" : visit.input["system"]
@@ -93,7 +93,7 @@ enum EventsPage {
     return .tabs("Events", all.map { ($0, $1, $1 == current) })
   }
 
-  private static func delayed(_ events: [Event], _ passwords: EventPasswords, _ visit: Visit)
+  private static func delayed(_ events: [Event], _ passwords: EventPasswords, _ visit: RequestContext)
     -> HTML
   {
     var table = Table(
@@ -115,7 +115,7 @@ enum EventsPage {
     return table.html(ifEmpty: "No such event waits for its time.")
   }
 
-  static func follow(_ visit: Visit) async throws -> Response {
+  static func follow(_ visit: RequestContext) async throws -> Response {
     let passwords = try await visit.eventPasswords()
     let after = UInt64(visit.input["position"])
     let cursor = EventCursor(SubscribeRequest(filter: EventQuery(visit).selection), after: after)
@@ -150,7 +150,7 @@ enum EventsPage {
     ]
   }
 
-  private static func controls(_ query: EventQuery, _ listing: Listing, _ visit: Visit) async throws
+  private static func controls(_ query: EventQuery, _ listing: Listing, _ visit: RequestContext) async throws
     -> HTML
   {
     let bar = SearchBar(visit.input)

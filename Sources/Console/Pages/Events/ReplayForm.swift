@@ -31,7 +31,7 @@ enum ReplayForm {
       + offsets.map { $0.under("Offsets instead of times") }
   }
 
-  static func make(_ visit: Visit) async throws -> Form {
+  static func make(_ visit: RequestContext) async throws -> Form {
     var form = Form("Replay events", fields(now: visit.now), visit, back: .events)
     form.about = """
       One consumer or job gets the stored events that it selects again, marked as replayed. Events and \
@@ -77,9 +77,9 @@ enum ReplayForm {
     return request
   }
 
-  static func command(_ values: FormValues) -> Command {
+  static func command(_ values: FormValues) -> CLICommand {
     let kind = ["consumer", "job"].first { !values.text($0).isEmpty }
-    let start = Command("event replay").option(
+    let start = CLICommand("event replay").option(
       "to", kind.map { "\($0):\(values.text($0))" } ?? "NAME")
     let bounded =
       values.text("first_offset").isEmpty

@@ -7,7 +7,7 @@ struct StartedJobs {
   /// The roots of the chains that were read to their end.
   private var known: Set<String> = []
 
-  init(by events: [Event], maxChains: Int, _ visit: Visit) async throws {
+  init(by events: [Event], maxChains: Int, _ visit: RequestContext) async throws {
     var asked: Set<String> = []
     for event in events where asked.count < maxChains && asked.insert(event.root).inserted {
       let trace: TraceEventResponse? = try await visit.readIfServed(

@@ -4,7 +4,7 @@ import Units
 /// The tree of causes around an event or an execution.
 enum Trace {
   /// Empty if it stands alone.
-  static func html(of id: String, _ visit: Visit) async throws -> HTML {
+  static func html(of id: String, _ visit: RequestContext) async throws -> HTML {
     let trace: TraceEventResponse? = try await visit.readIfServed(
       Methods.EventService.traceEvent, TraceEventRequest(id: id, limit: 100))
     // That an execution has started or ended, its own step says.

@@ -4,12 +4,12 @@ import Units
 /// Ends an attempt whose worker is gone.
 enum AbandonForm {
   /// Empty unless the execution's worker has stopped answering.
-  static func button(_ execution: Execution, _ visit: Visit) -> HTML {
+  static func button(_ execution: Execution, _ visit: RequestContext) -> HTML {
     guard execution.workerLostTime != nil else { return "" }
     return visit.over(execution).button("Abandon…", Link.execution(execution.id) / "abandon")
   }
 
-  static func callout(_ execution: Execution, _ visit: Visit) -> HTML {
+  static func callout(_ execution: Execution, _ visit: RequestContext) -> HTML {
     guard let since = execution.workerLostTime else { return "" }
     return .callout(
       .warning,
@@ -20,7 +20,7 @@ enum AbandonForm {
       """, actions: button(execution, visit))
   }
 
-  static func make(_ visit: Visit) async throws -> Form {
+  static func make(_ visit: RequestContext) async throws -> Form {
     let execution = try await visit.execution()
     var fields = [
       Field("reason", "Why", hint: "It is stored with the attempt and in the audit log."),
@@ -43,7 +43,7 @@ enum AbandonForm {
       """
     form.destroys = true
     form.command =
-      Command("execution abandon", execution.id).option("reason", form["reason"])
+      CLICommand("execution abandon", execution.id).option("reason", form["reason"])
       .flag("cancel", if: form.values.flag("cancel")).flag("force", if: form.values.flag("force"))
     return form.submits("Abandon the attempt", done: "The attempt is abandoned.") { values in
       try await visit.perform(

@@ -7,7 +7,7 @@ enum ApprovalPages {
   private static let filter = "approval = WAITING"
 
   /// Nil from a leader of an earlier release, which lacks the filter.
-  static func waiting(_ visit: Visit) async throws -> ListExecutionsResponse? {
+  static func waiting(_ visit: RequestContext) async throws -> ListExecutionsResponse? {
     do {
       return try await visit.executions(filter, visit.moduleTerm, maximum: 10, oldestFirst: true)
     } catch let problem as HTTPProblem where problem.failure.code == .invalidArgument {
@@ -15,7 +15,7 @@ enum ApprovalPages {
     }
   }
 
-  static func section(_ list: ListExecutionsResponse?, _ visit: Visit) -> HTML {
+  static func section(_ list: ListExecutionsResponse?, _ visit: RequestContext) -> HTML {
     guard let list, !list.executions.isEmpty else { return "" }
     var table = Table("approvals", ["Job", .init("From", .wide), "Due", "Expires", "Decision"])
     for execution in list.executions {
@@ -32,7 +32,7 @@ enum ApprovalPages {
       aside: list.nextPageToken.isEmpty ? "" : .link("All", .executions(where: filter)), table.html)
   }
 
-  static func buttons(_ execution: Execution, _ visit: Visit) -> HTML {
+  static func buttons(_ execution: Execution, _ visit: RequestContext) -> HTML {
     guard let approval = execution.approval else { return "" }
     let (link, own) = (Link.execution(execution.id), visit.over(execution))
     let isOwn = approval.notSelf && approval.requesters.contains(visit.identity.principal)
@@ -40,12 +40,12 @@ enum ApprovalPages {
     return "\(if: !isOwn, approve) \(own.button("Refuse…", link / "refuse", for: approval.role))"
   }
 
-  static func approve(_ visit: Visit) async throws -> Form {
+  static func approve(_ visit: RequestContext) async throws -> Form {
     var (form, execution) = try await form("Approve", visit)
     let (id, revision) = (execution.id, execution.approval?.revision ?? 0)
     // The page posts the revision of the payload that it has shown.
     form.version = revision
-    form.command = Command("execution approve", id).option("note", form["note"])
+    form.command = CLICommand("execution approve", id).option("note", form["note"])
       .option("revision", revision == 0 ? "" : String(revision))
     return form.submits("Approve", done: "Approved.") { values in
       try await visit.perform(
@@ -54,11 +54,11 @@ enum ApprovalPages {
     }
   }
 
-  static func refuse(_ visit: Visit) async throws -> Form {
+  static func refuse(_ visit: RequestContext) async throws -> Form {
     var (form, execution) = try await form("Refuse", visit)
     let id = execution.id
     form.destroys = true
-    form.command = Command("execution refuse", id).option("note", form["note"])
+    form.command = CLICommand("execution refuse", id).option("note", form["note"])
     return form.submits("Refuse", done: "Refused.") { values in
       try await visit.perform(
         Methods.ExecutionService.refuseExecution,
@@ -66,7 +66,7 @@ enum ApprovalPages {
     }
   }
 
-  private static func form(_ verb: String, _ visit: Visit) async throws -> (Form, Execution) {
+  private static func form(_ verb: String, _ visit: RequestContext) async throws -> (Form, Execution) {
     let execution = try await visit.execution(withPayload: true)
     let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
     let link = Link.execution(execution.id)

@@ -26,7 +26,7 @@ enum BulkAction: String, CaseIterable, Sendable {
       && (list.executions.isEmpty || !ExecutionQuery.views.contains { terms.contains($0.term) })
   }
 
-  func matching(_ visit: Visit) async throws -> Form {
+  func matching(_ visit: RequestContext) async throws -> Form {
     var form = form(
       [Field("filter", "Filter").required], visit, back: .executions(where: visit.input["filter"]))
     if self == .requeue { form.about += " Those that were requeued before are left out." }
@@ -53,7 +53,7 @@ enum BulkAction: String, CaseIterable, Sendable {
     }
   }
 
-  func ticked(_ visit: Visit) async throws -> Form {
+  func ticked(_ visit: RequestContext) async throws -> Form {
     let ids = visit.input.ticked("id")
     guard (1...BulkAction.maxTicked).contains(ids.count) else {
       var form = Form(verb + " executions", [], visit, back: .executions)
@@ -96,7 +96,7 @@ enum BulkAction: String, CaseIterable, Sendable {
     }
   }
 
-  private func form(_ fields: [Field], _ visit: Visit, back: Link) -> Form {
+  private func form(_ fields: [Field], _ visit: RequestContext, back: Link) -> Form {
     let options = [
       Field(
         "completed", "Also those that completed", .checkbox,
@@ -137,17 +137,17 @@ enum BulkAction: String, CaseIterable, Sendable {
     """
   }
 
-  private func command(_ ids: [String], _ values: FormValues) -> Command {
+  private func command(_ ids: [String], _ values: FormValues) -> CLICommand {
     switch self {
     case .requeue:
-      Command(noun: "execution", "requeue", ids)
+      CLICommand(noun: "execution", "requeue", ids)
         .flag("keep-definition", if: values.flag("keep_definition"))
-    case .cancel: Command(noun: "execution", "cancel", ids)
-    case .discard: Command(noun: "execution", "discard", ids)
+    case .cancel: CLICommand(noun: "execution", "cancel", ids)
+    case .discard: CLICommand(noun: "execution", "discard", ids)
     }
   }
 
-  private func start(_ selection: Selection, _ values: FormValues, isDryRun: Bool, _ visit: Visit)
+  private func start(_ selection: Selection, _ values: FormValues, isDryRun: Bool, _ visit: RequestContext)
     async throws -> Operation
   {
     switch self {

@@ -5,12 +5,12 @@ import Units
 enum BulkForms {
   private static let filter = Field("filter", "Filter")
 
-  static func purge(_ visit: Visit) async throws -> Form {
+  static func purge(_ visit: RequestContext) async throws -> Form {
     var form = Form("Purge the queue \(visit.name)", [filter], visit, back: .queue(visit.name))
     form.about =
       "Cancels what waits in it, or only what the filter matches. Running executions go on."
     form.destroys = true
-    form.command = Command("queue purge", visit.name).option("filter", form["filter"])
+    form.command = CLICommand("queue purge", visit.name).option("filter", form["filter"])
     return try await counted(form, "Purge", visit) { values, isDryRun in
       try await visit.write(
         Methods.QueueService.purgeQueue,
@@ -18,12 +18,12 @@ enum BulkForms {
     }
   }
 
-  static func reprioritize(_ visit: Visit) async throws -> Form {
+  static func reprioritize(_ visit: RequestContext) async throws -> Form {
     var form = Form(
       "Change priorities in \(visit.name)", [filter, .priority(1)], visit, back: .queue(visit.name))
     form.about =
       "Gives the priority to what waits in the queue, or only to what the filter matches."
-    form.command = Command("queue reprioritize", visit.name).option("filter", form["filter"])
+    form.command = CLICommand("queue reprioritize", visit.name).option("filter", form["filter"])
       .option("priority", form["priority"])
     return try await counted(form, "Change", visit) { values, isDryRun in
       try await visit.write(
@@ -35,7 +35,7 @@ enum BulkForms {
   }
 
   static func counted(
-    _ form: Form, _ verb: String, of noun: String = "execution", _ visit: Visit,
+    _ form: Form, _ verb: String, of noun: String = "execution", _ visit: RequestContext,
     _ start: @escaping @Sendable (FormValues, _ isDryRun: Bool) async throws -> Operation
   ) async throws -> Form {
     var form = form

@@ -80,9 +80,9 @@ extension Execution {
   }
 }
 
-extension Visit {
+extension RequestContext {
   /// Roles go by the queue of its job, which need not be its own.
-  func over(_ execution: Execution) -> Visit {
+  func over(_ execution: Execution) -> RequestContext {
     over(module: execution.module.isEmpty ? nil : execution.module, queue: nil, name: execution.job)
   }
 

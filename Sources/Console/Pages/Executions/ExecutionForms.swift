@@ -3,7 +3,7 @@ import Units
 
 /// Actions on one execution.
 enum ExecutionForms {
-  static func requeue(_ visit: Visit) async throws -> Form {
+  static func requeue(_ visit: RequestContext) async throws -> Form {
     let execution = try await visit.execution(withPayload: true)
     let isEditable = execution.payload.count <= 256 << 10
     let stored = isEditable ? Payload(execution.payload).text?.withPlainLineEnds : nil
@@ -24,7 +24,7 @@ enum ExecutionForms {
     let isEdited = form.values.changed.contains("payload")
     form.preview = isEdited ? Payload.difference(from: payload.initial, to: form["payload"]) : ""
     form.command =
-      Command("execution requeue", execution.id).option("payload", isEdited ? form["payload"] : "")
+      CLICommand("execution requeue", execution.id).option("payload", isEdited ? form["payload"] : "")
       .flag("keep-definition", if: form.values.flag("keep_definition"))
     return form.submits("Requeue") { values in
       var request = RequeueExecutionsRequest(
@@ -42,7 +42,7 @@ enum ExecutionForms {
     }
   }
 
-  static func cancel(_ visit: Visit) async throws -> Form {
+  static func cancel(_ visit: RequestContext) async throws -> Form {
     let execution = try await visit.execution()
     let grace = Field(
       "grace", "Between SIGTERM and SIGKILL", .text, "",
@@ -63,7 +63,7 @@ enum ExecutionForms {
       form.about += " Its steps, hosts or children are cancelled too."
     }
     form.destroys = true
-    form.command = Command("execution cancel", execution.id).option("grace", form["grace"])
+    form.command = CLICommand("execution cancel", execution.id).option("grace", form["grace"])
     return form.submits("Cancel the execution", done: "It is being cancelled.") { values in
       try await visit.perform(
         Methods.ExecutionService.cancelExecution,
@@ -71,13 +71,13 @@ enum ExecutionForms {
     }
   }
 
-  static func delete(_ visit: Visit) async throws -> Form {
+  static func delete(_ visit: RequestContext) async throws -> Form {
     let execution = try await visit.execution()
     var form = Form(
       "Delete an execution of \(execution.job)", [], visit, back: .execution(execution.id))
     form.about = "\(HTML.execution(execution.id)) is deleted for good, with its log and its result."
     form.destroys = true
-    form.command = Command("execution delete", execution.id)
+    form.command = CLICommand("execution delete", execution.id)
     return form.submits("Delete") { _ in
       try await visit.perform(
         Methods.ExecutionService.deleteExecution, DeleteExecutionRequest(execution: execution.id))

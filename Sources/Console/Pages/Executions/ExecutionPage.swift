@@ -4,7 +4,7 @@ import Units
 
 /// `/executions/ID`: the verdict in one sentence, then the log.
 enum ExecutionPage {
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let execution = try await visit.execution(withPayload: true)
     let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
     let link = Link.execution(execution.id)
@@ -25,7 +25,7 @@ enum ExecutionPage {
         * (flow.members.count > HostGrid.maxCells ? 5 : 1),
       [
         .heading(title, actions: actions), verdict(execution, visit.now),
-        #"<p class="about">\#(story(execution))</p>"#, try await WayOut.callout(execution, visit),
+        #"<p class="about">\#(story(execution))</p>"#, try await WaitRemedy.callout(execution, visit),
         AbandonForm.callout(execution, visit), try await flow.html(),
         attempts(execution, shown: attempt, visit),
         hasLog ? try await LogRequests.section(execution, attempt: attempt, visit) : "",
@@ -37,13 +37,13 @@ enum ExecutionPage {
       ])
   }
 
-  static func payload(_ visit: Visit) async throws -> Response {
+  static func payload(_ visit: RequestContext) async throws -> Response {
     let execution = try await visit.execution(withPayload: true)
     let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
     return .download("\(visit.name).payload", payload)
   }
 
-  static func result(_ visit: Visit) async throws -> Response {
+  static func result(_ visit: RequestContext) async throws -> Response {
     .download("\(visit.name).result", try await visit.execution(withPayload: true).result)
   }
 
@@ -77,13 +77,13 @@ enum ExecutionPage {
     let missed = execution.due?.standsFor ?? 0
     return .line(
       due, execution.worker.isEmpty ? nil : "on \(execution.runner)",
-      execution.parent.isEmpty ? "from \(execution.source)" : execution.placeInFlow,
+      execution.parent.isEmpty ? "from \(execution.source)" : execution.indexInFlow,
       execution.approval?.verdict,
       missed > 1 ? "stands for \(missed.of("due time"))" : nil,
       execution.requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(execution.requeuedAs))")
   }
 
-  private static func attempts(_ execution: Execution, shown: UInt32, _ visit: Visit) -> HTML {
+  private static func attempts(_ execution: Execution, shown: UInt32, _ visit: RequestContext) -> HTML {
     guard execution.attempt > 1 || execution.state == .delayed && execution.attempt > 0 else {
       return ""
     }
@@ -121,7 +121,7 @@ enum ExecutionPage {
     return .facts(facts)
   }
 
-  private static func details(_ execution: Execution, _ visit: Visit) -> HTML {
+  private static func details(_ execution: Execution, _ visit: RequestContext) -> HTML {
     let last = execution.attempts.last
     return .facts([
       ("Queue", visit.link(queue: execution.queue)),

@@ -38,7 +38,7 @@ struct ExecutionQuery {
   let terms: [String]
   let isOldestFirst: Bool
 
-  init(_ visit: Visit) async throws {
+  init(_ visit: RequestContext) async throws {
     let (bar, state) = (SearchBar(visit.input), visit.input["state"])
     search = TypedSearch(visit.input["filter"], fields: ExecutionQuery.fields)
     time = TimeWindow(visit.input, now: visit.now)
@@ -58,7 +58,7 @@ struct ExecutionQuery {
 
   /// "In the name or in the error" has no index. Most words are in only one of the two, and each of
   /// these has one.
-  private static func filter(for words: [String], _ visit: Visit) async throws -> String {
+  private static func filter(for words: [String], _ visit: RequestContext) async throws -> String {
     var (terms, namesJobs) = ([String](), false)
     for word in words {
       let (part, inError) = (word.lowercased(), FilterText.term("error", word, ":"))
@@ -80,7 +80,7 @@ struct ExecutionQuery {
     return FilterText.all(terms)
   }
 
-  private static func matchesNothing(_ term: String, _ visit: Visit) async throws -> Bool {
+  private static func matchesNothing(_ term: String, _ visit: RequestContext) async throws -> Bool {
     let list = try await visit.executions(term, maximum: 1)
     return list.executions.isEmpty && list.nextPageToken.isEmpty
   }

@@ -3,7 +3,7 @@ import Units
 
 /// `/executions`: the address is the query, and the actions take it.
 enum ExecutionsPage {
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let query = try await ExecutionQuery(visit)
     let (first, later) = (visit.here.firstPage, query.time.pinning(visit.here))
     var listing = Listing(
@@ -54,7 +54,7 @@ enum ExecutionsPage {
       ])
   }
 
-  private static func nothing(_ query: ExecutionQuery, _ listing: Listing, _ visit: Visit) -> HTML {
+  private static func nothing(_ query: ExecutionQuery, _ listing: Listing, _ visit: RequestContext) -> HTML {
     let first = visit.here.firstPage
     if listing.isRefused, query.search.isFilter, query.time.problem == nil {
       let quoted = first.with("filter", "\"\(listing.typed)\"")
@@ -77,7 +77,7 @@ enum ExecutionsPage {
   /// The links of a row narrow `filter`, on `page`.
   static func table(
     _ executions: [Execution], within filter: String = "", at page: Link = .executions,
-    showsJob: Bool = true, changes: Table.Changes = .shown, _ visit: Visit
+    showsJob: Bool = true, changes: Table.Changes = .shown, _ visit: RequestContext
   ) -> Table {
     let title = executions.allSatisfy(\.why.isEmpty) ? "Labels" : "Why"
     var columns: [Table.Column] = [
@@ -99,7 +99,7 @@ enum ExecutionsPage {
       let more = execution.labels.count > 3 ? HTML.muted("+\(execution.labels.count - 3)") : ""
       var cells: [HTML] = [
         execution.badge, .execution(execution.id),
-        HTML([.line(execution.why, .muted(execution.placeInFlow)), labels, more], separator: " "),
+        HTML([.line(execution.why, .muted(execution.indexInFlow)), labels, more], separator: " "),
         hasRetries ? "\(execution.attempt)" : "", .excerpt(execution.worker, bytes: 24),
         .exactTime(execution.createTime), .span(execution.age(at: visit.now)),
       ]

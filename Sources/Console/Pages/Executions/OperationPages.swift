@@ -3,7 +3,7 @@ import Units
 
 /// `/operations`: long work on many executions or events.
 enum OperationPages {
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "subject")
     let list: ListOperationsResponse = try await listing.read(
       Methods.OperationService.listOperations,
@@ -35,7 +35,7 @@ enum OperationPages {
     return table
   }
 
-  static func one(_ visit: Visit) async throws -> Page {
+  static func one(_ visit: RequestContext) async throws -> Page {
     let operation = try await find(visit)
     let isRunning = operation.state == .running
     let filter = operation.selection?.filter ?? ""
@@ -67,18 +67,18 @@ enum OperationPages {
       ])
   }
 
-  static func stop(_ visit: Visit) async throws -> Form {
+  static func stop(_ visit: RequestContext) async throws -> Form {
     let operation = try await find(visit)
     var form = Form("Stop the operation", [], visit, back: .operation(operation.id))
     form.about = "\(purpose(operation)). What is done stays done."
-    form.command = Command("operation cancel", operation.id)
+    form.command = CLICommand("operation cancel", operation.id)
     return form.submits("Stop", done: "Stopped. What is done stays done.") { _ in
       try await visit.perform(
         Methods.OperationService.cancelOperation, CancelOperationRequest(operation: operation.id))
     }
   }
 
-  private static func find(_ visit: Visit) async throws -> Operation {
+  private static func find(_ visit: RequestContext) async throws -> Operation {
     try await visit.read(
       Methods.OperationService.getOperation, GetOperationRequest(operation: visit.name))
   }

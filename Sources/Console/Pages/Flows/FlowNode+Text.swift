@@ -33,7 +33,7 @@ extension Execution {
   var isOnlyParent: Bool { children > 0 && attempt == 0 }
 
   /// `host hv04 of 0000000D80001`; empty without a parent.
-  var placeInFlow: HTML {
+  var indexInFlow: HTML {
     guard !parent.isEmpty else { return "" }
     let role: HTML =
       !host.isEmpty ? "host \(HTML.excerpt(host))" : step.isEmpty ? "child" : "step \(step)"

@@ -10,10 +10,10 @@ struct FlowSections {
   private static let maxPages = 11
 
   private let execution: Execution
-  private let visit: Visit
+  private let visit: RequestContext
   let members: [FlowNode]
 
-  init(_ execution: Execution, _ visit: Visit) async throws {
+  init(_ execution: Execution, _ visit: RequestContext) async throws {
     (self.execution, self.visit) = (execution, visit)
     var members: [FlowNode] = []
     var request = GetFlowRequest(execution: execution.id, depth: 1)

@@ -32,7 +32,7 @@ struct HostGrid {
       wantsNames ? "Show squares" : "Show names",
       view.with("from", first == 0 ? "" : String(first)).with("names", wantsNames ? "" : "true"))
     return """
-      \(tabs(current: phase))\(Self.troubles(chosen, of: parent))\
+      \(tabs(current: phase))\(Self.alerts(chosen, of: parent))\
       \(if: ranges.count > 1, .tabs("Parts of the grid", ranges))\
       <p class="hint" data-key="view">\(if: isLarge, other) \
       <a class="skip" href="#after-\(parent)">Skip the grid</a></p>\
@@ -42,7 +42,7 @@ struct HostGrid {
   }
 
   /// Without the cells.
-  var summary: HTML { tabs(current: nil) + Self.troubles(nodes, of: parent) }
+  var summary: HTML { tabs(current: nil) + Self.alerts(nodes, of: parent) }
 
   /// They are also the legend.
   private func tabs(current: FlowNode.Phase?) -> HTML {
@@ -59,7 +59,7 @@ struct HostGrid {
   }
 
   /// One row for each cause, since many hosts mostly fail for few reasons.
-  private static func troubles(_ nodes: [FlowNode], of parent: String) -> HTML {
+  private static func alerts(_ nodes: [FlowNode], of parent: String) -> HTML {
     let causes = Dictionary(grouping: nodes.filter { [.failed, .away].contains($0.phase) }) {
       $0.away ? "" : $0.stateText + ($0.execution?.error ?? "")
     }.sorted {

@@ -3,7 +3,7 @@ import Units
 
 extension Job {
   /// All of it but its schedules, configuration and schema.
-  func definition(_ visit: Visit) -> HTML {
+  func definition(_ visit: RequestContext) -> HTML {
     let limit = concurrency?.limit ?? 0
     var facts: [(String, HTML?)] = [
       ("Handler", "\(HTML.code(handler))\(if: !runtime.isEmpty, ", a \(runtime) function")"),

@@ -6,7 +6,7 @@ import Units
 struct JobDraft: Sendable {
   private static let paths = Set(JobRow.all.map(\.path))
 
-  private let visit: Visit
+  private let visit: RequestContext
   private let values: FormValues
   /// The stored job, or what a new one begins with, which has no id.
   private let base: Job
@@ -21,7 +21,7 @@ struct JobDraft: Sendable {
   }
   var changesNothing: Bool { !isNew && values.changed.isEmpty && secret == nil }
 
-  init(_ form: FormValues, from base: Job, schedules: [Schedule] = [], _ visit: Visit)
+  init(_ form: FormValues, from base: Job, schedules: [Schedule] = [], _ visit: RequestContext)
     throws(Failure)
   {
     (self.visit, self.base, values, secret) = (visit, base, Self.jobValues(form), NewSecret(form))
@@ -171,7 +171,7 @@ struct JobDraft: Sendable {
   // MARK: Preview
 
   static func preview(
-    in form: inout Form, from base: Job, schedules: [Schedule] = [], _ visit: Visit
+    in form: inout Form, from base: Job, schedules: [Schedule] = [], _ visit: RequestContext
   ) async throws {
     var times = HTML()
     try await form.tryOut(visit) { values in
@@ -183,7 +183,7 @@ struct JobDraft: Sendable {
     form.preview = form.preview.map { $0 + times }
   }
 
-  private static func dueTimes(_ values: FormValues, _ base: Job, _ visit: Visit) async throws
+  private static func dueTimes(_ values: FormValues, _ base: Job, _ visit: RequestContext) async throws
     -> HTML
   {
     var schedule = Schedule(zone: values.text("zone"))

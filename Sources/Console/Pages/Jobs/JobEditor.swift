@@ -11,7 +11,7 @@ enum JobEditor {
 
   private static let blank = Job(queue: "default")
 
-  static func create(_ visit: Visit) async throws -> Form {
+  static func create(_ visit: RequestContext) async throws -> Form {
     let own = visit.ownModules
     var start = blank
     start.module = own.contains(visit.module) ? visit.module : own.first ?? ""
@@ -24,7 +24,7 @@ enum JobEditor {
     }
   }
 
-  static func copy(_ visit: Visit) async throws -> Form {
+  static func copy(_ visit: RequestContext) async throws -> Form {
     let source = try await PortableJob(visit)
     var start = source.job
     start.name += "-copy"
@@ -49,7 +49,7 @@ enum JobEditor {
     }
   }
 
-  static func edit(_ visit: Visit) async throws -> Form {
+  static func edit(_ visit: RequestContext) async throws -> Form {
     let job = try await visit.job()
     var form = Form(
       "Edit \(job.name)", try await JobLayout.fields(job, isNew: false, visit), visit,
@@ -59,7 +59,7 @@ enum JobEditor {
       form.about = "What you set here stays until a deploy of \(job.module) changes the same field."
     }
     form.version = job.version
-    form.command = command(Command("job update", job.name), JobDraft.jobValues(form.values))
+    form.command = command(CLICommand("job update", job.name), JobDraft.jobValues(form.values))
       .after(NewSecret(form.values)?.command)
     try await JobDraft.preview(in: &form, from: job, visit)
     return form.submits("Save") { values in
@@ -70,11 +70,11 @@ enum JobEditor {
   }
 
   /// Also has what the form began with.
-  private static func creation(_ values: FormValues) -> Command {
+  private static func creation(_ values: FormValues) -> CLICommand {
     let shown = JobDraft.jobValues(values)
     var all = FormValues(fields: fields(blank), input: Parameters(), isPosted: false)
     for field in shown.fields { all.input.set(field.name, shown[field.name]) }
-    return command(Command("job create", values["name"]), all).after(NewSecret(values)?.command)
+    return command(CLICommand("job create", values["name"]), all).after(NewSecret(values)?.command)
   }
 
   static func fields(_ job: Job) -> [Field] {
@@ -119,7 +119,7 @@ enum JobEditor {
       .map { $0 == "concurrency.limit" ? "concurrency" : $0 }
   }
 
-  static func command(_ start: Command, _ values: FormValues) -> Command {
+  static func command(_ start: CLICommand, _ values: FormValues) -> CLICommand {
     JobRow.all.command(start, values)
   }
 }

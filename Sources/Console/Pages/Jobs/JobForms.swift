@@ -3,7 +3,7 @@ import Units
 
 /// Actions on a job.
 enum JobForms {
-  static func run(_ visit: Visit) async throws -> Form {
+  static func run(_ visit: RequestContext) async throws -> Form {
     let job = try await visit.job()
     let made = PayloadFields(schema: job.payloadSchema)
     let bySchema = visit.input["as"] == "json" ? nil : made
@@ -37,7 +37,7 @@ enum JobForms {
         labels: try values.labels("labels"), force: values.flag("force"))
     }
     let shown = (try? request(form.values)) ?? ExecuteJobRequest()
-    form.command = target.command(Command("execution run", job.name), form.values)
+    form.command = target.command(CLICommand("execution run", job.name), form.values)
       .option(
         "payload",
         String(
@@ -55,20 +55,20 @@ enum JobForms {
     }
   }
 
-  static func enable(_ visit: Visit) async throws -> Form {
+  static func enable(_ visit: RequestContext) async throws -> Form {
     var form = Form("Enable \(visit.name)", [], visit, back: .job(visit.name))
     form.about = "Its schedules fire again, and what waits starts."
-    form.command = Command("job enable", visit.name)
+    form.command = CLICommand("job enable", visit.name)
     return form.submits("Enable", done: "\(visit.name) is enabled.") { _ in
       try await visit.perform(Methods.JobService.enableJob, EnableJobRequest(job: visit.name))
     }
   }
 
-  static func disable(_ visit: Visit) async throws -> Form {
+  static func disable(_ visit: RequestContext) async throws -> Form {
     var form = Form("Disable \(visit.name)", [.note], visit, back: .job(visit.name))
     form.about =
       "Nothing of it starts until it is enabled. Waiting executions stay, and running ones go on."
-    form.command = Command("job disable", visit.name).option("note", form["note"])
+    form.command = CLICommand("job disable", visit.name).option("note", form["note"])
     return form.submits("Disable", done: "\(visit.name) is disabled.") { values in
       try await visit.perform(
         Methods.JobService.disableJob, DisableJobRequest(job: visit.name, note: values.text("note"))
@@ -76,7 +76,7 @@ enum JobForms {
     }
   }
 
-  static func delete(_ visit: Visit) async throws -> Form {
+  static func delete(_ visit: RequestContext) async throws -> Form {
     let job = try await visit.job()
     let choices = [
       ("REFUSE", "Do not delete the job then"), ("CANCEL", "Cancel them"),
@@ -90,7 +90,7 @@ enum JobForms {
       executions run, and \(job.count("WAITING").grouped) wait.
       """
     (form.destroys, form.version) = (true, job.version)
-    form.command = Command("job delete", job.name)
+    form.command = CLICommand("job delete", job.name)
       .option("live", form.values.changed.isEmpty ? "" : form["live_executions"].lowercased())
     return form.submits("Delete") { values in
       try await visit.perform(

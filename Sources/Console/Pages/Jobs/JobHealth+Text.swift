@@ -25,14 +25,14 @@ extension JobHealth {
   /// The buttons that fit the reason.
   ///
   /// - Parameter execution: the one that the health names, if it is still stored.
-  func actions(_ job: JobSummary, _ execution: Execution?, _ visit: Visit) -> HTML {
+  func actions(_ job: JobSummary, _ execution: Execution?, _ visit: RequestContext) -> HTML {
     let rights = job.rights(visit)
     guard let execution, !execution.state.hasEnded else {
       return job.disabled ? "" : rights.button("Run…", job.link / "run")
     }
     // A cancellation would wait for the worker that does not answer.
     if reason == .workerLost { return AbandonForm.button(execution, visit) }
-    guard execution.state == .running else { return WayOut.button(execution, visit) }
+    guard execution.state == .running else { return WaitRemedy.button(execution, visit) }
     let cancel = (Link.execution(execution.id) / "cancel").with(Form.backName, visit.here.text)
     return execution.cancelling ? "" : rights.button("Cancel…", cancel)
   }

@@ -8,7 +8,7 @@ enum JobLayout {
     "placement.required": "Any host", "notify.to": "Nobody", "secrets": "None",
   ]
 
-  static func fields(_ job: Job, isNew: Bool, _ visit: Visit) async throws -> [Field] {
+  static func fields(_ job: Job, isNew: Bool, _ visit: RequestContext) async throws -> [Field] {
     var rest = JobEditor.fields(job)
     func take(_ name: String) -> [Field] {
       rest.firstIndex { $0.name == name }.map { [rest.remove(at: $0).under("")] } ?? []
@@ -31,20 +31,20 @@ enum JobLayout {
     let offers = visit.showsFields ? try await offers(visit) : [:]
     return (first + rest).map { field in
       var field = field
-      field.offers = offers[field.name] ?? Offers()
+      field.offers = offers[field.name] ?? Suggestions()
       field.placeholder = placeholders[field.name] ?? ""
       field.opensGroup = !isNew && field.group == JobRow.generalGroup
       return field
     }
   }
 
-  private static func offers(_ visit: Visit) async throws -> [String: Offers] {
-    let size = UInt32(Offers.maxCount)
-    var all: [String: Offers] = [:]
+  private static func offers(_ visit: RequestContext) async throws -> [String: Suggestions] {
+    let size = UInt32(Suggestions.maxCount)
+    var all: [String: Suggestions] = [:]
     if let list: ListWorkersResponse = try await visit.readIfServed(
       Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: size))
     {
-      let places = Offers(items: places(of: list.workers), isCut: !list.nextPageToken.isEmpty)
+      let places = Suggestions(items: places(of: list.workers), isCut: !list.nextPageToken.isEmpty)
       (all["placement.required"], all["placement.preferred"]) = (places, places)
     }
     if let list: ListModulesResponse = try await visit.readIfServed(
@@ -55,26 +55,26 @@ enum JobLayout {
       }
       let handlers = usable.flatMap { module in
         (module.handlers.map(\.path) + module.listeners.map(\.handler)).sorted()
-          .map { Offers.Item(value: $0, module: module.name) }
+          .map { Suggestions.Item(value: $0, module: module.name) }
       }
-      all["module"] = Offers(usable.map(\.name), isCut: !list.nextPageToken.isEmpty)
-      all["handler"] = Offers(items: handlers)
+      all["module"] = Suggestions(usable.map(\.name), isCut: !list.nextPageToken.isEmpty)
+      all["handler"] = Suggestions(items: handlers)
     }
     if let list: ListQueuesResponse = try await visit.readIfServed(
       Methods.QueueService.listQueues, ListQueuesRequest(pageSize: size))
     {
-      all["queue"] = Offers(list.queues.map(\.name), isCut: !list.nextPageToken.isEmpty)
+      all["queue"] = Suggestions(list.queues.map(\.name), isCut: !list.nextPageToken.isEmpty)
     }
     if let list: ListNoticeChannelsResponse = try await visit.readIfServed(
       Methods.NoticeService.listNoticeChannels, ListNoticeChannelsRequest(pageSize: size))
     {
-      all["notify.to"] = Offers(
+      all["notify.to"] = Suggestions(
         list.channels.map(\.name), separator: ", ", isCut: !list.nextPageToken.isEmpty)
     }
     if let list: ListPoolsResponse = try await visit.readIfServed(
       Methods.QueueService.listPools, ListPoolsRequest(pageSize: size))
     {
-      all["pools"] = Offers(
+      all["pools"] = Suggestions(
         list.pools.map(\.name), separator: "\n", isCut: !list.nextPageToken.isEmpty)
     }
     // A refused call would be an audit event.
@@ -85,19 +85,19 @@ enum JobLayout {
       let items = list.secrets.filter { !$0.noJobs }.flatMap { secret in
         let modules: [String?] = secret.modules.isEmpty ? [nil] : secret.modules
         return modules.map {
-          Offers.Item(value: NewSecret.reference(to: secret.name), label: secret.name, module: $0)
+          Suggestions.Item(value: NewSecret.reference(to: secret.name), label: secret.name, module: $0)
         }
       }
-      all["secrets"] = Offers(items: items, separator: "\n", isCut: !list.nextPageToken.isEmpty)
+      all["secrets"] = Suggestions(items: items, separator: "\n", isCut: !list.nextPageToken.isEmpty)
     }
     return all
   }
 
   /// The hosts, and then the other labels.
-  private static func places(of workers: [Worker]) -> [Offers.Item] {
+  private static func places(of workers: [Worker]) -> [Suggestions.Item] {
     let hosts = workers.map { $0.labels.first { $0.key == "host" }?.value ?? $0.host }
     let others = workers.flatMap(\.labels).filter { $0.key != "host" }
-    return hosts.sorted().map { Offers.Item(value: FilterText.term("host", $0), label: $0) }
-      + others.map { FilterText.term($0.key, $0.value) }.sorted().map { Offers.Item(value: $0) }
+    return hosts.sorted().map { Suggestions.Item(value: FilterText.term("host", $0), label: $0) }
+      + others.map { FilterText.term($0.key, $0.value) }.sorted().map { Suggestions.Item(value: $0) }
   }
 }

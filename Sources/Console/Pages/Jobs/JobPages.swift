@@ -8,7 +8,7 @@ extension Job {
   func count(_ state: String) -> UInt64 { counts.first { $0.name == state }?.count ?? 0 }
 }
 
-extension Visit {
+extension RequestContext {
   func job() async throws -> Job {
     try await read(Methods.JobService.getJob, GetJobRequest(job: name))
   }
@@ -16,7 +16,7 @@ extension Visit {
 
 /// `/jobs/NAME`: is it healthy, what starts it, and how its runs went.
 enum JobPages {
-  static func one(_ visit: Visit) async throws -> Page {
+  static func one(_ visit: RequestContext) async throws -> Page {
     let job = try await visit.job()
     let (scope, rights) = (FilterText.term("job", job.name), visit.over(job))
     let summaries: SummarizeJobsResponse = try await visit.read(
@@ -64,7 +64,7 @@ enum JobPages {
       ])
   }
 
-  private static func alerts(_ job: Job, _ summary: JobSummary, _ visit: Visit) async throws -> HTML
+  private static func alerts(_ job: Job, _ summary: JobSummary, _ visit: RequestContext) async throws -> HTML
   {
     var callouts = HTML()
     if !job.isEnabled {
@@ -94,7 +94,7 @@ enum JobPages {
     return "<b>\(String(name))\(if: since != nil, " since \(HTML.time(since))")</b>"
   }
 
-  private static func schedules(_ job: Job, _ summary: JobSummary, _ visit: Visit) async throws
+  private static func schedules(_ job: Job, _ summary: JobSummary, _ visit: RequestContext) async throws
     -> HTML
   {
     let list: ListSchedulesResponse = try await visit.read(

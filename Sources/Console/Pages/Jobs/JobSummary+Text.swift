@@ -43,7 +43,7 @@ extension JobSummary {
       ? "" : .link(deadLetters.of("dead letter"), .executions(where: deadLetterFilter))
   }
 
-  func rights(_ visit: Visit) -> Visit { visit.over(module: module, queue: queue, name: name) }
+  func rights(_ visit: RequestContext) -> RequestContext { visit.over(module: module, queue: queue, name: name) }
 }
 
 extension SummarizeJobsResponse {
@@ -62,7 +62,7 @@ struct SummaryPager {
   private let here: Link
   private let number: UInt32
 
-  init(_ visit: Visit) {
+  init(_ visit: RequestContext) {
     (here, number) = (visit.here, UInt32(max(1, UInt16(visit.input["page"]) ?? 1)))
   }
 

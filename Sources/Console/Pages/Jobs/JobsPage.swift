@@ -12,7 +12,7 @@ enum JobsPage {
     ("stale", "Stale"), ("disabled", "Disabled"),
   ]
 
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let search = TypedSearch(visit.input["filter"], fields: filterFields)
     var listing = Listing(
       visit, at: visit.here, typed: search.isFilter ? search.filter() : "", within: [], problem: nil
@@ -47,7 +47,7 @@ enum JobsPage {
       ])
   }
 
-  private static func table(_ jobs: [JobSummary], isOfFailing: Bool, _ visit: Visit) async throws
+  private static func table(_ jobs: [JobSummary], isOfFailing: Bool, _ visit: RequestContext) async throws
     -> Table
   {
     var table = Table(
@@ -83,7 +83,7 @@ enum JobsPage {
   }
 
   /// The job's name and health, above the reason why it is disabled or unhealthy, or its description.
-  private static func title(_ job: JobSummary, _ visit: Visit) async throws -> HTML {
+  private static func title(_ job: JobSummary, _ visit: RequestContext) async throws -> HTML {
     var (parts, about) = ([HTML.link(job.name, job.link)], HTML.excerpt(job.description))
     if let health = job.health, health.isUnhealthy {
       parts.append(
@@ -104,7 +104,7 @@ enum JobsPage {
   }
 
   private static func nothing(
-    _ list: SummarizeJobsResponse, _ listing: Listing, only: String, _ visit: Visit
+    _ list: SummarizeJobsResponse, _ listing: Listing, only: String, _ visit: RequestContext
   ) -> HTML {
     if listing.isRefused || list.total > 0 { return listing.nothing("job", otherwise: "") }
     let subject = visit.module.isEmpty ? "No job" : "No job of the module \(visit.module)"

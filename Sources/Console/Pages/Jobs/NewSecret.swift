@@ -22,7 +22,7 @@ struct NewSecret: Sendable {
 
   var name: String { secret.name }
 
-  var command: Command { Command("secret set", name).options("module", secret.modules) }
+  var command: CLICommand { CLICommand("secret set", name).options("module", secret.modules) }
 
   var audience: String { secret.modules.first.map { "the jobs of \($0)" } ?? "every job" }
 
@@ -34,7 +34,7 @@ struct NewSecret: Sendable {
   }
 
   /// Leaves a name that exists to `create`, which recognizes a repeated form.
-  func check(_ visit: Visit) async throws {
+  func check(_ visit: RequestContext) async throws {
     var unbound = secret
     // A wrong module is the job's refusal.
     unbound.modules = []
@@ -47,7 +47,7 @@ struct NewSecret: Sendable {
     }
   }
 
-  func create(_ visit: Visit) async throws -> Secret {
+  func create(_ visit: RequestContext) async throws -> Secret {
     do {
       return try await visit.write(
         Methods.SecretService.createSecret, CreateSecretRequest(secret: secret))

@@ -32,7 +32,7 @@ struct PortableJob: Sendable {
     }
   }
 
-  init(_ visit: Visit) async throws {
+  init(_ visit: RequestContext) async throws {
     let job = try await visit.job()
     let list: ListSchedulesResponse = try await visit.read(
       Methods.ScheduleService.listSchedules,
@@ -45,7 +45,7 @@ struct PortableJob: Sendable {
     self.init(job, list.schedules)
   }
 
-  static func export(_ visit: Visit) async throws -> Response {
+  static func export(_ visit: RequestContext) async throws -> Response {
     let source = try await PortableJob(visit)
     return .download(source.job.name + ".json", Bytes(try source.file().utf8))
   }
@@ -80,19 +80,19 @@ struct PortableJob: Sendable {
   }
 
   private func json() throws -> JSON {
-    var json = try JSON(parsing: job.json).withTypedSpans().setting("schedule", nil)
+    var json = try JSON(parsing: job.json).withTypedDurations().setting("schedule", nil)
     if !job.schedule.isEmpty { json = json.setting("zone", nil) }
     // In a file, an absent jitter is the default and not zero.
     if job.setsWaits, job.retry?.jitterPercent == 0 {
       json = json.setting("retry", json["retry"]?.setting("jitterPercent", .number("0")))
     }
-    let list = try schedules.map { try JSON(parsing: $0.json).withTypedSpans() }
+    let list = try schedules.map { try JSON(parsing: $0.json).withTypedDurations() }
     return json.setting("schedules", list.isEmpty ? nil : .array(list))
   }
 }
 
 extension JSON {
-  private static let spanKeys: Set = [
+  private static let durationKeys: Set = [
     "delay", "maxDelay", "attempt", "startWithin", "withoutContact", "cpuTime", "age", "longerThan",
     "successWithin", "jitter", "spread", "catchUpWindow", "lateness", "total", "progress",
     "finishWithin", "killGrace", "wavePause", "waitForHost", "seenWithin", "span", "period",
@@ -103,13 +103,13 @@ extension JSON {
   ]
 
   /// A file has `1m30s500ms` where the API has `90.500s`.
-  fileprivate func withTypedSpans(key: String = "") -> JSON {
+  fileprivate func withTypedDurations(key: String = "") -> JSON {
     switch self {
     case .object(let members) where !JSON.userKeys.contains(key):
-      return .object(members.map { Member($0.key, $0.value.withTypedSpans(key: $0.key)) })
+      return .object(members.map { Member($0.key, $0.value.withTypedDurations(key: $0.key)) })
     case .array(let items) where key == "exclusions":
-      return .array(items.map { $0.withTypedSpans() })
-    case .string(let text) where JSON.spanKeys.contains(key):
+      return .array(items.map { $0.withTypedDurations() })
+    case .string(let text) where JSON.durationKeys.contains(key):
       let parts: [String] = text.dropLast().split(separator: ".").map(String.init) + ["0", "0"]
       let span = TimeSpan(text: "\(parts[0])s\((parts[1] + "00000").prefix(6))us")
       return .string(span?.exact ?? text)

@@ -19,7 +19,7 @@ enum TickedJobs: String, CaseIterable {
     }
   }
 
-  func form(_ visit: Visit) async throws -> Form {
+  func form(_ visit: RequestContext) async throws -> Form {
     let names = visit.input.ticked(TickedJobs.parameter)
     guard (1...Int(Listing.pageSize)).contains(names.count) else {
       var form = Form("Ticked jobs", [], visit, back: .jobs)
@@ -54,7 +54,7 @@ enum TickedJobs: String, CaseIterable {
   }
 
   /// Why the job is left out; nil if it is not.
-  private func obstacle(_ name: String, _ visit: Visit) async throws -> String? {
+  private func obstacle(_ name: String, _ visit: RequestContext) async throws -> String? {
     do {
       let job: Job = try await visit.read(Methods.JobService.getJob, GetJobRequest(job: name))
       guard visit.over(job).may(.operator) else { return "your role does not cover it" }
@@ -72,7 +72,7 @@ enum TickedJobs: String, CaseIterable {
   }
 
   /// One job's refusal does not stop the others. A lost answer does, and the same form can be sent again.
-  private func perform(on names: [String], note: String, _ visit: Visit) async throws
+  private func perform(on names: [String], note: String, _ visit: RequestContext) async throws
     -> Form.Outcome
   {
     var (refused, done) = (Table("refused", ["Job", .init("Why", .wide)]), 0)

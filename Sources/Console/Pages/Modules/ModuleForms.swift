@@ -3,21 +3,21 @@ import Units
 
 /// Actions on a module.
 enum ModuleForms {
-  static func enable(_ visit: Visit) async throws -> Form {
+  static func enable(_ visit: RequestContext) async throws -> Form {
     var form = Form("Enable the module \(visit.name)", [], visit, back: .module(visit.name))
     form.about = "Its jobs, schedules and listeners are as they were before it was disabled."
-    form.command = Command("module enable", visit.name)
+    form.command = CLICommand("module enable", visit.name)
     return form.submits("Enable", done: "\(visit.name) is enabled.") { _ in
       try await visit.perform(
         Methods.ModuleService.enableModule, EnableModuleRequest(module: visit.name))
     }
   }
 
-  static func disable(_ visit: Visit) async throws -> Form {
+  static func disable(_ visit: RequestContext) async throws -> Form {
     var form = Form("Disable the module \(visit.name)", [.note], visit, back: .module(visit.name))
     form.about =
       "Its jobs stop. Running executions go on, and waiting ones stay until it is enabled."
-    form.command = Command("module disable", visit.name).option("note", form["note"])
+    form.command = CLICommand("module disable", visit.name).option("note", form["note"])
     return form.submits("Disable", done: "\(visit.name) is disabled.") { values in
       try await visit.perform(
         Methods.ModuleService.disableModule,
@@ -25,7 +25,7 @@ enum ModuleForms {
     }
   }
 
-  static func rollBack(_ visit: Visit) async throws -> Form {
+  static func rollBack(_ visit: RequestContext) async throws -> Form {
     let module = try await visit.module()
     let versions = module.earlierReleases.map { (value: $0, label: $0) }
     let target = Field(
@@ -34,7 +34,7 @@ enum ModuleForms {
     form.about =
       "It has \(module.moduleVersion). The earlier manifest and files are applied again, in one step."
     form.version = module.version
-    form.command = Command("module rollback", module.name, form["module_version"])
+    form.command = CLICommand("module rollback", module.name, form["module_version"])
     let request = RollbackModuleRequest(module: module.name, moduleVersion: form["module_version"])
     try await form.tryOut(visit) { _ in
       var dryRun = request
@@ -49,13 +49,13 @@ enum ModuleForms {
     }
   }
 
-  static func delete(_ visit: Visit) async throws -> Form {
+  static func delete(_ visit: RequestContext) async throws -> Form {
     let module = try await visit.module()
     var form = Form("Delete the module \(module.name)", [], visit, back: module.link)
     form.about =
       "It is deleted for good, with its jobs and earlier versions. Its waiting executions are cancelled."
     (form.destroys, form.version) = (true, module.version)
-    form.command = Command("module delete", module.name)
+    form.command = CLICommand("module delete", module.name)
     return form.submits("Delete") { values in
       try await visit.perform(
         Methods.ModuleService.deleteModule,

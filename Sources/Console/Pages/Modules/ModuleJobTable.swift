@@ -27,7 +27,7 @@ struct ModuleJobTable {
     }
   }
 
-  static func html(_ module: Module, _ visit: Visit) async throws -> HTML {
+  static func html(_ module: Module, _ visit: RequestContext) async throws -> HTML {
     let listing = Listing(visit, searching: "name")
     let list: ListJobsResponse = try await visit.read(
       Methods.JobService.listJobs,
@@ -57,7 +57,7 @@ struct ModuleJobTable {
       ? table.html(ifEmpty: "It has none.") : table.html + note + listing.pager(list.nextPageToken)
   }
 
-  private mutating func readSchedules(_ module: String, _ visit: Visit) async throws {
+  private mutating func readSchedules(_ module: String, _ visit: RequestContext) async throws {
     var request = ListSchedulesRequest(pageSize: 500, filter: FilterText.term("module", module))
     for _ in 0..<Self.maxSchedulePages where !hasAllSchedules {
       let page: ListSchedulesResponse = try await visit.read(
@@ -67,7 +67,7 @@ struct ModuleJobTable {
     }
   }
 
-  private func cells(_ job: Job, _ visit: Visit) -> [HTML] {
+  private func cells(_ job: Job, _ visit: RequestContext) -> [HTML] {
     let (own, events) = (schedules[job.name] ?? [], listeners[job.name] ?? [])
     var runs = own.prefix(Self.maxShownSchedules).map { schedule -> HTML in
       let isOff = schedule.pause != nil || schedule.enabled == false

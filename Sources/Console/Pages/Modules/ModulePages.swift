@@ -11,7 +11,7 @@ extension Module {
   }
 }
 
-extension Visit {
+extension RequestContext {
   func module() async throws -> Module {
     try await read(Methods.ModuleService.getModule, GetModuleRequest(module: name))
   }
@@ -19,7 +19,7 @@ extension Visit {
 
 /// `/modules`.
 enum ModulePages {
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
     let list: ListModulesResponse = try await listing.read(
       Methods.ModuleService.listModules,
@@ -56,7 +56,7 @@ enum ModulePages {
       ])
   }
 
-  static func one(_ whole: Visit) async throws -> Page {
+  static func one(_ whole: RequestContext) async throws -> Page {
     let module = try await whole.module()
     let isEnabled = module.state == .enabled
     let jobs = try await ModuleJobTable.html(module, whole)

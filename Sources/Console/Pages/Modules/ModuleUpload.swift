@@ -17,7 +17,7 @@ enum ModuleUpload {
   private static let maxManifestBytes = 1 << 20
   private static let manifestName = "module.json"
 
-  static func apply(_ visit: Visit) async throws -> Form {
+  static func apply(_ visit: RequestContext) async throws -> Form {
     let enable = Field("enable", "Enable it, also if somebody has disabled it", .checkbox)
     let archive = Field(
       "archive", "Archive", .file(.modules / "-" / "upload"), hint: "tar czf module.tgz -C FOLDER ."
@@ -28,7 +28,7 @@ enum ModuleUpload {
       back: .modules)
     form.about =
       "A tar or zip with <code>module.json</code> at its top. Nothing changes until you apply it."
-    form.command = Command("module apply", "FOLDER").flag("enable", if: form.values.flag("enable"))
+    form.command = CLICommand("module apply", "FOLDER").flag("enable", if: form.values.flag("enable"))
     let manifest = ManifestText.strict(
       form.values.bytes("manifest"), name: form.values.text("name"))
     // A module that is new has not been disabled by anybody.
@@ -62,7 +62,7 @@ enum ModuleUpload {
   }
 
   /// Answers with JSON: the fields for the form, or `error`.
-  static func receive(_ visit: Visit, _ request: Request) async throws -> Response {
+  static func receive(_ visit: RequestContext, _ request: Request) async throws -> Response {
     var (members, status) = ([JSON.Member](), HTTPResponse.Status.ok)
     do {
       // Before 64 MiB are read and unpacked for somebody whom the node would refuse.
@@ -120,7 +120,7 @@ enum ModuleUpload {
     }
   }
 
-  private static func upload(_ archive: Bytes, _ hash: String, _ visit: Visit) async throws {
+  private static func upload(_ archive: Bytes, _ hash: String, _ visit: RequestContext) async throws {
     let known: Bundle? = try await visit.readIfServed(
       Methods.ModuleService.getBundle, GetBundleRequest(hash: hash))
     guard known?.complete != true else { return }

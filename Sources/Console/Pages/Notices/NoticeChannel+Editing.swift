@@ -61,23 +61,23 @@ extension NoticeChannel: EditableResource {
       + scope.under("Beside the jobs that name it")
   }
 
-  static func find(_ visit: Visit) async throws -> NoticeChannel {
+  static func find(_ visit: RequestContext) async throws -> NoticeChannel {
     try await visit.read(
       Methods.NoticeService.getNoticeChannel, GetNoticeChannelRequest(channel: visit.name))
   }
 
-  func create(_ visit: Visit) async throws {
+  func create(_ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.NoticeService.createNoticeChannel, CreateNoticeChannelRequest(channel: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: Visit) async throws {
+  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.NoticeService.updateNoticeChannel,
       UpdateNoticeChannelRequest(channel: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: Visit) async throws {
+  func delete(version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.NoticeService.deleteNoticeChannel,
       DeleteNoticeChannelRequest(channel: name, expectedVersion: version))

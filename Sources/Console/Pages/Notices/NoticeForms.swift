@@ -51,7 +51,7 @@ enum NoticeForms {
     return usual + heartbeat.under("Heartbeat") + rare.under("Sending")
   }
 
-  static func settings(_ visit: Visit) async throws -> Form {
+  static func settings(_ visit: RequestContext) async throws -> Form {
     let (stored, rows) = (try await storedSettings(visit), settingsRows)
     var form = Form("Notification settings", rows.map { $0.field(stored) }, visit, back: .notices)
     form.about =
@@ -79,20 +79,20 @@ enum NoticeForms {
   }
 
   /// The command adds and removes hosts, and takes certificates from a file.
-  static func command(changing stored: NoticeSettings, _ values: FormValues) -> Command {
+  static func command(changing stored: NoticeSettings, _ values: FormValues) -> CLICommand {
     let (hosts, trust) = (values.list("allowed_hosts"), "trusted_certificates")
     let command = settingsRows.filter { $0.path != "allowed_hosts" && $0.path != trust }
-      .command(Command("notice setup"), values)
+      .command(CLICommand("notice setup"), values)
       .options("allow", hosts.filter { !stored.allowedHosts.contains($0) })
       .options("disallow", stored.allowedHosts.filter { !hosts.contains($0) })
     guard values.changed.contains(trust) else { return command }
     return command.option(named: "trust", values.text(trust).isEmpty ? "" : "AUTHORITIES.pem")
   }
 
-  static func test(_ visit: Visit) async throws -> Form {
+  static func test(_ visit: RequestContext) async throws -> Form {
     var form = Form("Send a test notification", [recipient], visit, back: .notices)
     form.about = "The leader sends a sample, and waits until the receiver has taken it."
-    form.command = Command("notice test", form["recipient"])
+    form.command = CLICommand("notice test", form["recipient"])
     return form.submits("Send", done: "The receiver has taken the test notification.") { values in
       // Without a key, the call is never repeated on its way.
       let options = visit.node.options(
@@ -103,24 +103,24 @@ enum NoticeForms {
     }
   }
 
-  static func retry(_ visit: Visit) async throws -> Form {
+  static func retry(_ visit: RequestContext) async throws -> Form {
     var form = Form("Send undelivered notifications again", [], visit, back: .notices)
     form.about = "All undelivered notifications are tried again at once, including rejected ones."
-    form.command = Command("notice retry")
+    form.command = CLICommand("notice retry")
     return form.submits("Send again", done: "The notifications are being sent again.") { _ in
       try await visit.perform(
         Methods.NoticeService.updateNoticeSettings, storedSettings(visit).retryRequest)
     }
   }
 
-  static func discard(_ visit: Visit) async throws -> Form {
+  static func discard(_ visit: RequestContext) async throws -> Form {
     let rejected = Field("rejected", "Only those that the receiver has rejected", .checkbox)
     var form = Form(
       "Discard undelivered notifications", [recipient, rejected], visit, back: .notices)
     (form.about, form.destroys) = (
       "They will never be sent. Later notifications are not affected.", true
     )
-    let command = Command("notice discard", form["recipient"])
+    let command = CLICommand("notice discard", form["recipient"])
     form.command = form.values.flag("rejected") ? command.flag("rejected") : command
     return form.submits("Discard") { values in
       let answer: DiscardNoticesResponse = try await visit.write(
@@ -135,7 +135,7 @@ enum NoticeForms {
     "recipient", "Recipient", hint: "A mail address, or the name of a channel."
   ).required
 
-  private static func storedSettings(_ visit: Visit) async throws -> NoticeSettings {
+  private static func storedSettings(_ visit: RequestContext) async throws -> NoticeSettings {
     try await visit.read(Methods.NoticeService.getNoticeSettings, GetNoticeSettingsRequest())
   }
 }

@@ -6,7 +6,7 @@ import Units
 enum NoticePages {
   private static let undelivered = Link.notices.with("undelivered", "true")
 
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     let listing = Listing(visit, searching: "job")
     let request = ListNoticesRequest(
       pageSize: Listing.pageSize, pageToken: listing.pageToken, job: visit.input["job"],
@@ -29,7 +29,7 @@ enum NoticePages {
       ])
   }
 
-  static func channels(_ visit: Visit) async throws -> Page {
+  static func channels(_ visit: RequestContext) async throws -> Page {
     let listing = Listing(visit, searching: "name")
     let list: ListNoticeChannelsResponse = try await visit.read(
       Methods.NoticeService.listNoticeChannels,
@@ -58,7 +58,7 @@ enum NoticePages {
       ])
   }
 
-  static func channel(_ visit: Visit) async throws -> Page {
+  static func channel(_ visit: RequestContext) async throws -> Page {
     let channel = try await NoticeChannel.find(visit)
     let recent: ListNoticesResponse = try await visit.read(
       Methods.NoticeService.listNotices, ListNoticesRequest(pageSize: 20, recipient: channel.name))
@@ -123,7 +123,7 @@ enum NoticePages {
   }
 
   /// One warning for each recipient that cannot be reached or has rejected a message.
-  private static func obstacles(_ notices: [JobNotice], _ visit: Visit) -> HTML {
+  private static func obstacles(_ notices: [JobNotice], _ visit: RequestContext) -> HTML {
     var seen = Set<String>()
     let held = notices.filter { $0.isHeldUp && seen.insert($0.recipient).inserted }
     return HTML(
@@ -154,14 +154,14 @@ enum NoticePages {
     return .tabs("Notices", all.map { ($0, $1, $1 == current) })
   }
 
-  private static func actions(_ visit: Visit) -> [HTML] {
+  private static func actions(_ visit: RequestContext) -> [HTML] {
     [
       button("Send a test…", .notices / "-" / "test", visit),
       button("Settings…", .notices / "-" / "settings", visit),
     ]
   }
 
-  private static func button(_ label: String, _ target: Link, _ visit: Visit) -> HTML {
+  private static func button(_ label: String, _ target: Link, _ visit: RequestContext) -> HTML {
     visit.overCluster.button(label, target, for: .admin)
   }
 }

@@ -3,7 +3,7 @@ import Units
 
 /// `/freezes`: stop everything until six.
 enum FreezePages {
-  static func button(_ visit: Visit) -> HTML {
+  static func button(_ visit: RequestContext) -> HTML {
     visit.overCluster.button("Freeze…", .freezes / "-" / "new")
   }
 
@@ -19,7 +19,7 @@ enum FreezePages {
     freeze.filter.isEmpty ? "" : " with <code>\(HTML.excerpt(freeze.filter, bytes: 120))</code>"
   }
 
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     let listing = Listing(visit, searching: "")
     let list: ListFreezesResponse = try await visit.read(
       Methods.QueueService.listFreezes,
@@ -59,7 +59,7 @@ enum FreezePages {
       ])
   }
 
-  static func freeze(_ visit: Visit) async throws -> Form {
+  static func freeze(_ visit: RequestContext) async throws -> Form {
     let scopes = [
       ("EVERYTHING", "Everything"), ("SCHEDULES", "Only schedules: due times are skipped"),
       ("QUEUES", "Only queues: executions wait"), ("MODULES", "The jobs of modules"),
@@ -84,7 +84,7 @@ enum FreezePages {
       wait.map {
         $0 > .zero ? "<p>That is in \(HTML.span($0)).</p>" : "<p>That time has passed.</p>"
       } ?? ""
-    form.command = Command("freeze").option("until", end?.stamp ?? "").option("note", form["note"])
+    form.command = CLICommand("freeze").option("until", end?.stamp ?? "").option("note", form["note"])
       .option("scope", form["scope"] == "EVERYTHING" ? "" : form["scope"].lowercased())
       .option("filter", form["filter"])
     return form.submits("Freeze", done: "") { values in
@@ -96,7 +96,7 @@ enum FreezePages {
     }
   }
 
-  static func unfreeze(_ visit: Visit) async throws -> Form {
+  static func unfreeze(_ visit: RequestContext) async throws -> Form {
     let isOver = visit.input["ended"] == "true"
     let verb = isOver ? "Make up" : "Unfreeze"
     let rule = "Each schedule runs what it would after an outage: once for all, each, or nothing."
@@ -105,7 +105,7 @@ enum FreezePages {
     form.about =
       isOver
       ? .text(rule) : "What waits starts at once, and schedules fire from their next due time on."
-    form.command = Command("unfreeze", visit.name).flag(
+    form.command = CLICommand("unfreeze", visit.name).flag(
       "make-up", if: isOver || form.values.flag("make_up"))
     return form.submits(verb, done: isOver ? "It is being made up." : "The freeze has ended.") {
       values in

@@ -3,7 +3,7 @@ import Units
 
 /// `/holds`: what have handlers stopped, and until when?
 enum HoldPages {
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
     let list: ListHoldsResponse = try await listing.read(
       Methods.QueueService.listHolds,
@@ -29,10 +29,10 @@ enum HoldPages {
       ])
   }
 
-  static func release(_ visit: Visit) async throws -> Form {
+  static func release(_ visit: RequestContext) async throws -> Form {
     var form = Form("Release the hold", [], visit, back: .holds)
     form.about = "What it holds back starts, although a handler has asked for a pause."
-    form.command = Command("hold release", visit.name)
+    form.command = CLICommand("hold release", visit.name)
     return form.submits("Release", done: "The hold is released.") { _ in
       try await visit.perform(
         Methods.QueueService.releaseHold, ReleaseHoldRequest(hold: visit.name))
@@ -40,7 +40,7 @@ enum HoldPages {
   }
 
   /// For the page of a queue or a pool; empty unless it is held.
-  static func callout(_ scope: Hold.Scope, _ name: String, _ visit: Visit) async throws -> HTML {
+  static func callout(_ scope: Hold.Scope, _ name: String, _ visit: RequestContext) async throws -> HTML {
     let list: ListHoldsResponse? = try await visit.readIfServed(
       Methods.QueueService.listHolds,
       ListHoldsRequest(filter: "scope = \(scope.word) AND \(FilterText.term("name", name))"))
@@ -56,7 +56,7 @@ enum HoldPages {
       ? "" : "\(HTML.link(hold.job, .job(hold.job))) \(HTML.execution(hold.execution))"
   }
 
-  private static func button(_ hold: HoldRecord, _ visit: Visit) -> HTML {
+  private static func button(_ hold: HoldRecord, _ visit: RequestContext) -> HTML {
     let own =
       switch hold.scope {
       case .pool: visit.overCluster

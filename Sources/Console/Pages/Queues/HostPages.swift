@@ -17,7 +17,7 @@ enum HostPages {
       [("Workers", .workers, current == .workers), ("Hosts", .hosts, current == .hosts)])
   }
 
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
     let list: ListHostsResponse = try await listing.read(
       Methods.HostService.listHosts,
@@ -36,7 +36,7 @@ enum HostPages {
 
   private static let absentFilter = "state = AWAY"
 
-  static func readAbsent(_ visit: Visit) async throws -> ListHostsResponse {
+  static func readAbsent(_ visit: RequestContext) async throws -> ListHostsResponse {
     try await visit.readIfServed(
       Methods.HostService.listHosts,
       ListHostsRequest(pageSize: maxAbsentShown, filter: absentFilter))
@@ -44,7 +44,7 @@ enum HostPages {
   }
 
   /// The section of the Workers page that shows the hosts which are away; empty if there are none.
-  static func section(absent list: ListHostsResponse, _ visit: Visit) -> HTML {
+  static func section(absent list: ListHostsResponse, _ visit: RequestContext) -> HTML {
     guard !list.hosts.isEmpty else { return "" }
     let count = list.counts.first { $0.name == "AWAY" }?.count ?? 0
     let all = HTML.link("Show all \(count.grouped)", Link.hosts.with("filter", absentFilter))
@@ -53,7 +53,7 @@ enum HostPages {
       table(list.hosts, visit).html(ifEmpty: ""))
   }
 
-  static func one(_ visit: Visit) async throws -> Page {
+  static func one(_ visit: RequestContext) async throws -> Page {
     let host = try await find(visit)
     let term = FilterText.term("host", host.name)
     let workers: ListWorkersResponse = try await visit.read(
@@ -90,7 +90,7 @@ enum HostPages {
       ])
   }
 
-  static func forget(_ visit: Visit) async throws -> Form {
+  static func forget(_ visit: RequestContext) async throws -> Form {
     let host = try await find(visit)
     var form = Form("Forget the host \(host.name)", [], visit, back: .host(host.name))
     form.about = """
@@ -101,18 +101,18 @@ enum HostPages {
       form.about +=
         " These jobs still name it: \(HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", "))."
     }
-    form.command = Command("host forget", host.name)
+    form.command = CLICommand("host forget", host.name)
     return form.submits("Forget") { _ in
       try await visit.perform(Methods.HostService.forgetHost, ForgetHostRequest(host: host.name))
       return .done("The host \(host.name) is forgotten.", at: .hosts)
     }
   }
 
-  private static func find(_ visit: Visit) async throws -> Host {
+  private static func find(_ visit: RequestContext) async throws -> Host {
     try await visit.read(Methods.HostService.getHost, GetHostRequest(host: visit.name))
   }
 
-  private static func table(_ hosts: [Host], _ visit: Visit) -> Table {
+  private static func table(_ hosts: [Host], _ visit: RequestContext) -> Table {
     var table = Table(
       "hosts",
       ["Host", "State", .init("Details", .wide), .init("Workers", .minor), .actions])
@@ -129,7 +129,7 @@ enum HostPages {
     return table
   }
 
-  private static func runningTable(_ executions: [Execution], _ visit: Visit) -> HTML {
+  private static func runningTable(_ executions: [Execution], _ visit: RequestContext) -> HTML {
     guard !executions.isEmpty else { return "" }
     var table = Table(
       "running", ["State", "Job", .init("Execution", .wide), .init("For", .number), .actions])
@@ -148,7 +148,7 @@ enum HostPages {
     list.nextPageToken.isEmpty ? "" : .link("Show all", all)
   }
 
-  private static func forgetButton(_ host: Host, _ visit: Visit) -> HTML {
+  private static func forgetButton(_ host: Host, _ visit: RequestContext) -> HTML {
     guard host.state == .away, host.running == 0 else { return "" }
     return visit.overCluster.button("Forget…", Link.host(host.name) / "forget")
   }

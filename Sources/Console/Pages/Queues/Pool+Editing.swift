@@ -20,21 +20,21 @@ extension Pool: EditableResource {
     ]
   }
 
-  static func find(_ visit: Visit) async throws -> Pool {
+  static func find(_ visit: RequestContext) async throws -> Pool {
     try await visit.read(Methods.QueueService.getPool, GetPoolRequest(pool: visit.name))
   }
 
-  func create(_ visit: Visit) async throws {
+  func create(_ visit: RequestContext) async throws {
     try await visit.perform(Methods.QueueService.createPool, CreatePoolRequest(pool: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: Visit) async throws {
+  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.QueueService.updatePool,
       UpdatePoolRequest(pool: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: Visit) async throws {
+  func delete(version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.QueueService.deletePool, DeletePoolRequest(pool: name, expectedVersion: version))
   }

@@ -3,7 +3,7 @@ import Units
 
 /// `/pools`: what is used up, and by whom?
 enum PoolPages {
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
     let list: ListPoolsResponse = try await listing.read(
       Methods.QueueService.listPools,
@@ -31,9 +31,9 @@ enum PoolPages {
       visit.overCluster)
   }
 
-  static func one(_ visit: Visit) async throws -> Page {
+  static func one(_ visit: RequestContext) async throws -> Page {
     let pool = try await Pool.find(visit)
-    let figures = HTML.facts([
+    let statistics = HTML.facts([
       ("Units in use", use(of: pool)),
       ("Reserved for the next claim", .text(pool.unitsReserved.grouped)),
       ("Waiting", .text(pool.waiting.grouped)), ("Labels", .labels(pool.labels)),
@@ -47,7 +47,7 @@ enum PoolPages {
           "\(HTML.link("Pool", .pools)) \(pool.name)",
           about: .excerpt(pool.description, bytes: 4_000),
           actions: pool.editButtons(visit.overCluster)),
-        held, #"<div class="figures">\#(figures)</div>"#,
+        held, #"<div class="figures">\#(statistics)</div>"#,
         .section("Executions that have units", pool.holders.isEmpty ? "" : "<p>\(holders)</p>"),
       ])
   }

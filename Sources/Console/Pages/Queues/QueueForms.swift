@@ -28,14 +28,14 @@ enum QueueForms {
     ).repeated(clearedBy: "no-weights"),
   ]
 
-  static func pause(_ visit: Visit) async throws -> Form {
+  static func pause(_ visit: RequestContext) async throws -> Form {
     let until = Field("until_time", "Until", .moment, hint: "Empty is until somebody resumes it.")
       .suggesting("morning")
     var form = Form(
       "Pause the queue \(visit.name)", [.note, until], visit, back: .queue(visit.name))
     form.about =
       "Nothing in it starts until it is resumed. It still takes executions, and running ones go on."
-    form.command = Command("queue pause", visit.name).option("note", form["note"]).option(
+    form.command = CLICommand("queue pause", visit.name).option("note", form["note"]).option(
       "until", form.values.stamp("until_time"))
     return form.submits("Pause", done: "The queue \(visit.name) is paused.") { values in
       try await visit.perform(
@@ -45,22 +45,22 @@ enum QueueForms {
     }
   }
 
-  static func resume(_ visit: Visit) async throws -> Form {
+  static func resume(_ visit: RequestContext) async throws -> Form {
     var form = Form("Resume the queue \(visit.name)", [], visit, back: .queue(visit.name))
     form.about = "What waits in it starts."
-    form.command = Command("queue resume", visit.name)
+    form.command = CLICommand("queue resume", visit.name)
     return form.submits("Resume", done: "The queue \(visit.name) is resumed.") { _ in
       try await visit.perform(
         Methods.QueueService.resumeQueue, ResumeQueueRequest(queue: visit.name))
     }
   }
 
-  static func edit(_ visit: Visit) async throws -> Form {
+  static func edit(_ visit: RequestContext) async throws -> Form {
     let queue = try await visit.queue()
     let fields = rows.map { $0.field(queue) }
     var form = Form("Edit the queue \(queue.name)", fields, visit, back: .queue(queue.name))
     form.version = queue.version
-    form.command = rows.command(Command("queue update", queue.name), form.values)
+    form.command = rows.command(CLICommand("queue update", queue.name), form.values)
     return form.submits("Save", done: "Saved.") { values in
       guard !values.changed.isEmpty else { return }
       let edited = try rows.read(values, into: Queue(name: queue.name, rate: queue.rate))

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-extension Visit {
+extension RequestContext {
   func queue() async throws -> Queue {
     try await read(Methods.QueueService.getQueue, GetQueueRequest(queue: name))
   }
@@ -9,7 +9,7 @@ extension Visit {
 
 /// `/queues`: where is it stuck?
 enum QueuePages {
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
     // The order of queues is that of their names, whatever it is called.
     let list: ListQueuesResponse = try await listing.read(
@@ -57,7 +57,7 @@ enum QueuePages {
     return .tabs("Limits", all.map { ($0, $1, $1 == current) })
   }
 
-  static func one(_ visit: Visit) async throws -> Page {
+  static func one(_ visit: RequestContext) async throws -> Page {
     let queue = try await visit.queue()
     let own = visit.over(queue: queue.name)
     let (link, scope) = (Link.queue(queue.name), FilterText.term("queue", queue.name))
@@ -77,7 +77,7 @@ enum QueuePages {
       own.button("Purge…", link / "purge"),
     ]
     let held = try await HoldPages.callout(.queue, queue.name, visit)
-    let figures = HTML.facts([
+    let statistics = HTML.facts([
       ("Running", running(queue)), ("Waiting", waiting(queue)),
       ("Workers", .count(queue.workers, .workers)),
       ("Holds at most", .text(queue.depthLimit.grouped)), ("Labels", .labels(queue.labels)),
@@ -88,7 +88,7 @@ enum QueuePages {
         .heading(
           "Queue \(queue.name)", about: .excerpt(queue.description, bytes: 4_000), actions: actions),
         .callout(.paused, paused(queue), actions: pauseButton(queue, visit)),
-        held, #"<div class="figures">\#(figures)</div>"#,
+        held, #"<div class="figures">\#(statistics)</div>"#,
         .section("Limits", limits(queue)),
         .section("Why they wait", depths.isEmpty ? "" : depths.html),
         .section(
@@ -142,7 +142,7 @@ enum QueuePages {
       pause.untilTime.map { "resumes \(HTML.time($0))" })
   }
 
-  private static func pauseButton(_ queue: Queue, _ visit: Visit) -> HTML {
+  private static func pauseButton(_ queue: Queue, _ visit: RequestContext) -> HTML {
     let (link, visit) = (Link.queue(queue.name), visit.over(queue: queue.name))
     return queue.pause == nil
       ? visit.button("Pause…", link / "pause") : visit.post("Resume", link / "resume")

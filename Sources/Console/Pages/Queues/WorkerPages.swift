@@ -3,7 +3,7 @@ import Units
 
 /// `/workers`: who has room, and what keeps the others busy.
 enum WorkerPages {
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
     let list: ListWorkersResponse = try await listing.read(
       Methods.WorkerService.listWorkers,
@@ -37,7 +37,7 @@ enum WorkerPages {
       ])
   }
 
-  static func table(_ workers: [Worker], hosts: [Host], _ visit: Visit) -> Table {
+  static func table(_ workers: [Worker], hosts: [Host], _ visit: RequestContext) -> Table {
     var table = Table(
       "workers",
       [
@@ -108,12 +108,12 @@ enum WorkerPages {
     return queues + (named.allSatisfy { $0 == "…" } ? "" : "; handlers \(some(named))") + functions
   }
 
-  static func drain(_ visit: Visit) async throws -> Form {
+  static func drain(_ visit: RequestContext) async throws -> Form {
     let worker = try await find(visit)
     var form = Form("Drain the worker \(worker.name)", [.note], visit, back: .workers)
     form.about =
       "It finishes its \(worker.busy.of("execution")) and gets no new ones until it is resumed."
-    form.command = Command("worker drain", worker.name).option("note", form["note"])
+    form.command = CLICommand("worker drain", worker.name).option("note", form["note"])
     return form.submits("Drain", done: "\(worker.name) drains.") { values in
       try await visit.perform(
         Methods.WorkerService.drainWorker,
@@ -121,17 +121,17 @@ enum WorkerPages {
     }
   }
 
-  static func resume(_ visit: Visit) async throws -> Form {
+  static func resume(_ visit: RequestContext) async throws -> Form {
     let worker = try await find(visit)
     var form = Form("Resume the worker \(worker.name)", [], visit, back: .workers)
-    form.command = Command("worker drain", worker.name).flag("undo")
+    form.command = CLICommand("worker drain", worker.name).flag("undo")
     return form.submits("Resume", done: "\(worker.name) takes work again.") { _ in
       try await visit.perform(
         Methods.WorkerService.drainWorker, DrainWorkerRequest(worker: visit.name, undo: true))
     }
   }
 
-  private static func find(_ visit: Visit) async throws -> Worker {
+  private static func find(_ visit: RequestContext) async throws -> Worker {
     try await visit.read(Methods.WorkerService.getWorker, GetWorkerRequest(worker: visit.name))
   }
 }

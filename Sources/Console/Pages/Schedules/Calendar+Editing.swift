@@ -34,23 +34,23 @@ extension Calendar: EditableResource {
     }.repeated(clearedBy: "no-days") { (try? HolidayList.days(in: $0)) ?? [] }
   }
 
-  static func find(_ visit: Visit) async throws -> Calendar {
+  static func find(_ visit: RequestContext) async throws -> Calendar {
     try await visit.read(
       Methods.ScheduleService.getCalendar, GetCalendarRequest(calendar: visit.name))
   }
 
-  func create(_ visit: Visit) async throws {
+  func create(_ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.ScheduleService.createCalendar, CreateCalendarRequest(calendar: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: Visit) async throws {
+  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.ScheduleService.updateCalendar,
       UpdateCalendarRequest(calendar: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: Visit) async throws {
+  func delete(version: UInt64, _ visit: RequestContext) async throws {
     try await visit.perform(
       Methods.ScheduleService.deleteCalendar,
       DeleteCalendarRequest(calendar: name, expectedVersion: version))

@@ -4,7 +4,7 @@ import Units
 
 /// `/calendars`: the days on which schedules do not fire.
 enum CalendarPages {
-  static func list(_ visit: Visit) async throws -> Page {
+  static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
     let list: ListCalendarsResponse = try await listing.read(
       Methods.ScheduleService.listCalendars,
@@ -32,7 +32,7 @@ enum CalendarPages {
       visit.overCluster)
   }
 
-  static func one(_ visit: Visit) async throws -> Page {
+  static func one(_ visit: RequestContext) async throws -> Page {
     let calendar = try await Calendar.find(visit)
     var days = Table("days", ["Day", .init("Name", .wide)])
     for (index, line) in calendar.days.sorted().enumerated() {

@@ -14,14 +14,14 @@ enum CronFields {
     ]
   }
 
-  static func preview(_ values: FormValues, _ visit: Visit) async throws -> HTML {
+  static func preview(_ values: FormValues, _ visit: RequestContext) async throws -> HTML {
     guard !values.text("cron").isEmpty else { return "" }
     var schedule = Schedule(zone: values.text("zone"))
     schedule.timing = .cron(values.text("cron"))
     return try await preview(of: schedule, visit)
   }
 
-  static func preview(of schedule: Schedule, _ visit: Visit) async throws -> HTML {
+  static func preview(of schedule: Schedule, _ visit: RequestContext) async throws -> HTML {
     var timing = schedule
     timing.payload = []
     let preview: PreviewScheduleResponse = try await visit.read(

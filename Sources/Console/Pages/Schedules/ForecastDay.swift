@@ -20,7 +20,7 @@ struct ForecastDay {
   /// Set if there were too many: due times from then on are missing.
   private(set) var cutTime: Instant?
 
-  init(from start: Instant, _ catalog: inout ScheduleCatalog, _ visit: Visit) async throws {
+  init(from start: Instant, _ catalog: inout ScheduleCatalog, _ visit: RequestContext) async throws {
     self.start = start
     guard !catalog.schedules.isEmpty else { return }
     var rates: [String: Int] = [:]
@@ -72,7 +72,7 @@ struct ForecastDay {
   }
 
   private mutating func read(
-    _ wanted: Set<String>, filter: String, _ catalog: inout ScheduleCatalog, _ visit: Visit
+    _ wanted: Set<String>, filter: String, _ catalog: inout ScheduleCatalog, _ visit: RequestContext
   ) async throws {
     var request = ForecastRequest(
       range: TimeRange(startTime: start, endTime: end), filter: filter,

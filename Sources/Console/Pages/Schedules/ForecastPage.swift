@@ -18,7 +18,7 @@ extension ForecastResponse.Item {
       ? Badge.html("SKIPPED", .quiet) : Badge.html("DUE", note.isEmpty ? .coming : .warning)
   }
 
-  func skipButton(_ visit: Visit) -> HTML {
+  func skipButton(_ visit: RequestContext) -> HTML {
     if isExcluded { return "" }
     let target = (Link.schedule(job, name) / "skip").with("due", dueTime?.stamp ?? "")
     return skipped
@@ -40,7 +40,7 @@ enum ForecastPage {
   private static let maxFrequentRows = 100
   private static let maxDaysAhead: Int64 = 1_000
 
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     var catalog = try await ScheduleCatalog(visit)
     let from = (try? visit.input.moment("from")).flatMap {
       $0 < visit.now + .hours(24 * maxDaysAhead) ? $0 : nil
@@ -64,7 +64,7 @@ enum ForecastPage {
       ])
   }
 
-  private static func controls(_ listing: Listing, from: Instant?, _ visit: Visit) -> HTML {
+  private static func controls(_ listing: Listing, from: Instant?, _ visit: RequestContext) -> HTML {
     let isWrong = from == nil && !visit.input["from"].isEmpty
     let problem: HTML =
       #"<p class="problem">Begin at: give a date and time within \#(maxDaysAhead.grouped) days.</p>"#
@@ -90,7 +90,7 @@ enum ForecastPage {
   /// A page begins at a due time and a schedule, so it stays the same while earlier times pass.
   private static func list(
     _ day: ForecastDay, from chosen: Instant?, _ whole: Link, _ catalog: ScheduleCatalog,
-    _ visit: Visit
+    _ visit: RequestContext
   ) -> HTML {
     let rest = day.items.drop {
       ($0.due, $0.schedule) < (chosen ?? .epoch, catalog.listing.pageToken)

@@ -17,7 +17,7 @@ struct ScheduleCatalog {
   /// What the page has to say if there were too many.
   private(set) var remarks: [String] = []
 
-  init(_ visit: Visit) async throws {
+  init(_ visit: RequestContext) async throws {
     listing = Listing(visit, searching: "job", within: [visit.moduleTerm])
     let search = TypedSearch(listing.typed)
     filter = search.isFilter ? listing.filter : visit.moduleTerm
@@ -37,7 +37,7 @@ struct ScheduleCatalog {
     }
   }
 
-  private mutating func readSchedules(_ visit: Visit) async throws {
+  private mutating func readSchedules(_ visit: RequestContext) async throws {
     var request = ListSchedulesRequest(pageSize: Self.pageSize, filter: filter)
     for _ in 1...Self.maxPages {
       let page: ListSchedulesResponse = try await listing.read(
@@ -51,7 +51,7 @@ struct ScheduleCatalog {
         + "choose a module or type a filter such as job:backup.")
   }
 
-  private mutating func readJobs(_ visit: Visit) async throws {
+  private mutating func readJobs(_ visit: RequestContext) async throws {
     var request = SummarizeJobsRequest(pageSize: Self.pageSize, module: visit.module)
     for _ in 1...Self.maxPages {
       let page: SummarizeJobsResponse = try await visit.read(
@@ -67,9 +67,9 @@ struct ScheduleCatalog {
   }
 }
 
-extension Visit {
+extension RequestContext {
   /// With the roles that cover the schedules of a job, as far as the job is known.
-  func over(job name: String, _ summary: JobSummary?) -> Visit {
+  func over(job name: String, _ summary: JobSummary?) -> RequestContext {
     over(module: summary?.module, queue: summary?.queue, name: name)
   }
 }

@@ -4,7 +4,7 @@ import Units
 
 /// The forms that create and change a schedule.
 enum ScheduleEditor {
-  static func create(_ visit: Visit) async throws -> Form {
+  static func create(_ visit: RequestContext) async throws -> Form {
     var blank = Schedule(overlap: .skip, catchUp: .latest)
     blank.timing = .cron("0 2 * * *")
     let definition = ScheduleFields(base: blank)
@@ -15,7 +15,7 @@ enum ScheduleEditor {
       try await CronFields.preview(of: definition.read($0).schedule, visit)
     }
     form.command = definition.command(
-      Command("schedule create", form["name"]).option("job", form["job"]), form.values)
+      CLICommand("schedule create", form["name"]).option("job", form["job"]), form.values)
     return form.submits("Create") { values in
       var schedule = try definition.read(values).schedule
       (schedule.job, schedule.name) = (values.text("job"), values.text("name"))
@@ -33,7 +33,7 @@ enum ScheduleEditor {
     }
   }
 
-  static func edit(_ visit: Visit) async throws -> Form {
+  static func edit(_ visit: RequestContext) async throws -> Form {
     let stored = try await visit.schedule()
     let passwords = try await visit.passwords(ofJob: stored.job)
     let definition = ScheduleFields(base: stored)
@@ -42,7 +42,7 @@ enum ScheduleEditor {
     }
     var form = Form("Edit \(stored.path)", shown, visit, back: stored.link)
     form.version = stored.version
-    form.command = definition.command(Command("schedule update", stored.path), form.values)
+    form.command = definition.command(CLICommand("schedule update", stored.path), form.values)
     try await form.tryOut(visit) {
       try await CronFields.preview(of: definition.read($0).schedule, visit)
     }
@@ -58,7 +58,7 @@ enum ScheduleEditor {
   }
 
   /// A choice of the jobs that the visitor may schedule.
-  private static func jobField(_ visit: Visit) async throws -> Field {
+  private static func jobField(_ visit: RequestContext) async throws -> Field {
     let typed = Field("job", "Job", hint: "Its name. There are too many jobs to list them here.")
     // Neither the action nor a script's preview shows the field.
     guard visit.purpose != .submit, visit.input[Form.previewName].isEmpty else { return typed }

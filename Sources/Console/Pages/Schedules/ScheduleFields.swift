@@ -117,7 +117,7 @@ struct ScheduleFields: Sendable {
     return (schedule, mask)
   }
 
-  func command(_ start: Command, _ values: FormValues) -> Command {
+  func command(_ start: CLICommand, _ values: FormValues) -> CLICommand {
     guard let (schedule, mask) = try? read(values) else { return start }
     var command = start
     if base.id.isEmpty || schedule.timing != base.timing {

@@ -3,16 +3,16 @@ import Units
 
 /// Actions on a schedule.
 enum ScheduleForms {
-  private static func form(_ verb: String, _ fields: [Field] = [], _ visit: Visit) -> Form {
+  private static func form(_ verb: String, _ fields: [Field] = [], _ visit: RequestContext) -> Form {
     Form("\(verb) \(visit.schedulePath)", fields, visit, back: visit.scheduleLink)
   }
 
-  static func pause(_ visit: Visit) async throws -> Form {
+  static func pause(_ visit: RequestContext) async throws -> Form {
     let until = Field("until_time", "Until", .moment, hint: "Empty is until somebody resumes it.")
       .suggesting("morning")
     var form = form("Pause", [.note, until], visit)
     form.about = "It does not fire until it is resumed. Its live executions go on."
-    form.command = Command("schedule pause", visit.schedulePath).option("note", form["note"])
+    form.command = CLICommand("schedule pause", visit.schedulePath).option("note", form["note"])
       .option("until", form.values.stamp("until_time"))
     return form.submits("Pause", done: "\(visit.schedulePath) is paused.") { values in
       try await visit.perform(
@@ -23,20 +23,20 @@ enum ScheduleForms {
     }
   }
 
-  static func resume(_ visit: Visit) async throws -> Form {
+  static func resume(_ visit: RequestContext) async throws -> Form {
     var form = form("Resume", [], visit)
     form.about = "It fires again from its next due time on."
-    form.command = Command("schedule resume", visit.schedulePath)
+    form.command = CLICommand("schedule resume", visit.schedulePath)
     return form.submits("Resume", done: "\(visit.schedulePath) fires again.") { _ in
       try await visit.perform(
         Methods.ScheduleService.resumeSchedule, ResumeScheduleRequest(schedule: visit.schedulePath))
     }
   }
 
-  static func trigger(_ visit: Visit) async throws -> Form {
+  static func trigger(_ visit: RequestContext) async throws -> Form {
     var form = form("Run", [Field("anyway", "Also if it is still running", .checkbox)], visit)
     form.about = "Runs it once with the schedule's payload. No due time is used up or moved."
-    form.command = Command("schedule trigger", visit.schedulePath).option(
+    form.command = CLICommand("schedule trigger", visit.schedulePath).option(
       "overlap", form.values.flag("anyway") ? "allow" : "")
     return form.submits("Run now") { values in
       let answer: TriggerScheduleResponse = try await visit.write(
@@ -49,7 +49,7 @@ enum ScheduleForms {
     }
   }
 
-  static func skip(_ visit: Visit) async throws -> Form {
+  static func skip(_ visit: RequestContext) async throws -> Form {
     guard let due = Instant(stamp: visit.input["due"]) else {
       throw Failure.field("due", .fieldInvalid, "the address names no due time")
     }
@@ -60,7 +60,7 @@ enum ScheduleForms {
       The run of <b>\(visit.name)</b> that is due at <b>\(HTML.exactTime(due))</b> \
       \(isUndo ? "takes place" : "is left out" as String). Its other due times stay as they are.
       """
-    form.command = Command("schedule skip", visit.schedulePath).option("at", due.stamp).flag(
+    form.command = CLICommand("schedule skip", visit.schedulePath).option("at", due.stamp).flag(
       "undo", if: isUndo)
     // No single command takes one time out of "the next three".
     if isUndo, try await visit.schedule().skipNext > 0 { form.command = nil }
@@ -76,7 +76,7 @@ enum ScheduleForms {
   }
 
   /// "The next three" cannot lose its second. So the count is turned into the times that it stands for.
-  private static func nameCountedSkips(_ visit: Visit) async throws {
+  private static func nameCountedSkips(_ visit: RequestContext) async throws {
     let schedule = try await visit.schedule()
     guard schedule.skipNext > 0 else { return }
     let maximum = min(1_000, schedule.skipNext + UInt32(schedule.skippedTimes.count))
@@ -91,7 +91,7 @@ enum ScheduleForms {
       SkipDueTimesRequest(schedule: schedule.id, count: schedule.skipNext, undo: true))
   }
 
-  static func backfill(_ visit: Visit) async throws -> Form {
+  static func backfill(_ visit: RequestContext) async throws -> Form {
     guard visit.input["skip"].isEmpty else { return try await runExcluded(visit) }
     let range = [
       Field("range.start_time", "From", .moment, FormValues.text(of: visit.now - .hours(24)))
@@ -103,7 +103,7 @@ enum ScheduleForms {
     form.about =
       "Runs each due time of a past range, one after the other, whether it ran then or not."
     let times = range.map { ((try? form.values.moment($0.name)) ?? nil)?.stamp ?? "" }
-    form.command = Command("schedule backfill", visit.schedulePath).option("from", times[0]).option(
+    form.command = CLICommand("schedule backfill", visit.schedulePath).option("from", times[0]).option(
       "until", times[1])
     return try await BulkForms.counted(form, "Run", of: "due time", visit) { values, isDryRun in
       let range = TimeRange(
@@ -116,11 +116,11 @@ enum ScheduleForms {
   }
 
   /// A backfill of their range would leave them out again.
-  private static func runExcluded(_ visit: Visit) async throws -> Form {
+  private static func runExcluded(_ visit: RequestContext) async throws -> Form {
     let skip = visit.input["skip"]
     var form = form("Backfill", [.hidden("skip", skip)], visit)
     form.about = "Runs the due times that were left out, one after the other."
-    form.command = Command("schedule backfill", visit.schedulePath).option("skip", skip)
+    form.command = CLICommand("schedule backfill", visit.schedulePath).option("skip", skip)
     return try await BulkForms.counted(form, "Run", of: "due time", visit) { _, isDryRun in
       try await visit.write(
         Methods.ScheduleService.backfillSchedule,
@@ -128,13 +128,13 @@ enum ScheduleForms {
     }
   }
 
-  static func delete(_ visit: Visit) async throws -> Form {
+  static func delete(_ visit: RequestContext) async throws -> Form {
     let schedule = try await visit.schedule()
     var form = form("Delete", [], visit)
     form.about =
       "The schedule, \(schedule.when), is deleted for good. The job and its executions stay."
     (form.destroys, form.version) = (true, schedule.version)
-    form.command = Command("schedule delete", schedule.path)
+    form.command = CLICommand("schedule delete", schedule.path)
     return form.submits("Delete") { values in
       try await visit.perform(
         Methods.ScheduleService.deleteSchedule,

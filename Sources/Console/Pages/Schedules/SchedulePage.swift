@@ -14,7 +14,7 @@ enum SchedulePage {
     var action = HTML()
   }
 
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let schedule = try await visit.schedule()
     let job: Job? = try await visit.readIfServed(
       Methods.JobService.getJob, GetJobRequest(job: schedule.job))
@@ -89,7 +89,7 @@ enum SchedulePage {
     return #"<ol class="due-times">\#(before)<li class="now">now</li>\#(after)</ol>"#
   }
 
-  static func coming(_ schedule: Schedule, maximum: UInt32, _ visit: Visit) async throws
+  static func coming(_ schedule: Schedule, maximum: UInt32, _ visit: RequestContext) async throws
     -> [ForecastResponse.Item]
   {
     // A forecast leaves out what is paused or disabled, unless the filter names that.
@@ -105,7 +105,7 @@ enum SchedulePage {
   }
 
   /// Newest first.
-  private static func past(_ schedule: Schedule, _ visit: Visit) async throws -> [Decision] {
+  private static func past(_ schedule: Schedule, _ visit: RequestContext) async throws -> [Decision] {
     let runs = try await visit.executions(
       FilterText.term("job", schedule.job), FilterText.term("schedule", schedule.name),
       maximum: maxPast)
@@ -141,7 +141,7 @@ enum SchedulePage {
   }
 
   static func decision(
-    _ skip: Skip, of schedule: Schedule, backfills: [String] = [], _ visit: Visit
+    _ skip: Skip, of schedule: Schedule, backfills: [String] = [], _ visit: RequestContext
   ) -> Decision {
     let start = skip.range?.startTime ?? .epoch
     let end = skip.range?.endTime ?? start

@@ -13,7 +13,7 @@ extension Schedule {
   }
 }
 
-extension Visit {
+extension RequestContext {
   var schedulePath: String { names.joined(separator: "/") }
   var scheduleLink: Link { Link(segments: ["schedules"] + names) }
 
@@ -26,7 +26,7 @@ extension Visit {
 enum SchedulesPage {
   static let example = "Words such as backup 02:00, or a filter"
 
-  static func render(_ visit: Visit) async throws -> Page {
+  static func render(_ visit: RequestContext) async throws -> Page {
     let catalog = try await ScheduleCatalog(visit)
     let groups: [(key: String, title: String, schedules: [Schedule])] = [
       ("", "All", catalog.schedules),
@@ -98,7 +98,7 @@ enum SchedulesPage {
         "\((rows.lowerBound + 1).grouped) to \(rows.upperBound.grouped) of \(total.of(noun))")
   }
 
-  private static func pager(_ rows: Range<Int>, of total: Int, _ visit: Visit) -> HTML {
+  private static func pager(_ rows: Range<Int>, of total: Int, _ visit: RequestContext) -> HTML {
     func page(_ first: Int) -> Link { visit.here.with("page", first > 0 ? String(first) : "") }
     return """
       <p class="pager" id="pager">\(extent(rows, of: total, "schedule"))\
@@ -107,7 +107,7 @@ enum SchedulesPage {
       """
   }
 
-  static func heading(_ visit: Visit) -> HTML {
+  static func heading(_ visit: RequestContext) -> HTML {
     let isForecast = visit.here.segments == Link.forecast.segments
     let new = visit.button("New schedule…", .schedules / "-" / "new", isMain: true)
     return .heading("Schedules", actions: [FreezePages.button(visit), new])
@@ -121,7 +121,7 @@ enum SchedulesPage {
     return .tabs("Views", views.map { ($0, $1, $1 == current) })
   }
 
-  static func table(_ schedules: [Schedule], _ visit: Visit, jobs: [String: JobSummary] = [:])
+  static func table(_ schedules: [Schedule], _ visit: RequestContext, jobs: [String: JobSummary] = [:])
     -> Table
   {
     var table = Table(
@@ -158,7 +158,7 @@ enum SchedulesPage {
     return table
   }
 
-  static func pauseButton(_ schedule: Schedule, _ visit: Visit) -> HTML {
+  static func pauseButton(_ schedule: Schedule, _ visit: RequestContext) -> HTML {
     schedule.pause == nil
       ? visit.button("Pause…", (schedule.link / "pause").with(Form.backName, visit.here.text))
       : visit.post("Resume", schedule.link / "resume")

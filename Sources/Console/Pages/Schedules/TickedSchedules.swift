@@ -5,11 +5,11 @@ import Units
 enum TickedSchedules {
   static let parameter = "schedule"
 
-  static func pause(_ visit: Visit) async throws -> Form { try await form(pauses: true, visit) }
+  static func pause(_ visit: RequestContext) async throws -> Form { try await form(pauses: true, visit) }
 
-  static func resume(_ visit: Visit) async throws -> Form { try await form(pauses: false, visit) }
+  static func resume(_ visit: RequestContext) async throws -> Form { try await form(pauses: false, visit) }
 
-  private static func form(pauses: Bool, _ visit: Visit) async throws -> Form {
+  private static func form(pauses: Bool, _ visit: RequestContext) async throws -> Form {
     let paths = visit.input.ticked(parameter)
     guard (1...Int(Listing.pageSize)).contains(paths.count) else {
       var form = Form(pauses ? "Pause schedules" : "Resume schedules", [], visit, back: .schedules)

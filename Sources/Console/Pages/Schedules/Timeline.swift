@@ -46,11 +46,11 @@ struct Timeline {
   private func hour(_ hour: Int64, count: Int) -> HTML {
     let isCut = day.cutTime.map { $0.seconds / 3_600 <= hour } == true
     let isChosen = chosen.map { $0.seconds / 3_600 } == hour
-    let figure: HTML = isCut ? "?" : count == 0 ? "0" : "<b>\(count.grouped)</b>"
+    let statistic: HTML = isCut ? "?" : count == 0 ? "0" : "<b>\(count.grouped)</b>"
     return """
       <a href="\(link(Instant(seconds: hour * 3_600)))#total"\
       \(if: isChosen, #" aria-current="true""#)>\
-      \(clock(hour)) \(figure)<span class="unseen"> due</span></a>
+      \(clock(hour)) \(statistic)<span class="unseen"> due</span></a>
       """
   }
 

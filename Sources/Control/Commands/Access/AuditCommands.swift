@@ -58,7 +58,7 @@ struct AuditList: ClusterCommand {
   private func filter(now: Instant) throws(Problem) -> String {
     var terms = refused ? ["code != 0"] : []
     for case (let text?, let comparison) in [(since, ">="), (until, "<=")] {
-      guard let time = SpanText.moment(text, now: now) else {
+      guard let time = DurationText.moment(text, now: now) else {
         throw Problem("'\(text)' is no span or moment", hint: "as in 24h", status: .usage)
       }
       terms.append(FilterText.term("time", "\(time.local)", by: comparison))
@@ -99,7 +99,7 @@ struct AuditRetention: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let settings: Settings
     if let span {
-      guard let age = SpanText.parse(span), age >= .hours(1), age <= .hours(24 * 3_660) else {
+      guard let age = DurationText.parse(span), age >= .hours(1), age <= .hours(24 * 3_660) else {
         throw Problem("'\(span)' is no span from 1h to 3660d", hint: "as in 400d", status: .usage)
       }
       settings = try await cluster.write(

@@ -129,7 +129,7 @@ struct AccessRotate: ClusterCommand {
     Int?
 
   func run(on cluster: Cluster) async throws {
-    guard let span = overlap == "0" ? .zero : SpanText.parse(overlap) else {
+    guard let span = overlap == "0" ? .zero : DurationText.parse(overlap) else {
       throw Problem(
         "--overlap '\(overlap)' is no time span", hint: "as in 0s or 1h", status: .usage)
     }

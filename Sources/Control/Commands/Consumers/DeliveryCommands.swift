@@ -27,7 +27,7 @@ struct ConsumerFetch: ClusterCommand {
     try Problem.check(rows: Int(count))
     let reader = ConsumerReader(consumer: consumer, cluster: cluster)
     let deliveries = try await reader.fetch(
-      count, wait: wait.map { try SpanText.read($0, "--wait") })
+      count, wait: wait.map { try DurationText.read($0, "--wait") })
     try reader.print(deliveries)
     if ack { try await reader.acknowledge(deliveries) }
     if deliveries.isEmpty, Terminal.isErrorTerminal,
@@ -97,7 +97,7 @@ struct ConsumerReject: ClusterCommand {
       Methods.ConsumerService.reject,
       RejectRequest(
         consumer: consumer, marks: try marks.map(DeliveryMark.init(text:)),
-        delay: try delay.map { try SpanText.read($0, "--delay") }, reason: reason, final: isFinal))
+        delay: try delay.map { try DurationText.read($0, "--delay") }, reason: reason, final: isFinal))
     DeliveryMark.warn(unknown: answer.unknown)
     Printer(format: cluster.output).object(answer, name: consumer) {
       let count = UInt64(clamping: marks.count - answer.unknown.count)

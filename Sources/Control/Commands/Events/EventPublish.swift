@@ -43,7 +43,7 @@ struct EventPublish: ClusterCommand {
     guard draft.notBeforeTime == nil else {
       throw Problem("give one of --delay and --not-before, not both", status: .usage)
     }
-    draft.notBeforeTime = TimeText.now() + (try SpanText.read(delay, "--delay"))
+    draft.notBeforeTime = TimeText.now() + (try DurationText.read(delay, "--delay"))
     return draft
   }
 

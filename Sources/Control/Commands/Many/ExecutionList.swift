@@ -27,9 +27,9 @@ struct ExecutionList: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     try Problem.check(rows: limit)
-    var search = ExecutionSearch(limit: limit, patience: cluster.limit ?? .seconds(30))
+    var search = ExecutionSearchOptions(limit: limit, patience: cluster.limit ?? .seconds(30))
     var now = TimeText.now()
-    if let place { (now, search.token) = try ExecutionSearch.read(place: place) }
+    if let place { (now, search.token) = try ExecutionSearchOptions.read(place: place) }
     var request = try await selection.listRequest(now: now, on: cluster)
     if oldestFirst { request.orderBy = "create_time asc" }
     var line = ProgressLine("searching")
@@ -41,7 +41,7 @@ struct ExecutionList: ClusterCommand {
         let page: ListExecutionsResponse = try await cluster.read(
           Methods.ExecutionService.listExecutions, request)
         search.add(page, took: TimeText.now() - start)
-        if search.scanned > 0 { line.show(search.figures) }
+        if search.scanned > 0 { line.show(search.statistics) }
       }
     } catch let problem as Problem {
       throw problem.showing(filter: request.filter)
@@ -59,7 +59,7 @@ struct ExecutionList: ClusterCommand {
 
 /// Collects the pages of a list, also those where the cluster stopped early, until there are enough
 /// executions or those pages have taken too long.
-struct ExecutionSearch {
+struct ExecutionSearchOptions {
   let limit: Int
   let patience: TimeSpan
   var token = ""
@@ -75,7 +75,7 @@ struct ExecutionSearch {
 
   var isOver: Bool { isComplete || searchTime >= patience }
   var pageSize: UInt32 { UInt32(min(1_000, limit - found.count)) }
-  var figures: String {
+  var statistics: String {
     "\(NumberText.grouped(scanned)) examined, \(NumberText.grouped(UInt64(found.count))) found"
   }
 
@@ -96,7 +96,7 @@ struct ExecutionSearch {
   func problem(now: Instant) -> Problem? {
     if isComplete { return nil }
     return Problem(
-      "the search stopped after \(TimeText.span(searchTime)) with \(figures); there may be more",
+      "the search stopped after \(TimeText.span(searchTime)) with \(statistics); there may be more",
       hint: "add --continue \(now.microseconds).\(token) to go on from there, "
         + "or narrow it by --job, --state or --since", status: .tryAgain)
   }

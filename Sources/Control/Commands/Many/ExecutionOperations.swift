@@ -44,7 +44,7 @@ struct ExecutionCancel: ClusterCommand {
   var grace: String?
 
   func run(on cluster: Cluster) async throws {
-    let grace = try grace.map { try SpanText.read($0, "--grace") }
+    let grace = try grace.map { try DurationText.read($0, "--grace") }
     let selection = try await targets.selection(on: cluster)
     if selection.ids.count == 1 && !options.dryRun {
       return try await cancel(selection.ids[0], grace: grace, on: cluster)

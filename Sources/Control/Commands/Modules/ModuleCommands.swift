@@ -48,7 +48,7 @@ enum ModuleText {
         ? "role \(ChoiceText.name(route.role))"
         : "signed with \(route.secret) in \(route.signatureHeader)",
       route.keyPointer.isEmpty ? "" : "key \(route.keyPointer)",
-      route.dedupWindow.map { "once in \(SpanText.exact($0)) for equal \(equal)" } ?? "",
+      route.dedupWindow.map { "once in \(DurationText.exact($0)) for equal \(equal)" } ?? "",
       route.description,
     ]
     return "  route     " + parts.filter { !$0.isEmpty }.joined(separator: "  ")

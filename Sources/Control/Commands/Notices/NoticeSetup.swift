@@ -169,10 +169,10 @@ extension NoticeSettings {
         "proxy": proxy,
         "trusts": authorities == 0 ? "" : NumberText.count(authorities, "further certificate"),
         "links to": consoleUrl.isEmpty ? "the leader's console" : consoleUrl,
-        "digest": digestWindow.map { SpanText.exact($0) } ?? "",
-        "timeout": timeout.map { SpanText.exact($0) } ?? "",
+        "digest": digestWindow.map { DurationText.exact($0) } ?? "",
+        "timeout": timeout.map { DurationText.exact($0) } ?? "",
         "heartbeat": heartbeatTarget.isEmpty
-          ? "" : "\(heartbeatTarget), every \(SpanText.exact(heartbeatInterval ?? .minutes(1)))",
+          ? "" : "\(heartbeatTarget), every \(DurationText.exact(heartbeatInterval ?? .minutes(1)))",
         "last beat": heartbeatTarget.isEmpty ? "" : heartbeatStatus,
       ])
   }

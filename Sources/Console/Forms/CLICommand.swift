@@ -1,0 +1,91 @@
+import Units
+
+/// The `clusterctl` line that does the same as a form, quoted for a POSIX shell.
+struct CLICommand: Sendable {
+  private static let maxBytes = 4 << 10
+
+  private var words: [String]
+  private var arguments: [String]
+  private var earlierLines = ""
+
+  init(_ command: StaticString, _ arguments: String...) {
+    words = ["clusterctl", command.description]
+    self.arguments = arguments
+  }
+
+  /// The noun comes from a table, never from a user.
+  init(noun: String, _ verb: StaticString, _ arguments: [String]) {
+    words = ["clusterctl", "\(noun) \(verb)"]
+    self.arguments = arguments
+  }
+
+  /// Left out if the value is empty.
+  func option(_ name: StaticString, _ value: String) -> CLICommand {
+    value.isEmpty ? self : option(named: name.description, value)
+  }
+
+  /// Also with an empty value. The name comes from a table, never from a user.
+  func option(named name: String, _ value: String) -> CLICommand {
+    // Apart from its option, a value with a leading dash would be read as another option.
+    let word = CLICommand.quoted(value.prefix(bytes: CLICommand.maxBytes + 4))
+    return adding("--\(name)" + (value.hasPrefix("-") ? "=" : " ") + word)
+  }
+
+  func options(_ name: StaticString, _ values: [String]) -> CLICommand {
+    // With more, the line is too long to be shown anyway.
+    values.prefix(CLICommand.maxBytes / 6).reduce(self) { $0.option(name, $1) }
+  }
+
+  /// An option for each field that was changed, also to nothing.
+  func options(changedIn values: FormValues, _ names: KeyValuePairs<String, StaticString>)
+    -> CLICommand
+  {
+    let changed = values.changed
+    return names.filter { changed.contains($0.key) }.reduce(self) { command, pair in
+      let value = values.text(pair.key)
+      guard value.isEmpty else { return command.option(pair.value, value) }
+      return command.adding("--\(pair.value) " + (values.isNumber(pair.key) ? "0" : "''"))
+    }
+  }
+
+  func flag(_ name: StaticString, if isSet: Bool = true) -> CLICommand {
+    isSet ? adding("--\(name)") : self
+  }
+
+  func flag(named name: String) -> CLICommand { adding("--\(name)") }
+
+  func after(_ other: CLICommand?) -> CLICommand {
+    var command = self
+    command.earlierLines = other.map { $0.text + " &&\n" } ?? ""
+    return command
+  }
+
+  var text: String {
+    let quoted = arguments.map { $0.isEmpty ? "…" : CLICommand.quoted($0) }
+    let line =
+      arguments.contains { $0.hasPrefix("-") }
+      ? words + ["--"] + quoted : words.prefix(2) + quoted + words.dropFirst(2)
+    return earlierLines + line.joined(separator: " ")
+  }
+
+  var html: HTML {
+    let text = text
+    guard text.utf8.count <= CLICommand.maxBytes else { return "" }
+    return #"<p class="hint">The same in a terminal</p><pre class="command">\#(text)</pre>"#
+  }
+
+  private func adding(_ word: String) -> CLICommand {
+    var command = self
+    command.words.append(word)
+    return command
+  }
+
+  static func quoted(_ word: String) -> String {
+    func isPlain(_ byte: UInt8) -> Bool {
+      (byte | 0x20) &- 97 < 26 || byte &- 48 < 10 || "-_./:=@+,".utf8.contains(byte)
+    }
+    if !word.isEmpty, word.utf8.allSatisfy(isPlain) { return word }
+    let inner = word.utf8.flatMap { $0 == UInt8(ascii: "'") ? Bytes(#"'\''"#.utf8) : [$0] }
+    return "'\(String(decoding: inner, as: UTF8.self))'"
+  }
+}

@@ -1,0 +1,102 @@
+import Messages
+import Units
+
+/// Why an execution waits, with what stands in its way and the button that ends the wait.
+enum WaitRemedy {
+  /// The reasons that last until a person acts.
+  static let needPerson: [Waiting.Reason] = [.noWorker, .queuePaused, .jobDisabled]
+
+  static func callout(_ execution: Execution, _ visit: RequestContext) async throws -> HTML {
+    guard let waiting = execution.waiting, waiting.reason != .notBefore else { return "" }
+    let details = try await details(waiting.reason, execution, visit)
+    return .callout(
+      .waiting, "<p>\(waiting.html(bytes: 2_000))</p>\(details)",
+      actions: button(execution, visit))
+  }
+
+  static func button(_ execution: Execution, _ visit: RequestContext) -> HTML {
+    let (job, queue) = (Link.job(execution.job), Link.queue(execution.queue))
+    let (overJob, overQueue) = (visit.over(execution), visit.over(queue: execution.queue))
+    switch execution.waiting?.reason {
+    case .approval: return ApprovalPages.buttons(execution, visit)
+    case .predecessor:
+      return visit.button(
+        "Its predecessor", .execution(execution.waiting?.on.first ?? ""), for: .viewer)
+    case .queuePaused: return overQueue.post("Resume the queue", queue / "resume")
+    case .jobDisabled
+    where !execution.module.isEmpty && execution.waiting?.detail.contains("module") == true:
+      return visit.over(module: execution.module).button(
+        "Module", .module(execution.module), for: .viewer)
+    case .jobDisabled: return overJob.post("Enable the job", job / "enable")
+    case .jobLimit: return overJob.button("Change the limit…", job / "edit")
+    case .queueLimit: return overQueue.button("Change the limit…", queue / "edit")
+    case .noWorker, .noCapacity: return visit.button("Workers", .workers, for: .viewer)
+    case .behind: return overQueue.button("Queue", queue, for: .viewer)
+    case .window: return overQueue.button("Change the windows…", queue / "edit")
+    case .parents: return visit.button("Its flow", .execution(execution.parent), for: .viewer)
+    case .frozen: return visit.button("Freezes", .freezes, for: .viewer)
+    case .keyLimit, .rate:
+      return execution.waiting?.detail.contains("queue '") == true
+        ? overQueue.button("Change the limit…", queue / "edit")
+        : overJob.button("Change the limit…", job / "edit")
+    case .pool:
+      return visit.button(
+        "Pool", execution.waiting?.on.first.map { .pools / $0 } ?? .pools, for: .viewer)
+    // The hold after a restore has no end.
+    case .held where execution.waiting?.untilTime != nil:
+      return visit.button("Holds", .holds, for: .viewer)
+    default: return ""
+    }
+  }
+
+  private static func details(_ reason: Waiting.Reason, _ execution: Execution, _ visit: RequestContext)
+    async throws -> HTML
+  {
+    func running(_ term: String) async throws -> HTML {
+      let front = try await visit.executions("state = RUNNING", term, maximum: 5, oldestFirst: true)
+      let links = front.executions.map { one -> HTML in
+        "\(HTML.execution(one.id)) (\(HTML.span(one.age(at: visit.now))))"
+      }
+      return links.isEmpty ? "" : "<p>In front: \(HTML(links, separator: ", "))</p>"
+    }
+    switch reason {
+    case .queuePaused:
+      let queue: Queue? = try await visit.readIfServed(
+        Methods.QueueService.getQueue, GetQueueRequest(queue: execution.queue))
+      // The reason has the note.
+      let pause = queue?.pause.map { Pause(author: $0.author, startTime: $0.startTime) }
+      return pause.map { "<p>Paused \(HTML.author(of: $0))</p>" } ?? ""
+    case .jobDisabled:
+      let job: Job? = try await visit.readIfServed(
+        Methods.JobService.getJob, GetJobRequest(job: execution.job))
+      return job?.disabled.map { "<p>Disabled \(HTML.author(of: $0))</p>" } ?? ""
+    case .jobLimit, .behind: return try await running(FilterText.term("job", execution.job))
+    case .queueLimit, .noCapacity:
+      return try await running(FilterText.term("queue", execution.queue))
+    // What a command needs is in the reason itself.
+    case .noWorker where !execution.handler.isEmpty:
+      let list: ListWorkersResponse? = try await visit.readIfServed(
+        Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: 200))
+      guard let worker = nearest(list?.workers ?? [], to: execution) else { return "" }
+      return """
+        <p>It needs the queue \(HTML.code(execution.queue)) and the handler \
+        \(HTML.code(execution.handler)).</p>\
+        <p>The nearest worker is \(HTML.link(worker.name, .workers)): \
+        \(WorkerPages.serves(worker)) \(HTML.labels(worker.labels))</p>
+        """
+    default: return ""
+    }
+  }
+
+  /// The worker that lacks least.
+  static func nearest(_ workers: [Worker], to execution: Execution) -> Worker? {
+    func fit(_ worker: Worker) -> Int {
+      let hasHandler = worker.handlers.contains {
+        $0.name == execution.handler || $0.name == "*" && !execution.module.isEmpty
+      }
+      let hasQueue = worker.queues.isEmpty || worker.queues.contains(execution.queue)
+      return (hasHandler ? 4 : 0) + (hasQueue ? 2 : 0) + (worker.state == .active ? 1 : 0)
+    }
+    return workers.max { fit($0) < fit($1) }
+  }
+}

@@ -1,0 +1,160 @@
+import Messages
+import Units
+
+/// The overview's table of jobs that need a person: the first few of each group, or one group in pages.
+struct FailingJobsTable {
+  /// The parameter `only`.
+  enum Group: String, CaseIterable {
+    case failing, overdue, stuck, stale
+    /// The job is healthy, and has dead letters.
+    case recovered
+
+    var title: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
+    var maxInDigest: Int { self == .failing ? 8 : 3 }
+
+    var request: SummarizeJobsRequest {
+      switch self {
+      case .failing: SummarizeJobsRequest(orderBy: "failing_since desc", only: "FAILING")
+      // Unhealthy jobs are in this answer too, at its end.
+      case .recovered: SummarizeJobsRequest(orderBy: "urgency desc", only: "NEEDS_ATTENTION")
+      default: SummarizeJobsRequest(only: rawValue.uppercased())
+      }
+    }
+
+    func total(in summary: SummarizeJobsResponse) -> UInt64 {
+      guard self == .recovered else { return summary.count(rawValue.uppercased()) }
+      let all = summary.count("NEEDS_ATTENTION")
+      return all - min(all, summary.count("UNHEALTHY"))
+    }
+  }
+
+  /// Up to this many jobs are all listed. Beyond it, the digest has the first few of each group.
+  private static let maxInFull = 20
+
+  private let visit: RequestContext
+  private let chosen: Group?
+  private var table = Table(
+    "attention",
+    [
+      "State", "Job", .init("Why", .wide), .init("Last runs", .minor), .init("Since", .named),
+      .actions,
+    ])
+  private var sizes: [(group: Group, shown: Int, total: UInt64)] = []
+  /// Has the counts of all jobs that the visitor sees in the chosen module.
+  private(set) var summary = SummarizeJobsResponse()
+
+  init(_ visit: RequestContext) async throws {
+    (self.visit, chosen) = (visit, Group(rawValue: visit.input["only"]))
+    var listed = Set<String>()
+    for group in Group.allCases {
+      // Each call passes over all jobs, so the first one's counts decide which others are needed.
+      let isShown = chosen == nil || chosen == group
+      var jobs: [JobSummary] = []
+      if group == .failing || isShown && group.total(in: summary) > 0 {
+        let list = try await read(group)
+        if group == .failing { summary = list }
+        jobs = list.jobs.filter { group != .recovered || $0.health?.isUnhealthy != true }
+      }
+      if chosen == nil, summary.count("NEEDS_ATTENTION") > FailingJobsTable.maxInFull {
+        jobs = Array(jobs.prefix(group.maxInDigest))
+      }
+      sizes.append((group, jobs.count, group.total(in: summary)))
+      // A job with several problems is in several groups, and gets one row.
+      for job in jobs where isShown && listed.insert(job.name).inserted {
+        table.add("\(group.rawValue) \(job.name)", try await row(job))
+      }
+    }
+  }
+
+  private func read(_ group: Group) async throws -> SummarizeJobsResponse {
+    var request = group.request
+    (request.module, request.pageSize) = (visit.module, UInt32(FailingJobsTable.maxInFull))
+    if group == chosen {
+      (request.pageSize, request.skip) = (Listing.pageSize, SummaryPager(visit).skip)
+    }
+    return try await visit.read(Methods.JobService.summarizeJobs, request)
+  }
+
+  var html: HTML {
+    guard summary.count("NEEDS_ATTENTION") > 0 else { return "" }
+    let start = visit.here.with("page", "")
+    var tabs: [(HTML, Link, Bool)] = [("Summary", start.with("only", ""), chosen == nil)]
+    var (rest, pager) = ([HTML](), HTML())
+    for (group, shown, total) in sizes where total > 0 || group == chosen {
+      let target = start.with("only", group.rawValue)
+      tabs.append(("\(group.title) \(HTML.muted(.text(total.grouped)))", target, group == chosen))
+      if group == chosen { pager = SummaryPager(visit).html(shown: shown, of: total) }
+      if total > shown {
+        let kind = group == .recovered ? "with dead letters" : group.rawValue
+        rest.append(.link("\((total - UInt64(shown)).grouped) more \(kind)", target))
+      }
+    }
+    if chosen == nil { pager = #"<p class="pager" id="pager">\#(HTML(rest, separator: " "))</p>"# }
+    return HTML([
+      chosen == nil && rest.isEmpty ? "" : .tabs("Jobs that need you", tabs),
+      table.html(ifEmpty: "No job is in this part of the list."), pager,
+    ])
+  }
+
+  private func row(_ job: JobSummary) async throws -> [HTML] {
+    guard let health = job.health, health.isUnhealthy, health.state != .failing else {
+      return try await failed(job)
+    }
+    let execution = try await visit.executionIfStored(health.execution)
+    let details = HTML.line(
+      execution?.waiting.map { .code($0.reason.word) },
+      job.failingSince == nil ? nil : Badge.html("FAILING", .failed),
+      job.waiting > 1 ? job.liveCounts : nil,
+      job.deadLetterLink)
+    return [
+      health.badge, .link(job.name, execution.map { .execution($0.id) } ?? job.link),
+      health.explanation(details), bars(job), .time(health.sinceTime),
+      health.actions(job, execution, visit),
+    ]
+  }
+
+  /// The row of a job that is failing, or has dead letters.
+  private func failed(_ job: JobSummary) async throws -> [HTML] {
+    let (rights, failing) = (job.rights(visit), job.health?.state == .failing ? job.health : nil)
+    let last = try await visit.executionIfStored(job.lastFailure?.execution)
+    var dead = last?.deadLetter == true ? last : nil
+    if dead == nil, job.deadLetters > 0 {
+      dead = try await visit.executions(job.deadLetterFilter, maximum: 1).executions.first
+    }
+    var actions = job.disabled ? "" : rights.button("Run…", job.link / "run")
+    if job.deadLetters > 0 {
+      func all(_ verb: String) -> Link {
+        (.executions / "-" / verb).with("filter", job.deadLetterFilter)
+      }
+      let one = job.deadLetters == 1 ? dead.map { Link.execution($0.id) / "requeue" } : nil
+      actions =
+        rights.button("Requeue…", one ?? all("requeue")) + rights.button("Discard…", all("discard"))
+    }
+    let shown = failing == nil ? dead : last
+    let hasSucceeded = failing == nil && job.lastSuccess != nil
+    let details = HTML.line(
+      hasSucceeded ? Badge.html("has succeeded since", .done) : nil,
+      job.disabled ? Badge.html(state: "DISABLED") : nil,
+      failing == nil ? shown?.why : failing?.details(of: shown),
+      job.deadLetters == 1 && shown?.deadLetter == true ? nil : job.deadLetterLink)
+    return [
+      failing?.badge ?? Badge.html("DEAD LETTER", .quiet),
+      .link(job.name, shown.map { .execution($0.id) } ?? job.link),
+      failing?.explanation(details) ?? details, bars(job),
+      .time(job.failingSince ?? shown?.endTime), actions,
+    ]
+  }
+
+  private func bars(_ job: JobSummary) -> HTML {
+    job.runs.isEmpty ? "" : .link(markup: RunBars.html(job.runs), job.link)
+  }
+}
+
+extension RequestContext {
+  /// Nil if there is no id, or if retention or a person has removed the execution.
+  func executionIfStored(_ id: String?) async throws -> Execution? {
+    guard let id, !id.isEmpty else { return nil }
+    return try await readIfServed(
+      Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true))
+  }
+}

@@ -1,0 +1,62 @@
+import Messages
+import Units
+
+/// The event types whose schemas mark passwords.
+struct EventPasswords: Sendable {
+  fileprivate var types: [(pattern: String, schema: PasswordSchema)] = []
+
+  func payload(of event: Event) -> Payload {
+    Payload(Passwords(schemas(of: event.name)).hiding(in: event.payload))
+  }
+
+  /// A list does not parse large payloads for one line of each.
+  func excerpt(of event: Event) -> HTML {
+    var event = event
+    if event.payload.count > Payload.maxShown {
+      event.payload = Bytes(String(decoding: event.payload.prefix(1_024), as: UTF8.self).utf8)
+    }
+    return payload(of: event).excerpt
+  }
+
+  fileprivate func schemas(of name: String) -> [PasswordSchema] {
+    types.filter { EventPattern.matches($0.pattern, name) }.map(\.schema)
+  }
+}
+
+extension RequestContext {
+  func passwords(ofJob name: String) async throws -> Passwords {
+    Passwords(try await schemas(ofJob: name))
+  }
+
+  /// A listener's payload has that of its event inside.
+  func passwords(of execution: Execution) async throws -> Passwords {
+    guard !execution.payload.isEmpty else { return Passwords() }
+    var all = try await schemas(ofJob: execution.job)
+    if let event = (try? JSON(parsing: execution.payload))?["event"]?.text {
+      for var schema in try await eventPasswords().schemas(of: event) {
+        schema.path = ["payload"]
+        all.append(schema)
+      }
+    }
+    return Passwords(all)
+  }
+
+  func eventPasswords() async throws -> EventPasswords {
+    var (found, token) = (EventPasswords(), "")
+    repeat {
+      let page: ListEventTypesResponse? = try await readIfServed(
+        Methods.EventService.listEventTypes, ListEventTypesRequest(pageSize: 500, pageToken: token))
+      for type in page?.eventTypes ?? [] {
+        if let schema = PasswordSchema(type.schema) { found.types.append((type.name, schema)) }
+      }
+      token = page?.nextPageToken ?? ""
+    } while !token.isEmpty
+    return found
+  }
+
+  private func schemas(ofJob name: String) async throws -> [PasswordSchema] {
+    guard !name.isEmpty else { return [] }
+    let job: Job? = try await readIfServed(Methods.JobService.getJob, GetJobRequest(job: name))
+    return PasswordSchema(job?.payloadSchema ?? []).map { [$0] } ?? []
+  }
+}

@@ -1,0 +1,69 @@
+import Messages
+
+/// Whether a button or a link is worth showing. The node decides whether an action is permitted.
+extension RequestContext {
+  func may(_ role: Access.Role) -> Bool {
+    !identity.accessEnabled || identity.role.covers(role)
+      || identity.bindings.contains { $0.role.covers(role) }
+  }
+
+  /// With only the roles that cover such a record. An attribute that the record lacks is empty, and
+  /// one that is not known yet is nil.
+  func over(module: String? = "", queue: String? = "", name: String? = "") -> RequestContext {
+    guard !identity.bindings.isEmpty else { return self }
+    var visit = self
+    visit.identity.role = .unspecified
+    visit.identity.bindings.removeAll { !$0.covers(module: module, queue: queue, name: name) }
+    return visit
+  }
+
+  func over(_ job: Job) -> RequestContext { over(module: job.module, queue: job.queue, name: job.name) }
+
+  /// With only the roles that are not narrowed, which actions on the whole cluster need.
+  var overCluster: RequestContext { over() }
+
+  /// The modules to which the visitor's actions are limited; empty if there is no such limit.
+  var ownModules: [String] {
+    let lists = identity.bindings.filter { $0.role.covers(.operator) }.map(\.modules)
+    return !identity.accessEnabled || lists.contains([]) ? [] : Set(lists.joined()).sorted()
+  }
+
+  func link(queue: String) -> HTML {
+    over(queue: queue).may(.viewer) ? .link(queue, .queue(queue)) : .text(queue)
+  }
+
+  func link(module: String) -> HTML {
+    over(module: module).may(.viewer) ? .link(module, .module(module)) : .text(module)
+  }
+
+  /// Equal for visitors whom the node shows the same.
+  var rights: String {
+    guard identity.accessEnabled else { return "" }
+    let isNarrowed = identity.bindings.contains { !($0.modules + $0.names + $0.queues).isEmpty }
+    let roles = ([identity.role] + identity.bindings.map(\.role)).map(\.word).sorted()
+    guard isNarrowed else { return roles.joined(separator: " ") }
+    return identity.principal + " " + identity.bindings.map(\.json).joined()
+  }
+}
+
+extension Binding {
+  func covers(module: String?, queue: String?, name: String?) -> Bool {
+    if let module, !modules.isEmpty, !modules.contains(module) { return false }
+    if let queue, !queues.isEmpty, !queues.contains(queue) { return false }
+    guard let name, !names.isEmpty else { return true }
+    return !name.isEmpty && names.contains { Binding.matches($0, name) }
+  }
+
+  /// `*` stands for any text.
+  private static func matches(_ pattern: String, _ name: String) -> Bool {
+    var pieces = pattern.split(separator: "*", omittingEmptySubsequences: false)[...]
+    guard let first = pieces.popFirst(), let last = pieces.popLast() else { return pattern == name }
+    guard name.hasPrefix(first) else { return false }
+    var rest = name.dropFirst(first.count)
+    for piece in pieces where !piece.isEmpty {
+      guard let found = rest.firstRange(of: piece) else { return false }
+      rest = rest[found.upperBound...]
+    }
+    return rest.hasSuffix(last)
+  }
+}

@@ -1,0 +1,111 @@
+import Messages
+import Units
+
+/// Reads tokens and bindings from requests, and checks all that needs no state.
+enum AccessValidation {
+  static let defaultLifetime = TimeSpan.hours(24 * 90)
+  static let maxLifetime = TimeSpan.hours(24 * 3_660)
+  /// Of modules, queues or patterns in one binding.
+  static let maxItems = 64
+  /// Leaves room for the role in the default name of a binding.
+  private static let maxPrincipal = 100
+  private static let byteRates: ClosedRange<UInt64> = 1_024...(1 << 40)
+
+  static func check(principal: String, _ field: String) throws(Refusal) {
+    try Bounds.check(text: principal, field, maxPrincipal)
+    if let refusal = Names.refuse(principal, field) { throw refusal }
+    guard principal != BuiltInPrincipal.anonymous else {
+      throw .badName(field, kind: .principal, name: principal)
+    }
+  }
+
+  static func hash(_ bytes: Bytes) throws(Refusal) -> ContentHash {
+    guard let hash = ContentHash(bytes: bytes[...]) else {
+      throw .badSecretHash(bytes: bytes.count)
+    }
+    return hash
+  }
+
+  /// Nil for the default.
+  static func lifetime(_ span: TimeSpan?) throws(Refusal) -> TimeSpan? {
+    try Bounds.check(span: span == .zero ? nil : span, "lifetime", maxLifetime)
+  }
+
+  static func token(_ request: CreateTokenRequest, at time: Instant) throws(Refusal) -> TokenRecord
+  {
+    guard let token = request.token else { throw .required("token") }
+    try check(principal: token.principal, "token.principal")
+    let lifetime = try lifetime(request.lifetime)
+    if token.subject.isEmpty {
+      return TokenRecord(
+        principal: token.principal, credential: .token(try hash(request.secretHash)), issued: time,
+        end: time + (lifetime ?? defaultLifetime))
+    }
+    guard request.secretHash.isEmpty else {
+      throw .exclusive("token.subject", other: "secret_hash")
+    }
+    try Bounds.check(text: token.subject, "token.subject", Credential.maxSubject)
+    guard token.subject.utf8.contains(UInt8(ascii: "=")) else {
+      throw .badName("token.subject", kind: .subject, name: token.subject)
+    }
+    return TokenRecord(
+      principal: token.principal, credential: .certificate(token.subject), issued: time,
+      end: lifetime.map { time + $0 } ?? .distantFuture)
+  }
+
+  static func binding(_ message: Binding, at version: UInt32) throws(Refusal) -> BindingRecord {
+    try check(principal: message.principal, "binding.principal")
+    guard Access.Role.grantable.contains(message.role) else {
+      throw .unknownValue("binding.role", value: message.role.rawValue)
+    }
+    let name = message.name.isEmpty ? "\(message.principal)-\(message.role.name)" : message.name
+    if let refusal = Names.refuse(name, "binding.name") { throw refusal }
+    for (field, list) in [
+      ("binding.modules", message.modules), ("binding.queues", message.queues),
+      ("binding.names", message.names),
+    ] {
+      guard list.count <= maxItems else {
+        throw .tooMany(field, count: list.count, maximum: maxItems)
+      }
+      // No event has a queue, and only that of a route has a module: the binding would permit nothing.
+      let fitsEvents =
+        field == "binding.names" || field == "binding.modules" && version >= .v9
+      if message.role == .publisher, !fitsEvents, !list.isEmpty {
+        throw .publisherScope(field)
+      }
+    }
+    for (place, pattern) in message.names.enumerated() where !isPattern(pattern) {
+      throw .badName("binding.names[\(place)]", kind: .glob, name: pattern)
+    }
+    let grant = AccessGrant(
+      binding: name, role: message.role, modules: message.modules, queues: message.queues,
+      names: message.names)
+    return BindingRecord(
+      principal: message.principal, grant: grant, quota: try quota(message.quota ?? .init()))
+  }
+
+  private static func isPattern(_ text: String) -> Bool {
+    (1...Names.maximum).contains(text.utf8.count)
+      && text.utf8.allSatisfy { byte in
+        (0x61...0x7A).contains(byte | 0x20) || "0123456789._-/*".utf8.contains(byte)
+      }
+  }
+
+  private static func quota(_ message: Binding.Quota) throws(Refusal) -> QuotaLimits {
+    guard message.bytesPerSecond == 0 || byteRates.contains(message.bytesPerSecond) else {
+      throw .outOfRange(
+        "binding.quota.bytes_per_second", value: Int64(clamping: message.bytesPerSecond),
+        minimum: Int64(byteRates.lowerBound), maximum: Int64(byteRates.upperBound))
+    }
+    var quota = QuotaLimits()
+    quota.callsPerSecond = UInt64(message.callsPerSecond)
+    quota.streams = UInt64(message.streams)
+    quota.bytesPerSecond = message.bytesPerSecond
+    return quota
+  }
+}
+
+extension Credential {
+  /// In bytes. A node adds the subject to the headers of each call that it forwards.
+  public static let maxSubject = 1_024
+}

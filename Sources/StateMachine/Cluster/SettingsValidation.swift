@@ -1,0 +1,129 @@
+import Messages
+import Units
+
+/// Reads settings. A value that is 0 or absent stands for the default.
+enum SettingsValidation {
+  static func read(
+    _ message: Settings, over settings: MachineSettings, _ mask: [String], version: UInt32
+  ) throws(Refusal) -> MachineSettings {
+    // The option in proto/ cannot refuse this field: `retention` has fields of the same type, and
+    // release 0.1.0 accepted the value there silently.
+    guard version >= .v9 || message.eventRetention?.bytes ?? 0 == 0 else {
+      throw .unsupportedHere("settings.event_retention.bytes", instead: ["event_retention.age"])
+    }
+    var new = settings
+    let plain = MachineSettings()
+    var wanted = values(message, version: version)
+    if version >= .v9 { wanted += try retentionBounds(message, mask) }
+    for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {
+      guard version >= .v9, path == "redaction_rules" else {
+        throw .notUpdatable(.settings, path: path)
+      }
+    }
+    if version >= .v9, mask.isEmpty || mask.contains("redaction_rules") {
+      try MaskingCheck.check(rules: message.redactionRules, "settings.redaction_rules")
+      new.redactionRules = message.redactionRules
+    }
+    for item in wanted {
+      guard mask.isEmpty || mask.contains(where: { covers($0, item.name) }),
+        let field = MachineSettings.fields.first(where: { $0.name == item.key })
+      else { continue }
+      let value = item.value == 0 ? plain[keyPath: field.path] : item.value
+      guard field.range.contains(value) else {
+        throw .outOfRange(
+          "settings.\(item.name)", value: Int64(clamping: value),
+          minimum: Int64(clamping: field.range.lowerBound),
+          maximum: Int64(clamping: field.range.upperBound))
+      }
+      new[keyPath: field.path] = value
+    }
+    return new
+  }
+
+  /// The values that a setting may have, by its path; spans are in milliseconds.
+  static func range(of name: String) -> (values: ClosedRange<UInt64>, isSpan: Bool)? {
+    let all =
+      values(Settings(), version: StateMachine.newestVersion)
+      + ((try? retentionBounds(Settings(), [])) ?? [])
+    let key = all.first { $0.name == name }?.key
+    return MachineSettings.fields.first { $0.name == key }.map {
+      ($0.range, $0.name.hasSuffix("_ms"))
+    }
+  }
+
+  private static func values(_ message: Settings, version: UInt32)
+    -> [(name: String, key: String, value: UInt64)]
+  {
+    var wanted: [(name: String, key: String, value: UInt64)] = [
+      ("payload_bytes", "payload_limit", message.payloadBytes),
+      ("result_bytes", "result_limit", message.resultBytes),
+      ("event_bytes", "event_limit", message.eventBytes),
+      ("log_bytes_per_attempt", "log_limit", message.logBytesPerAttempt),
+      ("queue_depth", "queue_depth", message.queueDepth),
+      ("sessions", "sessions", UInt64(message.sessions)),
+      ("schedules", "schedules", UInt64(message.schedules)),
+      ("jobs", "jobs", UInt64(message.jobs)),
+      ("idempotency_keys", "idempotency_keys", message.idempotencyKeys),
+      ("idempotency_age", "idempotency_window_ms", milliseconds(message.idempotencyAge)),
+      ("session_ttl", "session_ttl_ms", milliseconds(message.sessionTtl)),
+      ("kill_grace", "kill_grace_ms", milliseconds(message.killGrace)),
+      ("lateness", "lateness_ms", milliseconds(message.lateness)),
+      ("catch_up_window", "catch_up_window_ms", milliseconds(message.catchUpWindow)),
+      ("chain_depth", "chain_depth", UInt64(message.chainDepth)),
+      ("chain_budget", "chain_budget", UInt64(message.chainBudget)),
+      (
+        "retention.completed.age", "keep_completed_ms",
+        milliseconds(message.retention?.completed?.age)
+      ),
+      ("retention.failed.age", "keep_failed_ms", milliseconds(message.retention?.failed?.age)),
+      ("event_retention.age", "keep_events_ms", milliseconds(message.eventRetention?.age)),
+    ]
+    if version >= .v5 {
+      wanted.append(("audit_age", "keep_audit_ms", milliseconds(message.auditAge)))
+    }
+    if version >= .v9 {
+      wanted += [
+        ("consumers", "consumers", UInt64(message.consumers)),
+        ("flow_depth", "flow_depth", UInt64(message.flowDepth)),
+        ("flow_width", "flow_width", UInt64(message.flowWidth)),
+        ("no_default_masking", "no_default_masking", message.noDefaultMasking ? 1 : 0),
+        ("confine_roles", "confine_roles", message.confineRoles ? 1 : 0),
+        (
+          "events_must_be_declared", "events_must_be_declared", message.eventsMustBeDeclared ? 1 : 0
+        ),
+      ]
+    }
+    return wanted
+  }
+
+  private static func retentionBounds(_ message: Settings, _ mask: [String]) throws(Refusal)
+    -> [(name: String, key: String, value: UInt64)]
+  {
+    let retention = message.retention
+    if mask.isEmpty || mask.contains(where: { covers($0, "retention.keep_last") }) {
+      try RetentionValidation.check(keepLast: retention?.keepLast, "settings.retention")
+    }
+    var wanted = [
+      ("retention.cancelled.age", "keep_cancelled_ms", milliseconds(retention?.cancelled?.age)),
+      (
+        "retention.keep_last", "keep_last_plus_one", retention?.keepLast.map { UInt64($0) + 1 } ?? 0
+      ),
+      ("event_retention.count", "event_count", message.eventRetention?.count ?? 0),
+      ("event_retention.bytes", "event_total_bytes", message.eventRetention?.bytes ?? 0),
+    ]
+    for group in OutcomeGroup.allCases {
+      let rule = group.rule(in: retention)
+      wanted.append(("retention.\(group.name).count", "\(group.name)_count", rule?.count ?? 0))
+      wanted.append(("retention.\(group.name).bytes", "\(group.name)_bytes", rule?.bytes ?? 0))
+    }
+    return wanted
+  }
+
+  private static func covers(_ path: String, _ name: String) -> Bool {
+    path == name || name.hasPrefix(path + ".")
+  }
+
+  private static func milliseconds(_ span: TimeSpan?) -> UInt64 {
+    UInt64(max(0, span?.milliseconds ?? 0))
+  }
+}

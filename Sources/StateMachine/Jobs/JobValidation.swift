@@ -1,0 +1,151 @@
+import Messages
+import Units
+
+/// Checks job messages for everything that needs no state.
+enum JobValidation {
+  static let maxSchemaBytes = 256 << 10
+
+  /// The definition in `job`, with defaults filled in. `ScheduleValidation` reads its schedule. The order
+  /// of the checks is released behaviour; a new field has its check in `FieldTable.job`.
+  static func definition(
+    _ job: Job, _ path: String = "job", at version: UInt32 = StateMachine.newestVersion
+  ) throws(Refusal) -> JobDefinition {
+    if let refusal = Names.refuse(job.name, "\(path).name") { throw refusal }
+    if job.isCommand, version >= .v9 {
+      guard job.handler.isEmpty else { throw .exclusive("\(path).command", other: "handler") }
+    } else if job.handler.isEmpty, job.steps.isEmpty || version < .v9 {
+      throw .required("\(path).handler")
+    }
+    try Bounds.check(text: job.handler, "\(path).handler", 1_024)
+    try Bounds.check(text: job.description, "\(path).description")
+    if !job.module.isEmpty, let refusal = Names.refuse(job.module, "\(path).module") {
+      throw refusal
+    }
+    if !job.queue.isEmpty, let refusal = Names.refuse(job.queue, "\(path).queue") { throw refusal }
+    _ = try priority(job.priority, "\(path).priority")
+    guard job.config.count <= Bounds.config else {
+      throw .tooLarge(
+        "\(path).config", bytes: UInt64(job.config.count), maximum: UInt64(Bounds.config))
+    }
+    try Bounds.check(labels: job.labels, "\(path).labels")
+    try check(job.retry.orEmpty, "\(path).retry")
+    _ = try Bounds.check(span: job.timeouts?.attempt, "\(path).timeouts.attempt", .hours(24 * 30))
+    _ = try Bounds.check(
+      span: job.timeouts?.startWithin, "\(path).timeouts.start_within", .hours(24 * 366))
+    if version >= .v6 { try checkPayloadFields(of: job, path) }
+    try FieldTable.job.check(job, path, at: version)
+    return JobDefinition(job, at: version)
+  }
+
+  /// `Services` has checked that the schema is one.
+  private static func checkPayloadFields(of job: Job, _ path: String) throws(Refusal) {
+    guard job.payloadSchema.count <= maxSchemaBytes else {
+      throw .tooLarge(
+        "\(path).payload_schema", bytes: UInt64(job.payloadSchema.count),
+        maximum: UInt64(maxSchemaBytes))
+    }
+    try IndexedLabelValidation.check(job.indexedLabels, "\(path).indexed_labels") {
+      "\(path).indexed_labels[\($0)].\($1)"
+    }
+  }
+
+  /// 1 to 9; nil for 0, which stands for a default.
+  static func priority(_ value: UInt32, _ field: @autoclosure () -> String) throws(Refusal)
+    -> UInt8?
+  {
+    if value == 0 { return nil }
+    guard value <= 9 else {
+      throw .outOfRange(field(), value: Int64(value), minimum: 1, maximum: 9)
+    }
+    return UInt8(value)
+  }
+
+  static func check(_ retry: RetryPolicy, _ path: String) throws(Refusal) {
+    if let retries = retry.retries, retries > 1_000 {
+      throw .outOfRange("\(path).retries", value: Int64(retries), minimum: 0, maximum: 1_000)
+    }
+    if case .unrecognized(let value) = retry.backoff {
+      throw .unknownValue("\(path).backoff", value: value)
+    }
+    _ = try Bounds.check(span: retry.delay, "\(path).delay", .hours(24 * 30))
+    _ = try Bounds.check(span: retry.maxDelay, "\(path).max_delay", .hours(24 * 30))
+    guard retry.jitterPercent <= 100 else {
+      throw .outOfRange(
+        "\(path).jitter_percent", value: Int64(retry.jitterPercent), minimum: 0, maximum: 100)
+    }
+  }
+
+  /// The message without fields that change by themselves, and without the schedule, which has its
+  /// own record.
+  static func stored(_ job: Job) -> Job {
+    var plain = job
+    plain.id = ""
+    plain.version = 0
+    plain.enabled = nil
+    plain.schedule = ""
+    plain.zone = ""
+    plain.createTime = nil
+    plain.updateTime = nil
+    plain.creator = ""
+    plain.nextRunTime = nil
+    plain.lastRunTime = nil
+    plain.lastState = .unspecified
+    plain.lastExecution = ""
+    plain.bundle = ""
+    plain.counts = []
+    plain.usualDuration = nil
+    plain.warnings = []
+    plain.lastSuccess = nil
+    plain.lastFailure = nil
+    plain.runtime = ""
+    plain.nextRunSkipped = false
+    plain.owner = ""
+    return plain
+  }
+
+  /// `base` with the fields in `mask` from `new`; all of `new` if the mask is empty.
+  static func merge(
+    _ base: Job, _ new: Job, _ mask: [String], at version: UInt32 = StateMachine.newestVersion
+  ) throws(Refusal) -> Job {
+    var base = base
+    let waits = ["retry.backoff", "retry.delay", "retry.max_delay", "retry.jitter_percent"]
+    // A policy that sets any wait has no jitter unless it says so, and a mask keeps what it leaves out.
+    if mask.contains(where: waits.contains), !base.retry.orEmpty.setsWaits {
+      base.retry.orEmpty.backoff = .exponential
+      base.retry.orEmpty.jitterPercent = Backoff().jitterPercent
+    }
+    // A command, a handler and steps replace each other.
+    if mask.contains("command"), new.isCommand { (base.handler, base.steps) = ("", []) }
+    if mask.contains("handler"), !new.handler.isEmpty { (base.command, base.steps) = ("", []) }
+    if mask.contains("steps"), !new.steps.isEmpty { (base.handler, base.command) = ("", "") }
+    return normalized(
+      try FieldTable.job.merge(base, new, mask, keys: ["name"], of: .job, at: version), at: version)
+  }
+
+  /// Reads the schedule `@reboot`, and drops policies that say nothing, so that they ask nothing of a
+  /// worker.
+  static func normalized(_ job: Job, at version: UInt32) -> Job {
+    guard version >= .v9 else { return job }
+    var job = job
+    if job.schedule == Job.bootSchedule { (job.schedule, job.atBoot) = ("", true) }
+    if job.placement == Placement() { job.placement = nil }
+    if job.target == Target() { job.target = nil }
+    if job.masking == MaskingPolicy() { job.masking = nil }
+    if job.logs == LogPolicy() { job.logs = nil }
+    if job.notify == NotifyPolicy() { job.notify = nil }
+    if job.deduplication == Deduplication() { job.deduplication = nil }
+    if job.approval == Approval() { job.approval = nil }
+    if job.rate == RateLimit() { job.rate = nil }
+    return job
+  }
+
+  /// Names of the fields in which two jobs differ.
+  static func changed(
+    _ left: Job, _ right: Job, at version: UInt32 = StateMachine.newestVersion
+  ) -> [String] {
+    var (job, new) = (left, right)
+    job.enabled = left.enabled ?? true
+    new.enabled = right.enabled ?? true
+    return FieldTable.job.differences(job, new, at: version)
+  }
+}

@@ -1,0 +1,129 @@
+import Units
+
+/// A deleted job whose live executions are being cancelled.
+struct JobCancellation: Sendable, Hashable {
+  var job: RecordID
+  /// Oldest first; some may have ended already.
+  var left: ArraySlice<RecordID>
+  /// Whether `left` has all of them.
+  var isComplete = true
+
+  /// The most executions that are looked up at a time, so that no entry iterates over all of a very
+  /// large job.
+  static let maximum = 10_000
+}
+
+/// Cancelling the executions of a deleted job takes many entries, a few executions in each, so that
+/// other commands are handled in between. `jobCancellations` is in the order of the jobs' ids, and has only
+/// those with something left to do.
+extension StateMachine {
+  /// The most executions that one entry cancels for deleted jobs.
+  static let sweptPerEntry = 50
+  /// The executions of a job that are still to be cancelled, oldest first: all live ones, or only
+  /// the waiting ones if the job was deleted with its module. Lists `JobCancellation.maximum` at a time; machine
+  /// versions 1 and 2 list all of them at once.
+  func sweep(of job: Int32) -> JobCancellation {
+    let maximum = version > Version2.last ? JobCancellation.maximum : .max
+    let isWaitingOnly = jobs[job: job].deletion == .deletedWithModule
+    var left: [RecordID] = []
+    var place = executions.first(ofJob: job)
+    while let slot = place, left.count < maximum {
+      if executions[slot].cancelling == nil, !isWaitingOnly || executions[slot].phase == .waiting {
+        left.append(executions[slot].id)
+      }
+      place = executions.next(after: slot)
+    }
+    return JobCancellation(job: jobs[job: job].id, left: left[...], isComplete: place == nil)
+  }
+
+  /// Adds an execution that waits again, or is new, although its job is deleted. It is cancelled
+  /// like the others.
+  mutating func sweep(_ execution: Int32) {
+    let id = executions[execution].id
+    let job = jobs[job: executions[execution].job].id
+    let place = cancellationIndex(of: job)
+    guard place < jobCancellations.count, jobCancellations[place].job == job else {
+      return insert(JobCancellation(job: job, left: [id]))
+    }
+    if let last = jobCancellations[place].left.last, id < last {
+      let index = jobCancellations[place].left.firstIndex { id < $0 }
+      jobCancellations[place].left.insert(id, at: index ?? jobCancellations[place].left.endIndex)
+    } else if jobCancellations[place].left.count >= JobCancellation.maximum {
+      jobCancellations[place].isComplete = false
+    } else if jobCancellations[place].isComplete {
+      // Otherwise executions behind the last one are looked up later.
+      jobCancellations[place].left.append(id)
+    }
+  }
+
+  mutating func insert(_ sweep: JobCancellation) {
+    jobCancellations.insert(sweep, at: cancellationIndex(of: sweep.job))
+    noteJobCancellation(of: sweep.job)
+  }
+
+  mutating func removeJobCancellation(of job: RecordID) {
+    let place = cancellationIndex(of: job)
+    if place < jobCancellations.count, jobCancellations[place].job == job { jobCancellations.remove(at: place) }
+  }
+
+  /// The index of the job's sweep, or the index at which to insert it.
+  private func cancellationIndex(of job: RecordID) -> Int {
+    var (low, high) = (0, jobCancellations.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if jobCancellations[middle].job < job { low = middle + 1 } else { high = middle }
+    }
+    return low
+  }
+
+  /// Looks up more executions if a sweep has handled all that it knew.
+  private mutating func refill(_ place: Int) {
+    guard jobCancellations[place].left.isEmpty, !jobCancellations[place].isComplete else { return }
+    guard let job = jobs.slot(of: jobCancellations[place].job) else {
+      jobCancellations[place].isComplete = true
+      return
+    }
+    jobCancellations[place] = sweep(of: job)
+  }
+
+  /// Continues to cancel the executions of deleted jobs. Those that have ended meanwhile do not
+  /// count for the limit, so that a node that has just loaded its state does the same.
+  mutating func advanceJobCancellations(_ output: inout ApplyOutput) {
+    var budget = StateMachine.sweptPerEntry
+    while budget > 0, entry.room > 1_024, let id = jobCancellations.first?.left.first {
+      jobCancellations[0].left.removeFirst()
+      if let slot = executions.slot(of: id), executions[slot].cancelling == nil {
+        cancel(slot, .jobDeleted, &output)
+        budget -= 1
+      }
+      while !jobCancellations.isEmpty {
+        refill(0)
+        guard jobCancellations[0].left.isEmpty else { break }
+        jobCancellations.removeFirst()
+      }
+    }
+  }
+
+  /// Notes that an execution of the job has ended, or is asked to end.
+  @inline(__always)
+  mutating func noteJobCancellation(of job: RecordID) {
+    if !jobCancellations.isEmpty, entry.sweptJobs.last != job { entry.sweptJobs.append(job) }
+  }
+
+  /// Removes ended executions from the front of the sweeps that this entry touched. A sweep exists
+  /// only while something is left to do, as after a restart.
+  mutating func removeFinishedJobCancellations() {
+    guard !entry.sweptJobs.isEmpty else { return }
+    for job in entry.sweptJobs {
+      let place = cancellationIndex(of: job)
+      guard place < jobCancellations.count, jobCancellations[place].job == job else { continue }
+      while let id = jobCancellations[place].left.first {
+        if let slot = executions.slot(of: id), executions[slot].cancelling == nil { break }
+        jobCancellations[place].left.removeFirst()
+        refill(place)
+      }
+      if jobCancellations[place].left.isEmpty { jobCancellations.remove(at: place) }
+    }
+    entry.sweptJobs = []
+  }
+}

@@ -1,0 +1,181 @@
+import Messages
+import Units
+
+/// Queues notifications and publishes their events. Up to machine version 9 this file also decides when
+/// an alert begins and ends; later versions leave that to `Health`.
+extension StateMachine {
+  /// Nil if neither the job nor a channel asks for its notices. Every execution passes here.
+  @inline(__always)
+  func notifyPolicy(of job: Int32) -> NotifyPolicy? {
+    let current = jobs[job: job].current
+    if let policy = jobs[version: current].definition.policy.notify { return policy }
+    guard noticeState.hasSubscriptions else { return nil }
+    return noticeState.isSubscribed(to: jobs[version: current].definition.module)
+      ? NotifyPolicy() : nil
+  }
+
+  /// Call it once the execution has left the tables, and while its job exists.
+  mutating func noteEnd(
+    of execution: LiveExecution, _ ended: FinishedExecution, _ output: inout ApplyOutput
+  ) {
+    guard version < .v10 else { return updateHealth(after: execution, ended, &output) }
+    let job = execution.job
+    guard !execution.options.isHostRun, let policy = notifyPolicy(of: job),
+      ended.state != .cancelled
+    else { return }
+    if ended.state == .expired {
+      guard !isStopped(job, in: execution.queue) else { return }
+      return raise(JobNotice(kind: .didNotStart, reason: "EXPIRED"), job, execution, &output)
+    }
+    let over = endAlerts(
+      of: job, policy, by: ended, wasLate: execution.options.attempts?.isLate == true, &output)
+    guard ended.state != .completed || !over.isEmpty else { return }
+    var notice = JobNotice(kind: .recovered, host: host(of: ended.last))
+    guard ended.state != .completed else {
+      return report(notice, job, execution, ending: over, &output)
+    }
+    notice.kind = .failed
+    LastFailure(ended, attempt: execution.attempt, host: notice.host).describe(in: &notice)
+    raise(notice, job, execution, &output)
+  }
+
+  /// Returns those from which the job has recovered. To be quick again is not worth a message.
+  private mutating func endAlerts(
+    of job: Int32, _ policy: NotifyPolicy, by ended: FinishedExecution, wasLate: Bool,
+    _ output: inout ApplyOutput
+  ) -> [NotifyPolicy.Kind] {
+    var watch = noticeState.watches[ended.job]
+    guard !watch.alerts.isEmpty else { return [] }
+    let over = watch.alerts.filter { kind in
+      switch kind {
+      case .ranTooLong: !wasLate && policy.longerThan.map { time - ended.last.started < $0 } ?? true
+      // A backlog that is worked off late is one trouble, not one for each execution.
+      case .didNotStart: maxWait(of: job).map { time - $0.since < policy.startLimit } ?? true
+      default: ended.state == .completed
+      }
+    }
+    guard !over.isEmpty else { return [] }
+    watch.alerts.removeAll { over.contains($0) }
+    watch.nextCheck = time
+    noticeState.watches.set(watch, of: ended.job, &output)
+    return over.filter { $0 != .ranTooLong }
+  }
+
+  /// Scheduled times became no execution.
+  ///
+  /// - Parameter count: how many; zero for a trigger.
+  mutating func noteSkip(
+    _ reason: SkipReason, count: UInt64, of place: Int, _ output: inout ApplyOutput
+  ) {
+    switch reason {
+    case .overlap, .bufferFull: noteMissedRuns(count, .overlap, of: place, &output)
+    case .missed: noteMissedRuns(count, .missed, of: place, &output)
+    case .queueFull: noteMissedRuns(count, .queueFull, of: place, &output)
+    case .requested, .disabled, .frozen, .paused, .excluded: break
+    }
+    let id = schedules[place].job
+    guard let job = jobs.slot(of: id), notifyPolicy(of: job) != nil else { return }
+    if reason == .frozen || reason == .requested || reason == .excluded {
+      expectSuccessAnew(ofJob: id, &output)
+    } else if version < .v10, reason == .missed || reason == .queueFull,
+      !isStopped(job, in: jobs[version: jobs[job: job].current].queue)
+    {
+      raise(JobNotice(kind: .didNotStart, reason: reason.name), job, nil, &output)
+    }
+  }
+
+  func host(ofSession session: RecordID) -> String {
+    sessions.place(of: session).map { sessions[$0].hostLabel } ?? ""
+  }
+
+  func host(of attempt: AttemptRecord) -> String {
+    [host(ofSession: attempt.session), attempt.details.host].first { !$0.isEmpty } ?? attempt.worker
+  }
+
+  /// Reports a trouble unless the job already has it.
+  mutating func raise(
+    _ notice: JobNotice, _ job: Int32, _ execution: LiveExecution?, _ output: inout ApplyOutput
+  ) {
+    guard version < .v10 else { return checkSoon(job, &output) }
+    let id = jobs[job: job].id
+    var watch = noticeState.watches[id]
+    guard !watch.alerts.contains(notice.kind), notifyPolicy(of: job) != nil else { return }
+    watch.alerts.append(notice.kind)
+    noticeState.watches.set(watch, of: id, &output)
+    report(notice, job, execution, ending: [], &output)
+  }
+
+  mutating func report(
+    _ notice: JobNotice, _ job: Int32, _ execution: LiveExecution?, ending: [NotifyPolicy.Kind],
+    _ output: inout ApplyOutput
+  ) {
+    guard let policy = notifyPolicy(of: job) else { return }
+    var notice = notice
+    address(&notice, from: job, execution)
+    let recipients = recipients(of: job, policy) { kinds in
+      guard kinds.contains(notice.kind) else { return kinds.includes(notice.kind) }
+      // Who chose among the troubles hears only of the end of those.
+      return ending.isEmpty || kinds == [.recovered] || ending.contains { kinds.contains($0) }
+    }
+    for recipient in recipients {
+      noticeState.outboxes.add(notice, for: recipient, at: time, &output)
+    }
+    if notice.kind != .approvalWanted { addEvent(for: notice, execution) }
+  }
+
+  func recipients(of job: Int32, _ policy: NotifyPolicy, wants: ([NotifyPolicy.Kind]) -> Bool)
+    -> [String]
+  {
+    let module = jobs[version: jobs[job: job].current].definition.module
+    return noticeState.recipients(of: policy, module: module, wants: wants)
+  }
+
+  /// Fills in the job, the execution and the time that a notification is about.
+  func address(_ notice: inout JobNotice, from job: Int32, _ execution: LiveExecution?) {
+    notice.job = jobs[job: job].name
+    notice.jobId = jobs[job: job].id.text
+    notice.module = jobs[version: jobs[job: job].current].definition.module
+    (notice.time, notice.firstTime, notice.count) = (time, time, 1)
+    notice.execution = execution?.id.text ?? ""
+    notice.attempt = UInt32(execution?.attempt ?? 0)
+    notice.lastSuccessTime = Rendering.time(jobs[job: job].counts.statistics.lastSuccess.time)
+  }
+
+  mutating func addEvent(for notice: JobNotice, _ execution: LiveExecution?) {
+    var text = JSONText()
+    text.member("job", notice.job)
+    if let execution { text.member("execution", execution.id) }
+    if !notice.reason.isEmpty { text.member("reason", notice.reason) }
+    var event = NewEvent()
+    event.name =
+      switch notice.kind {
+      case .failed: "job.failing"
+      case .ranTooLong, .workerLost: "job.slow"
+      case .didNotStart: "job.late"
+      case .noSuccess: "job.stale"
+      default: "job.recovered"
+      }
+    event.key = notice.job
+    event.payload = text.closed()
+    // With its chain, a listener of these events cannot start itself for ever.
+    let origin = EventOrigin(
+      cause: execution?.id ?? .none, root: execution?.root ?? .none,
+      execution: execution?.id ?? .none, chain: execution?.chain ?? [],
+      source: StateMachine.systemSource)
+    noticeState.events.append((event, origin))
+  }
+
+  /// Publishes the entry's changes, and sets the timers of the jobs that it gave work. Notices need no
+  /// record ids, so an entry that has used up its ids loses only events.
+  mutating func finishNotices(_ output: inout ApplyOutput) {
+    var index = 0
+    while index < noticeState.events.count, entry.room >= StateMachine.recordsPerEvent {
+      let (event, origin) = noticeState.events[index]
+      publish(event, origin, &output)
+      index += 1
+    }
+    if !noticeState.events.isEmpty { noticeState.events = [] }
+    for job in entry.touchedJobs where jobs[job: job].isTouched { watchStarts(of: job, &output) }
+    removeStaleOverruns()
+  }
+}

@@ -1,0 +1,183 @@
+import Units
+
+/// Brings the ledger up to date by reading: works off its notes, and then enters the executions that
+/// ended before it was opened. Only its own steps change entries, one at a time, so none counts twice.
+struct LedgerBackfill: Sendable {
+  /// An ended execution that may lack its entry.
+  private struct Candidate: Sendable {
+    /// The number of its note, or its id.
+    var position: UInt64
+    var id: RecordID
+    var finished: FinishedExecution
+    var hasSeparatePayload = false
+    var footprint = Footprint()
+
+    var hasEarlierAttempts: Bool { finished.last.number != 1 }
+
+    var reads: [StoreRead] {
+      let attempts = Keys.starting(with: Keys.key(.attempt, id))
+      return (hasSeparatePayload ? [.get(Keys.key(.payload, id))] : [])
+        + (hasEarlierAttempts
+          ? [.scan(attempts, reversed: false, limit: 1_000, bytes: 256 << 10)] : [])
+    }
+
+    /// - Parameter found: the results of `reads`.
+    func measured(_ found: ArraySlice<[StoreRecord]>) -> CleanCommand.Item {
+      var footprint = footprint
+      footprint.logBytes = finished.last.logged
+      if hasSeparatePayload, let payload = found.first?.first {
+        footprint.payloadBytes = UInt32(clamping: payload.value.count)
+      }
+      if hasEarlierAttempts {
+        for record in found.last ?? [] {
+          footprint.logBytes += AttemptRecord(record.value)?.logged ?? 0
+        }
+      }
+      // A lease that was returned may have left a log that no attempt tells of.
+      let parts: LedgerEntry.Parts = hasEarlierAttempts ? [.attempts, .logChunks] : .logChunks
+      return CleanCommand.Item(
+        job: finished.job, entry: LedgerEntry(id, finished, footprint, parts: parts))
+    }
+  }
+
+  private static let maxExecutions: UInt64 = 2_000
+  /// Each may have megabytes.
+  private static let maxPayloadsPerRound = 8
+  private static let maxRounds = 64
+
+  private let notes: Range<UInt64>
+  private let uncounted: Range<UInt64>
+  private var candidates: ArraySlice<Candidate> = []
+  private var withdrawn: [(position: UInt64, item: CleanCommand.Item)] = []
+  /// The position behind all that was read.
+  private var end: UInt64 = 0
+
+  init(_ machine: StateMachine) {
+    notes = machine.ledger.notes
+    uncounted = machine.ledger.uncounted
+  }
+
+  var hasWork: Bool { !notes.isEmpty || !uncounted.isEmpty }
+
+  func read(_ step: RetentionStep, then next: @escaping RetentionStep.Next) -> QueryStep {
+    guard hasWork else { return next(step) }
+    let (kind, range): (Keys.Kind, _) =
+      notes.isEmpty ? (.finished, uncounted) : (.ledgerNote, notes)
+    let keys = Keys.Range(
+      lower: Keys.key(kind, range.lowerBound), upper: Keys.key(kind, range.upperBound))
+    let limit = Int(min(2 * step.budget.executions, LedgerBackfill.maxExecutions))
+    let bytes = 4 << 20
+    return .read(
+      [.scan(keys, reversed: false, limit: limit, bytes: bytes)],
+      QueryRun { found in
+        var census = self
+        let records = found[0].compactMap { record in
+          Keys.number(record.key).map { (position: $0, value: record.value) }
+        }
+        let isCut = found[0].count >= limit || found[0].storedBytes >= bytes
+        census.end = records.last.flatMap { isCut ? $0.position + 1 : nil } ?? range.upperBound
+        if kind == .ledgerNote { return census.follow(records, step, then: next) }
+        for (position, value) in records { census.add(RecordID(position), value, at: position) }
+        return census.sift(step, then: next)
+      })
+  }
+
+  private mutating func add(_ id: RecordID, _ record: Bytes, at position: UInt64) {
+    guard let finished = FinishedExecution(record) else { return }
+    candidates.append(Candidate(position: position, id: id, finished: finished))
+  }
+
+  /// Reads what the notes are about.
+  private func follow(
+    _ records: [(position: UInt64, value: Bytes)], _ step: RetentionStep,
+    then next: @escaping RetentionStep.Next
+  ) -> QueryStep {
+    var seen: Set<LedgerNote> = []
+    let notes = records.compactMap { record in
+      LedgerNote(record.value).flatMap { seen.insert($0).inserted ? (record.position, $0) : nil }
+    }
+    let reads = notes.map { _, note -> StoreRead in
+      switch note {
+      case .unmeasured(let id): .get(Keys.key(.finished, id))
+      case .deleted(let key): .get(key)
+      }
+    }
+    return .read(
+      reads,
+      QueryRun { found in
+        var census = self
+        for ((position, note), records) in zip(notes, found) {
+          guard let record = records.first else { continue }
+          if case .unmeasured(let id) = note {
+            census.add(id, record.value, at: position)
+          } else if let entry = LedgerEntry(record), let job = Keys.id(record.key) {
+            census.withdrawn.append((position, CleanCommand.Item(job: job, entry: entry)))
+          }
+        }
+        return census.sift(step, then: next)
+      })
+  }
+
+  /// Drops the candidates that have an entry, and reads how the others were created.
+  private func sift(_ step: RetentionStep, then next: @escaping RetentionStep.Next) -> QueryStep {
+    let reads = candidates.flatMap { candidate -> [StoreRead] in
+      [
+        .get(LedgerEntry.key(candidate.id, candidate.finished)),
+        .get(Keys.key(.creation, candidate.finished.job.rawValue, candidate.id.rawValue)),
+      ]
+    }
+    return .read(
+      reads,
+      QueryRun { found in
+        var census = self
+        census.candidates = []
+        for (place, var candidate) in candidates.enumerated() where found[2 * place].isEmpty {
+          // Without this record, a client has just deleted the execution.
+          guard let record = found[2 * place + 1].first else { continue }
+          let payload = NewExecutionRecord(
+            job: candidate.finished.job, id: candidate.id, record.value)?
+            .payload
+          candidate.hasSeparatePayload = payload == nil
+          candidate.footprint.payloadBytes = UInt32(clamping: payload?.count ?? 0)
+          census.candidates.append(candidate)
+        }
+        return census.measure(round: 0, bytes: 0, step, then: next)
+      })
+  }
+
+  private func measure(
+    round: Int, bytes: Int, _ step: RetentionStep, then next: @escaping RetentionStep.Next
+  ) -> QueryStep {
+    guard !candidates.isEmpty, round < LedgerBackfill.maxRounds, bytes < step.budget.bytes else {
+      return next(finish(step))
+    }
+    var (payloads, scans) = (0, 0)
+    let part = candidates.prefix { candidate in
+      if candidate.hasSeparatePayload { payloads += 1 }
+      if candidate.hasEarlierAttempts { scans += 1 }
+      return payloads <= LedgerBackfill.maxPayloadsPerRound && scans <= RetentionStep.maxScans
+    }
+    return .read(
+      part.flatMap(\.reads),
+      QueryRun { found in
+        var (census, step, rest) = (self, step, found[...])
+        for candidate in part {
+          let count = candidate.reads.count
+          step.command.entered.append(candidate.measured(rest.prefix(count)))
+          rest = rest.dropFirst(count)
+        }
+        census.candidates = candidates.dropFirst(part.count)
+        return census.measure(
+          round: round + 1, bytes: found.reduce(bytes) { $0 + $1.storedBytes }, step, then: next)
+      })
+  }
+
+  private func finish(_ step: RetentionStep) -> RetentionStep {
+    var step = step
+    let end = candidates.first?.position ?? end
+    if notes.isEmpty { step.command.countedEnd = end } else { step.command.notesEnd = end }
+    step.command.withdrawn = withdrawn.filter { $0.position < end }.map(\.item)
+    step.done.add(RetentionWork(executions: UInt64(step.command.entered.count)))
+    return step
+  }
+}

@@ -1,0 +1,70 @@
+import Messages
+import Units
+
+/// How a job has fared lately. Kept from machine version 6 on.
+struct JobStatistics: Sendable, Hashable {
+  struct End: Sendable, Hashable {
+    var execution = RecordID.none
+    var time = Instant.epoch
+
+    var message: EndedExecution? {
+      execution == .none ? nil : EndedExecution(execution: execution.text, endTime: time)
+    }
+  }
+
+  private(set) var lastSuccess = End()
+  private(set) var lastFailure = End()
+  private(set) var minute = OutcomeMinute()
+  var history = JobHistory()
+  /// Of the last attempts that completed, oldest first.
+  private var durations: [TimeSpan] = []
+
+  private static let maxDurations = 5
+
+  init() {}
+
+  var isEmpty: Bool { minute.number == 0 }
+
+  /// The first failure after the last success. Without a history, the last one has to do.
+  var failingSince: Instant? {
+    if history.failures > 0 { return history.firstFailure }
+    return lastFailure.time > lastSuccess.time ? lastFailure.time : nil
+  }
+
+  /// The median, because one run that hung says little about the next.
+  var usualDuration: TimeSpan? {
+    durations.isEmpty ? nil : durations.sorted()[durations.count / 2]
+  }
+
+  mutating func add(
+    _ id: RecordID, _ ended: borrowing FinishedExecution, _ output: inout ApplyOutput
+  ) {
+    minute.add(ended.state, at: ended.ended, job: ended.job, &output)
+    if ended.state == .completed {
+      lastSuccess = End(execution: id, time: ended.ended)
+      if durations.count == JobStatistics.maxDurations { durations.removeFirst() }
+      durations.append(ended.last.ended - ended.last.started)
+    } else if ended.state.isFailure {
+      lastFailure = End(execution: id, time: ended.ended)
+    }
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.id(lastSuccess.execution)
+    record.time(lastSuccess.time)
+    record.id(lastFailure.execution)
+    record.time(lastFailure.time)
+    minute.write(to: &record)
+    record.number(durations.count)
+    for duration in durations { record.span(duration) }
+    if !history.runs.isEmpty { history.write(to: &record) }
+  }
+
+  init(from record: inout RecordReader) {
+    lastSuccess = End(execution: record.id(), time: record.time())
+    lastFailure = End(execution: record.id(), time: record.time())
+    minute = OutcomeMinute(from: &record)
+    durations = (0..<record.items()).map { _ in record.span() }
+    if !record.isAtEnd { history = JobHistory(from: &record) }
+  }
+}

@@ -1,0 +1,75 @@
+import Messages
+import Units
+
+/// What a summary of jobs counts and sorts one job by.
+struct JobSummaryKey {
+  enum Group: String, CaseIterable {
+    case jobs = "JOBS"
+    case failing = "FAILING"
+    case stuck = "STUCK"
+    case needsAttention = "NEEDS_ATTENTION"
+    case disabled = "DISABLED"
+    case overdue = "OVERDUE"
+    case stale = "STALE"
+    case unhealthy = "UNHEALTHY"
+  }
+
+  enum Order: String, CaseIterable {
+    case name, module, urgency
+    case lastRun = "last_run_time"
+    case nextRun = "next_run_time"
+    case usualDuration = "usual_duration"
+    case failingSince = "failing_since"
+  }
+
+  let slot: Int32
+  let failingSince: Instant?
+  let deadLetters: Int
+  let isDisabled: Bool
+  /// The most urgent first.
+  let problems: [JobProblem]
+
+  init(_ slot: Int32, _ problems: [JobProblem], in machine: StateMachine) {
+    self.slot = slot
+    self.problems = problems
+    failingSince = problems.first { $0.state == .failing }?.since
+    deadLetters = machine.deadLetters.count(ofJob: machine.jobs[job: slot].id)
+    isDisabled = !machine.jobs[version: machine.jobs[job: slot].current].definition.isEnabled
+  }
+
+  func isIn(_ group: Group) -> Bool {
+    switch group {
+    case .jobs: true
+    case .failing: failingSince != nil
+    case .stuck: problems.contains { $0.state == .stuck }
+    case .overdue: problems.contains { $0.state == .overdue }
+    case .stale: problems.contains { $0.state == .stale }
+    case .unhealthy: !problems.isEmpty
+    case .needsAttention: !problems.isEmpty || deadLetters > 0
+    case .disabled: isDisabled
+    }
+  }
+
+  /// Nil if the job has no such value.
+  func sortKey(_ order: Order, in machine: StateMachine) -> (number: Int64, text: String)? {
+    let number: Int64?
+    switch order {
+    case .name: return (0, machine.jobs[job: slot].name)
+    case .module:
+      let module = machine.jobs[version: machine.jobs[job: slot].current].definition.module
+      return module.isEmpty ? nil : (0, module)
+    case .urgency: number = Int64(problems.first?.rank ?? (deadLetters > 0 ? 100 : 101))
+    case .lastRun: number = Rendering.time(machine.jobs[job: slot].counts.lastStarted)?.microseconds
+    case .usualDuration: number = machine.jobs[job: slot].counts.statistics.usualDuration?.microseconds
+    case .failingSince: number = failingSince?.microseconds
+    case .nextRun:
+      let places =
+        isDisabled ? [] : machine.jobs[job: slot].schedules.compactMap(machine.schedules.place(of:))
+      let times = places.compactMap {
+        machine.schedules[$0].isActive ? machine.schedules[$0].nextRun : nil
+      }
+      number = times.filter { $0 != .distantFuture }.min()?.microseconds
+    }
+    return number.map { ($0, "") }
+  }
+}

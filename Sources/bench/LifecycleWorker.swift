@@ -1,0 +1,143 @@
+import GRPC
+import Messages
+import NIOCore
+import Units
+
+/// A worker that completes each lease as soon as it arrives. Confined to one event loop.
+final class LifecycleWorker {
+  var onCompleted: ((RecordID, String?) -> Void)?
+  var onEnd: ((Status) -> Void)?
+  var onLease: ((Lease) -> Void)?
+  /// Set to open another session whenever one ends, as a change of leader makes it.
+  var reopensOn: (any EventLoop)?
+
+  private let name: String
+  private let queue: String
+  private let connection: ClientConnection
+  /// The number of leases that it takes at a time.
+  private let capacity: UInt32
+  private var call: ClientCall?
+  private var onWelcome: ((String?) -> Void)?
+  private var lastGrant: UInt64 = 0
+  private var sequence: UInt64 = 0
+  private var beats: UInt64 = 0
+  private var sinceCredit: UInt32 = 0
+  /// Executions whose `Complete` is not answered yet, by sequence number.
+  private var unanswered: [UInt64: RecordID] = [:]
+
+  init(name: String, queue: String, connection: ClientConnection, capacity: UInt32) {
+    self.name = name
+    self.queue = queue
+    self.connection = connection
+    self.capacity = capacity
+  }
+
+  /// Opens the session. `body` is called once, with an error if it failed.
+  func open(_ body: @escaping (String?) -> Void) {
+    onWelcome = body
+    call = connection.stream(
+      Methods.WorkerService.work.path, waitForReady: true,
+      handlers: ClientStreamHandlers(
+        onMessage: { [unowned self] message in received(message) },
+        onEnd: { [self] reply in
+          welcomed("\(reply.status)")
+          onEnd?(reply.status)
+          call = nil
+          reopenSoon()
+        }))
+    var hello = Hello()
+    hello.name = name
+    hello.queues = [queue]
+    hello.handlers = [HandlerName(name: LifecycleLoad.handler)]
+    hello.capacity = capacity
+    send(.hello(hello))
+  }
+
+  private func reopenSoon() {
+    reopensOn?.assumeIsolated().scheduleTask(in: .milliseconds(100)) { [self] in
+      guard reopensOn != nil else { return }
+      (lastGrant, sequence, unanswered) = (0, 0, [:])
+      open { _ in }
+    }
+  }
+
+  func close() {
+    onEnd = nil
+    reopensOn = nil
+    send(.goodbye(WorkRequest.Goodbye(reason: "the run is over")))
+    call?.halfClose()
+  }
+
+  func credit() {
+    sinceCredit = 0
+    send(.credit(WorkRequest.Credit(count: capacity)))
+  }
+
+  /// Renews the session. A beat would have to name the leases that are still open.
+  func beat() {
+    guard onWelcome == nil else { return }
+    guard unanswered.isEmpty else { return credit() }
+    beats += 1
+    call?.send(
+      WorkRequest(sequence: beats, lastGrant: lastGrant, message: .beat(WorkRequest.Beat()))
+        .encoded())
+  }
+
+  private func welcomed(_ error: String?) {
+    guard let body = onWelcome else { return }
+    onWelcome = nil
+    body(error)
+  }
+
+  private func received(_ bytes: Bytes) {
+    var fields = LeadingFields(bytes[...])
+    if let lease = fields.bytes(1) {
+      complete(lease)
+      if onLease == nil { return }
+    }
+    guard let message = (try? WorkResponse(decoding: bytes))?.message else {
+      welcomed("a message of the stream cannot be read")
+      return
+    }
+    switch message {
+    case .welcome:
+      credit()
+      welcomed(nil)
+    case .lease(let lease): onLease?(lease)
+    case .results(let results):
+      for result in results.results {
+        guard let execution = unanswered.removeValue(forKey: result.sequence) else { continue }
+        onCompleted?(execution, result.error.map { "\($0.reason): \($0.message)" })
+      }
+    case .beat, .cancel, .drain, .redirect: break
+    }
+  }
+
+  private func complete(_ lease: ArraySlice<UInt8>) {
+    var fields = LeadingFields(lease)
+    let (execution, token) = (fields.execution(), fields.fixed64(2))
+    // These two fields are also the first of a `Complete`.
+    let complete = lease[..<fields.rest.startIndex]
+    guard let execution, token != nil, let grant = fields.number(3) else {
+      onCompleted?(.none, "a lease does not begin with its execution, token and grant")
+      return
+    }
+    lastGrant = max(lastGrant, grant)
+    sequence += 1
+    unanswered[sequence] = execution
+    var request = Bytes()
+    request.reserveCapacity(64)
+    request.append(field: 1, number: sequence)
+    request.append(field: 2, number: lastGrant)
+    request.append(3 << 3 | 2)
+    request.append(UInt8(complete.count))
+    request += complete
+    call?.send(request)
+    sinceCredit += 1
+    if sinceCredit >= capacity / 2 { credit() }
+  }
+
+  private func send(_ message: WorkRequest.Message) {
+    call?.send(WorkRequest(lastGrant: lastGrant, message: message).encoded())
+  }
+}
