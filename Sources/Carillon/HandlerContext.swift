@@ -72,17 +72,17 @@ public struct HandlerContext: Sendable {
   public func snooze(for delay: Duration) throws { try report(["snooze": seconds(delay)]) }
 
   /// Like `snooze`, and nothing else of its key, job, queue or pool starts meanwhile.
-  public func hold(for span: Duration, scope: Hold.Scope = .key, name: String = "") throws {
+  public func hold(for duration: Duration, scope: Hold.Scope = .key, name: String = "") throws {
     try report([
       "hold": .object([
         JSON.Member("scope", .string(scope.protoName?.lowercased() ?? "")),
         JSON.Member("name", .string(name)),
-        JSON.Member("seconds", seconds(span)), JSON.Member("snooze", .bool(true)),
+        JSON.Member("seconds", seconds(duration)), JSON.Member("snooze", .bool(true)),
       ])
     ])
   }
 
-  private func seconds(_ span: Duration) -> JSON { .number("\(span / .seconds(1))") }
+  private func seconds(_ duration: Duration) -> JSON { .number("\(duration / .seconds(1))") }
 
   private func report(_ members: KeyValuePairs<String, JSON?>) throws {
     do {

@@ -39,23 +39,23 @@ extension CertificateDirectory {
       present.append(Made(path: path + "/ca", end: authority.certificate.end))
     }
     for name in names {
-      let place = path + "/" + Holder.directory(of: name)
-      guard let certificate = try HolderDirectory.readCertificate(in: place) else { continue }
-      present.append(Made(path: place, end: certificate.end))
+      let index = path + "/" + Holder.directory(of: name)
+      guard let certificate = try HolderDirectory.readCertificate(in: index) else { continue }
+      present.append(Made(path: index, end: certificate.end))
     }
     return present
   }
 
   /// Leaves out those of the authority that a holder has after its own.
   private func certificates(in file: String) throws(CertificateProblem) -> [ParsedCertificate] {
-    let place = path + "/" + file
+    let index = path + "/" + file
     if file.hasSuffix("/certificate.pem"), FileSystem.exists(authorityPath) {
-      guard let own = try HolderDirectory.readCertificate(in: FileSystem.parent(of: place)) else {
+      guard let own = try HolderDirectory.readCertificate(in: FileSystem.parent(of: index)) else {
         return []
       }
       return [own]
     }
-    let all = try ParsedCertificate.all(inPEM: FileSystem.read(place), of: place)
+    let all = try ParsedCertificate.all(inPEM: FileSystem.read(index), of: index)
     return file.hasSuffix("certificate.pem") ? [all[0]] : all
   }
 }

@@ -4,9 +4,9 @@ extension CertificateDirectory {
   /// client. For copies elsewhere `pki`, as the manual calls it.
   static func containing(_ file: String) -> String {
     let directory = FileSystem.parent(of: file)
-    for place in [directory, FileSystem.parent(of: directory)]
-    where FileSystem.exists(place + "/ca/authority.pem") {
-      return place
+    for index in [directory, FileSystem.parent(of: directory)]
+    where FileSystem.exists(index + "/ca/authority.pem") {
+      return index
     }
     return "pki"
   }

@@ -45,7 +45,7 @@ enum HostName: Hashable, Sendable, CustomStringConvertible {
     guard name.utf8.count <= 253, let last = labels.last, !last.allSatisfy(\.isNumber) else {
       return nil
     }
-    for (place, label) in labels.enumerated() where !(place == 0 && label == "*") {
+    for (index, label) in labels.enumerated() where !(index == 0 && label == "*") {
       guard (1...63).contains(label.utf8.count), label.utf8.allSatisfy(HostName.isAllowed) else {
         return nil
       }

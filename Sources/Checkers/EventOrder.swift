@@ -116,14 +116,14 @@ public struct EventOrder: Sendable {
   private func checkPrecedence(_ history: History) -> [Violation] {
     var found: [Violation] = []
     let byEnd = history.publishes.sorted { $0.ended < $1.ended }
-    var place = 0
+    var index = 0
     var highest: (offset: UInt64, marker: UInt64)?
     for publish in history.publishes.sorted(by: { $0.began < $1.began }) {
-      while place < byEnd.count, byEnd[place].ended < publish.began {
-        if case .acknowledged(let offset) = byEnd[place].outcome, offset > highest?.offset ?? 0 {
-          highest = (offset, byEnd[place].marker)
+      while index < byEnd.count, byEnd[index].ended < publish.began {
+        if case .acknowledged(let offset) = byEnd[index].outcome, offset > highest?.offset ?? 0 {
+          highest = (offset, byEnd[index].marker)
         }
-        place += 1
+        index += 1
       }
       if case .acknowledged(let offset) = publish.outcome, let highest, offset < highest.offset {
         found.append(

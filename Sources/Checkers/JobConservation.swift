@@ -92,9 +92,9 @@ public struct JobConservation: Sendable {
     {
       found.append(violation("\(final.execution) is still \(final.state.rawValue)"))
     }
-    for (place, attempt) in final.attempts.enumerated() where attempt.number != UInt32(place + 1) {
+    for (index, attempt) in final.attempts.enumerated() where attempt.number != UInt32(index + 1) {
       found.append(
-        violation("attempt \(attempt.number) of \(final.execution) stands at place \(place + 1)"))
+        violation("attempt \(attempt.number) of \(final.execution) stands at place \(index + 1)"))
       break
     }
     if let success = final.attempts.firstIndex(where: \.isSuccess) {

@@ -43,14 +43,14 @@ public final class ClusterChannel {
   }
 
   /// The connection to the address at index `place`, opened if necessary.
-  public func connection(_ place: Int) -> ClientConnection {
-    if let made = connections[place] { return made }
+  public func connection(_ index: Int) -> ClientConnection {
+    if let made = connections[index] { return made }
     var options = options
     options.maxBackoff =
-      place < given
+      index < given
       ? min(options.maxBackoff, ClusterChannel.maxBackoff) : ClusterChannel.maxLearntBackoff
-    let made = ClientConnection(turn: turn, address: addresses[place], options: options)
-    connections[place] = made
+    let made = ClientConnection(turn: turn, address: addresses[index], options: options)
+    connections[index] = made
     if isClosed { made.close() } else { made.connect() }
     return made
   }
@@ -59,8 +59,8 @@ public final class ClusterChannel {
   /// room, and preferred only once it is connected: behind a port forward the cluster's own
   /// addresses may be unreachable, and the user's address works as well.
   public func prefer(_ address: Address) {
-    if let place = addresses.firstIndex(of: address) {
-      if isUsable(place) { preferred = place }
+    if let index = addresses.firstIndex(of: address) {
+      if isUsable(index) { preferred = index }
     } else if addresses.count < ClusterChannel.maxAddresses {
       addresses.append(address)
       connections.append(nil)
@@ -68,22 +68,22 @@ public final class ClusterChannel {
     }
   }
 
-  private func isUsable(_ place: Int) -> Bool {
-    place < given || connections[place]?.state == .ready
+  private func isUsable(_ index: Int) -> Bool {
+    index < given || connections[index]?.state == .ready
   }
 
   /// The indices of the addresses that calls may go to.
   var usable: [Int] { addresses.indices.filter(isUsable) }
 
   /// The index of the next usable address after `place`; `place` itself if there is no other.
-  func next(after place: Int) -> Int {
-    (1..<max(2, addresses.count)).lazy.map { (place + $0) % self.addresses.count }
-      .first(where: isUsable) ?? place
+  func next(after index: Int) -> Int {
+    (1..<max(2, addresses.count)).lazy.map { (index + $0) % self.addresses.count }
+      .first(where: isUsable) ?? index
   }
 
   /// Makes another address the preferred one, if `place` is preferred.
-  public func avoid(_ place: Int) {
-    if preferred == place { preferred = next(after: place) }
+  public func avoid(_ index: Int) {
+    if preferred == index { preferred = next(after: index) }
   }
 
   /// Ends all open calls and closes the channel for good.

@@ -129,9 +129,9 @@ public enum HolidayList {
   /// In days. The end of an event is exclusive.
   private static func length(of event: [String: Substring], from start: Int64) -> Int64? {
     if let end = event["DTEND"] { return dayNumber(end).flatMap { $0 < start ? nil : $0 - start } }
-    guard let span = event["DURATION"] else { return 1 }
-    guard span.hasPrefix("P"), let count = UInt16(span.dropFirst().dropLast()) else { return nil }
-    return span.hasSuffix("D") ? Int64(count) : span.hasSuffix("W") ? 7 * Int64(count) : nil
+    guard let duration = event["DURATION"] else { return 1 }
+    guard duration.hasPrefix("P"), let count = UInt16(duration.dropFirst().dropLast()) else { return nil }
+    return duration.hasSuffix("D") ? Int64(count) : duration.hasSuffix("W") ? 7 * Int64(count) : nil
   }
 
   private static func dayNumber(_ text: Substring) -> Int64? {

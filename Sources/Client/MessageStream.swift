@@ -103,8 +103,8 @@ struct OpenStream {
     on channel: ClusterChannel, path: String, first: Bytes?, options: CallOptions, keepsOpen: Bool,
     source: MessageStream.Producer.Source
   ) {
-    let place = channel.preferred
-    let address = channel.addresses[place]
+    let index = channel.preferred
+    let address = channel.addresses[index]
     // The handlers need the call before it exists, so they reach it through a box. No message
     // arrives before the box is filled.
     let box = box
@@ -116,7 +116,7 @@ struct OpenStream {
       onEnd: { reply in
         box.wake(isOpen: false)
         if reply.isFromServer, options.followsLeader { channel.learn(from: reply.trailers) }
-        if reply.status.code == .unavailable { channel.avoid(place) }
+        if reply.status.code == .unavailable { channel.avoid(index) }
         if reply.status.isOK {
           source.finish()
         } else {
@@ -126,7 +126,7 @@ struct OpenStream {
               isFromServer: reply.isFromServer, trailers: reply.trailers))
         }
       })
-    let started = channel.connection(place).stream(
+    let started = channel.connection(index).stream(
       path, metadata: channel.metadata(for: options),
       deadline: options.timeout == .zero ? .distantFuture : channel.turn.now + options.timeout,
       handlers: handlers)

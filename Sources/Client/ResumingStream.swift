@@ -95,11 +95,11 @@ private final class StreamAttempts {
 
   func open() {
     guard end == nil, let request = cursor.request else { return }
-    let (place, start) = (channel.value.preferred, turn.now)
-    let call = channel.value.connection(place).stream(
+    let (index, start) = (channel.value.preferred, turn.now)
+    let call = channel.value.connection(index).stream(
       cursor.path, metadata: channel.value.metadata(for: options),
       handlers: ClientStreamHandlers(
-        onMessage: { self.received($0) }, onEnd: { self.ended($0, at: place, begun: start) }))
+        onMessage: { self.received($0) }, onEnd: { self.ended($0, at: index, begun: start) }))
     self.call = call
     call.send(request)
     call.halfClose()
@@ -144,13 +144,13 @@ private final class StreamAttempts {
     if wasPaused { call?.resume() }
   }
 
-  private func ended(_ reply: Reply, at place: Int, begun: Monotonic) {
+  private func ended(_ reply: Reply, at index: Int, begun: Monotonic) {
     call = nil
     guard end == nil else { return }
     if reply.isFromServer, options.followsLeader { channel.value.learn(from: reply.trailers) }
     if reply.status.isOK { return finish(.success(nil)) }
     let error = CallError(
-      status: reply.status, address: channel.value.addresses[place], attempts: 1,
+      status: reply.status, address: channel.value.addresses[index], attempts: 1,
       isFromServer: reply.isFromServer, trailers: reply.trailers)
     if turn.now - begun >= StreamAttempts.healthyAge { failingSince = nil }
     let since = failingSince ?? turn.now
@@ -158,7 +158,7 @@ private final class StreamAttempts {
     guard StreamAttempts.isTransient(error), turn.now - since < patience, cursor.request != nil,
       !channel.value.isClosed
     else { return finish(.failure(error)) }
-    channel.value.avoid(place)
+    channel.value.avoid(index)
     retryTimer = turn.eventLoop.assumeIsolated().scheduleTask(in: StreamAttempts.pause) {
       self.open()
     }

@@ -12,18 +12,18 @@ struct TLSRefusals {
   /// - Parameters:
   ///   - refusal: nil if the attempt failed for another reason.
   ///   - place: the index of the address.
-  mutating func record(_ refusal: TLSRefusal?, at place: Int, _ now: Monotonic) {
+  mutating func record(_ refusal: TLSRefusal?, at index: Int, _ now: Monotonic) {
     guard let refusal, refusal.isLasting else {
-      addresses[place] = nil
+      addresses[index] = nil
       return
     }
-    addresses[place] = (addresses[place]?.since ?? now, refusal.isSilent)
+    addresses[index] = (addresses[index]?.since ?? now, refusal.isSilent)
   }
 
   /// Whether the addresses at all these indices refuse, and will go on with it.
   func areFinal(at places: [Int], _ now: Monotonic) -> Bool {
-    places.allSatisfy { place in
-      guard let refusal = addresses[place] else { return false }
+    places.allSatisfy { index in
+      guard let refusal = addresses[index] else { return false }
       return !refusal.isSilent || now - refusal.since >= TLSRefusals.silence
     }
   }

@@ -51,30 +51,30 @@ public final class UnaryCall {
           isFromServer: false, trailers: Metadata())))
   }
 
-  private func attempt(at place: Int) {
+  private func attempt(at index: Int) {
     attempts += 1
     let (number, began) = (attempts, channel.turn.now)
-    let call = channel.connection(place).unary(
+    let call = channel.connection(index).unary(
       path, request, metadata: metadata, deadline: deadline
     ) { [self] reply in
       if reply.status.isOK { channel.slowMethods.answered(path, after: channel.turn.now - began) }
-      ended(reply, number: number, place: place)
+      ended(reply, number: number, place: index)
     }
-    open.append((number, place, call))
+    open.append((number, index, call))
   }
 
   /// Sends the call to further addresses while the earlier ones are silent, each after twice the
   /// previous wait. One hedge may not be enough: the first node may have no leader, and the second
   /// may be in the same partition.
-  private func scheduleHedge(after span: TimeSpan) {
-    guard attempts < maxHedged, span < deadline - channel.turn.now else { return }
+  private func scheduleHedge(after duration: TimeSpan) {
+    guard attempts < maxHedged, duration < deadline - channel.turn.now else { return }
     timer = channel.turn.eventLoop.assumeIsolated().scheduleTask(
-      in: .microseconds(span.microseconds)
+      in: .microseconds(duration.microseconds)
     ) {
       guard self.completion != nil, let first = self.open.first else { return }
       let last = self.open.last?.place ?? first.place
       self.attempt(at: self.channel.next(after: last))
-      self.scheduleHedge(after: span * 2)
+      self.scheduleHedge(after: duration * 2)
     }
   }
 
@@ -128,13 +128,13 @@ public final class UnaryCall {
     }
   }
 
-  private func retry(at place: Int, after wait: TimeSpan) {
+  private func retry(at index: Int, after wait: TimeSpan) {
     timer?.cancel()
     timer = channel.turn.eventLoop.assumeIsolated().scheduleTask(
       in: .microseconds(wait.microseconds)
     ) {
       guard self.completion != nil else { return }
-      self.attempt(at: place)
+      self.attempt(at: index)
     }
   }
 

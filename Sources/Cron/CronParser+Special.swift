@@ -60,10 +60,10 @@ extension CronParser {
   // MARK: Refusals
 
   func notUnderstood(_ columns: Range<Int>, _ field: CronField) -> CronError {
-    if let place = columns.first(where: { characters[$0].isInvisible }) {
+    if let index = columns.first(where: { characters[$0].isInvisible }) {
       return error(
-        .syntax, "an invisible character stands in \(field.name)", place..<(place + 1), field,
-        hint: "delete it: \(characters[place].codes)")
+        .syntax, "an invisible character stands in \(field.name)", index..<(index + 1), field,
+        hint: "delete it: \(characters[index].codes)")
     }
     return error(
       .syntax, "\(field.name) '\(text(columns))' is not understood", caret(columns), field,

@@ -103,9 +103,9 @@ struct CronParser {
     let names = "minute, hour, day of month, month, day of week"
     let columns = words.count > 6 ? words[6].lowerBound..<characters.count : 0..<characters.count
     var hint = "for every day at 02:30 write '30 2 * * *'"
-    if let place = words.joined().first(where: { characters[$0].isInvisible }) {
+    if let index = words.joined().first(where: { characters[$0].isInvisible }) {
       // Only spaces and tabs separate fields, and a no-break space looks like one.
-      hint = "write a space instead of the invisible character \(characters[place].codes)"
+      hint = "write a space instead of the invisible character \(characters[index].codes)"
     } else if suggests, words.count == 4, let fixed = suggestion(for: String(characters) + " *") {
       hint = fixed
     }

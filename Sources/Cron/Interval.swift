@@ -32,12 +32,12 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
   ]
 
   /// A fixed span of whole seconds, at least one; nil for any other span.
-  public init?(every span: TimeSpan) {
-    guard span.microseconds > 0, span.microseconds % 1_000_000 == 0,
-      span.microseconds / 1_000_000 <= Interval.maxSeconds
+  public init?(every duration: TimeSpan) {
+    guard duration.microseconds > 0, duration.microseconds % 1_000_000 == 0,
+      duration.microseconds / 1_000_000 <= Interval.maxSeconds
     else { return nil }
-    step = .seconds(span.microseconds / 1_000_000)
-    text = "\(span.microseconds / 1_000_000)s"
+    step = .seconds(duration.microseconds / 1_000_000)
+    text = "\(duration.microseconds / 1_000_000)s"
   }
 
   /// Like `init(parsing:)`, but refuses `1M`. Here, where case is ignored, it is a minute;
@@ -45,14 +45,14 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
   public init(checking text: String) throws(CronError) {
     try self.init(parsing: text)
     let characters = Array(text)
-    for (place, letter) in characters.enumerated() where letter == "M" {
+    for (index, letter) in characters.enumerated() where letter == "M" {
       let isAlone =
-        !(place > 0 && characters[place - 1].isLetter)
-        && !(place + 1 < characters.count && characters[place + 1].isLetter)
+        !(index > 0 && characters[index - 1].isLetter)
+        && !(index + 1 < characters.count && characters[index + 1].isLetter)
       guard isAlone else { continue }
       throw CronError(
         reason: .syntax, message: "'M' could be minutes or months", expression: text,
-        columns: place..<(place + 1), field: nil, hint: "write m for minutes, mo for months")
+        columns: index..<(index + 1), field: nil, hint: "write m for minutes, mo for months")
     }
   }
 
@@ -170,12 +170,12 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
     guard second >= anchor else { return -1 }
     if case .seconds(let count) = step { return (second - anchor) / count }
     // Months have at most 31 days and zones move by at most two days, so `low` is not too high.
-    let span: Int64 =
+    let duration: Int64 =
       if case .months(let count) = step { count * 31 * 86_400 } else {
         Interval.approximateSeconds(step)
       }
-    var low = max(0, (second - anchor) / span - 3)
-    var high = low + (second - anchor) / (span * 8) + 8
+    var low = max(0, (second - anchor) / duration - 3)
+    var high = low + (second - anchor) / (duration * 8) + 8
     // The first number whose due time is after `second` is in low+1...high: at most log(years)
     // steps.
     while self.second(high, from: anchor, zone) <= second { high += high - low }

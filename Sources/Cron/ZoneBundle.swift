@@ -41,11 +41,11 @@ public struct ZoneBundle: Hashable, Sendable {
     var contents: [Bytes] = []
     var known: [Hash128: Int] = [:]
     var places: [Int] = []
-    for (place, zone) in sorted.enumerated() {
+    for (index, zone) in sorted.enumerated() {
       guard (1...255).contains(zone.name.utf8.count) else {
         throw ZoneError(.malformed, "'\(zone.name.prefix(40))' is no name for a zone")
       }
-      guard place == 0 || sorted[place - 1].name != zone.name else {
+      guard index == 0 || sorted[index - 1].name != zone.name else {
         throw ZoneError(.malformed, "the zone \(zone.name) is given twice")
       }
       let hash = Hash128(of: zone.tzif)
@@ -112,11 +112,11 @@ public struct ZoneBundle: Hashable, Sendable {
     names.reserveCapacity(Int(nameCount))
     for _ in 0..<nameCount {
       let name = try ZoneBundle.text(&reader)
-      guard let place = reader.littleEndian(UInt32.self), place < contentCount,
+      guard let index = reader.littleEndian(UInt32.self), index < contentCount,
         names.last.map({ $0 < name }) ?? true
       else { throw ZoneBundle.damaged }
       names.append(name)
-      places.append(Int(place))
+      places.append(Int(index))
     }
     guard reader.remaining == 0 else { throw ZoneBundle.damaged }
     self.names = names
@@ -166,11 +166,11 @@ public struct ZoneBundle: Hashable, Sendable {
     let lost = old.names.indices.filter { !own.contains(old.names[$0]) }
     if lost.isEmpty { return self }
     var zones = zip(names, places).map { (name: $0, tzif: contents[$1]) }
-    for place in lost {
-      let same = old.names.indices.filter { old.places[$0] == old.places[place] }
+    for index in lost {
+      let same = old.names.indices.filter { old.places[$0] == old.places[index] }
       let successors = Set(same.compactMap { tzif(old.names[$0]) })
       let data = successors.count == 1 ? successors.first : nil
-      zones.append((old.names[place], data ?? old.contents[old.places[place]]))
+      zones.append((old.names[index], data ?? old.contents[old.places[index]]))
     }
     do { return try ZoneBundle(release: release, zones: zones) } catch {
       throw ZoneError(
@@ -196,9 +196,9 @@ public struct ZoneBundle: Hashable, Sendable {
       bytes.append(contentsOf: content)
     }
     bytes.append(littleEndian: UInt32(names.count))
-    for (name, place) in zip(names, places) {
+    for (name, index) in zip(names, places) {
       append(name)
-      bytes.append(littleEndian: UInt32(place))
+      bytes.append(littleEndian: UInt32(index))
     }
     return bytes
   }

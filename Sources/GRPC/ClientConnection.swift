@@ -274,9 +274,9 @@ public final class ClientConnection {
     backoff = min(.microseconds(backoff.microseconds * 8 / 5), options.maxBackoff)
   }
 
-  private func jittered(_ span: TimeSpan) -> TimeSpan {
-    let fifth = span.microseconds / 5
-    return .microseconds(span.microseconds + Int64.random(in: -fifth...fifth))
+  private func jittered(_ duration: TimeSpan) -> TimeSpan {
+    let fifth = duration.microseconds / 5
+    return .microseconds(duration.microseconds + Int64.random(in: -fifth...fifth))
   }
 
   private var unavailable: Status {

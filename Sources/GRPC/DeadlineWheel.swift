@@ -45,12 +45,12 @@ struct DeadlineWheel {
   mutating func remove(_ stream: CallStream) {
     let slot = stream.wheelSlot
     if slot < 0 { return }
-    let place = stream.wheelIndex
+    let index = stream.wheelIndex
     let last = slots[slot].count - 1
-    if place != last {
+    if index != last {
       let moved = slots[slot][last]
-      slots[slot][place] = moved
-      moved.wheelIndex = place
+      slots[slot][index] = moved
+      moved.wheelIndex = index
     }
     slots[slot].removeLast()
     stream.wheelSlot = -1

@@ -81,14 +81,14 @@ struct RequestHead {
   /// Whether the comma-separated list contains `name`.
   static func contains(_ list: UnsafeBufferPointer<UInt8>, _ name: StaticString) -> Bool {
     var start = 0
-    for place in 0...list.count {
-      if place < list.count, unsafe list[place] != UInt8(ascii: ",") { continue }
+    for index in 0...list.count {
+      if index < list.count, unsafe list[index] != UInt8(ascii: ",") { continue }
       var from = start
-      var to = place
+      var to = index
       while from < to, unsafe list[from] == UInt8(ascii: " ") { from += 1 }
       while to > from, unsafe list[to - 1] == UInt8(ascii: " ") { to -= 1 }
       if unsafe UnsafeBufferPointer(rebasing: list[from..<to]).equals(name) { return true }
-      start = place + 1
+      start = index + 1
     }
     return false
   }

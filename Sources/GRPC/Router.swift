@@ -68,22 +68,22 @@ public struct Router {
   }
 
   private mutating func rebuild() {
-    for place in table.indices { table[place] = -1 }
+    for index in table.indices { table[index] = -1 }
     for (number, route) in routes.enumerated() {
       let path = Array(route.path.utf8)
-      var place = unsafe path.withUnsafeBufferPointer { unsafe Router.hash($0) } & (table.count - 1)
-      while table[place] >= 0 { place = (place + 1) & (table.count - 1) }
-      table[place] = Int32(number)
+      var index = unsafe path.withUnsafeBufferPointer { unsafe Router.hash($0) } & (table.count - 1)
+      while table[index] >= 0 { index = (index + 1) & (table.count - 1) }
+      table[index] = Int32(number)
     }
   }
 
   /// The index of the route that serves `path`, or nil. `path` is only read during the call.
   func find(_ path: UnsafeBufferPointer<UInt8>) -> Int? {
-    var place = unsafe Router.hash(path) & (table.count - 1)
-    while table[place] >= 0 {
-      let number = Int(table[place])
+    var index = unsafe Router.hash(path) & (table.count - 1)
+    while table[index] >= 0 {
+      let number = Int(table[index])
       if unsafe Router.isSame(routes[number].bytes, path) { return number }
-      place = (place + 1) & (table.count - 1)
+      index = (index + 1) & (table.count - 1)
     }
     return nil
   }

@@ -192,8 +192,8 @@ public final class Server {
     listeners = []
   }
 
-  private func closedFuture(within span: TimeSpan) -> EventLoopFuture<Void> {
-    dropAt = min(dropAt, turn.now + span)
+  private func closedFuture(within duration: TimeSpan) -> EventLoopFuture<Void> {
+    dropAt = min(dropAt, turn.now + duration)
     let promise = whenEmpty ?? turn.eventLoop.makePromise()
     whenEmpty = promise
     completeIfEmpty()
@@ -234,8 +234,8 @@ public final class Server {
   }
 
   /// `span` ±10 %, so that connections made together do not end together (grpc/grpc-java#5366).
-  static func jittered(_ span: TimeSpan) -> TimeSpan {
-    let tenth = span.microseconds / 10
-    return .microseconds(span.microseconds + Int64.random(in: -tenth...tenth))
+  static func jittered(_ duration: TimeSpan) -> TimeSpan {
+    let tenth = duration.microseconds / 10
+    return .microseconds(duration.microseconds + Int64.random(in: -tenth...tenth))
   }
 }

@@ -50,9 +50,9 @@ extension Status {
 
   /// Decodes a `grpc-message`; invalid escapes stay as they are.
   static func percentDecode(_ text: UnsafeBufferPointer<UInt8>) -> String {
-    func digit(_ place: Int) -> UInt8? {
-      guard place < text.count else { return nil }
-      switch unsafe text[place] {
+    func digit(_ index: Int) -> UInt8? {
+      guard index < text.count else { return nil }
+      switch unsafe text[index] {
       case let byte where byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9"):
         return byte - UInt8(ascii: "0")
       case let byte where byte >= UInt8(ascii: "A") && byte <= UInt8(ascii: "F"):

@@ -8,10 +8,10 @@ extension Compiler {
       guard target == "#" || target.utf8.starts(with: "#/".utf8) else {
         throw error(site, "only a place in this schema can be referred to, as '#/$defs/address'")
       }
-      guard let place = find(target) else {
+      guard let index = find(target) else {
         throw error(site, "there is no schema at '\(target.shortened())'")
       }
-      rules[schema].allOf.append(place)
+      rules[schema].allOf.append(index)
     }
     try refuseCircles()
   }
@@ -23,14 +23,14 @@ extension Compiler {
     }
     var tokens = pointer.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
       .dropFirst().map { Compiler.unescaped($0) }[...]
-    var place = 0
+    var index = 0
     while let token = tokens.popFirst() {
-      var child = Child(parent: place, keyword: String(decoding: token, as: UTF8.self))
+      var child = Child(parent: index, keyword: String(decoding: token, as: UTF8.self))
       if children[child] == nil { child.name = tokens.popFirst() }
       guard let next = children[child] else { return nil }
-      place = next
+      index = next
     }
-    return place
+    return index
   }
 
   private static func percentDecoded(_ bytes: Bytes) -> Bytes? {

@@ -68,25 +68,25 @@ struct Compiler {
     guard rules.count < Schema.maxSubschemas else {
       throw error(site, "a schema holds at most \(Schema.maxSubschemas) schemas")
     }
-    let place = rules.count
+    let index = rules.count
     rules.append(Rules())
     sites.append(site)
     if let parent = site.parent {
       let name = site.name.map { Bytes($0.utf8) }
-      children[Child(parent: parent, keyword: site.keyword, name: name)] = place
+      children[Child(parent: parent, keyword: site.keyword, name: name)] = index
     }
     switch json {
-    case .bool(let allows): rules[place].allowsNothing = !allows
+    case .bool(let allows): rules[index].allowsNothing = !allows
     case .object(let members):
       var own = Rules()
       let isReference = dialect == .draft7 && json["$ref"] != nil
       for member in members {
-        let site = Site(parent: place, keyword: member.key)
+        let site = Site(parent: index, keyword: member.key)
         if let needed = Compiler.companions[member.key], json[needed] == nil {
           throw error(site, "it does nothing without \(needed) beside it")
         }
         guard try readRule(member.value, site, in: json, into: &own) else {
-          try readOther(member.value, site, of: place)
+          try readOther(member.value, site, of: index)
           continue
         }
         if isReference, !Compiler.containers.contains(member.key), dialectConflict == nil {
@@ -96,10 +96,10 @@ struct Compiler {
               + "draft 2020-12")
         }
       }
-      rules[place] = own
+      rules[index] = own
     default: throw error(site, "a schema is an object, true or false")
     }
-    return place
+    return index
   }
 
   // MARK: Keywords
@@ -224,13 +224,13 @@ struct Compiler {
     return true
   }
 
-  private mutating func readOther(_ value: JSON, _ site: Site, of place: Int) throws(SchemaError) {
+  private mutating func readOther(_ value: JSON, _ site: Site, of index: Int) throws(SchemaError) {
     let keyword = site.keyword
     switch keyword {
-    case "$ref": references.append((place, try text(value, site)))
+    case "$ref": references.append((index, try text(value, site)))
     case "$schema", "$id":
       // Further down, they would change what keywords and references mean.
-      guard place == 0 else { throw error(site, "it may only stand at the top of the schema") }
+      guard index == 0 else { throw error(site, "it may only stand at the top of the schema") }
       _ = try text(value, site)
       if keyword == "$schema", dialect == .unknown {
         dialectConflict = error(

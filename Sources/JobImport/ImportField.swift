@@ -34,7 +34,7 @@ extension ImportField {
   }
 }
 
-private func span(_ span: TimeSpan?) -> String { span == .zero ? "" : span?.exactText ?? "" }
+private func duration(_ duration: TimeSpan?) -> String { duration == .zero ? "" : duration?.exactText ?? "" }
 private func flag(_ isSet: Bool) -> String { isSet ? "true" : "" }
 private func number(_ value: some BinaryInteger) -> String { value == 0 ? "" : "\(value)" }
 
@@ -67,19 +67,19 @@ extension ImportField<Job> {
     Self("schedule", \.schedule, .removes) { $0 },
     Self("zone", \.zone, .removes) { $0.isEmpty ? "UTC" : $0 },
     Self("at_boot", \.atBoot, .removes) { flag($0) },
-    Self("timeouts.start_within", \.timeouts.filled.startWithin, .removes) { span($0) },
+    Self("timeouts.start_within", \.timeouts.filled.startWithin, .removes) { duration($0) },
   ]
 
   private static let limits: [Self] = [
-    Self("timeouts.attempt", \.timeouts.filled.attempt, .usual) { span($0) },
-    Self("timeouts.kill_grace", \.timeouts.filled.killGrace, .usual) { span($0) },
+    Self("timeouts.attempt", \.timeouts.filled.attempt, .usual) { duration($0) },
+    Self("timeouts.kill_grace", \.timeouts.filled.killGrace, .usual) { duration($0) },
     // One field, because the cluster fills in the waits of a job that has no retries.
     Self(
       path: "retry", absence: .usual,
       text: { job in
         guard let retry = job.retry, let count = retry.retries, count > 0 else { return "" }
         let codes = retry.finalExitCodes.map { ", not after exit code \($0)" }.joined()
-        return "\(count) retries after \(span(retry.delay))\(codes)"
+        return "\(count) retries after \(duration(retry.delay))\(codes)"
       },
       copy: { from, to in
         var retry = from.retry ?? RetryPolicy()
@@ -87,7 +87,7 @@ extension ImportField<Job> {
         to.retry = retry
       }),
     Self("resources.memory_bytes", \.resources.filled.memoryBytes, .usual) { number($0) },
-    Self("resources.cpu_time", \.resources.filled.cpuTime, .usual) { span($0) },
+    Self("resources.cpu_time", \.resources.filled.cpuTime, .usual) { duration($0) },
     Self("resources.cpu_permille", \.resources.filled.cpuPermille, .usual) { number($0) },
     Self("resources.processes", \.resources.filled.processes, .usual) { number($0) },
     Self("resources.open_files", \.resources.filled.openFiles, .usual) { number($0) },
@@ -124,9 +124,9 @@ extension ImportField<Schedule> {
   static let options: [Self] = [
     Self("overlap", \.overlap, .keeps) { $0 == .unspecified ? "" : "\($0)" },
     Self("catch_up", \.catchUp, .keeps) { $0 == .unspecified ? "" : "\($0)" },
-    Self("catch_up_window", \.catchUpWindow, .keeps) { span($0) },
-    Self("jitter", \.jitter, .usual) { span($0) },
-    Self("spread", \.spread, .usual) { span($0) },
+    Self("catch_up_window", \.catchUpWindow, .keeps) { duration($0) },
+    Self("jitter", \.jitter, .usual) { duration($0) },
+    Self("spread", \.spread, .usual) { duration($0) },
   ]
 }
 

@@ -27,7 +27,7 @@ public enum ImportManifest {
   private static func handler(_ one: ImportedJob) -> JSON {
     let (job, limits) = (one.job, one.job.resources ?? ResourceLimits())
     let resources = object([
-      "memoryBytes": number(limits.memoryBytes), "cpuMilliseconds": span(limits.cpuTime),
+      "memoryBytes": number(limits.memoryBytes), "cpuMilliseconds": duration(limits.cpuTime),
       "processes": number(limits.processes), "openFiles": number(limits.openFiles),
       "fileBytes": number(limits.fileBytes), "cpuPermille": number(limits.cpuPermille),
     ])
@@ -40,7 +40,7 @@ public enum ImportManifest {
     ])
     let retry = object([
       "onLost": text("fail"), "backoff": text(job.retry?.backoff == .fixed ? "fixed" : nil),
-      "delay": span(job.retry?.delay), "maxDelay": span(job.retry?.maxDelay),
+      "delay": duration(job.retry?.delay), "maxDelay": duration(job.retry?.maxDelay),
       "finalExitCodes": list(job.retry?.finalExitCodes.compactMap { number($0) } ?? []),
     ])
     return object([
@@ -51,9 +51,9 @@ public enum ImportManifest {
       "schedules": list(one.schedules.compactMap(schedule)), "atBoot": flag(job.atBoot),
       "placement": placement, "queue": text(job.queue), "notify": notify,
       "retries": number(job.retry?.retries ?? 0), "retry": retry,
-      "timeout": span(job.timeouts?.attempt), "killGrace": span(job.timeouts?.killGrace),
-      "startWithin": span(job.timeouts?.startWithin),
-      "withoutContact": span(job.timeouts?.withoutContact),
+      "timeout": duration(job.timeouts?.attempt), "killGrace": duration(job.timeouts?.killGrace),
+      "startWithin": duration(job.timeouts?.startWithin),
+      "withoutContact": duration(job.timeouts?.withoutContact),
       "waitForBackground": flag(job.waitForBackground), "keepBackground": flag(job.keepBackground),
       "successExitCodes": list(job.successExitCodes.compactMap { number($0) }),
       "concurrency": number(job.concurrency?.limit ?? 0), "resources": resources,
@@ -67,8 +67,8 @@ public enum ImportManifest {
       "timezone": text(schedule.zone),
       "overlap": text(schedule.overlap == .allow ? "allow" : nil),
       "catchUp": text(schedule.catchUp == .nothing ? "nothing" : nil),
-      "catchUpWindow": span(schedule.catchUpWindow), "jitter": span(schedule.jitter),
-      "spread": span(schedule.spread),
+      "catchUpWindow": duration(schedule.catchUpWindow), "jitter": duration(schedule.jitter),
+      "spread": duration(schedule.spread),
     ])
   }
 
@@ -85,7 +85,7 @@ public enum ImportManifest {
 
   private static func list(_ items: [JSON]) -> JSON? { items.isEmpty ? nil : .array(items) }
   private static func text(_ text: String?) -> JSON? { text == "" ? nil : text.map(JSON.string) }
-  private static func span(_ span: TimeSpan?) -> JSON? { text(span?.exactText) }
+  private static func duration(_ duration: TimeSpan?) -> JSON? { text(duration?.exactText) }
   private static func flag(_ isSet: Bool) -> JSON? { isSet ? .bool(true) : nil }
   private static func number(_ value: some BinaryInteger) -> JSON? {
     value == 0 ? nil : .number("\(value)")

@@ -50,8 +50,8 @@ public struct BackupChecker: Sendable {
 
   /// The next byte that the backup needs, as a file and an offset in it; nil outside of files.
   public var nextByte: (file: Int, offset: UInt64)? {
-    guard case .file(let place, let left, _) = stage, let header else { return nil }
-    return (place, header.manifest.files[place].size - left)
+    guard case .file(let index, let left, _) = stage, let header else { return nil }
+    return (index, header.manifest.files[index].size - left)
   }
 
   public mutating func update(_ bytes: Bytes) {
@@ -59,17 +59,17 @@ public struct BackupChecker: Sendable {
     while !rest.isEmpty {
       switch stage {
       case .header(let had): readHeader(had, &rest)
-      case .file(let place, let left, var checksum):
+      case .file(let index, let left, var checksum):
         let piece = rest.prefix(Int(clamping: left))
         rest = rest.dropFirst(piece.count)
         checksum.update(piece)
         addToHash(piece)
         let missing = left - UInt64(piece.count)
         if missing > 0 {
-          stage = .file(place, left: missing, checksum)
+          stage = .file(index, left: missing, checksum)
         } else {
-          finishFile(place, checksum)
-          beginFile(place + 1)
+          finishFile(index, checksum)
+          beginFile(index + 1)
         }
       case .trailer(let had):
         let piece = rest.prefix(BackupTrailer.size - had.count)
@@ -94,12 +94,12 @@ public struct BackupChecker: Sendable {
     switch stage {
     case .header(let had):
       damage("header", 0, count, "the file ends within it, after \(had.count) bytes")
-    case .file(let place, let left, _):
-      guard let file = header?.manifest.files[place] else { break }
+    case .file(let index, let left, _):
+      guard let file = header?.manifest.files[index] else { break }
       damage(
         "file \(file.name)", count - (file.size - left), file.size - left,
         "the backup ends within it: \(left) of its \(file.size) bytes are missing, and "
-          + "\((header?.manifest.files.count ?? 0) - place - 1) files after it")
+          + "\((header?.manifest.files.count ?? 0) - index - 1) files after it")
     case .trailer(let had):
       damage(
         "trailer", count - UInt64(had.count), UInt64(had.count),
@@ -155,18 +155,18 @@ public struct BackupChecker: Sendable {
   }
 
   /// Begins the file at `place`, or the trailer after the last file.
-  private mutating func beginFile(_ place: Int) {
+  private mutating func beginFile(_ index: Int) {
     let files = header?.manifest.files ?? []
-    var place = place
-    while place < files.count, files[place].size == 0 {
-      finishFile(place, CRC32C())
-      place += 1
+    var index = index
+    while index < files.count, files[index].size == 0 {
+      finishFile(index, CRC32C())
+      index += 1
     }
-    stage = place < files.count ? .file(place, left: files[place].size, CRC32C()) : .trailer([])
+    stage = index < files.count ? .file(index, left: files[index].size, CRC32C()) : .trailer([])
   }
 
-  private mutating func finishFile(_ place: Int, _ checksum: CRC32C) {
-    if let file = header?.manifest.files[place] {
+  private mutating func finishFile(_ index: Int, _ checksum: CRC32C) {
+    if let file = header?.manifest.files[index] {
       if checksum.value == file.checksum {
         intactFiles += 1
       } else {

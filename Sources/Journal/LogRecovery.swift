@@ -277,14 +277,14 @@ public struct LogRecovery: Sendable {
   /// lacks its end.
   private mutating func keptCount() -> Int? {
     var start = 0
-    for (place, item) in found.enumerated() where item.record.closesBatch {
-      let batch = found[start...place]
+    for (index, item) in found.enumerated() where item.record.closesBatch {
+      let batch = found[start...index]
       if found[start].record.sequence <= synced {
         synced = max(synced, item.record.sequence)
       } else if !batch.allSatisfy(\.isWhole) {
         return start
       }
-      start = place + 1
+      start = index + 1
     }
     if start < found.count && found[start].record.sequence <= synced { return nil }
     return start

@@ -170,29 +170,29 @@ public struct SegmentName: Hashable, Sendable {
 extension MutableSpan where Element == UInt8 {
   /// Stores `value` at `place` in little-endian order.
   @inline(__always)
-  mutating func store<Value: FixedWidthInteger>(_ value: Value, at place: Int) {
+  mutating func store<Value: FixedWidthInteger>(_ value: Value, at index: Int) {
     for byte in 0..<Value.bitWidth / 8 {
-      self[place + byte] = UInt8(truncatingIfNeeded: value >> Value(byte * 8))
+      self[index + byte] = UInt8(truncatingIfNeeded: value >> Value(byte * 8))
     }
   }
 }
 
 extension Array where Element == UInt8 {
   @inline(__always)
-  mutating func store(_ value: UInt32, at place: Int) {
+  mutating func store(_ value: UInt32, at index: Int) {
     var span = mutableSpan
-    span.store(value, at: place)
+    span.store(value, at: index)
   }
 
   /// The little-endian word at `place`, which must lie within.
   @inline(__always)
-  func word32(at place: Int) -> UInt32 {
-    UInt32(self[place]) | UInt32(self[place + 1]) << 8 | UInt32(self[place + 2]) << 16
-      | UInt32(self[place + 3]) << 24
+  func word32(at index: Int) -> UInt32 {
+    UInt32(self[index]) | UInt32(self[index + 1]) << 8 | UInt32(self[index + 2]) << 16
+      | UInt32(self[index + 3]) << 24
   }
 
   @inline(__always)
-  func word64(at place: Int) -> UInt64 {
-    UInt64(word32(at: place)) | UInt64(word32(at: place + 4)) << 32
+  func word64(at index: Int) -> UInt64 {
+    UInt64(word32(at: index)) | UInt64(word32(at: index + 4)) << 32
   }
 }

@@ -72,9 +72,9 @@ public struct RecoveredLog: Hashable, Sendable {
   /// Whether the log confirms `position`: it is the base or one of the entries. O(1).
   public func contains(_ position: LogPosition) -> Bool {
     if position == base { return true }
-    let place = position.index.distance(from: base.index) - 1
-    guard place >= 0, place < entries.count else { return false }
-    return entries[place].term == position.term
+    let index = position.index.distance(from: base.index) - 1
+    guard index >= 0, index < entries.count else { return false }
+    return entries[index].term == position.term
   }
 
   /// How log and state fit together. A crash can leave them at different steps of an installation.

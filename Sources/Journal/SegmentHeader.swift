@@ -101,9 +101,9 @@ public struct SegmentHeader: Hashable, Sendable {
     var checksum = CRC32C()
     checksum.update(bytes[start..<start + 116])
     guard bytes.word32(at: start + 116) == checksum.value else { return nil }
-    func word(_ place: Int) -> UInt64 { bytes.word64(at: start + place) }
-    func position(_ place: Int) -> LogPosition {
-      LogPosition(term: Term(word(place)), index: LogIndex(word(place + 8)))
+    func word(_ position: Int) -> UInt64 { bytes.word64(at: start + position) }
+    func position(_ position: Int) -> LogPosition {
+      LogPosition(term: Term(word(position)), index: LogIndex(word(position + 8)))
     }
     guard word(48) > 0, max(word(48), word(88), word(104)) <= SegmentHeader.maxCounter else {
       return nil

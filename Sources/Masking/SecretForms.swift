@@ -115,8 +115,8 @@ enum SecretForms {
   }
 
   private static func appendHex(_ value: UInt16, digits: Int, isUpper: Bool, to text: inout Bytes) {
-    for place in (0..<digits).reversed() {
-      let digit = UInt8(value >> (4 * place) & 15)
+    for index in (0..<digits).reversed() {
+      let digit = UInt8(value >> (4 * index) & 15)
       text.append(
         digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: isUpper ? "A" : "a") + digit - 10)
     }

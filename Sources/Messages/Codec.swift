@@ -27,8 +27,8 @@ struct MessageError: Error {
   var reason: Reason = .fieldInvalid
 
   @inline(never)
-  func inside(_ field: StaticString, at place: Int? = nil) -> MessageError {
-    let head = place.map { "\(field)[\($0)]" } ?? "\(field)"
+  func inside(_ field: StaticString, at index: Int? = nil) -> MessageError {
+    let head = index.map { "\(field)[\($0)]" } ?? "\(field)"
     return MessageError(path: path.isEmpty ? head : "\(head).\(path)", what: what, reason: reason)
   }
 

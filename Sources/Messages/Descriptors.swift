@@ -49,22 +49,22 @@ public enum Descriptors {
 
   private static var fileCount: Int { carillon_file_count }
 
-  private static func symbolName(_ place: Int) -> String {
-    unsafe String(cString: carillon_symbol_at(place).pointee.name)
+  private static func symbolName(_ index: Int) -> String {
+    unsafe String(cString: carillon_symbol_at(index).pointee.name)
   }
 
-  private static func name(of place: Int) -> String {
-    unsafe String(cString: carillon_file_at(place).pointee.name)
+  private static func name(of index: Int) -> String {
+    unsafe String(cString: carillon_file_at(index).pointee.name)
   }
 
-  private static func bytes(of place: Int) -> Bytes {
-    let file = unsafe carillon_file_at(place).pointee
+  private static func bytes(of index: Int) -> Bytes {
+    let file = unsafe carillon_file_at(index).pointee
     let start = unsafe carillon_descriptor_at(Int(file.offset))
     return unsafe Bytes(UnsafeBufferPointer(start: start, count: Int(file.size)))
   }
 
-  private static func dependencies(of place: Int) -> [Int] {
-    let file = unsafe carillon_file_at(place).pointee
+  private static func dependencies(of index: Int) -> [Int] {
+    let file = unsafe carillon_file_at(index).pointee
     return unsafe (0..<Int(file.dependency_count)).map { unsafe Int(file.dependencies[$0]) }
   }
 }

@@ -84,8 +84,8 @@ public indirect enum JSON: Hashable, Sendable {
         found = next
       case .array:
         let isIndex = key == "0" || (key.utf8.first != UInt8(ascii: "0") && !key.isEmpty)
-        guard isIndex, key.utf8.allSatisfy({ (48...57).contains($0) }), let place = Int(key),
-          let next = found[place]
+        guard isIndex, key.utf8.allSatisfy({ (48...57).contains($0) }), let index = Int(key),
+          let next = found[index]
         else { return nil }
         found = next
       default: return nil

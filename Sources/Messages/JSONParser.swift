@@ -236,10 +236,10 @@ struct JSONParser {
     let blanks = ones &* 0x20
     let start = position - bytes.startIndex
     let (count, seen) = unsafe bytes.withUnsafeBytes { (text) -> (Int, UInt64) in
-      var place = start
+      var index = start
       var seen: UInt64 = 0
-      while place <= text.count - 8 {
-        let word = unsafe text.loadUnaligned(fromByteOffset: place, as: UInt64.self)
+      while index <= text.count - 8 {
+        let word = unsafe text.loadUnaligned(fromByteOffset: index, as: UInt64.self)
         // The subtraction borrows into the top bit of a byte if the byte was smaller.
         let quote = word ^ quotes
         let backslash = word ^ backslashes
@@ -247,9 +247,9 @@ struct JSONParser {
           (quote &- ones) & ~quote | (backslash &- ones) & ~backslash | (word &- blanks) & ~word
         if found & topBits != 0 { break }
         seen |= word
-        place += 8
+        index += 8
       }
-      return (place - start, seen)
+      return (index - start, seen)
     }
     position += count
     return seen & topBits != 0
@@ -358,14 +358,14 @@ struct JSONParser {
     return error(at: position, "expected \(expected), found \(found)")
   }
 
-  private func error(at place: Int, _ what: String) -> JSON.SyntaxError {
+  private func error(at position: Int, _ what: String) -> JSON.SyntaxError {
     var line = 1
     var lineStart = bytes.startIndex
-    for index in bytes.startIndex..<place where bytes[index] == 0x0A {
+    for index in bytes.startIndex..<position where bytes[index] == 0x0A {
       line += 1
       lineStart = index + 1
     }
     return JSON.SyntaxError(
-      line: line, column: place - lineStart + 1, offset: place - bytes.startIndex, what: what)
+      line: line, column: position - lineStart + 1, offset: position - bytes.startIndex, what: what)
   }
 }

@@ -13,8 +13,8 @@ extension RateLimit {
 
   /// Its permits and period, as they are typed.
   public var text: String {
-    let span = (period ?? .seconds(1)).exactText
-    return "\(permits)/\(span.dropFirst(span.count == 2 && span.first == "1" ? 1 : 0))"
+    let duration = (period ?? .seconds(1)).exactText
+    return "\(permits)/\(duration.dropFirst(duration.count == 2 && duration.first == "1" ? 1 : 0))"
   }
 
   /// All of it, for people.

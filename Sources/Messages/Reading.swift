@@ -48,13 +48,13 @@ enum Reading {
     guard let carriers = unsafe carriers else { return [] }
     var messages: [Message] = []
     messages.reserveCapacity(count)
-    for place in 0..<count {
-      guard let carrier = unsafe carriers[place] else { continue }
+    for index in 0..<count {
+      guard let carrier = unsafe carriers[index] else { continue }
       do {
         messages.append(Message())
         try unsafe messages[messages.count - 1].read(carrier)
       } catch {
-        throw error.inside(field, at: place)
+        throw error.inside(field, at: index)
       }
     }
     return messages
@@ -67,11 +67,11 @@ enum Reading {
     guard let data = unsafe data else { return [] }
     var texts: [String] = []
     texts.reserveCapacity(count)
-    for place in 0..<count {
+    for index in 0..<count {
       do {
-        texts.append(try unsafe text(data[place], ""))
+        texts.append(try unsafe text(data[index], ""))
       } catch {
-        throw MessageError(path: "\(field)[\(place)]", what: error.what, reason: error.reason)
+        throw MessageError(path: "\(field)[\(index)]", what: error.what, reason: error.reason)
       }
     }
     return texts
@@ -84,7 +84,7 @@ enum Reading {
     guard let data = unsafe data else { return [] }
     var blobs: [Bytes] = []
     blobs.reserveCapacity(count)
-    for place in 0..<count { blobs.append(unsafe bytes(data[place])) }
+    for index in 0..<count { blobs.append(unsafe bytes(data[index])) }
     return blobs
   }
 
@@ -97,7 +97,7 @@ enum Reading {
   static func enums<Value: WireEnum>(_ count: Int, _ raw: (Int) -> Int32) -> [Value] {
     var values: [Value] = []
     values.reserveCapacity(count)
-    for place in 0..<count { values.append(Value(rawValue: raw(place))) }
+    for index in 0..<count { values.append(Value(rawValue: raw(index))) }
     return values
   }
 
@@ -109,11 +109,11 @@ enum Reading {
   ) throws(MessageError) -> [Instant] {
     guard let times = unsafe times else { return [] }
     var instants: [Instant] = []
-    for place in 0..<count {
+    for index in 0..<count {
       do {
-        if let found = try unsafe instant(times[place], "") { instants.append(found) }
+        if let found = try unsafe instant(times[index], "") { instants.append(found) }
       } catch {
-        throw MessageError(path: "\(field)[\(place)]", what: error.what)
+        throw MessageError(path: "\(field)[\(index)]", what: error.what)
       }
     }
     return instants
@@ -138,11 +138,11 @@ enum Reading {
   /// Accepts up to 10,000 years in either direction. Anything finer than a microsecond is cut off.
   @inline(never)
   static func timeout(
-    _ span: UnsafeMutablePointer<Google__Protobuf__Duration>?, _ field: StaticString
+    _ duration: UnsafeMutablePointer<Google__Protobuf__Duration>?, _ field: StaticString
   ) throws(MessageError) -> TimeSpan? {
-    guard let span = unsafe span else { return nil }
-    let seconds = unsafe span.pointee.seconds
-    let nanos = unsafe span.pointee.nanos
+    guard let duration = unsafe duration else { return nil }
+    let seconds = unsafe duration.pointee.seconds
+    let nanos = unsafe duration.pointee.nanos
     guard Limits.durationSeconds.contains(seconds),
       (-999_999_999...999_999_999).contains(nanos),
       seconds == 0 || nanos == 0 || (seconds < 0) == (nanos < 0)
@@ -171,13 +171,13 @@ enum Reading {
     labels.reserveCapacity(count)
     var last: LabelKey?
     var areSorted = true
-    for place in 0..<count {
-      let found = unsafe entry(place)
+    for index in 0..<count {
+      let found = unsafe entry(index)
       guard let key = unsafe found.key, let value = unsafe found.value else { continue }
       do {
         labels.append(Label(try unsafe text(key, "key"), try unsafe text(value, "value")))
       } catch {
-        throw error.inside(field, at: place)
+        throw error.inside(field, at: index)
       }
       guard areSorted else { continue }
       let next = unsafe LabelKey(key, labels.count - 1)
@@ -187,16 +187,16 @@ enum Reading {
     if areSorted { return labels }
     var keys: [LabelKey] = []
     keys.reserveCapacity(labels.count)
-    for place in 0..<count {
-      let found = unsafe entry(place)
+    for index in 0..<count {
+      let found = unsafe entry(index)
       guard let key = unsafe found.key, unsafe found.value != nil else { continue }
       unsafe keys.append(LabelKey(key, keys.count))
     }
     keys.sort { $0.isBelow($1) || (!$1.isBelow($0) && $0.place < $1.place) }
     var sorted: [Label] = []
     sorted.reserveCapacity(keys.count)
-    for (place, key) in keys.enumerated() {
-      if place + 1 < keys.count, !key.isBelow(keys[place + 1]) { continue }
+    for (index, key) in keys.enumerated() {
+      if index + 1 < keys.count, !key.isBelow(keys[index + 1]) { continue }
       sorted.append(labels[key.place])
     }
     return sorted
@@ -210,12 +210,12 @@ enum Reading {
     private let bytes: UnsafeBufferPointer<UInt8>
     let place: Int
 
-    init(_ data: ProtobufCBinaryData, _ place: Int) {
+    init(_ data: ProtobufCBinaryData, _ index: Int) {
       unsafe bytes = UnsafeBufferPointer(start: data.data, count: data.len)
-      self.place = place
+      self.place = index
       var head: UInt64 = 0
-      for place in 0..<8 {
-        head = unsafe head << 8 | (place < bytes.count ? UInt64(bytes[place]) : 0)
+      for index in 0..<8 {
+        head = unsafe head << 8 | (index < bytes.count ? UInt64(bytes[index]) : 0)
       }
       self.head = head
     }

@@ -36,14 +36,14 @@ enum Writing {
   @inline(never)
   static func all(_ texts: [String]) -> UnsafeMutablePointer<ProtobufCBinaryData> {
     let memory: UnsafeMutablePointer<ProtobufCBinaryData> = unsafe allocate(texts.count)
-    for place in texts.indices { unsafe memory[place] = bytes(texts[place]) }
+    for index in texts.indices { unsafe memory[index] = bytes(texts[index]) }
     return unsafe memory
   }
 
   @inline(never)
   static func all(_ blobs: [Bytes]) -> UnsafeMutablePointer<ProtobufCBinaryData> {
     let memory: UnsafeMutablePointer<ProtobufCBinaryData> = unsafe allocate(blobs.count)
-    for place in blobs.indices { unsafe memory[place] = bytes(blobs[place]) }
+    for index in blobs.indices { unsafe memory[index] = bytes(blobs[index]) }
     return unsafe memory
   }
 
@@ -51,7 +51,7 @@ enum Writing {
     _ numbers: [Number]
   ) -> UnsafeMutablePointer<Number> {
     let memory: UnsafeMutablePointer<Number> = unsafe allocate(numbers.count)
-    for place in numbers.indices { unsafe memory[place] = numbers[place] }
+    for index in numbers.indices { unsafe memory[index] = numbers[index] }
     return unsafe memory
   }
 
@@ -59,7 +59,7 @@ enum Writing {
     _ values: [Value], _ carrier: (Int32) -> Carrier
   ) -> UnsafeMutablePointer<Carrier> {
     let memory: UnsafeMutablePointer<Carrier> = unsafe allocate(values.count)
-    for place in values.indices { unsafe memory[place] = carrier(values[place].rawValue) }
+    for index in values.indices { unsafe memory[index] = carrier(values[index].rawValue) }
     return unsafe memory
   }
 
@@ -76,7 +76,7 @@ enum Writing {
   ) -> UnsafeMutablePointer<UnsafeMutablePointer<Message.Carrier>?> {
     let memory: UnsafeMutablePointer<UnsafeMutablePointer<Message.Carrier>?> =
       unsafe allocate(messages.count)
-    for place in messages.indices { unsafe memory[place] = message(messages[place]) }
+    for index in messages.indices { unsafe memory[index] = message(messages[index]) }
     return unsafe memory
   }
 
@@ -101,21 +101,21 @@ enum Writing {
   ) -> UnsafeMutablePointer<UnsafeMutablePointer<Google__Protobuf__Timestamp>?> {
     let memory: UnsafeMutablePointer<UnsafeMutablePointer<Google__Protobuf__Timestamp>?> =
       unsafe allocate(instants.count)
-    for place in instants.indices { unsafe memory[place] = instant(instants[place]) }
+    for index in instants.indices { unsafe memory[index] = instant(instants[index]) }
     return unsafe memory
   }
 
   /// A span outside the range of a Duration becomes the nearest one inside it.
   @inline(never)
   static func timeout(_ timeout: TimeSpan) -> UnsafeMutablePointer<Google__Protobuf__Duration> {
-    let span: UnsafeMutablePointer<Google__Protobuf__Duration> = unsafe allocate(1)
-    unsafe google__protobuf__duration__init(span)
+    let duration: UnsafeMutablePointer<Google__Protobuf__Duration> = unsafe allocate(1)
+    unsafe google__protobuf__duration__init(duration)
     let limits = Reading.Limits.durationSeconds
     let microseconds = min(
       max(timeout.microseconds, limits.lowerBound * 1_000_000), limits.upperBound * 1_000_000)
-    unsafe span.pointee.seconds = microseconds / 1_000_000
-    unsafe span.pointee.nanos = Int32(microseconds % 1_000_000 * 1_000)
-    return unsafe span
+    unsafe duration.pointee.seconds = microseconds / 1_000_000
+    unsafe duration.pointee.nanos = Int32(microseconds % 1_000_000 * 1_000)
+    return unsafe duration
   }
 
   @inline(never)
@@ -132,10 +132,10 @@ enum Writing {
     _ set: (UnsafeMutablePointer<Entry>, ProtobufCBinaryData, ProtobufCBinaryData) -> Void
   ) -> UnsafeMutablePointer<UnsafeMutablePointer<Entry>?> {
     let memory: UnsafeMutablePointer<UnsafeMutablePointer<Entry>?> = unsafe allocate(labels.count)
-    for place in labels.indices {
+    for index in labels.indices {
       let entry: UnsafeMutablePointer<Entry> = unsafe allocate(1)
-      unsafe set(entry, bytes(labels[place].key), bytes(labels[place].value))
-      unsafe memory[place] = entry
+      unsafe set(entry, bytes(labels[index].key), bytes(labels[index].value))
+      unsafe memory[index] = entry
     }
     return unsafe memory
   }

@@ -32,15 +32,15 @@ final class CombinedRead: Sendable {
     var places: [Int] = []
     var keys: [Bytes] = []
     var scans: [(Int, StateScan)] = []
-    for (place, read) in reads.enumerated() {
+    for (index, read) in reads.enumerated() {
       switch read {
       case .get(let key):
-        places.append(place)
+        places.append(index)
         keys.append(key)
       case .scan(let range, let reversed, let limit, let bytes):
         scans.append(
           (
-            place,
+            index,
             StateScan(
               lower: range.lower, upper: range.upper, reversed: reversed, limit: limit,
               byteLimit: bytes)
@@ -60,11 +60,11 @@ final class CombinedRead: Sendable {
         }
       }
     }
-    for (place, scan) in scans {
+    for (index, scan) in scans {
       threads.scan(scan) { result in
         combined.receive(result) { page, results in
           let records = page.rows.map { StoreRecord(key: $0.key, value: $0.value) }
-          results[place] = StoreReadResult(records: records, isComplete: !page.hasMore)
+          results[index] = StoreReadResult(records: records, isComplete: !page.hasMore)
         }
       }
     }

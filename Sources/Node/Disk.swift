@@ -75,12 +75,12 @@ final class Disk {
     }
     configurations.append(persist.configurations)
     batch.entries.reserveCapacity(payloads.count)
-    for (place, header) in persist.entries.enumerated() {
+    for (index, header) in persist.entries.enumerated() {
       terms.append(header.index, header.term)
       batch.entries.append(
         JournalEntry(
           term: header.term, index: header.index, kind: header.kind.rawValue,
-          payload: payloads[place]))
+          payload: payloads[index]))
     }
     append(batch, .persist(persist.mark))
   }

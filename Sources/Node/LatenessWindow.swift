@@ -9,11 +9,11 @@ struct LatenessWindow {
 
   init() {}
 
-  mutating func add(_ span: TimeSpan) {
+  mutating func add(_ duration: TimeSpan) {
     if spans.count < LatenessWindow.size {
-      spans.append(max(.zero, span))
+      spans.append(max(.zero, duration))
     } else {
-      spans[next] = max(.zero, span)
+      spans[next] = max(.zero, duration)
       next = (next + 1) % LatenessWindow.size
     }
   }

@@ -173,8 +173,8 @@ extension Node {
   }
 
   private func drop(_ backup: Backup) {
-    guard let place = snapshots.backups.ready.firstIndex(where: { $0 === backup }) else { return }
-    snapshots.backups.ready.remove(at: place)
+    guard let index = snapshots.backups.ready.firstIndex(where: { $0 === backup }) else { return }
+    snapshots.backups.ready.remove(at: index)
     dropCheckpoint(backup.id)
   }
 

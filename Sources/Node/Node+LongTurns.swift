@@ -28,25 +28,25 @@ extension Node {
   func timerFired(plannedFor planned: Monotonic) {
     let now = turn.now
     guard now >= max(planned, turnStatistics.countedUntil) + Node.stall else { return }
-    let span = turnStatistics.uncounted(now - planned, until: now)
-    _ = turnStatistics.record(span, cause: TurnStatistics.betweenTurns)
-    stalled(span, cause: TurnStatistics.betweenTurns)
+    let duration = turnStatistics.uncounted(now - planned, until: now)
+    _ = turnStatistics.record(duration, cause: TurnStatistics.betweenTurns)
+    stalled(duration, cause: TurnStatistics.betweenTurns)
   }
 
-  private func stalled(_ span: TimeSpan, cause: String) {
+  private func stalled(_ duration: TimeSpan, cause: String) {
     // A block that can cost the leadership is always logged.
-    let isLong = span + options.replica.raft.heartbeat >= options.replica.raft.electionTimeout
-    if isLong || span >= Node.stall && turn.now - turnStatistics.loggedAt >= .seconds(1) {
+    let isLong = duration + options.replica.raft.heartbeat >= options.replica.raft.electionTimeout
+    if isLong || duration >= Node.stall && turn.now - turnStatistics.loggedAt >= .seconds(1) {
       turnStatistics.loggedAt = turn.now
       logger.info(
         "event loop blocked",
         metadata: [
-          "cause": "\(cause)", "ms": "\(span.milliseconds)",
+          "cause": "\(cause)", "ms": "\(duration.milliseconds)",
           "slow turns": "\(turnStatistics.causes[cause]?.count ?? 0)",
         ])
     }
     // Messages of that time are still unread, so it must not count as silence.
-    step(.stalled(span))
+    step(.stalled(duration))
   }
 
   /// In a longer turn the other nodes miss a heartbeat.

@@ -75,8 +75,8 @@ extension PeerMessage {
     var message = message
     var values = [UInt64](repeating: 0, count: count)
     while message.next() {
-      let place = Int(clamping: message.field) - 1
-      if place < count { values[place] = message.number() }
+      let index = Int(clamping: message.field) - 1
+      if index < count { values[index] = message.number() }
     }
     return values
   }

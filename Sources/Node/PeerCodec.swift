@@ -224,14 +224,14 @@ extension PeerMessage {
     head.number(2, request.commit.rawValue)
     var length = head.bytes.count
     if request.epoch > 0 { length += 1 + FieldWriter.width(UInt64(request.epoch)) }
-    for (place, entry) in request.entries.enumerated() {
-      let width = width(entry, payloads[place])
+    for (index, entry) in request.entries.enumerated() {
+      let width = width(entry, payloads[index])
       length += 1 + FieldWriter.width(UInt64(width)) + width
     }
     writer.head(6, length: length)
     writer.bytes.append(contentsOf: head.bytes)
-    for (place, header) in request.entries.enumerated() {
-      entry(3, header, payloads[place], &writer)
+    for (index, header) in request.entries.enumerated() {
+      entry(3, header, payloads[index], &writer)
     }
     writer.number(4, UInt64(request.epoch))
   }

@@ -32,8 +32,8 @@ final class Peers {
   }
 
   func remove(_ id: NodeID) {
-    guard let place = links.firstIndex(where: { $0.peer == id }) else { return }
-    links.remove(at: place).close()
+    guard let index = links.firstIndex(where: { $0.peer == id }) else { return }
+    links.remove(at: index).close()
   }
 
   func closeAll() {

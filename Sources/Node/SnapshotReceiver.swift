@@ -101,8 +101,8 @@ final class SnapshotReceiver {
     }.assumeIsolated().whenComplete { [self] result in
       guard completion != nil else { return }
       switch result {
-      case .success(.success(let place)):
-        then(place)
+      case .success(.success(let index)):
+        then(index)
         call.resume()
       case .success(.failure(let error)):
         refuse(error.description)

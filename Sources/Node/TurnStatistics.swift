@@ -31,9 +31,9 @@ struct TurnStatistics: Sendable {
 
   /// The part of a block that ends at `end` and was not counted yet. A long turn also makes timers
   /// late.
-  mutating func uncounted(_ span: TimeSpan, until end: Monotonic) -> TimeSpan {
+  mutating func uncounted(_ duration: TimeSpan, until end: Monotonic) -> TimeSpan {
     defer { countedUntil = max(countedUntil, end) }
-    return end > countedUntil ? min(span, end - countedUntil) : .zero
+    return end > countedUntil ? min(duration, end - countedUntil) : .zero
   }
 
   /// Returns whether the turn was slow.

@@ -69,12 +69,12 @@ struct FieldWriter {
   /// A message of at most 127 bytes. Its length fits into one byte, which is filled in afterwards.
   mutating func small(_ field: UInt64, _ body: (inout FieldWriter) -> Void) {
     raw(field << 3 | 2)
-    let place = bytes.count
+    let index = bytes.count
     bytes.append(0)
     body(&self)
-    let length = bytes.count - place - 1
+    let length = bytes.count - index - 1
     precondition(length < 0x80, "a small message of \(length) bytes")
-    bytes[place] = UInt8(length)
+    bytes[index] = UInt8(length)
   }
 
   /// The tag and length of a message whose length is known.

@@ -124,15 +124,15 @@ extension Raft {
   /// Not in the thesis. Time in which this node processed nothing is not held against its peers:
   /// their messages are still unread, and the leader may have stalled on the same entry. Otherwise
   /// the node would give up a working leader.
-  mutating func stalled(for span: TimeSpan) {
-    election.lastLeaderMessageAt = election.lastLeaderMessageAt.map { min(now, $0 + span) }
+  mutating func stalled(for duration: TimeSpan) {
+    election.lastLeaderMessageAt = election.lastLeaderMessageAt.map { min(now, $0 + duration) }
     if election.isSet && election.suspicions == nil && election.deadline < .distantFuture {
       let longest = limits.electionTimeout + limits.electionJitter
-      election.deadline = min(election.deadline + span, max(election.deadline, now + longest))
+      election.deadline = min(election.deadline + duration, max(election.deadline, now + longest))
     }
     for slot in tracker.peers.indices {
       tracker.peers[slot].lastMessageAt = tracker.peers[slot].lastMessageAt.map {
-        min(now, $0 + span)
+        min(now, $0 + duration)
       }
     }
   }
@@ -145,13 +145,13 @@ extension Raft {
     resetElectionTimer()
     guard let count = election.suspicions else { return }
     election.suspicions = count + 1
-    let span = suspicionUnit * Int64(max(2, tracker.peers.count)) * (1 << min(count, 16))
-    guard span < limits.electionTimeout else {
+    let duration = suspicionUnit * Int64(max(2, tracker.peers.count)) * (1 << min(count, 16))
+    guard duration < limits.electionTimeout else {
       election.suspicions = nil
       return
     }
     let jitter = Int64(generator.below(UInt64(max(1, suspicionUnit.microseconds))))
-    election.deadline = now + span + .microseconds(jitter)
+    election.deadline = now + duration + .microseconds(jitter)
   }
 
   /// Section 9.6: asks whether it could win an election before it disturbs the others with a new

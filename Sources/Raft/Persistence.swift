@@ -55,15 +55,15 @@ struct Persistence: Sendable {
   /// Entries from `index` on are truncated, durable or not.
   mutating func truncate(from index: LogIndex) {
     self.index = min(self.index, index.previous())
-    for place in pending.indices {
-      if let last = pending[place].last, last >= index { pending[place].last = index.previous() }
+    for position in pending.indices {
+      if let last = pending[position].last, last >= index { pending[position].last = index.previous() }
     }
   }
 
   /// A snapshot replaced the log: writes in progress make no entry durable.
   mutating func reset(to index: LogIndex) {
     self.index = index
-    for place in pending.indices { pending[place].last = nil }
+    for position in pending.indices { pending[position].last = nil }
   }
 }
 

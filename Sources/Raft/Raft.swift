@@ -118,7 +118,7 @@ public struct Raft: Sendable {
     case .read(let id): read(id)
     case .connectionLost(let peer): connectionLost(to: peer)
     case .peerUnreachable(let peer): peerUnreachable(peer)
-    case .stalled(let span): stalled(for: span)
+    case .stalled(let duration): stalled(for: duration)
     case .transferLeadership(let target): transferLeadership(to: target)
     case .logCompacted(let index): logCompacted(upTo: index)
     case .snapshotReceived(let meta, let from, let term):

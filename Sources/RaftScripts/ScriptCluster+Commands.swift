@@ -12,16 +12,16 @@ extension ScriptCluster {
     case "limit": setLimit(arguments)
     case "start":
       guard !nodes.isEmpty else { return refuse("there are no nodes yet to start") }
-      for place in nodes.indices where nodes[place].raft == nil { start(place) }
+      for index in nodes.indices where nodes[index].raft == nil { start(index) }
     case "deliver": deliver(arguments)
     case "drop": drop(arguments)
     case "cut": blockedLinks.formUnion(arguments)
     case "heal": blockedLinks = []
     case "double":
-      guard let place = messageIndex(arguments), network.indices.contains(place) else {
+      guard let index = messageIndex(arguments), network.indices.contains(index) else {
         return refuse("no such message is under way")
       }
-      network.append(network[place])
+      network.append(network[index])
     case "save": saved += network.filter { arguments.contains("\($0.from)>\($0.to)") }
     case "repeat":
       network += saved
@@ -32,77 +32,77 @@ extension ScriptCluster {
     case "members": showMembers()
     case "disks": showDisks()
     case "network":
-      for (place, message) in network.enumerated() { report(.underWay(place, message)) }
+      for (index, message) in network.enumerated() { report(.underWay(index, message)) }
     default: runOnNode(verb, arguments)
     }
   }
 
   private func runOnNode(_ verb: String, _ arguments: [String]) {
-    guard let name = arguments.first, let place = place(name) else {
+    guard let name = arguments.first, let index = place(name) else {
       return refuse("cannot '\(verb)': no such node")
     }
     let rest = Array(arguments.dropFirst())
     switch verb {
     case "log", "term", "damage", "forget", "crash", "wipe", "restart", "hold":
-      prepareNode(verb, place, rest)
+      prepareNode(verb, index, rest)
     default:
-      guard nodes[place].raft != nil || verb == "sync" else {
+      guard nodes[index].raft != nil || verb == "sync" else {
         return refuse("cannot '\(verb)': \(name) is down")
       }
-      stepNode(verb, place, rest)
+      stepNode(verb, index, rest)
     }
   }
 
   /// Runs a command that changes a node from outside, whether the node is running or not.
-  private func prepareNode(_ verb: String, _ place: Int, _ rest: [String]) {
+  private func prepareNode(_ verb: String, _ index: Int, _ rest: [String]) {
     let numbers = rest.compactMap(UInt64.init)
     switch verb {
-    case "log": setLog(place, rest)
-    case "term": setTerm(place, Term(numbers.first ?? 0))
-    case "damage": damage(place, numbers.map { LogIndex($0) })
-    case "forget": loseEntries(place, LogIndex(numbers.first ?? 0))
-    case "hold": nodes[place].isHeld = true
+    case "log": setLog(index, rest)
+    case "term": setTerm(index, Term(numbers.first ?? 0))
+    case "damage": damage(index, numbers.map { LogIndex($0) })
+    case "forget": loseEntries(index, LogIndex(numbers.first ?? 0))
+    case "hold": nodes[index].isHeld = true
     case "wipe":
-      nodes[place].raft = nil
-      nodes[place].incarnation = Incarnation(nodes[place].incarnation.rawValue + 100)
-      nodes[place].disk = SimulatedDisk(RestoredState())
+      nodes[index].raft = nil
+      nodes[index].incarnation = Incarnation(nodes[index].incarnation.rawValue + 100)
+      nodes[index].disk = SimulatedDisk(RestoredState())
     default:
-      if nodes[place].raft != nil || verb == "crash" {
-        nodes[place].raft = nil
-        nodes[place].disk.crash(survivors: numbers.first.map { Int(clamping: $0) } ?? 0)
+      if nodes[index].raft != nil || verb == "crash" {
+        nodes[index].raft = nil
+        nodes[index].disk.crash(survivors: numbers.first.map { Int(clamping: $0) } ?? 0)
       }
-      if verb == "restart" { start(place) }
+      if verb == "restart" { start(index) }
     }
   }
 
-  private func stepNode(_ verb: String, _ place: Int, _ rest: [String]) {
+  private func stepNode(_ verb: String, _ index: Int, _ rest: [String]) {
     switch verb {
-    case "repair": repair(place, rest.compactMap(UInt64.init).map { LogIndex($0) })
-    case "fire": fireAlarms(place)
-    case "ring": fireAlarm(place)
+    case "repair": repair(index, rest.compactMap(UInt64.init).map { LogIndex($0) })
+    case "fire": fireAlarms(index)
+    case "ring": fireAlarm(index)
     case "sync":
-      nodes[place].isHeld = !rest.isEmpty
-      sync(place, count: rest.first.flatMap(Int.init) ?? .max)
-    case "propose": propose(place, rest)
+      nodes[index].isHeld = !rest.isEmpty
+      sync(index, count: rest.first.flatMap(Int.init) ?? .max)
+    case "propose": propose(index, rest)
     case "read":
       proposals += 1
-      step(place, .read(ReadID(proposals)))
+      step(index, .read(ReadID(proposals)))
     case "lose":
       guard let peer = id(rest.first) else {
         return refuse("whose connection is lost? No such node")
       }
-      step(place, .connectionLost(peer))
+      step(index, .connectionLost(peer))
     case "stall":
-      let span = TimeSpan.milliseconds(rest.first.flatMap(Int64.init) ?? 0)
-      now = now + span
-      step(place, .stalled(span))
+      let duration = TimeSpan.milliseconds(rest.first.flatMap(Int64.init) ?? 0)
+      now = now + duration
+      step(index, .stalled(duration))
     case "transfer":
-      guard let name = rest.first else { return step(place, .transferLeadership(to: nil)) }
+      guard let name = rest.first else { return step(index, .transferLeadership(to: nil)) }
       guard let target = id(name) else { return refuse("cannot transfer to \(name): no such node") }
-      step(place, .transferLeadership(to: target))
-    case "change": change(place, rest)
-    case "compact": compact(place, upTo: rest.first)
-    case "snapshot": streamSnapshot(from: place, to: rest.first)
+      step(index, .transferLeadership(to: target))
+    case "change": change(index, rest)
+    case "compact": compact(index, upTo: rest.first)
+    case "snapshot": streamSnapshot(from: index, to: rest.first)
     default: refuse("unknown command '\(verb)'")
     }
   }
@@ -131,10 +131,10 @@ extension ScriptCluster {
   }
 
   /// `log n1 1 1 4 4` gives the terms of the node's entries; the first entry is the configuration.
-  private func setLog(_ place: Int, _ arguments: [String]) {
+  private func setLog(_ position: Int, _ arguments: [String]) {
     let terms = arguments.compactMap(UInt64.init).map(Term.init)
-    var state = nodes[place].disk.state
-    guard nodes[place].starts == 0, state.entries.count == 1, terms.first == Term(1),
+    var state = nodes[position].disk.state
+    guard nodes[position].starts == 0, state.entries.count == 1, terms.first == Term(1),
       zip(terms, terms.dropFirst()).allSatisfy({ $0 <= $1 })
     else {
       return refuse(
@@ -145,39 +145,39 @@ extension ScriptCluster {
         EntryHeader(term: term, index: LogIndex(UInt64(offset + 1)), kind: .command, size: 8))
     }
     state.hardState = HardState(term: terms.last ?? Term(1))
-    nodes[place].disk = SimulatedDisk(state)
+    nodes[position].disk = SimulatedDisk(state)
   }
 
-  private func setTerm(_ place: Int, _ term: Term) {
-    let last = nodes[place].disk.state.entries.last?.term ?? .zero
-    guard nodes[place].starts == 0, term >= last else {
+  private func setTerm(_ index: Int, _ term: Term) {
+    let last = nodes[index].disk.state.entries.last?.term ?? .zero
+    guard nodes[index].starts == 0, term >= last else {
       return refuse("a term is given before the start, and is at least that of the last entry")
     }
-    nodes[place].disk.setTerm(term)
+    nodes[index].disk.setTerm(term)
   }
 
-  private func damage(_ place: Int, _ indexes: [LogIndex]) {
-    let state = nodes[place].disk.state
+  private func damage(_ position: Int, _ indexes: [LogIndex]) {
+    let state = nodes[position].disk.state
     let commands = state.entries.filter { $0.kind != .configuration && $0.index > state.applied }
-    guard nodes[place].raft == nil,
+    guard nodes[position].raft == nil,
       indexes.allSatisfy({ index in
         commands.contains { $0.index == index } && !state.damaged.contains(index)
       })
     else {
       return refuse("damage is to entries of a node that is down: in its log, no configurations")
     }
-    nodes[place].disk.damage(indexes)
+    nodes[position].disk.damage(indexes)
   }
 
-  private func loseEntries(_ place: Int, _ index: LogIndex) {
-    let state = nodes[place].disk.state
-    guard nodes[place].raft == nil, index > state.base.index, index > state.applied,
+  private func loseEntries(_ position: Int, _ index: LogIndex) {
+    let state = nodes[position].disk.state
+    guard nodes[position].raft == nil, index > state.base.index, index > state.applied,
       state.entries.contains(where: { $0.index == index })
     else {
       return refuse(
         "a node that is down forgets from an entry of its log on, which its state has not taken in")
     }
-    nodes[place].disk.loseEntries(from: index)
+    nodes[position].disk.loseEntries(from: index)
   }
 
   private func setLimit(_ arguments: [String]) {
@@ -200,11 +200,11 @@ extension ScriptCluster {
 
   /// `deliver`, `deliver 3`, `deliver n1>n2`, or `deliver #2`.
   private func deliver(_ arguments: [String]) {
-    if let place = messageIndex(arguments) {
-      guard network.indices.contains(place) else {
-        return refuse("no message \(place) is under way")
+    if let index = messageIndex(arguments) {
+      guard network.indices.contains(index) else {
+        return refuse("no message \(index) is under way")
       }
-      return deliver(at: place)
+      return deliver(at: index)
     }
     let count = arguments.first.flatMap(Int.init) ?? .max
     let links = Set(arguments.filter { $0.contains(">") })
@@ -217,43 +217,43 @@ extension ScriptCluster {
   }
 
   private func drop(_ arguments: [String]) {
-    if let place = messageIndex(arguments) {
-      guard network.indices.contains(place) else {
-        return refuse("no message \(place) is under way")
+    if let index = messageIndex(arguments) {
+      guard network.indices.contains(index) else {
+        return refuse("no message \(index) is under way")
       }
-      network.remove(at: place)
+      network.remove(at: index)
       return
     }
     network.removeAll { arguments.isEmpty || arguments.contains("\($0.from)>\($0.to)") }
   }
 
   private func wait(_ arguments: [String]) {
-    guard let span = arguments.first.flatMap(Int64.init) else {
+    guard let duration = arguments.first.flatMap(Int64.init) else {
       return refuse("how many milliseconds are waited?")
     }
-    wait(until: now + .milliseconds(span), delivering: !arguments.contains("undelivered"))
+    wait(until: now + .milliseconds(duration), delivering: !arguments.contains("undelivered"))
   }
 
-  private func fireAlarms(_ place: Int) {
+  private func fireAlarms(_ index: Int) {
     // An alarm may fire early and only request the next one.
     for _ in 0..<8 {
-      guard nodes[place].alarm != .distantFuture else { return report(.shown("no alarm is set")) }
+      guard nodes[index].alarm != .distantFuture else { return report(.shown("no alarm is set")) }
       let before = network.count
-      fireAlarm(place)
+      fireAlarm(index)
       if network.count != before { return }
     }
   }
 
   /// Advances time to the node's next alarm.
-  private func fireAlarm(_ place: Int) {
-    guard nodes[place].alarm != .distantFuture else { return report(.shown("no alarm is set")) }
-    now = max(now, nodes[place].alarm)
-    nodes[place].alarm = .distantFuture
-    step(place, .timerFired)
+  private func fireAlarm(_ index: Int) {
+    guard nodes[index].alarm != .distantFuture else { return report(.shown("no alarm is set")) }
+    now = max(now, nodes[index].alarm)
+    nodes[index].alarm = .distantFuture
+    step(index, .timerFired)
   }
 
   /// `propose n1 3 of 100` proposes three entries of 100 bytes; the default is 8 bytes.
-  private func propose(_ place: Int, _ arguments: [String]) {
+  private func propose(_ index: Int, _ arguments: [String]) {
     let count = arguments.first.flatMap(Int.init) ?? 1
     guard (1...4_096).contains(count) else {
       return refuse("1 to 4096 entries are proposed at a time, not \(count)")
@@ -263,23 +263,23 @@ extension ScriptCluster {
       proposals += 1
       return Proposal(id: ProposalID(proposals), size: size)
     }
-    step(place, .propose(wanted))
+    step(index, .propose(wanted))
   }
 
   /// The bodies of these entries have been fetched from other nodes.
-  private func repair(_ place: Int, _ indexes: [LogIndex]) {
-    let damaged = nodes[place].disk.state.damaged
+  private func repair(_ index: Int, _ indexes: [LogIndex]) {
+    let damaged = nodes[index].disk.state.damaged
     guard !indexes.isEmpty, indexes.allSatisfy({ damaged.contains($0) }) else {
       return refuse("what is fetched are entries that are damaged there")
     }
-    nodes[place].disk.repair(indexes)
-    step(place, .repaired(indexes))
+    nodes[index].disk.repair(indexes)
+    step(index, .repaired(indexes))
   }
 
   /// `change n1 voters n1 n2 learners n4+ n5`: a plus marks a learner for promotion. `change n1 on
   /// 3 …` bases the change on the configuration at index 3.
-  private func change(_ place: Int, _ arguments: [String]) {
-    guard let placed = nodes[place].raft?.configuration else { return }
+  private func change(_ index: Int, _ arguments: [String]) {
+    guard let placed = nodes[index].raft?.configuration else { return }
     let base = arguments.first == "on" ? arguments.dropFirst().first.flatMap(UInt64.init) : nil
     var voters: [Member] = []
     var learners: [Learner] = []
@@ -302,30 +302,30 @@ extension ScriptCluster {
     }
     proposals += 1
     step(
-      place,
+      index,
       .proposeConfiguration(
         ConfigurationChange(
           id: ProposalID(proposals), basedOn: base.map { LogIndex($0) } ?? placed.index,
           voters: voters, learners: learners)))
   }
 
-  private func compact(_ place: Int, upTo text: String?) {
-    guard let index = text.flatMap(UInt64.init).map({ LogIndex($0) }), let raft = nodes[place].raft,
+  private func compact(_ position: Int, upTo text: String?) {
+    guard let index = text.flatMap(UInt64.init).map({ LogIndex($0) }), let raft = nodes[position].raft,
       index > raft.base.index, index <= raft.appliedIndex, index <= raft.durableIndex
     else { return refuse("a log is compacted only up to what is applied and durable") }
-    nodes[place].disk.write(.flush(index))
-    nodes[place].disk.write(.compact(upTo: index))
-    step(place, .logCompacted(upTo: index))
+    nodes[position].disk.write(.flush(index))
+    nodes[position].disk.write(.compact(upTo: index))
+    step(position, .logCompacted(upTo: index))
   }
 
   /// Delivers the leader's newest snapshot.
-  private func streamSnapshot(from place: Int, to name: String?) {
-    guard let raft = nodes[place].raft, raft.role == .leader,
+  private func streamSnapshot(from index: Int, to name: String?) {
+    guard let raft = nodes[index].raft, raft.role == .leader,
       let meta = raft.snapshotMeta(at: raft.appliedIndex),
       let target = name.flatMap(self.place), nodes[target].raft != nil
     else { return refuse("a leader streams its snapshot, to a node that is up") }
     step(target, .snapshotReceived(meta, from: raft.id, term: raft.term))
-    step(place, .snapshotSent(to: nodes[target].id, meta.position))
+    step(index, .snapshotSent(to: nodes[target].id, meta.position))
   }
 
   private func showLogs() {

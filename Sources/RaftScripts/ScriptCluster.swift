@@ -41,57 +41,57 @@ package final class ScriptCluster {
 
   func place(_ name: String) -> Int? { nodes.firstIndex { "\($0.id)" == name } }
 
-  func start(_ place: Int) {
-    nodes[place].starts += 1
-    nodes[place].alarm = .distantFuture
-    var state = nodes[place].disk.state
+  func start(_ index: Int) {
+    nodes[index].starts += 1
+    nodes[index].alarm = .distantFuture
+    var state = nodes[index].disk.state
     if mutations.contains(.forgetsVote) { state.hardState.vote = nil }
     var raft = Raft(
-      id: nodes[place].id, incarnation: nodes[place].incarnation, limits: limits,
-      restored: state, seed: nodes[place].id.rawValue &* 1_000 &+ nodes[place].starts)
+      id: nodes[index].id, incarnation: nodes[index].incarnation, limits: limits,
+      restored: state, seed: nodes[index].id.rawValue &* 1_000 &+ nodes[index].starts)
     raft.mutations = mutations
-    nodes[place].raft = raft
-    step(place, .timerFired)
+    nodes[index].raft = raft
+    step(index, .timerFired)
   }
 
-  func step(_ place: Int, _ input: Input) {
+  func step(_ index: Int, _ input: Input) {
     var effects = Effects()
-    let before = traces ? nodes[place].raft.map { CoreState($0) } : nil
-    nodes[place].raft?.step(input, now: now, into: &effects)
-    if traces, let after = nodes[place].raft.map({ CoreState($0) }), after != before {
-      report(.state(nodes[place].id, now, input.text, after))
+    let before = traces ? nodes[index].raft.map { CoreState($0) } : nil
+    nodes[index].raft?.step(input, now: now, into: &effects)
+    if traces, let after = nodes[index].raft.map({ CoreState($0) }), after != before {
+      report(.state(nodes[index].id, now, input.text, after))
     }
-    for effect in effects.list { run(effect, at: place) }
-    if !nodes[place].isHeld { sync(place) }
+    for effect in effects.list { run(effect, at: index) }
+    if !nodes[index].isHeld { sync(index) }
   }
 
   /// Syncs the oldest `count` writes.
-  func sync(_ place: Int, count: Int = .max) {
+  func sync(_ index: Int, count: Int = .max) {
     var left = count
-    while left > 0, !nodes[place].disk.unsynced.isEmpty {
+    while left > 0, !nodes[index].disk.unsynced.isEmpty {
       left -= 1
-      switch nodes[place].disk.syncFirst() {
-      case .records(let persist): step(place, .persisted(persist.mark))
-      case .install(let meta, _): step(place, .snapshotInstalled(meta.position))
+      switch nodes[index].disk.syncFirst() {
+      case .records(let persist): step(index, .persisted(persist.mark))
+      case .install(let meta, _): step(index, .snapshotInstalled(meta.position))
       case .compact, .flush: break
       }
     }
   }
 
-  private func run(_ effect: Effect, at place: Int) {
-    let id = nodes[place].id
+  private func run(_ effect: Effect, at offset: Int) {
+    let id = nodes[offset].id
     switch effect {
     case .accepted(let proposal, let position): report(.accepted(id, proposal, position))
     case .rejected(let proposal, let reason): report(.rejected(id, proposal, reason))
     case .persist(let persist):
       if let first = persist.truncateFrom { report(.truncates(id, first)) }
-      nodes[place].disk.write(.records(persist))
+      nodes[offset].disk.write(.records(persist))
     case .send(let message):
       if !blockedLinks.contains("\(message.from)>\(message.to)") { network.append(message) }
     case .commit(let position):
       report(.commits(id, position))
-      step(place, .applied(position.index))
-    case .alarm(let time): nodes[place].alarm = time
+      step(offset, .applied(position.index))
+    case .alarm(let time): nodes[offset].alarm = time
     case .readReady(let read, let index): report(.readReady(id, read, index))
     case .readFailed(let read): report(.readFailed(id, read))
     case .becameLeader(let term, let noop): report(.leads(id, term, noop: noop))
@@ -102,7 +102,7 @@ package final class ScriptCluster {
     case .sendSnapshot(let peer, let minimum): report(.needsSnapshot(id, of: peer, minimum))
     case .installSnapshot(let meta, let keepsLog):
       report(.installs(id, meta.position, keepsLog: keepsLog))
-      nodes[place].disk.write(.install(meta, keepsLog: keepsLog))
+      nodes[offset].disk.write(.install(meta, keepsLog: keepsLog))
     }
   }
 
@@ -116,9 +116,9 @@ package final class ScriptCluster {
   /// Delivers the message at this place among those in flight.
   func deliver(at next: Int) {
     let message = network.remove(at: next)
-    guard let place = nodes.firstIndex(where: { $0.id == message.to }) else { return }
+    guard let index = nodes.firstIndex(where: { $0.id == message.to }) else { return }
     if !isQuiet { report(.delivered(message)) }
-    if nodes[place].raft != nil { step(place, .message(message)) }
+    if nodes[index].raft != nil { step(index, .message(message)) }
   }
 
   /// Advances time to `end`. Alarms fire when they are due and, if `delivering`, messages arrive at
@@ -127,10 +127,10 @@ package final class ScriptCluster {
     while true {
       if delivering, deliverOne({ _ in true }) { continue }
       let due = nodes.indices.filter { nodes[$0].raft != nil && nodes[$0].alarm <= end }
-      guard let place = due.min(by: { nodes[$0].alarm < nodes[$1].alarm }) else { break }
-      now = max(now, nodes[place].alarm)
-      nodes[place].alarm = .distantFuture
-      step(place, .timerFired)
+      guard let index = due.min(by: { nodes[$0].alarm < nodes[$1].alarm }) else { break }
+      now = max(now, nodes[index].alarm)
+      nodes[index].alarm = .distantFuture
+      step(index, .timerFired)
     }
     now = max(now, end)
   }

@@ -55,9 +55,9 @@ extension ScriptEvent {
     case .delivered(let message):
       line.event("delivered", message.to)
       line.message(message)
-    case .underWay(let place, let message):
+    case .underWay(let offset, let message):
       line.event("under_way", nil)
-      line.number("place", UInt64(place))
+      line.number("place", UInt64(offset))
       line.message(message)
     case .state(let id, let now, let cause, let state):
       line.event("state", id)

@@ -176,8 +176,8 @@ struct StoppedNode: ~Copyable {
       return recovered.last
     }
     let index = max(first.previous(), applied.index)
-    let place = index.distance(from: recovered.base.index) - 1
-    return place < 0 ? recovered.base : recovered.entries[place].position
+    let position = index.distance(from: recovered.base.index) - 1
+    return position < 0 ? recovered.base : recovered.entries[position].position
   }
 
   /// The newest configuration up to `last`: from the log's entries, or else the stored one.

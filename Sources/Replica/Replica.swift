@@ -131,7 +131,7 @@ public struct Replica: Sendable {
     case .query(let call, let query, let consistency): receiveQuery(call, query, consistency)
     case .connectionLost(let peer): raftStep(.connectionLost(peer))
     case .peerUnreachable(let peer): raftStep(.peerUnreachable(peer))
-    case .stalled(let span): raftStep(.stalled(span))
+    case .stalled(let duration): raftStep(.stalled(duration))
     case .peerVersion(let peer, let version): recordVersion(version, of: peer)
     case .entriesWanted(let from, let positions): entriesWanted(positions, by: from)
     case .entriesFound(let from, let entries): entriesFound(entries, by: from)

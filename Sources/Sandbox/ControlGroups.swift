@@ -141,8 +141,8 @@ struct ControlGroups {
     for hierarchy in hierarchies where hierarchy.limitsMemory {
       let file = hierarchy.isVersion2 ? "memory.events" : "memory.oom_control"
       let words = ControlGroups.words("\(hierarchy.path)/\(attempt)/\(file)")
-      if let place = words.firstIndex(of: "oom_kill"), place + 1 < words.count {
-        return Int(words[place + 1]) ?? 0
+      if let index = words.firstIndex(of: "oom_kill"), index + 1 < words.count {
+        return Int(words[index + 1]) ?? 0
       }
     }
     return 0

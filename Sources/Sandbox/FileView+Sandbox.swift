@@ -24,7 +24,7 @@ extension FileView {
     mount("proc", at: "/proc", "hidepid=ptraceable")
     addDevices()
     if let temporary {
-      for place in FileView.temporaryDirectories { show(temporary, at: place, isWritable: true) }
+      for index in FileView.temporaryDirectories { show(temporary, at: index, isWritable: true) }
     }
     for path in programPaths() where !writablePaths.contains(where: path.isWithin) {
       show(path, isWritable: false)

@@ -29,7 +29,7 @@ public struct FrameBuffer: Sendable {
   public mutating func next() throws(FrameError) -> ArraySlice<UInt8>? {
     guard bytes.count - start >= 4 else { return nil }
     var length = 0
-    for place in (0..<4).reversed() { length = length << 8 | Int(bytes[start + place]) }
+    for index in (0..<4).reversed() { length = length << 8 | Int(bytes[start + index]) }
     guard length <= FrameBuffer.maxFrame else { throw FrameError() }
     guard bytes.count - start - 4 >= length else { return nil }
     let frame = bytes[(start + 4)..<(start + 4 + length)]
@@ -69,7 +69,7 @@ struct FrameWriter {
   /// Updates the length prefix after each write, so that the frame is complete at any time.
   private mutating func updateLength() {
     let length = UInt32(finished.count - 4)
-    for place in 0..<4 { finished[place] = UInt8(truncatingIfNeeded: length >> UInt32(place * 8)) }
+    for index in 0..<4 { finished[index] = UInt8(truncatingIfNeeded: length >> UInt32(index * 8)) }
   }
 }
 

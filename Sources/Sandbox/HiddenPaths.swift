@@ -114,13 +114,13 @@ struct HiddenPaths {
     for directory in directories {
       guard let path = Kernel.resolved(RawPath(directory)) else { continue }
       for alias in table.aliases(of: path) {
-        let place = String(decoding: alias.path, as: UTF8.self)
+        let index = String(decoding: alias.path, as: UTF8.self)
         // Something else may be mounted over that place.
-        guard let there = Kernel.status(place),
+        guard let there = Kernel.status(index),
           let original = Kernel.status(String(decoding: alias.original, as: UTF8.self)),
           there.st_dev == original.st_dev, there.st_ino == original.st_ino
         else { continue }
-        found.append(place)
+        found.append(index)
       }
     }
     return found

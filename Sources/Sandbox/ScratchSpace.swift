@@ -119,12 +119,12 @@ public struct ScratchSpace: Sendable {
   private static func unmount(in top: RawPath) throws(Failure) {
     // Only root can create mounts that this process sees.
     guard Kernel.isRoot else { return }
-    for place in Kernel.mounts(in: top) {
-      let result = Kernel.unmount(place)
+    for index in Kernel.mounts(in: top) {
+      let result = Kernel.unmount(index)
       guard result == 0 else {
         throw Failure(
           description:
-            "cannot clear \(top.text): something is mounted at \(place.text), and cannot "
+            "cannot clear \(top.text): something is mounted at \(index.text), and cannot "
             + "be unmounted: \(Kernel.describe(result))")
       }
     }

@@ -22,8 +22,8 @@ public struct ShortPaths: Sendable {
   /// - Parameter hidden: directories that handlers do not see.
   public init(places: [String] = ShortPaths.defaultPlaces, hidden: [String] = []) {
     let folders = hidden.map { (HostFiles.resolved($0) ?? $0) + "/" }
-    self.places = places.filter { place in
-      let path = (HostFiles.resolved(place) ?? place) + "/"
+    self.places = places.filter { index in
+      let path = (HostFiles.resolved(index) ?? index) + "/"
       return !folders.contains { path.hasPrefix($0) }
     }
   }
@@ -53,9 +53,9 @@ public struct ShortPaths: Sendable {
 
   /// Removes the links that an earlier process made to directories in `root`.
   public func removeAll(in root: String) {
-    for place in places {
-      for name in Kernel.names(in: place) where name.hasPrefix(ShortPaths.prefix) {
-        let link = "\(place)/\(name)"
+    for index in places {
+      for name in Kernel.names(in: index) where name.hasPrefix(ShortPaths.prefix) {
+        let link = "\(index)/\(name)"
         if isOwn(link, to: { $0.hasPrefix(root + "/") }) { _ = Kernel.removeFile(link) }
       }
     }

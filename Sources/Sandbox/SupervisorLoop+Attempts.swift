@@ -93,17 +93,17 @@ extension SupervisorLoop {
   /// Reports the attempts whose handlers now run their programs. One that has failed to start ends
   /// like any other, and is then reported as refused.
   mutating func readStarts() {
-    for place in attempts.indices {
-      guard var process = attempts[place].starting else { continue }
-      let (state, number) = (process.read(), attempts[place].start.attempt)
+    for index in attempts.indices {
+      guard var process = attempts[index].starting else { continue }
+      let (state, number) = (process.read(), attempts[index].start.attempt)
       if case .pending = state {
-        attempts[place].starting = process
+        attempts[index].starting = process
         continue
       }
-      (attempts[place].starting, attempts[place].pid) = (nil, process.pid)
-      guard attempts[place].phase == .running else { continue }
+      (attempts[index].starting, attempts[index].pid) = (nil, process.pid)
+      guard attempts[index].phase == .running else { continue }
       if case .failed(let failure) = state {
-        attempts[place].refusal = failure.description
+        attempts[index].refusal = failure.description
         continue
       }
       report(.started(attempt: number, pid: process.pid))
@@ -140,20 +140,20 @@ extension SupervisorLoop {
   /// worker has room for, or everything at the last read. Returns whether there may be more.
   @discardableResult
   mutating func readChannel(_ descriptor: Int32, isLast: Bool = false) -> Bool {
-    for place in attempts.indices {
+    for index in attempts.indices {
       guard
-        let number = attempts[place].channels.firstIndex(where: { $0.descriptor == descriptor })
+        let number = attempts[index].channels.firstIndex(where: { $0.descriptor == descriptor })
       else { continue }
       let limit =
         isLast
         ? SupervisorLoop.chunk
-        : attempts[place].readLimit(for: attempts[place].channels[number])
+        : attempts[index].readLimit(for: attempts[index].channels[number])
       // The attempt's other stream has just used up the room.
       guard limit > 0 else { return true }
       var bytes: Bytes = []
       switch Kernel.read(descriptor, limit: limit, into: &bytes) {
       case .bytes:
-        keep(bytes, place, number)
+        keep(bytes, index, number)
         return true
       case .wouldBlock: return false
       case .end, .failed:
@@ -164,47 +164,47 @@ extension SupervisorLoop {
     return false
   }
 
-  private mutating func keep(_ bytes: Bytes, _ place: Int, _ number: Int) {
-    let limits = attempts[place].start.limits
+  private mutating func keep(_ bytes: Bytes, _ index: Int, _ number: Int) {
+    let limits = attempts[index].start.limits
     // A copy of the whole channel would make each append copy its tail.
-    let (stream, offset, isOutput) = attempts[place].channels[number].position
-    let room = attempts[place].room(for: attempts[place].channels[number])
+    let (stream, offset, isOutput) = attempts[index].channels[number].position
+    let room = attempts[index].room(for: attempts[index].channels[number])
     let kept = Int(min(UInt64(bytes.count), room))
     if kept > 0 {
       report(
         .output(
-          attempt: attempts[place].start.attempt, stream: stream, offset: offset,
+          attempt: attempts[index].start.attempt, stream: stream, offset: offset,
           at: Kernel.wall(), bytes: Bytes(bytes.prefix(kept))))
     }
-    attempts[place].channels[number].kept += UInt64(kept)
-    if isOutput { attempts[place].unconsumed += UInt64(kept) }
+    attempts[index].channels[number].kept += UInt64(kept)
+    if isOutput { attempts[index].unconsumed += UInt64(kept) }
     if kept < bytes.count, isOutput, limits.outputTail != .zero {
-      addToTail(bytes[kept...], place, number)
+      addToTail(bytes[kept...], index, number)
     } else {
-      attempts[place].channels[number].dropped += UInt64(bytes.count - kept)
+      attempts[index].channels[number].dropped += UInt64(bytes.count - kept)
     }
-    if case .finishing(var finishing) = attempts[place].phase {
+    if case .finishing(var finishing) = attempts[index].phase {
       finishing.noteOutput(Kernel.now())
-      attempts[place].phase = .finishing(finishing)
+      attempts[index].phase = .finishing(finishing)
     }
-    if kept < bytes.count, limits.endsAtOutputLimit, isOutput { kill(place, .output) }
+    if kept < bytes.count, limits.endsAtOutputLimit, isOutput { kill(index, .output) }
   }
 
-  private mutating func addToTail(_ bytes: ArraySlice<UInt8>, _ place: Int, _ number: Int) {
+  private mutating func addToTail(_ bytes: ArraySlice<UInt8>, _ index: Int, _ number: Int) {
     var tail =
-      attempts[place].channels[number].tail.take()
-      ?? OutputTail(capacity: Int(attempts[place].start.limits.outputTail.rawValue))
-    attempts[place].tailReads += 1
-    tail.append(bytes, order: attempts[place].tailReads, at: Kernel.wall())
-    attempts[place].channels[number].tail = tail
+      attempts[index].channels[number].tail.take()
+      ?? OutputTail(capacity: Int(attempts[index].start.limits.outputTail.rawValue))
+    attempts[index].tailReads += 1
+    tail.append(bytes, order: attempts[index].tailReads, at: Kernel.wall())
+    attempts[index].channels[number].tail = tail
     // The worker ends an attempt that shows no activity.
     let now = Kernel.now()
-    guard now >= attempts[place].tailReportedAt + RunningAttempt.samplingInterval else { return }
-    attempts[place].tailReportedAt = now
-    let channel = attempts[place].channels[number]
+    guard now >= attempts[index].tailReportedAt + RunningAttempt.samplingInterval else { return }
+    attempts[index].tailReportedAt = now
+    let channel = attempts[index].channels[number]
     report(
       .output(
-        attempt: attempts[place].start.attempt, stream: channel.stream, offset: channel.kept,
+        attempt: attempts[index].start.attempt, stream: channel.stream, offset: channel.kept,
         at: Kernel.wall(), bytes: []))
   }
 
@@ -236,43 +236,43 @@ extension SupervisorLoop {
   // MARK: Ends
 
   /// Sends SIGTERM to the handler's process group, and SIGKILL after `grace`.
-  mutating func stop(_ place: Int, _ reason: HandlerEndReason, grace: TimeSpan) {
-    if case .finishing = attempts[place].phase { return attempts[place].beginCleanUp() }
+  mutating func stop(_ index: Int, _ reason: HandlerEndReason, grace: TimeSpan) {
+    if case .finishing = attempts[index].phase { return attempts[index].beginCleanUp() }
     // A handler that does not run yet has no use for a grace period.
-    if attempts[place].starting != nil { return kill(place, reason) }
-    guard attempts[place].phase == .running else {
+    if attempts[index].starting != nil { return kill(index, reason) }
+    guard attempts[index].phase == .running else {
       // A second request may only shorten the remaining time.
-      if case .stopping(let killAt) = attempts[place].phase {
-        attempts[place].phase = .stopping(killAt: min(killAt, Kernel.now() + grace))
+      if case .stopping(let killAt) = attempts[index].phase {
+        attempts[index].phase = .stopping(killAt: min(killAt, Kernel.now() + grace))
       }
       return
     }
-    attempts[place].reason = reason
-    attempts[place].phase = .stopping(killAt: Kernel.now() + grace)
-    stopThrottling(place)
-    if attempts[place].start.waitsForBackground {
+    attempts[index].reason = reason
+    attempts[index].phase = .stopping(killAt: Kernel.now() + grace)
+    stopThrottling(index)
+    if attempts[index].start.waitsForBackground {
       // The handler may be gone, and its pid another process's.
-      for process in processes(of: place) { Kernel.kill(process.pid, SIGTERM) }
+      for process in processes(of: index) { Kernel.kill(process.pid, SIGTERM) }
     } else {
-      Kernel.killGroup(attempts[place].pid, SIGTERM)
+      Kernel.killGroup(attempts[index].pid, SIGTERM)
     }
   }
 
   /// Kills the whole attempt immediately.
-  mutating func kill(_ place: Int, _ reason: HandlerEndReason) {
-    switch attempts[place].phase {
-    case .running: attempts[place].reason = reason
+  mutating func kill(_ index: Int, _ reason: HandlerEndReason) {
+    switch attempts[index].phase {
+    case .running: attempts[index].reason = reason
     case .stopping: break
     case .finishing, .cleaningUp:
       // The handler has ended in time, so only a limit changes the outcome.
-      guard attempts[place].releasedAt == nil else { return }
-      if reason != .leaseLost { attempts[place].reason = attempts[place].reason ?? reason }
-      if attempts[place].phase != .cleaningUp { attempts[place].beginCleanUp() }
+      guard attempts[index].releasedAt == nil else { return }
+      if reason != .leaseLost { attempts[index].reason = attempts[index].reason ?? reason }
+      if attempts[index].phase != .cleaningUp { attempts[index].beginCleanUp() }
       return
     case .killed: return
     }
-    let start = attempts[place].start
-    if attempts[place].starting != nil, Kernel.now() >= attempts[place].began + .seconds(1) {
+    let start = attempts[index].start
+    if attempts[index].starting != nil, Kernel.now() >= attempts[index].began + .seconds(1) {
       let paths = [start.directory, start.arguments[0]] + (start.sandbox?.writablePaths ?? [])
       let message =
         "the attempt ended before its program had started: check whether a file system hangs on "
@@ -280,24 +280,24 @@ extension SupervisorLoop {
         + (start.sandbox == nil ? "" : ", the directories of PATH and the user's home")
       report(.warning(attempt: start.attempt, message: message))
     }
-    attempts[place].phase = .killed
-    sendKill(place, Kernel.now())
+    attempts[index].phase = .killed
+    sendKill(index, Kernel.now())
   }
 
   /// Sends SIGKILL to the handler and to all processes below its keeper.
-  mutating func sendKill(_ place: Int, _ now: Monotonic) {
-    let pid = attempts[place].pid
-    attempts[place].killedAt = attempts[place].killedAt ?? now
-    groups.kill(attempts[place].start.attempt)
-    let all = processes(of: place).map(\.pid) + groups.members(attempts[place].start.attempt)
-    if !attempts[place].start.waitsForBackground { Kernel.killGroup(pid, SIGKILL) }
+  mutating func sendKill(_ index: Int, _ now: Monotonic) {
+    let pid = attempts[index].pid
+    attempts[index].killedAt = attempts[index].killedAt ?? now
+    groups.kill(attempts[index].start.attempt)
+    let all = processes(of: index).map(\.pid) + groups.members(attempts[index].start.attempt)
+    if !attempts[index].start.waitsForBackground { Kernel.killGroup(pid, SIGKILL) }
     for process in all { Kernel.kill(process, SIGKILL) }
-    attempts[place].sampleAt = now + RunningAttempt.samplingInterval
+    attempts[index].sampleAt = now + RunningAttempt.samplingInterval
   }
 
   /// The live processes of an attempt.
-  func processes(of place: Int) -> [ProcessTable.Entry] {
-    let keeper = attempts[place].keeper
+  func processes(of index: Int) -> [ProcessTable.Entry] {
+    let keeper = attempts[index].keeper
     return ProcessTable.tree(from: keeper).filter { $0.pid != keeper }
   }
 
@@ -305,11 +305,11 @@ extension SupervisorLoop {
   ///
   /// Each live process is a child of the keeper or below a live one. The keeper reaps no more, so
   /// its list only grows, and a process that forks and exits meanwhile shows in the second reading.
-  func hasProcesses(_ place: Int) -> Bool {
-    let children = ProcessTable.children(of: attempts[place].keeper)
-    if children == [attempts[place].pid] { return false }
+  func hasProcesses(_ index: Int) -> Bool {
+    let children = ProcessTable.children(of: attempts[index].keeper)
+    if children == [attempts[index].pid] { return false }
     return children.contains { ProcessTable.entry($0)?.isAlive ?? false }
-      || ProcessTable.children(of: attempts[place].keeper).count != children.count
+      || ProcessTable.children(of: attempts[index].keeper).count != children.count
   }
 
   /// The live processes that must be gone before the attempt ends.
@@ -317,12 +317,12 @@ extension SupervisorLoop {
   /// Each attempt's keeper adopts all orphans below it, so everything that the attempt started is
   /// in the tree below the keeper. Any other process below the supervisor that is neither a
   /// measurement nor a drain has lost its keeper, and belongs to no attempt.
-  private func remainingProcesses(_ place: Int) -> Set<Int32> {
+  private func remainingProcesses(_ index: Int) -> Set<Int32> {
     var found = Set(
-      groups.members(attempts[place].start.attempt).filter {
+      groups.members(attempts[index].start.attempt).filter {
         ProcessTable.entry($0)?.isAlive ?? false
       })
-    found.formUnion(processes(of: place).map(\.pid))
+    found.formUnion(processes(of: index).map(\.pid))
     for child in unknownChildren { found.formUnion(ProcessTable.tree(from: child).map(\.pid)) }
     return found
   }
@@ -336,34 +336,34 @@ extension SupervisorLoop {
   }
 
   /// Kills the processes that the handler left. True once none is found.
-  mutating func killRemaining(_ place: Int) -> Bool {
-    let found = remainingProcesses(place)
-    groups.kill(attempts[place].start.attempt)
+  mutating func killRemaining(_ index: Int) -> Bool {
+    let found = remainingProcesses(index)
+    groups.kill(attempts[index].start.attempt)
     for pid in found { Kernel.kill(pid, SIGSTOP) }
     for pid in found { Kernel.kill(pid, SIGKILL) }
-    attempts[place].killedAt = attempts[place].killedAt ?? Kernel.now()
-    attempts[place].survivors.formUnion(found)
-    return found.isEmpty && !hasProcesses(place)
+    attempts[index].killedAt = attempts[index].killedAt ?? Kernel.now()
+    attempts[index].survivors.formUnion(found)
+    return found.isEmpty && !hasProcesses(index)
   }
 
   /// Stops waiting for killed processes that a hung file system keeps in the kernel. They die as
   /// soon as their call returns, and run none of their own code before that. Returns whether only
   /// such processes are left.
-  mutating func abandonStuckProcesses(_ place: Int, _ now: Monotonic) -> Bool {
-    guard attempts[place].isOverdue(now) else { return false }
-    if abandoned.contains(attempts[place].keeper) { return true }
-    let stuck = remainingProcesses(place)
-    guard !stuck.isEmpty, stuck.isSubset(of: attempts[place].survivors),
+  mutating func abandonStuckProcesses(_ index: Int, _ now: Monotonic) -> Bool {
+    guard attempts[index].isOverdue(now) else { return false }
+    if abandoned.contains(attempts[index].keeper) { return true }
+    let stuck = remainingProcesses(index)
+    guard !stuck.isEmpty, stuck.isSubset(of: attempts[index].survivors),
       stuck.allSatisfy({ ProcessTable.entry($0)?.isBeyondSignals ?? true })
     else { return false }
     abandoned.formUnion(stuck)
-    if attempts[place].keeper > 0 { abandoned.insert(attempts[place].keeper) }
-    attempts[place].survivors.subtract(stuck)
+    if attempts[index].keeper > 0 { abandoned.insert(attempts[index].keeper) }
+    attempts[index].survivors.subtract(stuck)
     let pids = stuck.sorted().prefix(10).map(String.init).joined(separator: ", ")
     let message =
       "killed processes are stuck in the kernel on \(Kernel.hostName) (pid \(pids)), usually because "
       + "a file system hangs; they will end when it answers or is unmounted by force"
-    report(.warning(attempt: attempts[place].start.attempt, message: message))
+    report(.warning(attempt: attempts[index].start.attempt, message: message))
     return true
   }
 }

@@ -29,27 +29,27 @@ extension SupervisorLoop {
 
   /// Whether the attempt has processes that are to outlive it. That requires that its handler ended
   /// by itself: a timeout, a cancellation and a limit kill everything.
-  func keepsProcesses(_ place: Int) -> Bool {
-    let attempt = attempts[place]
+  func keepsProcesses(_ index: Int) -> Bool {
+    let attempt = attempts[index]
     if attempt.releasedAt != nil { return true }
     guard attempt.start.keepsBackground, attempt.refusal == nil, attempt.keeper > 0,
       let end = attempt.end, end.pid > 0
     else { return false }
     return attempt.endReason(memoryKills: groups.memoryKills(attempt.start.attempt)) == .exited
-      && hasProcesses(place)
+      && hasProcesses(index)
   }
 
   /// Takes the remaining processes out of the attempt, and releases its keeper. Returns true once the
   /// keeper has confirmed that; until then the supervisor's death would still kill them.
-  mutating func releaseProcesses(_ place: Int, _ now: Monotonic) -> Bool {
-    let attempt = attempts[place]
+  mutating func releaseProcesses(_ index: Int, _ now: Monotonic) -> Bool {
+    let attempt = attempts[index]
     if let releasedAt = attempt.releasedAt {
       // The signal is repeated, because one that the job itself has sent can swallow it.
       Kernel.kill(attempt.keeper, SIGUSR2)
       return Kernel.readEnd(attempt.keeperReport) != nil
         || now >= releasedAt + RunningAttempt.stuckTime
     }
-    stopThrottling(place)
+    stopThrottling(index)
     // Removing a mount point also detaches the mounts that other namespaces have on it.
     _ = Kernel.removeDirectory(HandlerStart.secretsDirectory(in: attempt.start.scratchDirectory))
     if let problem = groups.release(attempt.start.attempt, keeper: attempt.keeper) {
@@ -62,10 +62,10 @@ extension SupervisorLoop {
         + "PrivateTmp=no in its unit"
       report(.warning(attempt: attempt.start.attempt, message: message))
     }
-    let remaining = processes(of: place)
+    let remaining = processes(of: index)
     resetMemoryKillerScore(of: remaining)
-    attempts[place].kept = ProcessList(remaining)
-    attempts[place].releasedAt = now
+    attempts[index].kept = ProcessList(remaining)
+    attempts[index].releasedAt = now
     background.add(drains: [attempt.keeper])
     for signal in [SIGUSR2, SIGCONT] { Kernel.kill(attempt.keeper, signal) }
     return false
@@ -81,17 +81,17 @@ extension SupervisorLoop {
   }
 
   /// Reports once that an attempt only waits for its background processes, and names them.
-  mutating func noteWaiting(_ place: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
-    let attempt = attempts[place]
+  mutating func noteWaiting(_ index: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
+    let attempt = attempts[index]
     guard attempt.start.waitsForBackground, attempt.phase == .running, !tree.isEmpty,
       !tree.contains(where: { $0.pid == attempt.pid })
     else { return }
     guard let noticeAt = attempt.waitingNoticeAt else {
-      attempts[place].waitingNoticeAt = now + SupervisorLoop.waitingNoticeDelay
+      attempts[index].waitingNoticeAt = now + SupervisorLoop.waitingNoticeDelay
       return
     }
     guard now >= noticeAt else { return }
-    attempts[place].waitingNoticeAt = .distantFuture
+    attempts[index].waitingNoticeAt = .distantFuture
     report(.waiting(attempt: attempt.start.attempt, processes: ProcessList(tree)))
   }
 }

@@ -6,62 +6,62 @@ import Units
 extension SupervisorLoop {
   /// Notes the attempt's memory, enforces the limits that no control group does, and checks whether
   /// a group's limit has already killed a part of the attempt.
-  mutating func sample(_ place: Int, _ now: Monotonic) {
-    guard attempts[place].starting == nil else {
+  mutating func sample(_ index: Int, _ now: Monotonic) {
+    guard attempts[index].starting == nil else {
       // The process is still a copy of the supervisor, whose memory is not the attempt's.
-      attempts[place].sampleAt = now + RunningAttempt.samplingInterval
+      attempts[index].sampleAt = now + RunningAttempt.samplingInterval
       return
     }
-    let (number, limits) = (attempts[place].start.attempt, attempts[place].start.limits)
-    if limits.memory != .zero, groups.memoryKills(number) > 0 { return kill(place, .memory) }
-    let tree = processes(of: place)
+    let (number, limits) = (attempts[index].start.attempt, attempts[index].start.limits)
+    if limits.memory != .zero, groups.memoryKills(number) > 0 { return kill(index, .memory) }
+    let tree = processes(of: index)
     let countsProcesses = limits.processes > 0 && !groups.limitsProcesses
     if countsProcesses, tree.reduce(0, { $0 + $1.threads }) > limits.processes {
-      return kill(place, .processes)
+      return kill(index, .processes)
     }
-    noteWaiting(place, tree, now)
+    noteWaiting(index, tree, now)
     let sample = MemorySample(of: tree)
-    let step = attempts[place].memory.sampled(sample, now: now)
+    let step = attempts[index].memory.sampled(sample, now: now)
     // An attempt that is only watched for its peak is sampled less often as it gets older.
-    let age = now - attempts[place].began
+    let age = now - attempts[index].began
     let interval =
       limits.memory != .zero || limits.scratch != .zero || countsProcesses
       ? RunningAttempt.samplingInterval
       : min(max(.microseconds(age.microseconds / 10), RunningAttempt.samplingInterval), .seconds(1))
-    attempts[place].sampleAt = now + (attempts[place].memory.interval ?? interval)
-    throttle(place, tree, now)
-    measureSpace(place, tree, now)
+    attempts[index].sampleAt = now + (attempts[index].memory.interval ?? interval)
+    throttle(index, tree, now)
+    measureSpace(index, tree, now)
     switch step {
     case .wait: break
-    case .kill: kill(place, .memory)
+    case .kill: kill(index, .memory)
     case .measure:
       // A measurement waits for locks of the handler's processes. This process must not, because it
       // keeps the deadlines.
-      guard let child = Kernel.measureMemory(of: sample.tasks) else { return measured(place, nil) }
-      attempts[place].measurement = child
+      guard let child = Kernel.measureMemory(of: sample.tasks) else { return measured(index, nil) }
+      attempts[index].measurement = child
       measurements.insert(child.pid)
     }
   }
 
   /// Reads the answers of measurements that have ended.
   mutating func readMeasurements() {
-    for place in attempts.indices {
-      readSpace(place)
-      guard let measurement = attempts[place].measurement else { continue }
+    for index in attempts.indices {
+      readSpace(index)
+      guard let measurement = attempts[index].measurement else { continue }
       var bytes: Bytes = []
       if case .wouldBlock = Kernel.read(measurement.answer, limit: 8, into: &bytes) { continue }
       Kernel.close(measurement.answer)
-      attempts[place].measurement = nil
+      attempts[index].measurement = nil
       var reader = ByteReader(bytes[...])
-      measured(place, reader.littleEndian(UInt64.self))
+      measured(index, reader.littleEndian(UInt64.self))
     }
   }
 
-  private mutating func measured(_ place: Int, _ bytes: UInt64?) {
-    switch attempts[place].memory.measured(bytes, now: Kernel.now()) {
+  private mutating func measured(_ index: Int, _ bytes: UInt64?) {
+    switch attempts[index].memory.measured(bytes, now: Kernel.now()) {
     case .wait: break
-    case .measure: attempts[place].sampleAt = .zero
-    case .kill: kill(place, .memory)
+    case .measure: attempts[index].sampleAt = .zero
+    case .kill: kill(index, .memory)
     }
   }
 

@@ -3,60 +3,60 @@ import Units
 
 /// Keeps attempts to their scratch space, and to their CPU share where no control group does.
 extension SupervisorLoop {
-  mutating func throttle(_ place: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
-    guard var throttle = attempts[place].throttle else { return }
+  mutating func throttle(_ index: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
+    guard var throttle = attempts[index].throttle else { return }
     let wasPaused = throttle.isPaused
-    let reaped = ProcessTable.entry(attempts[place].keeper)?.cpu ?? .zero
+    let reaped = ProcessTable.entry(attempts[index].keeper)?.cpu ?? .zero
     throttle.sampled(tree.reduce(reaped) { $0 + $1.cpu }, now: now)
-    attempts[place].throttle = throttle
-    attempts[place].sampleAt = min(attempts[place].sampleAt, now + CPUThrottle.interval)
+    attempts[index].throttle = throttle
+    attempts[index].sampleAt = min(attempts[index].sampleAt, now + CPUThrottle.interval)
     guard throttle.isPaused || wasPaused else { return }
     for process in tree { Kernel.kill(process.pid, throttle.isPaused ? SIGSTOP : SIGCONT) }
   }
 
   /// A paused handler could not use its grace time.
-  mutating func stopThrottling(_ place: Int) {
-    guard attempts[place].throttle.take()?.isPaused == true else { return }
-    for process in processes(of: place) { Kernel.kill(process.pid, SIGCONT) }
+  mutating func stopThrottling(_ index: Int) {
+    guard attempts[index].throttle.take()?.isPaused == true else { return }
+    for process in processes(of: index) { Kernel.kill(process.pid, SIGCONT) }
   }
 
   /// Starts a measurement if one is due. A child does it, because it waits for the disk.
-  mutating func measureSpace(_ place: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
-    guard var meter = attempts[place].space, meter.child == nil, now >= meter.dueAt else { return }
-    meter.child = Kernel.measureSpace(attempts[place].start.scratchDirectory, of: tree.map(\.pid))
+  mutating func measureSpace(_ index: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
+    guard var meter = attempts[index].space, meter.child == nil, now >= meter.dueAt else { return }
+    meter.child = Kernel.measureSpace(attempts[index].start.scratchDirectory, of: tree.map(\.pid))
     meter.dueAt = now
     if let child = meter.child { measurements.insert(child.pid) }
-    attempts[place].space = meter
+    attempts[index].space = meter
   }
 
-  mutating func readSpace(_ place: Int) {
-    guard let meter = attempts[place].space, let child = meter.child else { return }
+  mutating func readSpace(_ index: Int) {
+    guard let meter = attempts[index].space, let child = meter.child else { return }
     var bytes: Bytes = []
     if case .wouldBlock = Kernel.read(child.answer, limit: 8, into: &bytes) { return }
     Kernel.close(child.answer)
     let now = Kernel.now()
-    attempts[place].space?.child = nil
+    attempts[index].space?.child = nil
     // Walking a large tree takes at most a tenth of the time.
-    attempts[place].space?.dueAt = now + max((now - meter.dueAt) * 9, .milliseconds(50))
+    attempts[index].space?.dueAt = now + max((now - meter.dueAt) * 9, .milliseconds(50))
     var reader = ByteReader(bytes[...])
     let used = reader.littleEndian(UInt64.self) ?? 0
-    if used - min(used, meter.initial) > attempts[place].start.limits.scratch.rawValue {
-      kill(place, .scratch)
+    if used - min(used, meter.initial) > attempts[index].start.limits.scratch.rawValue {
+      kill(index, .scratch)
     }
   }
 
   /// Measures once more after the last process, so that the outcome does not depend on when the
   /// samples fell. True when that is done.
-  mutating func hasFinalSpace(_ place: Int, _ now: Monotonic) -> Bool {
-    guard let meter = attempts[place].space, attempts[place].reason == nil,
-      now < min(lease, attempts[place].deadline)
+  mutating func hasFinalSpace(_ index: Int, _ now: Monotonic) -> Bool {
+    guard let meter = attempts[index].space, attempts[index].reason == nil,
+      now < min(lease, attempts[index].deadline)
     else {
       return true
     }
     if meter.child == nil, !meter.isFinal {
-      attempts[place].space = RunningAttempt.SpaceMeter(initial: meter.initial, isFinal: true)
-      measureSpace(place, [], now)
+      attempts[index].space = RunningAttempt.SpaceMeter(initial: meter.initial, isFinal: true)
+      measureSpace(index, [], now)
     }
-    return attempts[place].space?.child == nil
+    return attempts[index].space?.child == nil
   }
 }

@@ -70,9 +70,9 @@ struct SupervisorLoop {
         if entry.fd == commands { readCommands() }
         if entry.fd == timer { drain(entry.fd) }
         if entry.fd == signals, Kernel.readSignals(signals) {
-          for place in attempts.indices
-          where attempts[place].end == nil || attempts[place].endedAsAsked {
-            attempts[place].wasAskedToEnd = true
+          for index in attempts.indices
+          where attempts[index].end == nil || attempts[index].endedAsAsked {
+            attempts[index].wasAskedToEnd = true
           }
         }
       }
@@ -82,7 +82,7 @@ struct SupervisorLoop {
       readEnds()
       // Data that is not read in this turn can still be read in the next one.
       for entry in set where entry.revents != 0 && hasRoom { readChannel(entry.fd) }
-      if closing { for place in attempts.indices { kill(place, .leaseLost) } }
+      if closing { for index in attempts.indices { kill(index, .leaseLost) } }
       enforceDeadlines(now)
       finish()
     }
@@ -150,12 +150,12 @@ struct SupervisorLoop {
     case .start(let start): self.start(start)
     case .lease(let until): lease = until
     case .terminate(let attempt, let grace):
-      if let place = place(attempt) { stop(place, .terminated, grace: grace) }
+      if let index = place(attempt) { stop(index, .terminated, grace: grace) }
     case .extend(let attempt, let deadline):
-      if let place = place(attempt) { attempts[place].deadline = deadline }
+      if let index = place(attempt) { attempts[index].deadline = deadline }
     case .outputConsumed(let attempt, let bytes):
-      if let place = place(attempt) {
-        attempts[place].unconsumed -= min(attempts[place].unconsumed, bytes)
+      if let index = place(attempt) {
+        attempts[index].unconsumed -= min(attempts[index].unconsumed, bytes)
       }
     }
   }
@@ -192,7 +192,7 @@ struct SupervisorLoop {
   private mutating func reap() {
     var hasLostDrain = false
     while let pid = Kernel.reap() {
-      if let place = attempts.firstIndex(where: { $0.keeper == pid }) { attempts[place].keeper = 0 }
+      if let index = attempts.firstIndex(where: { $0.keeper == pid }) { attempts[index].keeper = 0 }
       measurements.remove(pid)
       abandoned.remove(pid)
       if background.reaped(pid) { hasLostDrain = true }
@@ -206,98 +206,98 @@ struct SupervisorLoop {
   }
 
   private mutating func readEnds() {
-    for place in attempts.indices
-    where attempts[place].end == nil && attempts[place].starting == nil {
-      guard let end = Kernel.readEnd(attempts[place].keeperReport) else { continue }
-      attempts[place].handlerEnded(end, now: Kernel.now())
+    for index in attempts.indices
+    where attempts[index].end == nil && attempts[index].starting == nil {
+      guard let end = Kernel.readEnd(attempts[index].keeperReport) else { continue }
+      attempts[index].handlerEnded(end, now: Kernel.now())
     }
   }
 
   private mutating func enforceDeadlines(_ now: Monotonic) {
-    for place in attempts.indices {
-      let attempt = attempts[place]
+    for index in attempts.indices {
+      let attempt = attempts[index]
       switch attempt.phase {
       case .running, .stopping:
         if now >= lease + attempt.start.beyondLease {
-          kill(place, .leaseLost)
+          kill(index, .leaseLost)
         } else if case .stopping(let killAt) = attempt.phase, now >= killAt {
-          kill(place, attempt.reason ?? .terminated)
+          kill(index, attempt.reason ?? .terminated)
         } else if attempt.phase == .running, now >= attempt.deadline {
-          stop(place, .timedOut, grace: attempt.start.grace)
+          stop(index, .timedOut, grace: attempt.start.grace)
         } else if now >= attempt.sampleAt {
-          sample(place, now)
+          sample(index, now)
         }
       case .finishing(let finishing):
         if now >= lease + attempt.start.beyondLease {
-          kill(place, .leaseLost)
+          kill(index, .leaseLost)
         } else {
-          awaitRemaining(place, finishing)
+          awaitRemaining(index, finishing)
         }
       case .killed where attempt.isOverdue(now):
         // The handler is stuck in the kernel, so its keeper reports nothing.
-        attempts[place].handlerEnded(.killed, now: now)
+        attempts[index].handlerEnded(.killed, now: now)
       case .killed:
         // The last signal may have come during a fork.
-        if now >= attempt.sampleAt { sendKill(place, now) }
+        if now >= attempt.sampleAt { sendKill(index, now) }
       case .cleaningUp: break
       }
     }
   }
 
   /// Ends the time for finishing when it is over or no process is left.
-  private mutating func awaitRemaining(_ place: Int, _ finishing: Finishing) {
+  private mutating func awaitRemaining(_ index: Int, _ finishing: Finishing) {
     var finishing = finishing
     let now = Kernel.now()
     // A process whose output is not read may be blocked in a write.
-    let attempt = attempts[place]
+    let attempt = attempts[index]
     if !hasRoom || attempt.channels.contains(where: { attempt.readLimit(for: $0) == 0 }) {
       finishing.noteOutput(now)
     }
     if now >= finishing.checkAt {
-      guard now < finishing.end, hasProcesses(place) else { return attempts[place].beginCleanUp() }
+      guard now < finishing.end, hasProcesses(index) else { return attempts[index].beginCleanUp() }
       finishing.noteCheck(now)
     }
-    attempts[place].phase = .finishing(finishing)
-    if now >= attempt.sampleAt { sample(place, now) }
+    attempts[index].phase = .finishing(finishing)
+    if now >= attempt.sampleAt { sample(index, now) }
   }
 
   private mutating func finish() {
     let now = Kernel.now()
-    for place in attempts.indices.reversed()
-    where attempts[place].phase == .cleaningUp && now >= attempts[place].sampleAt {
-      let keeps = keepsProcesses(place)
-      guard keeps || killRemaining(place) || abandonStuckProcesses(place, now) else {
+    for index in attempts.indices.reversed()
+    where attempts[index].phase == .cleaningUp && now >= attempts[index].sampleAt {
+      let keeps = keepsProcesses(index)
+      guard keeps || killRemaining(index) || abandonStuckProcesses(index, now) else {
         // Most processes die at once. One that is stuck must not keep this process busy.
-        let isSlow = now - (attempts[place].killedAt ?? now) > .milliseconds(250)
-        attempts[place].sampleAt =
+        let isSlow = now - (attempts[index].killedAt ?? now) > .milliseconds(250)
+        attempts[index].sampleAt =
           now + (isSlow ? RunningAttempt.samplingInterval : RunningAttempt.cleanUpInterval)
         continue
       }
-      attempts[place].goneAt = attempts[place].goneAt ?? Kernel.now()
-      guard closing || hasFinalSpace(place, now) else {
-        attempts[place].sampleAt = now + RunningAttempt.cleanUpInterval
+      attempts[index].goneAt = attempts[index].goneAt ?? Kernel.now()
+      guard closing || hasFinalSpace(index, now) else {
+        attempts[index].sampleAt = now + RunningAttempt.cleanUpInterval
         continue
       }
-      let windowEnd = attempts[place].endedAt + RunningAttempt.terminationWindow
-      if attempts[place].endedAsAsked, !attempts[place].wasAskedToEnd, now < windowEnd {
-        attempts[place].sampleAt = windowEnd
+      let windowEnd = attempts[index].endedAt + RunningAttempt.terminationWindow
+      if attempts[index].endedAsAsked, !attempts[index].wasAskedToEnd, now < windowEnd {
+        attempts[index].sampleAt = windowEnd
         continue
       }
       // The reads are limited, because a process that is kept, or another attempt that has inherited
       // the pipe, may still write. A pipe holds at most 16 chunks unless root has enlarged it.
-      for descriptor in attempts[place].channels.map(\.descriptor) where descriptor >= 0 {
+      for descriptor in attempts[index].channels.map(\.descriptor) where descriptor >= 0 {
         var reads = 0
         while reads < (keeps ? 16 : 64), readChannel(descriptor, isLast: true) { reads += 1 }
-        if attempts[place].channels.contains(where: { $0.descriptor == descriptor }) {
+        if attempts[index].channels.contains(where: { $0.descriptor == descriptor }) {
           close(descriptor)
         }
       }
       // The last output may have exceeded a limit. The processes are then killed in the next turn.
-      if keeps, !keepsProcesses(place) || !releaseProcesses(place, now) {
-        attempts[place].sampleAt = now + RunningAttempt.cleanUpInterval
+      if keeps, !keepsProcesses(index) || !releaseProcesses(index, now) {
+        attempts[index].sampleAt = now + RunningAttempt.cleanUpInterval
         continue
       }
-      let attempt = attempts.remove(at: place)
+      let attempt = attempts.remove(at: index)
       conclude(attempt, now)
       release(attempt)
       groups.remove(attempt.start.attempt)
@@ -349,10 +349,10 @@ struct SupervisorLoop {
 
   /// Closes a handler's stream at this end.
   mutating func close(_ descriptor: Int32) {
-    for place in attempts.indices {
-      for channel in attempts[place].channels.indices
-      where attempts[place].channels[channel].descriptor == descriptor {
-        attempts[place].channels[channel].descriptor = -1
+    for index in attempts.indices {
+      for channel in attempts[index].channels.indices
+      where attempts[index].channels[channel].descriptor == descriptor {
+        attempts[index].channels[channel].descriptor = -1
       }
     }
     Kernel.close(descriptor)

@@ -46,13 +46,13 @@ public struct StrayTime: Hashable, Sendable {
     var calendar = DueCalendar()
     calendar.setZones(zones)
     guard
-      let place = times.firstIndex(where: {
+      let index = times.firstIndex(where: {
         $0 > schedule.decided && !calendar.isDue(schedule, at: $0)
       })
     else { return nil }
-    self.place = place
-    let before = calendar.last(of: schedule, before: times[place]) ?? .epoch
-    nearest = [before, calendar.next(of: schedule, after: times[place])].filter {
+    self.place = index
+    let before = calendar.last(of: schedule, before: times[index]) ?? .epoch
+    nearest = [before, calendar.next(of: schedule, after: times[index])].filter {
       $0 > schedule.decided && $0 >= schedule.start && $0 != .distantFuture
     }
   }

@@ -77,12 +77,12 @@ public struct Exclusions: Sendable {
         excluded.cause?.note = name
       }
     }
-    for (expression, span, zone, cause) in windows {
-      guard let first = expression.next(after: time - span, in: zone) else { continue }
+    for (expression, duration, zone, cause) in windows {
+      guard let first = expression.next(after: time - duration, in: zone) else { continue }
       nextStart = min(nextStart, first)
       guard first <= time else { continue }
       let last = expression.previous(before: time + .microseconds(1), in: zone) ?? first
-      if last + span > excluded.end { excluded = Stretch(cause: cause, end: last + span) }
+      if last + duration > excluded.end { excluded = Stretch(cause: cause, end: last + duration) }
     }
     return excluded.cause == nil ? Stretch(cause: nil, end: nextStart) : excluded
   }

@@ -75,8 +75,8 @@ public struct Forecast: Sendable {
   public mutating func add(_ schedules: [ScheduleState]) {
     defer { calendar.forgetSchedules() }
     var cursors = Heap<Cursor>()
-    for place in schedules.indices {
-      if let cursor = cursor(of: schedules[place], at: place) { cursors.insert(cursor) }
+    for index in schedules.indices {
+      if let cursor = cursor(of: schedules[index], at: index) { cursors.insert(cursor) }
     }
     var found: [Item] = []
     while found.count <= size, var cursor = cursors.popMin() {
@@ -92,7 +92,7 @@ public struct Forecast: Sendable {
     items = Array((items + found).sorted { $0.position < $1.position }.prefix(size + 1))
   }
 
-  private mutating func cursor(of schedule: ScheduleState, at place: Int) -> Cursor? {
+  private mutating func cursor(of schedule: ScheduleState, at index: Int) -> Cursor? {
     let first =
       schedule.isActive
       ? schedule.next ?? calendar.next(of: schedule, after: schedule.decided)
@@ -103,7 +103,7 @@ public struct Forecast: Sendable {
     let position = Position(due: due, schedule: schedule.id)
     guard admits(position) else { return nil }
     let skipped = calendar.requestedSkips(of: schedule, in: first...horizon)
-    var cursor = Cursor(position: position, place: place, skipped: Set(skipped))
+    var cursor = Cursor(position: position, place: index, skipped: Set(skipped))
     guard schedule.runs > 0 else { return cursor }
     var used = schedule.fired + UInt64(schedule.buffered.count { $0.standsFor > 0 })
     if first <= passed {
@@ -118,9 +118,9 @@ public struct Forecast: Sendable {
   /// The result, once all schedules are added.
   public mutating func page() -> (items: [Item], hasMore: Bool) {
     var page = Array(items.prefix(size))
-    for place in page.indices {
-      page[place].transition = calendar.transitionNote(
-        of: page[place].schedule, at: page[place].due)
+    for index in page.indices {
+      page[index].transition = calendar.transitionNote(
+        of: page[index].schedule, at: page[index].due)
     }
     return (page, items.count > size)
   }

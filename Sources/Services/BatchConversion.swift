@@ -9,9 +9,9 @@ enum BatchConversion {
   ) throws(Failure) -> ServiceContext.ConvertedRequest {
     var warnings = BatchWarnings()
     guard version >= .v4 else {
-      for (place, request) in try EnqueueBatchRequest(decoding: body).requests.enumerated() {
-        try check(request, place)
-        warnings.add(request, at: place)
+      for (index, request) in try EnqueueBatchRequest(decoding: body).requests.enumerated() {
+        try check(request, index)
+        warnings.add(request, at: index)
       }
       return ServiceContext.ConvertedRequest(
         kind: .enqueueBatch, body: body, warnings: warnings.forAnswer)
@@ -24,10 +24,10 @@ enum BatchConversion {
     var decoder = BatchItemDecoder()
     var jobs: Set<String> = []
     var lastJob = ""
-    for (place, bytes) in items.enumerated() {
+    for (index, bytes) in items.enumerated() {
       guard var request = try? decoder.decode(bytes) else { throw fault(of: body) }
-      try check(request, place)
-      warnings.add(request, at: place)
+      try check(request, index)
+      warnings.add(request, at: index)
       // Earlier machine versions ignore these, and their builds cannot read a command that has them.
       if version < .v9 {
         (request.target, request.childPolicy) = (nil, .unspecified)
@@ -35,7 +35,7 @@ enum BatchConversion {
         request.deduplication = refuses ? Deduplication(conflict: .refuse) : nil
       }
       if !request.children.isEmpty {
-        try Checks.children(of: request, at: "requests[\(place)].")
+        try Checks.children(of: request, at: "requests[\(index)].")
         jobs.formUnion(request.withDescendants.map(\.job))
       }
       if request.job != lastJob {
@@ -54,8 +54,8 @@ enum BatchConversion {
     )
   }
 
-  private static func check(_ request: EnqueueRequest, _ place: Int) throws(Failure) {
-    try Checks.json(request.payload, request.contentType, at: "requests[\(place)].payload")
+  private static func check(_ request: EnqueueRequest, _ index: Int) throws(Failure) {
+    try Checks.json(request.payload, request.contentType, at: "requests[\(index)].payload")
   }
 
   /// The failure that names the faulty field by its path in the whole request.

@@ -52,9 +52,9 @@ extension ClusterService {
         missing -= 1
         guard missing == 0 else { return }
         // A process that hangs keeps its connections, and only a leader notices its silence.
-        for place in merged.members.indices
-        where !hasLeader && unanswered.contains(merged.members[place].id) {
-          merged.members[place].up = false
+        for index in merged.members.indices
+        where !hasLeader && unanswered.contains(merged.members[index].id) {
+          merged.members[index].up = false
         }
         let marked = ClusterService.markingDown(silentVoters, in: merged)
         completion(withTotals(ClusterService.markingPlaintext(marked)))
@@ -75,10 +75,10 @@ extension ClusterService {
 
   static func markingDown(_ silentVoters: Set<UInt64>, in status: ClusterStatus) -> ClusterStatus {
     var status = status
-    for place in status.members.indices where silentVoters.contains(status.members[place].id) {
-      let member = status.members[place]
+    for index in status.members.indices where silentVoters.contains(status.members[index].id) {
+      let member = status.members[index]
       guard member.up else { continue }
-      status.members[place].up = false
+      status.members[index].up = false
       status.warnings.append(
         "\(member.name) (\(member.version)) answers, and takes no part: \(status.leader) hears nothing "
           + "from it. Its log says why")
@@ -91,9 +91,9 @@ extension ClusterService {
   static func markingPlaintext(_ status: ClusterStatus) -> ClusterStatus {
     guard status.members.contains(where: { $0.transport != .unspecified }) else { return status }
     var status = status
-    for place in status.members.indices where status.members[place].uptime != nil {
-      guard status.members[place].transport == .unspecified else { continue }
-      status.members[place].transport = .plaintext
+    for index in status.members.indices where status.members[index].uptime != nil {
+      guard status.members[index].transport == .unspecified else { continue }
+      status.members[index].transport = .plaintext
     }
     return status
   }
@@ -105,22 +105,22 @@ extension ClusterService {
     // member's address. A node of another cluster, or with another data directory, is no member
     // either, whatever its number.
     guard report.uptime != nil, theirs.cluster == status.cluster,
-      let place = status.members.firstIndex(where: {
+      let index = status.members.firstIndex(where: {
         $0.id == report.id && $0.incarnation == report.incarnation
       })
     else { return }
-    let before = status.members[place]
-    status.members[place] = report
-    status.members[place].name = report.name.isEmpty ? before.name : report.name
-    status.members[place].voter = before.voter
-    status.members[place].promotes = before.promotes
-    status.members[place].replaces = before.replaces
-    if before.role == .leaving { status.members[place].role = .leaving }
-    status.members[place].up = true
+    let before = status.members[index]
+    status.members[index] = report
+    status.members[index].name = report.name.isEmpty ? before.name : report.name
+    status.members[index].voter = before.voter
+    status.members[index].promotes = before.promotes
+    status.members[index].replaces = before.replaces
+    if before.role == .leaving { status.members[index].role = .leaving }
+    status.members[index].up = true
     for warning in theirs.warnings where !status.warnings.contains(warning) {
       status.warnings.append(warning)
     }
-    copy(before, to: &status.members[place])
+    copy(before, to: &status.members[index])
     if report.role == .leader && theirs.term >= status.term {
       // Take what only the leader knows of the others.
       for member in theirs.members {
@@ -148,7 +148,7 @@ extension ClusterService {
   private func copy(_ known: ClusterMember, to member: inout ClusterMember) {
     if known.match > 0 { member.match = known.match }
     if let seen = known.seenTime { member.seenTime = seen }
-    if let span = known.roundTrip { member.roundTrip = span }
+    if let duration = known.roundTrip { member.roundTrip = duration }
     member.snapshotPercent = max(member.snapshotPercent, known.snapshotPercent)
     member.agreedIndex = max(member.agreedIndex, known.agreedIndex)
   }
@@ -156,13 +156,13 @@ extension ClusterService {
   private func withTotals(_ status: ClusterStatus) -> ClusterStatus {
     var status = status
     let newest = status.members.map(\.applied).max() ?? 0
-    for place in status.members.indices where status.members[place].up {
-      status.members[place].lag = newest - min(newest, status.members[place].applied)
+    for index in status.members.indices where status.members[index].up {
+      status.members[index].lag = newest - min(newest, status.members[index].applied)
     }
     // A member may have applied its own promotion a little earlier or later than this node.
-    for (place, member) in status.members.enumerated() {
-      if member.voter, member.role == .learner { status.members[place].role = .follower }
-      if !member.voter, member.role == .follower { status.members[place].role = .learner }
+    for (index, member) in status.members.enumerated() {
+      if member.voter, member.role == .learner { status.members[index].role = .follower }
+      if !member.voter, member.role == .follower { status.members[index].role = .learner }
     }
     status.voters = UInt32(status.members.filter(\.voter).count)
     status.votersUp = UInt32(status.members.filter { $0.voter && $0.up }.count)

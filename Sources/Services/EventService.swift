@@ -19,8 +19,8 @@ struct EventService {
         throw Failure.field(
           "events", .fieldInvalid, "\(events.count) events, a call publishes 1 to 1000")
       }
-      for (place, event) in events.enumerated() {
-        try Checks.json(event.payload, event.contentType, at: "events[\(place)].payload")
+      for (index, event) in events.enumerated() {
+        try Checks.json(event.payload, event.contentType, at: "events[\(index)].payload")
       }
       return ServiceContext.ConvertedRequest(
         kind: .publishEvents, body: body, payloads: Payloads(events: events))

@@ -55,15 +55,15 @@ struct ExecutionService {
           guard case .success(let bytes) = answer.result,
             var page = try? ListExecutionsResponse(decoding: bytes)
           else { return call.finish(answer) }
-          for place in page.executions.indices where !page.executions[place].hasEnded {
-            guard let id = RecordID(text: page.executions[place].id),
+          for index in page.executions.indices where !page.executions[index].hasEnded {
+            guard let id = RecordID(text: page.executions[index].id),
               let live = node.liveExecution(id)
             else { continue }
-            page.executions[place].worker = live.worker
-            page.executions[place].workerHost = live.workerHost
-            page.executions[place].workerLostTime = live.workerLostTime
-            page.executions[place].waiting = live.waiting
-            page.executions[place].maxAttempts = live.maxAttempts
+            page.executions[index].worker = live.worker
+            page.executions[index].workerHost = live.workerHost
+            page.executions[index].workerLostTime = live.workerLostTime
+            page.executions[index].waiting = live.waiting
+            page.executions[index].maxAttempts = live.maxAttempts
           }
           call.respond(page.encoded(), at: answer.position)
         }

@@ -63,9 +63,9 @@ struct JobWrites {
   private static func apply(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
     let jobs = try ApplyJobsRequest(decoding: body).jobs
     var found = ItemWarnings()
-    for (place, (job, encoded)) in zip(jobs, EncodedMessage(body).messages(1)).enumerated() {
-      try checks.job(job, at: "jobs[\(place)]")
-      found.add(warnings(aboutWhole: job, [encoded], checks), about: place)
+    for (index, (job, encoded)) in zip(jobs, EncodedMessage(body).messages(1)).enumerated() {
+      try checks.job(job, at: "jobs[\(index)]")
+      found.add(warnings(aboutWhole: job, [encoded], checks), about: index)
     }
     var converted = Converted(kind: .applyJobs, body: body, checksHandlers: !jobs.isEmpty)
     guard !found.isEmpty else { return converted }
@@ -110,7 +110,7 @@ struct JobWrites {
     if kind == .applyJobs, let set = try? ApplyJobsResponse(decoding: bytes) {
       check(set.items.map(\.after), call) { jobs in
         var set = set
-        for (place, job) in jobs.enumerated() { set.items[place].after = job }
+        for (index, job) in jobs.enumerated() { set.items[index].after = job }
         call.respond(set.encoded(), at: answer.position)
       }
     } else {
@@ -135,29 +135,29 @@ struct JobWrites {
   /// Reads one bundle after the other. The jobs are stored already, so nothing fails the call.
   private func check(_ jobs: [Job?], _ call: NodeCall, then done: @escaping ([Job?]) -> Void) {
     var jobs = jobs
-    for case let (place, job?) in jobs.enumerated() {
-      jobs[place]?.warnings += context.node.warnings(
+    for case let (index, job?) in jobs.enumerated() {
+      jobs[index]?.warnings += context.node.warnings(
         aboutSecrets: job.secrets.map(\.name), module: job.module, isJob: true)
     }
     var places: [ContentHash: [Int]] = [:]
-    for case let (place, job?) in jobs.enumerated() where !job.handler.isEmpty {
+    for case let (index, job?) in jobs.enumerated() where !job.handler.isEmpty {
       if let bundle = context.node.readMachine({ $0.bundle(ofModule: job.module) }) {
-        places[bundle, default: []].append(place)
+        places[bundle, default: []].append(index)
       } else if let hint = HandlerText.hint(job.handler) {
-        jobs[place]?.warnings.append("the job '\(job.name)' runs \(job.handler): \(hint)")
+        jobs[index]?.warnings.append("the job '\(job.name)' runs \(job.handler): \(hint)")
       }
     }
     func next() {
       guard let (bundle, users) = places.popFirst() else { return done(jobs) }
       context.bundles.inspect(bundle, for: call) { result in
-        for place in users {
-          guard let job = jobs[place] else { continue }
+        for index in users {
+          guard let job = jobs[index] else { continue }
           let warning: String? =
             switch result {
             case .success(let contents): contents?.warning(job: job.name, handler: job.handler)
             case .failure(let failure): "its handler was not looked up: \(failure.message)"
             }
-          if let warning { jobs[place]?.warnings.append(warning) }
+          if let warning { jobs[index]?.warnings.append(warning) }
         }
         next()
       }

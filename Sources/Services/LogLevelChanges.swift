@@ -30,14 +30,14 @@ final class LogLevelChanges {
     guard !parts.isEmpty else {
       throw unknown("label", request.label, DaemonPart.allCases.map(\.rawValue))
     }
-    let span = request.expiresAfter ?? .zero
-    guard (.zero...maxDuration).contains(span) else {
+    let duration = request.expiresAfter ?? .zero
+    guard (.zero...maxDuration).contains(duration) else {
       throw Failure.field(
         "expires_after", .fieldInvalid,
-        "a change lasts for up to 7 days, not \(span); log.level in the configuration lasts for good"
+        "a change lasts for up to 7 days, not \(duration); log.level in the configuration lasts for good"
       )
     }
-    return Change(level: level, parts: parts, span: span == .zero ? usualDuration : span)
+    return Change(level: level, parts: parts, span: duration == .zero ? usualDuration : duration)
   }
 
   private static func unknown(_ field: String, _ text: String, _ names: [String]) -> Failure {

@@ -42,9 +42,9 @@ struct RequeueFilter: Sendable {
     let why = "it does not match selection.filter" + (request.failedOnly ? ", or did not fail" : "")
     return AnswerWarnings(RequeueExecutionsResponse.self) { answer in
       answer.warnings += warnings
-      for place in answer.items.indices {
-        answer.items[place].error?.reason = "EXECUTION_NOT_SELECTED"
-        answer.items[place].error?.message = why
+      for index in answer.items.indices {
+        answer.items[index].error?.reason = "EXECUTION_NOT_SELECTED"
+        answer.items[index].error?.message = why
       }
     }
   }

@@ -266,11 +266,11 @@ struct ServiceContext {
   /// The value of `idempotency-ttl` as in `CommandHeader.Idempotency.ttl`.
   static func keyTTL(_ text: String?) throws(Failure) -> UInt16 {
     guard let text else { return 0 }
-    guard let span = TimeSpan(text: text), span > .zero else {
+    guard let duration = TimeSpan(text: text), duration > .zero else {
       throw Failure.field(
         "idempotency-ttl", .fieldInvalid, "'\(text.prefix(bytes: 40))' is not a span such as 5m")
     }
-    return UInt16(exactly: (span.microseconds - 1) / 1_000_000 + 1) ?? 0
+    return UInt16(exactly: (duration.microseconds - 1) / 1_000_000 + 1) ?? 0
   }
 
   /// The header of a command that a message of a stream becomes. The trace of the call is that of

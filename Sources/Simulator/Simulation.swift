@@ -100,35 +100,35 @@ public final class Simulation {
   }
 
   private func handle(_ event: Event) {
-    if let (place, generation) = event.target {
-      guard nodes[place].generation == generation else { return }
-      if now < nodes[place].pausedUntil {
-        return queue.add(event, at: nodes[place].pausedUntil)
+    if let (index, generation) = event.target {
+      guard nodes[index].generation == generation else { return }
+      if now < nodes[index].pausedUntil {
+        return queue.add(event, at: nodes[index].pausedUntil)
       }
     }
     switch event {
-    case .input(let place, _, let input):
-      if case .attach(let session, _, _, _) = input { streamOpens(session, at: place) }
-      if case .message(let message, _) = input { reportBuild(of: message.from, to: place) }
-      step(place, input)
-    case .log(let place, _): synced(place)
-    case .pump(let place, _): pump(place)
-    case .settle(let place, _, let cycle): settle(place, cycle: cycle)
-    case .state(let place, _, let work): run(work, at: place)
-    case .reset(let place, _, let meta, let keepsLog): reset(place, meta, keepsLog: keepsLog)
-    case .endOfTurn(let place, _): endTurn(place)
-    case .alarm(let place, _): alarm(place)
-    case .death(let place, _), .powerLoss(let place, _):
+    case .input(let index, _, let input):
+      if case .attach(let session, _, _, _) = input { streamOpens(session, at: index) }
+      if case .message(let message, _) = input { reportBuild(of: message.from, to: index) }
+      step(index, input)
+    case .log(let index, _): synced(index)
+    case .pump(let index, _): pump(index)
+    case .settle(let index, _, let cycle): settle(index, cycle: cycle)
+    case .state(let index, _, let work): run(work, at: index)
+    case .reset(let index, _, let meta, let keepsLog): reset(index, meta, keepsLog: keepsLog)
+    case .endOfTurn(let index, _): endTurn(index)
+    case .alarm(let index, _): alarm(index)
+    case .death(let index, _), .powerLoss(let index, _):
       if case .powerLoss = event {
         report.count(.powerLoss)
-        losePower(place)
+        losePower(index)
       } else {
-        kill(place)
+        kill(index)
       }
       // The death was scheduled before the faults ended, or comes from damage found afterwards. A
       // process supervisor would restart the node.
-      if isHealed { boot(place) }
-    case .join(let place, _): askToJoin(place)
+      if isHealed { boot(index) }
+    case .join(let index, _): askToJoin(index)
     case .client(let event): handle(event)
     case .recordMembers: recordMembers()
     case .changeTimeout: changeIsUnderWay = false
@@ -139,39 +139,39 @@ public final class Simulation {
     }
   }
 
-  private func endTurn(_ place: Int) {
-    guard nodes[place].turnIsOpen else { return }
-    nodes[place].turnIsOpen = false
-    runStep(place, .endOfTurn)
-    checkTurn(place)
+  private func endTurn(_ index: Int) {
+    guard nodes[index].turnIsOpen else { return }
+    nodes[index].turnIsOpen = false
+    runStep(index, .endOfTurn)
+    checkTurn(index)
   }
 
   /// Queues one event for a node's alarm, and another only if the first comes too late: usually the
   /// alarm is just postponed.
-  func wake(_ place: Int, at time: Monotonic) {
-    guard time < nodes[place].wakesAt else { return }
-    nodes[place].wakesAt = time
-    queue.add(.alarm(place, generation: nodes[place].generation), at: time)
+  func wake(_ index: Int, at time: Monotonic) {
+    guard time < nodes[index].wakesAt else { return }
+    nodes[index].wakesAt = time
+    queue.add(.alarm(index, generation: nodes[index].generation), at: time)
   }
 
-  private func alarm(_ place: Int) {
-    if nodes[place].wakesAt <= now { nodes[place].wakesAt = .distantFuture }
-    guard let alarm = nodes[place].alarm else { return }
+  private func alarm(_ index: Int) {
+    if nodes[index].wakesAt <= now { nodes[index].wakesAt = .distantFuture }
+    guard let alarm = nodes[index].alarm else { return }
     // The alarm may have been replaced, or the clock may run slower than before.
-    guard alarm <= nodes[place].clock.monotonic(now) else {
-      let due = nodes[place].clock.simulationTime(alarm)
-      if due > now { wake(place, at: due) }
+    guard alarm <= nodes[index].clock.monotonic(now) else {
+      let due = nodes[index].clock.simulationTime(alarm)
+      if due > now { wake(index, at: due) }
       return
     }
-    nodes[place].alarm = nil
-    countWakeUp(place)
-    step(place, .timer)
+    nodes[index].alarm = nil
+    countWakeUp(index)
+    step(index, .timer)
   }
 
   /// Fails if a node is woken too often. An alarm that the node does not handle fires again at once
   /// and keeps its loop busy.
-  private func countWakeUp(_ place: Int) {
-    let node = nodes[place]
+  private func countWakeUp(_ index: Int) {
+    let node = nodes[index]
     if now >= node.wakeUps.since + .milliseconds(100) { node.wakeUps = (now, 0) }
     node.wakeUps.count += 1
     if node.wakeUps.count == Simulation.maxWakeUps {
@@ -182,26 +182,26 @@ public final class Simulation {
   private static let maxWakeUps = 500
 
   /// Passes one input to a node and opens a turn if there is none; several inputs may share a turn.
-  func step(_ place: Int, _ input: ReplicaInput) {
-    let node = nodes[place]
+  func step(_ index: Int, _ input: ReplicaInput) {
+    let node = nodes[index]
     guard node.replicaBox != nil else { return }
     let generation = node.generation
-    runStep(place, input)
+    runStep(index, input)
     guard !node.turnIsOpen, node.generation == generation else { return }
     node.turnIsOpen = true
     if random.processes.happens(600) {
-      endTurn(place)
+      endTurn(index)
     } else {
       queue.add(
-        .endOfTurn(place, generation: node.generation),
+        .endOfTurn(index, generation: node.generation),
         at: now + .microseconds(Int64(random.processes.draw(1...40))))
     }
   }
 
-  private func runStep(_ place: Int, _ input: ReplicaInput) {
-    let node = nodes[place]
+  private func runStep(_ index: Int, _ input: ReplicaInput) {
+    let node = nodes[index]
     guard let replicaBox = node.replicaBox else { return }
-    report.record(input, at: place, now)
+    report.record(input, at: index, now)
     // The buffer is taken out, because a step may lead to another one.
     var effects = ReplicaEffects()
     swap(&effects, &spareEffects)
@@ -212,7 +212,7 @@ public final class Simulation {
     observer?(node.id, now, .input(input), replicaBox.read { $0.raft })
     for effect in effects.list where node.generation == generation {
       report.record(effect)
-      run(effect, at: place)
+      run(effect, at: index)
     }
     effects.removeAll()
     swap(&effects, &spareEffects)
@@ -270,14 +270,14 @@ extension Simulation {
     /// The node that the event belongs to, and its generation; nil for events outside of all nodes.
     var target: (Int, Int)? {
       switch self {
-      case .input(let place, let generation, _), .log(let place, let generation),
-        .pump(let place, let generation),
-        .settle(let place, let generation, _), .state(let place, let generation, _),
-        .reset(let place, let generation, _, _), .endOfTurn(let place, let generation),
-        .alarm(let place, let generation), .death(let place, let generation),
-        .powerLoss(let place, let generation),
-        .join(let place, let generation):
-        (place, generation)
+      case .input(let index, let generation, _), .log(let index, let generation),
+        .pump(let index, let generation),
+        .settle(let index, let generation, _), .state(let index, let generation, _),
+        .reset(let index, let generation, _, _), .endOfTurn(let index, let generation),
+        .alarm(let index, let generation), .death(let index, let generation),
+        .powerLoss(let index, let generation),
+        .join(let index, let generation):
+        (index, generation)
       case .client, .recordMembers, .changeTimeout, .newcomer, .injectFaults, .leaderDeadline,
         .setCatchUpTarget:
         nil

@@ -160,13 +160,13 @@ public enum Failpoint: String, CaseIterable, Sendable {
       let count = (state.counts[self] ?? 0) + 1
       state.counts[self] = count
       var due: [Action] = []
-      for place in state.list.indices {
-        let armed = state.list[place]
+      for index in state.list.indices {
+        let armed = state.list[index]
         guard armed.point == nil || armed.point == self, path.hasPrefix(armed.prefix) else {
           continue
         }
-        state.list[place].hits += 1
-        if armed.nth == 0 || armed.nth == state.list[place].hits { due.append(armed.action) }
+        state.list[index].hits += 1
+        if armed.nth == 0 || armed.nth == state.list[index].hits { due.append(armed.action) }
       }
       return (due, count)
     }

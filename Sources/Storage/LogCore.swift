@@ -318,7 +318,7 @@ struct LogCore {
   func read(
     from first: LogIndex, through last: LogIndex, maxBytes: Int
   ) throws(StorageError) -> [JournalEntry] {
-    guard var place = replay.location(of: first), first <= last else {
+    guard var position = replay.location(of: first), first <= last else {
       throw StorageError(
         code: .missing, what: "entry \(first) is not between \(base) and \(self.last), in",
         path: directory)
@@ -327,18 +327,18 @@ struct LogCore {
     var total = 0
     var run: [EntryLocation] = []
     while true {
-      run.append(place)
-      total += Int(place.header.size)
-      let index = place.header.index.next()
+      run.append(position)
+      total += Int(position.header.size)
+      let index = position.header.index.next()
       guard index <= last, let next = replay.location(of: index),
         total + Int(next.header.size) <= maxBytes
       else { break }
-      let end = place.offset + (Int(place.header.size) + 7) & ~7
-      if next.segment != place.segment || next.offset < end || next.offset > end + 4_096 {
+      let end = position.offset + (Int(position.header.size) + 7) & ~7
+      if next.segment != position.segment || next.offset < end || next.offset > end + 4_096 {
         try read(run, into: &entries)
         run.removeAll(keepingCapacity: true)
       }
-      place = next
+      position = next
     }
     try read(run, into: &entries)
     return entries

@@ -74,19 +74,19 @@ struct HeaderRingFile {
 
   mutating func write() throws(StorageError) {
     guard let file, let first = pending.first else { return }
-    var place = Int(first.header.sequence % UInt64(slots))
-    var start = place
+    var index = Int(first.header.sequence % UInt64(slots))
+    var start = index
     var bytes: Bytes = []
     bytes.reserveCapacity(pending.count * HeaderRing.slotSize)
     for slot in pending {
-      if place == slots {
+      if index == slots {
         try file.write(bytes, at: start * HeaderRing.slotSize)
         bytes.removeAll(keepingCapacity: true)
-        place = 0
+        index = 0
         start = 0
       }
       slot.append(to: &bytes, log: log)
-      place += 1
+      index += 1
     }
     try file.write(bytes, at: start * HeaderRing.slotSize)
     pending.removeAll(keepingCapacity: true)

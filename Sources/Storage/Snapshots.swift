@@ -104,21 +104,21 @@ public struct SnapshotWriter: ~Copyable {
 
   /// Finds the first missing byte in the files from `place` on. Creates empty files on the way.
   private static func firstMissingByte(
-    from place: Int, _ manifest: SnapshotManifest, _ directory: String
+    from index: Int, _ manifest: SnapshotManifest, _ directory: String
   ) throws(StorageError) -> (file: Int, offset: UInt64)? {
-    for place in place..<manifest.files.count {
-      let file = manifest.files[place]
+    for index in index..<manifest.files.count {
+      let file = manifest.files[index]
       let path = directory + "/" + file.name
       if file.size == 0 {
         try OpenFile(path, .truncate).sync()
         continue
       }
-      guard System.exists(path) else { return (place, 0) }
+      guard System.exists(path) else { return (index, 0) }
       let size = UInt64(try OpenFile(path, .read).size())
-      if size < file.size { return (place, size) }
+      if size < file.size { return (index, size) }
       if size == file.size, try checksum(path, file) == file.checksum { continue }
       try System.remove(path)
-      return (place, 0)
+      return (index, 0)
     }
     return nil
   }

@@ -12,7 +12,7 @@ extension Instant {
       }
       return value
     }
-    func has(_ marks: String, at place: Int) -> Bool { marks.utf8.contains(bytes[place]) }
+    func has(_ marks: String, at index: Int) -> Bool { marks.utf8.contains(bytes[index]) }
 
     var end = bytes.count - 1
     var offset: Int64 = 0

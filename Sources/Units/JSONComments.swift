@@ -21,7 +21,7 @@ public enum JSONComments {
         : (index + 2..<text.count).dropLast().first { text[$0] == star && text[$0 + 1] == slash }
           .map { $0 + 2 }
       guard let end else { break }
-      for place in index..<end where !isLineEnd(text[place]) { result[place] = space }
+      for position in index..<end where !isLineEnd(text[position]) { result[position] = space }
       index = end
     }
     return result

@@ -41,10 +41,10 @@ public struct JSONCursor: Sendable {
       return false
     }
     let digits = String(decoding: step, as: UTF8.self)
-    guard consume("["), let place = Int(digits), place >= 0, String(place) == digits else {
+    guard consume("["), let index = Int(digits), index >= 0, String(index) == digits else {
       return false
     }
-    for _ in 0..<place {
+    for _ in 0..<index {
       _ = skipValue()
       guard consume(",") else { return false }
     }

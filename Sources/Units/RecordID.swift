@@ -20,9 +20,9 @@ public struct RecordID: Hashable, Comparable, Sendable, CustomStringConvertible 
     let digits = RecordID.digits
     let value = text.withUTF8 { bytes -> UInt64? in
       var value: UInt64 = 0
-      for place in 0..<13 {
-        let digit = unsafe digits[Int(bytes[place])]
-        guard digit < (place == 0 ? 16 : 32) else { return nil }
+      for index in 0..<13 {
+        let digit = unsafe digits[Int(bytes[index])]
+        guard digit < (index == 0 ? 16 : 32) else { return nil }
         value = value << 5 | UInt64(digit)
       }
       return value
@@ -39,9 +39,9 @@ public struct RecordID: Hashable, Comparable, Sendable, CustomStringConvertible 
   /// The 13 characters.
   public var text: String {
     unsafe String(unsafeUninitializedCapacity: 13) { buffer in
-      for place in 0..<13 {
-        unsafe buffer[place] =
-          RecordID.alphabet[Int(truncatingIfNeeded: rawValue >> (60 - 5 * UInt64(place)) & 31)]
+      for index in 0..<13 {
+        unsafe buffer[index] =
+          RecordID.alphabet[Int(truncatingIfNeeded: rawValue >> (60 - 5 * UInt64(index)) & 31)]
       }
       return 13
     }
@@ -62,8 +62,8 @@ public struct RecordID: Hashable, Comparable, Sendable, CustomStringConvertible 
     case UInt8(ascii: "I"), UInt8(ascii: "i"), UInt8(ascii: "L"), UInt8(ascii: "l"): return 1
     default:
       let upper = byte >= UInt8(ascii: "a") && byte <= UInt8(ascii: "z") ? byte - 32 : byte
-      guard let place = alphabet.firstIndex(of: upper), place > 9 else { return nil }
-      return UInt8(place)
+      guard let index = alphabet.firstIndex(of: upper), index > 9 else { return nil }
+      return UInt8(index)
     }
   }
 }

@@ -54,8 +54,8 @@ public enum TextFileDecoder {
   private static func utf16(_ bytes: ArraySlice<UInt8>, isBigEndian: Bool) -> Bytes? {
     guard bytes.count % 2 == 0 else { return nil }
     let high = isBigEndian ? 0 : 1
-    let units = stride(from: bytes.startIndex, to: bytes.endIndex, by: 2).map { place in
-      UInt16(bytes[place + high]) << 8 | UInt16(bytes[place + 1 - high])
+    let units = stride(from: bytes.startIndex, to: bytes.endIndex, by: 2).map { index in
+      UInt16(bytes[index + high]) << 8 | UInt16(bytes[index + 1 - high])
     }
     return String(validating: units, as: UTF16.self).map { Bytes($0.utf8) }
   }
@@ -64,12 +64,12 @@ public enum TextFileDecoder {
     var decoder = UTF8()
     var rest = text.makeIterator()
     var line = 1
-    var place = 0
+    var index = 0
     while case .scalarValue(let scalar) = decoder.decode(&rest) {
       if scalar == "\n" { line += 1 }
-      place += UTF8.width(scalar)
+      index += UTF8.width(scalar)
     }
-    let byte = place < text.count ? "the byte 0x\(String(text[place], radix: 16))" : "its end"
+    let byte = index < text.count ? "the byte 0x\(String(text[index], radix: 16))" : "its end"
     return Unreadable(
       line: line,
       what: "\(byte) is not UTF-8, as in files saved in a code page such as Windows-1252",

@@ -77,12 +77,12 @@ public struct Monotonic: Hashable, Comparable, Sendable {
 
   /// Saturates at both ends of the range.
   public static func + (left: Monotonic, right: TimeSpan) -> Monotonic {
-    let span = right.nanoseconds
-    if span >= 0 {
-      let (sum, overflow) = left.nanoseconds.addingReportingOverflow(UInt64(span))
+    let duration = right.nanoseconds
+    if duration >= 0 {
+      let (sum, overflow) = left.nanoseconds.addingReportingOverflow(UInt64(duration))
       return overflow ? .distantFuture : Monotonic(nanoseconds: sum)
     }
-    let (difference, overflow) = left.nanoseconds.subtractingReportingOverflow(span.magnitude)
+    let (difference, overflow) = left.nanoseconds.subtractingReportingOverflow(duration.magnitude)
     return overflow ? .zero : Monotonic(nanoseconds: difference)
   }
 

@@ -121,8 +121,8 @@ public struct ClientProcess: Sendable {
         .define(.schedule, name: name, .create(value: timing(mix, &generator))), mix, &generator,
         isAlwaysKeyed: true)
     }
-    let place = Int(generator.below(UInt64(schedules.items.count)))
-    let name = schedules.items[place].name
+    let index = Int(generator.below(UInt64(schedules.items.count)))
+    let name = schedules.items[index].name
     let expected = versions[name] ?? 0
     let change: ClientOperation.Change =
       switch generator.below(20) {
@@ -132,7 +132,7 @@ public struct ClientProcess: Sendable {
       case 10: .delete(expected: 0)
       default: .read(freshness(mix, &generator))
       }
-    if case .delete = change { schedules.items.remove(at: place) }
+    if case .delete = change { schedules.items.remove(at: index) }
     // Every call has a key and is repeated until it is answered, so that no version stays unknown.
     return makeRequest(
       .define(.schedule, name: name, change), mix, &generator, isAlwaysKeyed: true)

@@ -33,16 +33,16 @@ public struct Workload: Sendable {
   // MARK: Closed loop
 
   /// The next request of the process at this place.
-  public mutating func next(_ place: Int) -> RequestPlan {
-    processes[place].next(mix, &markers, &generator)
+  public mutating func next(_ index: Int) -> RequestPlan {
+    processes[index].next(mix, &markers, &generator)
   }
 
   /// Gives a process the outcome of its request. A keyed one whose outcome is unknown is usually
   /// repeated.
   public mutating func recordOutcome(
-    _ place: Int, _ plan: RequestPlan, _ outcome: History.Outcome<Answer>
+    _ index: Int, _ plan: RequestPlan, _ outcome: History.Outcome<Answer>
   ) {
-    processes[place].recordOutcome(plan, outcome, mix, &generator)
+    processes[index].recordOutcome(plan, outcome, mix, &generator)
   }
 
   /// How long a process thinks before it asks again.

@@ -40,7 +40,7 @@ struct CoreCluster {
       Raft(
         id: $0.id, incarnation: $0.incarnation, restored: founding, seed: $0.id.rawValue)
     }
-    for place in cores.indices { step(place, .timerFired) }
+    for position in cores.indices { step(position, .timerFired) }
     while leader.map({ !cores[$0].isReady }) ?? true { turn(proposing: 0, ofSize: 0) }
   }
 
@@ -63,19 +63,19 @@ struct CoreCluster {
     }
     for message in arriving { step(Int(message.to.rawValue) - 1, .message(message)) }
     arriving.removeAll(keepingCapacity: true)
-    for place in cores.indices {
-      if let mark = marks[place] {
-        marks[place] = nil
-        step(place, .persisted(mark))
+    for index in cores.indices {
+      if let mark = marks[index] {
+        marks[index] = nil
+        step(index, .persisted(mark))
       }
-      if let commit = commits[place] {
-        commits[place] = nil
-        step(place, .applied(commit))
-        compact(place)
+      if let commit = commits[index] {
+        commits[index] = nil
+        step(index, .applied(commit))
+        compact(index)
       }
-      if alarms[place] <= now {
-        alarms[place] = .distantFuture
-        step(place, .timerFired)
+      if alarms[index] <= now {
+        alarms[index] = .distantFuture
+        step(index, .timerFired)
       }
     }
     now = now + CoreCluster.turn
@@ -86,22 +86,22 @@ struct CoreCluster {
     return Proposal(id: ProposalID(nextProposal), size: size)
   }
 
-  private mutating func compact(_ place: Int) {
-    let end = min(cores[place].appliedIndex.rawValue, cores[place].persistedIndex.rawValue)
-    guard end > cores[place].base.index.rawValue + UInt64(2 * CoreCluster.kept) else { return }
-    step(place, .logCompacted(upTo: LogIndex(end - UInt64(CoreCluster.kept))))
+  private mutating func compact(_ index: Int) {
+    let end = min(cores[index].appliedIndex.rawValue, cores[index].persistedIndex.rawValue)
+    guard end > cores[index].base.index.rawValue + UInt64(2 * CoreCluster.kept) else { return }
+    step(index, .logCompacted(upTo: LogIndex(end - UInt64(CoreCluster.kept))))
   }
 
-  private mutating func step(_ place: Int, _ input: Input) {
-    cores[place].step(input, now: now, into: &effects)
+  private mutating func step(_ index: Int, _ input: Input) {
+    cores[index].step(input, now: now, into: &effects)
     for effect in effects.list {
       switch effect {
-      case .persist(let persist): marks[place] = persist.mark
+      case .persist(let persist): marks[index] = persist.mark
       case .send(let message): sent.append(message)
-      case .commit(let position): commits[place] = position.index
-      case .alarm(let time): alarms[place] = time
-      case .becameLeader: leader = place
-      case .becameFollower: if leader == place { leader = nil }
+      case .commit(let position): commits[index] = position.index
+      case .alarm(let time): alarms[index] = time
+      case .becameLeader: leader = index
+      case .becameFollower: if leader == index { leader = nil }
       case .accepted, .rejected, .readReady, .readFailed, .configurationChanged, .lostEntries,
         .sendSnapshot,
         .installSnapshot:

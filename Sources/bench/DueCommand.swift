@@ -56,7 +56,7 @@ struct DueCommand: AsyncParsableCommand {
     let cpu = (processes.seconds() ?? 0) - before
     for job in 0..<DueCommand.jobs { try await client.deleteJob("due-\(job)") }
     await client.calls.close()
-    func milliseconds(_ place: Int) -> String { "\(late[place].milliseconds) ms" }
+    func milliseconds(_ index: Int) -> String { "\(late[index].milliseconds) ms" }
     print(
       "\(late.count) due at once: first \(milliseconds(0)) late, "
         + "median \(milliseconds(late.count / 2)), last \(milliseconds(late.count - 1))"

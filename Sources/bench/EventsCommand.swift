@@ -45,9 +45,9 @@ struct EventsCommand: AsyncParsableCommand {
       let cpu = ProcessCPU(pids: target.pids)
       let (before, start) = (cpu.seconds(), ContinuousClock.now)
       try await body()
-      let span = (ContinuousClock.now - start) / .seconds(1)
+      let duration = (ContinuousClock.now - start) / .seconds(1)
       guard let before, let after = cpu.seconds() else { throw BenchFailure("a node is gone") }
-      report("\(name)_per_s", (Double(count) / span).rounded(to: 0))
+      report("\(name)_per_s", (Double(count) / duration).rounded(to: 0))
       report("\(name)_cpu_us", ((after - before) * 1e6 / Double(count)).rounded(to: 1))
     }
     func reportMemory(_ name: String) async throws {

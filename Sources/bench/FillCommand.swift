@@ -68,11 +68,11 @@ struct FillCommand: AsyncParsableCommand {
         open -= 1
       }
     }
-    let span = (ContinuousClock.now - began) / .seconds(1)
+    let duration = (ContinuousClock.now - began) / .seconds(1)
     await client.close()
     print(
       "{\"job\":\"\(job)\",\"executions\":\(executions),\"payload\":\(payload),"
-        + "\"seconds\":\((span * 1000).rounded() / 1000)}")
+        + "\"seconds\":\((duration * 1000).rounded() / 1000)}")
   }
 
   /// Enqueues one batch. While the cluster is overloaded, it retries with the same idempotency key.

@@ -86,7 +86,7 @@ struct HandlersCommand: AsyncParsableCommand {
     // The copies end with a null pointer, as posix_spawn needs, and are freed after the last start.
     let words: [String] = ["sh", "-c", Self.command]
     let arguments = unsafe words.map { unsafe strdup($0) } + [nil]
-    defer { for place in words.indices { unsafe free(arguments[place]) } }
+    defer { for index in words.indices { unsafe free(arguments[index]) } }
     for _ in 0..<count {
       var (status, child): (Int32, pid_t) = (0, 0)
       let error = unsafe posix_spawn(&child, "/bin/sh", nil, nil, arguments, [nil])

@@ -53,12 +53,12 @@ struct IdleCommand: AsyncParsableCommand {
     try await Task.sleep(for: IdleCommand.pause)
     let after = try target.pids.map { try IdleCommand.memory(of: $0) }
     print("\(connections) connections opened in \(opened.milliseconds) ms")
-    for (place, endpoint) in target.endpoints.enumerated() {
-      let own = IdleClients.count(connections, at: place, of: target.endpoints.count)
-      let grown = Double(after[place] - before[place]) / Double(max(own, 1))
+    for (index, endpoint) in target.endpoints.enumerated() {
+      let own = IdleClients.count(connections, at: index, of: target.endpoints.count)
+      let grown = Double(after[index] - before[index]) / Double(max(own, 1))
       print(
-        "\(endpoint): \(IdleCommand.mebibytes(before[place])) MiB, with \(own) connections "
-          + "\(IdleCommand.mebibytes(after[place])) MiB: \(grown.rounded(to: 1)) KiB each")
+        "\(endpoint): \(IdleCommand.mebibytes(before[index])) MiB, with \(own) connections "
+          + "\(IdleCommand.mebibytes(after[index])) MiB: \(grown.rounded(to: 1)) KiB each")
     }
     var isLed = true
     if reconnect { isLed = try await measureReconnect(clients, target, calls) }
@@ -73,11 +73,11 @@ struct IdleCommand: AsyncParsableCommand {
   ) async throws -> Bool {
     let before = try await IdleCommand.term(calls)
     await clients.close()
-    let span = try await clients.open(connections, target)
+    let duration = try await clients.open(connections, target)
     // An election that the rush caused would begin within this time.
     try await Task.sleep(for: IdleCommand.pause)
     let after = try await IdleCommand.term(calls)
-    print("all connected again in \(span.milliseconds) ms; term \(before) before, \(after) after")
+    print("all connected again in \(duration.milliseconds) ms; term \(before) before, \(after) after")
     return before == after
   }
 
@@ -124,8 +124,8 @@ actor IdleClients {
   init(on eventLoop: any EventLoop) { self.eventLoop = eventLoop }
 
   /// How many of `count` connections go to the endpoint at `place`.
-  static func count(_ count: Int, at place: Int, of endpoints: Int) -> Int {
-    (count - place + endpoints - 1) / endpoints
+  static func count(_ count: Int, at index: Int, of endpoints: Int) -> Int {
+    (count - index + endpoints - 1) / endpoints
   }
 
   /// Opens all of them at once. Returns how long that took.

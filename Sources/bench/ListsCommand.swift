@@ -63,7 +63,7 @@ struct ListsCommand: AsyncParsableCommand {
     }
   }
 
-  private static func milliseconds(_ span: Duration) -> Double {
-    (span / .microseconds(100)).rounded() / 10
+  private static func milliseconds(_ duration: Duration) -> Double {
+    (duration / .microseconds(100)).rounded() / 10
   }
 }

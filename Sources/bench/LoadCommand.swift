@@ -73,19 +73,19 @@ struct LoadCommand: AsyncParsableCommand {
     }
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let runner = Runner(on: group.next(), disk: disk)
-    for place in targets.indices { try await targets[place].measureRest() }
+    for index in targets.indices { try await targets[index].measureRest() }
     var all: [[Statistics]] = []
     for work in works {
       for clients in counts {
         var repeated = [[Statistics]](repeating: [], count: targets.count)
         for number in 1...repeats {
-          for (place, target) in targets.enumerated() {
+          for (index, target) in targets.enumerated() {
             let setting = Setting(
               target: target, work: work, clients: clients, payload: payload, hasKeys: keys,
               isLean: client == .lean && target.kind == .carillon, usesWorkQueue: workQueue)
             let statistics = try await measure(
               setting, beside: targets.first { $0.kind != target.kind }, runner)
-            repeated[place].append(statistics)
+            repeated[index].append(statistics)
             LoadCommand.printProgress(statistics, number, of: repeats)
           }
         }

@@ -15,11 +15,11 @@ struct Meter {
   init() {}
 
   /// Records a successful operation.
-  mutating func record(_ span: TimeSpan) {
+  mutating func record(_ duration: TimeSpan) {
     allOperations += 1
     guard isOpen else { return }
     operations += 1
-    histogram.record(UInt64(max(1, min(span.microseconds, 600_000_000))))
+    histogram.record(UInt64(max(1, min(duration.microseconds, 600_000_000))))
   }
 
   /// Records an error. Errors always count, because a run with errors is not a valid measurement.

@@ -94,12 +94,12 @@ actor PacedLoad {
         try await tick()
       }
       if end == seconds { try await waitForAnswers() }
-      let span = Double((turn.now - last).microseconds) / 1e6
+      let duration = Double((turn.now - last).microseconds) / 1e6
       last = turn.now
       if let error = meter.firstError { BenchCommand.printError(error) }
       BenchCommand.printAtOnce(
         """
-        {"seconds":\(span),"lives":\(meter.operations),"events":\(events),"errors":\(meter.errors),\
+        {"seconds":\(duration),"lives":\(meter.operations),"events":\(events),"errors":\(meter.errors),\
         "p50_us":\(meter.percentile(50)),"p99_us":\(meter.percentile(99)),"max_us":\(meter.slowest)}
         """)
     }

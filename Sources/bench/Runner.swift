@@ -56,7 +56,7 @@ actor Runner {
     load.measure(true)
     try await pause(seconds, load)
     load.measure(false)
-    let span = (clock.now - start) / .seconds(1)
+    let duration = (clock.now - start) / .seconds(1)
     let cpuAfter = cpu.seconds()
     let ownMicroseconds = Glibc.clock() - ownBefore
     let flushesAfter = flushes?.count()
@@ -87,7 +87,7 @@ actor Runner {
     return Statistics(
       system: setting.target.kind.rawValue, work: setting.work.rawValue, clients: setting.clients,
       payloadBytes: setting.payload, hasKeys: setting.hasKeys,
-      operationsPerSecond: Double(meter.operations) / span,
+      operationsPerSecond: Double(meter.operations) / duration,
       p50Microseconds: meter.percentile(50), p99Microseconds: meter.percentile(99),
       cpuMicrosecondsPerOperation: (cpuAfter - cpuBefore) * 1e6 / Double(meter.operations),
       flushesPerOperation: flushesPerOperation, errors: Int(meter.errors),
@@ -199,12 +199,12 @@ actor Runner {
   /// Kills the leader and returns the time until a write is acknowledged again.
   func gap(_ target: Target) async throws -> TimeSpan {
     let leader = try await leader(of: target)
-    guard let place = target.endpoints.firstIndex(of: leader) else {
+    guard let index = target.endpoints.firstIndex(of: leader) else {
       throw BenchFailure("the leader is at \(leader), which is none of the endpoints given")
     }
     try await createJobs(target, leader)
     var others = target.endpoints
-    others.remove(at: place)
+    others.remove(at: index)
     let setting = Setting(target: target, work: .enqueue, clients: 1, payload: 256)
     let probe = GapProbe(
       turn: turn, addresses: others, options: target.client,
@@ -215,8 +215,8 @@ actor Runner {
     for round in 0..<10_000 where probe.gap == nil {
       // Half a second of writes comes first, so that all connections are open and warm.
       if round == 250 {
-        guard kill(pid_t(target.pids[place]), SIGKILL) == 0 else {
-          throw BenchFailure("process \(target.pids[place]) cannot be killed (errno \(errno))")
+        guard kill(pid_t(target.pids[index]), SIGKILL) == 0 else {
+          throw BenchFailure("process \(target.pids[index]) cannot be killed (errno \(errno))")
         }
         probe.markKill()
       }

@@ -33,7 +33,7 @@ struct ConfigurationFile {
     } catch {
       throw UsageFailure(.configuration, "\(path), line \(scanner.line): \(error.what)")
     }
-    for (place, entry) in entries.enumerated() {
+    for (index, entry) in entries.enumerated() {
       guard known.contains(entry.path) else {
         let hint = NearestName.of(entry.path, among: known).map { "did you mean '\($0)'? If not, " }
         throw UsageFailure(
@@ -42,7 +42,7 @@ struct ConfigurationFile {
             + "\(hint ?? "")remove it, or put // before it: 'clusterd check --keys' lists the settings "
             + "of release \(Version.text)")
       }
-      if let first = entries[..<place].first(where: { $0.path == entry.path }) {
+      if let first = entries[..<index].first(where: { $0.path == entry.path }) {
         throw UsageFailure(
           .configuration,
           "\(path), line \(entry.line): '\(entry.path)' is set a second time, first in line "

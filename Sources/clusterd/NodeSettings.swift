@@ -126,7 +126,7 @@ struct NodeSettings {
     worker = try WorkerSettings(reader)
     options.zoneDirectory = try reader.string("zones") ?? options.zoneDirectory
     options.server.drainGrace =
-      try reader.span("drain.seconds", in: .seconds(1), 0...3_600) ?? .seconds(10)
+      try reader.duration("drain.seconds", in: .seconds(1), 0...3_600) ?? .seconds(10)
     if let calls = try reader.int("limits.waitingCalls", 0...1_000_000) {
       options.limits.waitingCalls = calls
     }
@@ -165,7 +165,7 @@ struct NodeSettings {
       options.tailEntries = count
     }
     if let size = try bytes("disk.flush", mebi...gibi) { options.flushBytes = size }
-    if let time = try reader.span("disk.flushMilliseconds", in: .milliseconds(1), 100...600_000) {
+    if let time = try reader.duration("disk.flushMilliseconds", in: .milliseconds(1), 100...600_000) {
       options.flushAge = time
     }
     options.limits.diskLow = try bytes("disk.low", 0...1_024 * gibi)

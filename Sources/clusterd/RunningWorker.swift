@@ -78,11 +78,11 @@ final class RunningWorker: Sendable {
   var eventLoop: any EventLoop { worker.eventLoop }
 
   /// Accepts no new work, gives running attempts `span` to end, and closes.
-  func drain(within span: TimeSpan) async {
+  func drain(within duration: TimeSpan) async {
     let (worker, finished) = (worker, finished)
-    worker.eventLoop.execute { worker.value.drain(within: span) }
+    worker.eventLoop.execute { worker.value.drain(within: duration) }
     worker.eventLoop.scheduleTask(
-      in: .microseconds(span.microseconds + RunningWorker.reportingTime.microseconds)
+      in: .microseconds(duration.microseconds + RunningWorker.reportingTime.microseconds)
     ) {
       finished.succeed()
     }

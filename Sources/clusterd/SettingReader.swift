@@ -32,24 +32,24 @@ struct SettingReader {
   }
 
   /// A number in the unit that the key names, or a text with a unit of its own: `10s`.
-  func span(
+  func duration(
     _ key: String, in unit: TimeSpan, _ range: ClosedRange<Int64>
   ) throws(UsageFailure) -> TimeSpan? {
-    let span: TimeSpan
+    let duration: TimeSpan
     if let count = number(key) {
-      span = unit * Int64(count)
+      duration = unit * Int64(count)
     } else if let text = config.string(forKey: ConfigKey(key)), let read = TimeSpan(text: text) {
-      span = read
+      duration = read
     } else if isSet(key) {
       throw invalid(key, "a whole number, or a span such as 10s, is expected")
     } else {
       return nil
     }
-    guard (unit * range.lowerBound...unit * range.upperBound).contains(span) else {
+    guard (unit * range.lowerBound...unit * range.upperBound).contains(duration) else {
       throw invalid(
-        key, "\(span) is not in \(unit * range.lowerBound) to \(unit * range.upperBound)")
+        key, "\(duration) is not in \(unit * range.lowerBound) to \(unit * range.upperBound)")
     }
-    return span
+    return duration
   }
 
   func bool(_ key: String) throws(UsageFailure) -> Bool? {

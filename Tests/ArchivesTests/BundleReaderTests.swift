@@ -171,11 +171,11 @@ import Units
     ] {
       let whole = try BundleReaderTests.makeArchive(
         ["sh", "-c", "echo aaaa > a; echo bbbb > b; " + command])
-      for place in stride(from: 0, to: min(whole.count, 4_096), by: 3) {
+      for index in stride(from: 0, to: min(whole.count, 4_096), by: 3) {
         var bytes = whole
-        bytes[place] ^= 0x55
+        bytes[index] ^= 0x55
         try? BundleReader.check(bytes)
-        try? BundleReader.check(Bytes(whole.prefix(place)))
+        try? BundleReader.check(Bytes(whole.prefix(index)))
       }
     }
   }

@@ -85,13 +85,13 @@ import X509
   @Test func damagedCertificatesNeitherTrapNorHang() throws {
     let pki = try TestDirectory(nodes: ["n1"])
     let der = try #require(try pki.set("n1").own).der
-    for place in der.indices {
+    for index in der.indices {
       for change in [0x01, 0x80, 0xff] as [UInt8] {
         var bytes = der
-        bytes[place] ^= change
+        bytes[index] ^= change
         _ = try? ParsedCertificate(der: bytes)
       }
-      #expect(throws: CertificateProblem.self) { try ParsedCertificate(der: Bytes(der[..<place])) }
+      #expect(throws: CertificateProblem.self) { try ParsedCertificate(der: Bytes(der[..<index])) }
     }
   }
 }

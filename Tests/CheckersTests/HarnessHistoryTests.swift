@@ -129,14 +129,14 @@ import Units
     let gap = try #require(
       zip(answers, answers.dropFirst()).max { $0.1 - $0.0 < $1.1 - $1.0 })
     let middle = (gap.0 + gap.1) / 2
-    let place = try #require(lines.firstIndex { time($0) > middle })
+    let index = try #require(lines.firstIndex { time($0) > middle })
     var bad = lines
     bad.insert(
       contentsOf: [
         #"{"type":"invoke","process":90,"time":\#(middle),"f":"open-session","call":9001}"#,
         #"{"type":"ok","process":90,"time":\#(middle),"f":"open-session","call":9001,"#
           + #""session":"000000002Y001"}"#,
-      ], at: place)
+      ], at: index)
     let found = try HarnessHistoryTests.texts(bad)
     #expect(found.contains { $0.contains(" late, at ") }, "\(found)")
   }

@@ -34,11 +34,11 @@ import Units
           continue
         }
         let parts = words[1].split(separator: " ", maxSplits: 1).map(String.init)
-        let place = try #require(Int(parts[0])) - 1
+        let index = try #require(Int(parts[0])) - 1
         switch words[0] {
-        case "drop": now[place] = []
-        case "line": now[place] = [parts[1]]
-        case "after": now[place].append(parts[1])
+        case "drop": now[index] = []
+        case "line": now[index] = [parts[1]]
+        case "after": now[index].append(parts[1])
         default: Issue.record("'\(command)' is no command")
         }
       }
@@ -102,10 +102,10 @@ import Units
     end(begin(.create(value: "v0"), 1), "v0", 1, 10, tries: 1)
     for number in stride(from: 1, to: count, by: 3) {
       let calls = (0..<3).map { begin(.update(value: "v\(number + $0)", expected: 0), UInt32($0)) }
-      for (place, call) in calls.enumerated() {
-        var answer = (version: UInt64(number + place + 1), index: UInt64(10 + 2 * (number + place)))
-        spoil(&answer, number + place)
-        end(call, "v\(number + place)", answer.version, answer.index, tries: 2)
+      for (position, call) in calls.enumerated() {
+        var answer = (version: UInt64(number + position + 1), index: UInt64(10 + 2 * (number + position)))
+        spoil(&answer, number + position)
+        end(call, "v\(number + position)", answer.version, answer.index, tries: 2)
       }
     }
     return CheckerSuite().check(recording)

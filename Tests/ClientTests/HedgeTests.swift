@@ -18,11 +18,11 @@ import Units
     var channel: ClusterChannel?
   }
 
-  static func router(_ place: Int, isSilent: Bool, _ nodes: Nodes) -> Router {
+  static func router(_ index: Int, isSilent: Bool, _ nodes: Nodes) -> Router {
     var router = Router()
     router.unary("/t.T/Do") { _, call in
-      nodes.contacted.append(place)
-      if isSilent { nodes.waiting.append(call) } else { call.respond([UInt8(place)]) }
+      nodes.contacted.append(index)
+      if isSilent { nodes.waiting.append(call) } else { call.respond([UInt8(index)]) }
     }
     return router
   }
@@ -53,12 +53,12 @@ import Units
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()
     let box = try await loop.submit { NIOLoopBound(Nodes(), eventLoop: loop) }.get()
-    try await HedgeTests.listen(2, box) { place, nodes in
+    try await HedgeTests.listen(2, box) { index, nodes in
       var router = Router()
       router.unary("/t.T/Do") { _, call in
-        nodes.contacted.append(place)
+        nodes.contacted.append(index)
         let delay = TimeAmount.milliseconds(nodes.contacted.count <= 2 ? 600 : 100)
-        loop.assumeIsolated().scheduleTask(in: delay) { call.respond([UInt8(place)]) }
+        loop.assumeIsolated().scheduleTask(in: delay) { call.respond([UInt8(index)]) }
       }
       return router
     }
@@ -112,11 +112,11 @@ import Units
     _ count: Int, _ box: NIOLoopBound<Nodes>, router: @escaping @Sendable (Int, Nodes) -> Router
   ) async throws {
     let loop = box.eventLoop
-    for place in 0..<count {
+    for index in 0..<count {
       let address = try await loop.flatSubmit {
         let nodes = box.value
         let server = Server(
-          turn: Turn(eventLoop: loop), router: router(place, nodes), options: ServerOptions())
+          turn: Turn(eventLoop: loop), router: router(index, nodes), options: ServerOptions())
         nodes.servers.append(server)
         return server.listen(Address(host: "127.0.0.1", port: 0))
       }.get()

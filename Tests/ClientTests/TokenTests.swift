@@ -15,9 +15,9 @@ import Units
 
   @Test func everyMissingOrMistypedCharacterIsNoticed() throws {
     #expect(try AccessToken(checking: token.secret) == token)
-    for place in 0..<AccessToken.length {
+    for index in 0..<AccessToken.length {
       for typed in ["", "0", "z", "o", "A", "é", "00"] {
-        let text = "\(token.secret.prefix(place))\(typed)\(token.secret.dropFirst(place + 1))"
+        let text = "\(token.secret.prefix(index))\(typed)\(token.secret.dropFirst(index + 1))"
         #expect(text == token.secret || (try? AccessToken(checking: text)) == nil, "\(text)")
       }
     }

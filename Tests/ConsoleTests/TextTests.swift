@@ -48,8 +48,8 @@ import Units
   @Test func anExactSpanIsReadBack() {
     var random = SeededGenerator(seed: 4)
     for _ in 0..<200 {
-      let span = TimeSpan.microseconds(Int64(random.next() >> (20 + random.next() % 44)))
-      #expect(TimeSpan(text: span.exact) == span)
+      let duration = TimeSpan.microseconds(Int64(random.next() >> (20 + random.next() % 44)))
+      #expect(TimeSpan(text: duration.exact) == duration)
     }
   }
 

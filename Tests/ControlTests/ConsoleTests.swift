@@ -18,8 +18,8 @@ import Units
 
     /// - Parameter consoles: of n1, n2 and so on; nil for a node that is down.
     init(_ consoles: [String?] = ["https://n1:7680", "https://n2:7680"]) {
-      for (place, console) in consoles.enumerated() {
-        var member = ClusterMember(name: "n\(place + 1)")
+      for (index, console) in consoles.enumerated() {
+        var member = ClusterMember(name: "n\(index + 1)")
         member.consoleUrl = console ?? ""
         member.uptime = console == nil ? nil : .seconds(1)
         status.members.append(member)

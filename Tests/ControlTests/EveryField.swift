@@ -30,7 +30,7 @@ enum EveryField {
     case .bool: ("true", .bool(true))
     case .number(let max): ("7", max == .max ? .string("7") : .number("7"))
     case .size: ("7168", .string("7168"))
-    case .span: ("7m", .string("420s"))
+    case .duration: ("7m", .string("420s"))
     case .time: ("2033-05-18T03:33:20Z", .string("2033-05-18T03:33:20Z"))
     case .json: (#"{"a":7}"#, .object([.init("a", .number("7"))]))
     case .labels: ("a=b", .object([.init("a", .string("b"))]))

@@ -68,7 +68,7 @@ import Units
       (172_800_000_000, "2d"), (187_200_000_000, "2d 4h"), (-5, "0 µs"),
     ] as [(Int64, String)])
   func formatsTimeSpans(_ microseconds: Int64, _ text: String) {
-    #expect(TimeText.span(.microseconds(microseconds)) == text)
+    #expect(TimeText.duration(.microseconds(microseconds)) == text)
   }
 
   @Test(

@@ -22,8 +22,8 @@ struct Flips {
     let count = arguments.first.flatMap { Int($0) } ?? 200
     let seed = arguments.dropFirst().first.flatMap { UInt64($0) } ?? 1
     // Files are copied for each flip, and syncs are not tested, so a directory in memory is enough.
-    let place = arguments.dropFirst(2).first ?? "/dev/shm"
-    let base = place + "/flips-\(getpid())"
+    let index = arguments.dropFirst(2).first ?? "/dev/shm"
+    let base = index + "/flips-\(getpid())"
     try FileManager.default.createDirectory(atPath: base, withIntermediateDirectories: true)
     defer { Files.remove(base) }
     let golden = try await Golden.make(in: base)
@@ -42,8 +42,8 @@ struct Flips {
       }
       for try await part in group { report.add(part) }
     }
-    let span = (ContinuousClock.now - began) / .seconds(1)
-    print("flips, seed \(seed): \(count) in \(Int(span)) s\n\(report.text)")
+    let duration = (ContinuousClock.now - began) / .seconds(1)
+    print("flips, seed \(seed): \(count) in \(Int(duration)) s\n\(report.text)")
     if !report.wrong.isEmpty { exit(1) }
   }
 }

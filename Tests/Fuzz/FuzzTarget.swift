@@ -49,15 +49,15 @@ extension Bytes {
   var text: String { String(decoding: self, as: UTF8.self) }
 
   /// Little-endian; zero beyond the end.
-  func number<Value: FixedWidthInteger>(_ type: Value.Type, at place: Int) -> Value {
-    var reader = ByteReader(dropFirst(place))
+  func number<Value: FixedWidthInteger>(_ type: Value.Type, at index: Int) -> Value {
+    var reader = ByteReader(dropFirst(index))
     return reader.littleEndian(type) ?? 0
   }
 
   /// Little-endian; what lies beyond the end is left out.
-  mutating func put(_ value: some FixedWidthInteger, at place: Int) {
-    for byte in 0..<value.bitWidth / 8 where place + byte < count {
-      self[place + byte] = UInt8(truncatingIfNeeded: value >> (8 * byte))
+  mutating func put(_ value: some FixedWidthInteger, at index: Int) {
+    for byte in 0..<value.bitWidth / 8 where index + byte < count {
+      self[index + byte] = UInt8(truncatingIfNeeded: value >> (8 * byte))
     }
   }
 

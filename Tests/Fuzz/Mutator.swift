@@ -31,9 +31,9 @@ struct Mutator {
     guard input.count <= 4_096, shapes.count < 100 * Self.maxCorpus,
       shapes.insert(verdict.shape).inserted
     else { return }
-    let place = below(Self.maxCorpus)
+    let index = below(Self.maxCorpus)
     func add(to list: inout [Bytes]) {
-      if list.count < Self.maxCorpus { list.append(input) } else { list[place] = input }
+      if list.count < Self.maxCorpus { list.append(input) } else { list[index] = input }
     }
     add(to: &corpus)
     if verdict.isAccepted { add(to: &accepted) }
@@ -64,46 +64,46 @@ struct Mutator {
 
   private mutating func change(_ input: inout Bytes) {
     let range = range(in: input)
-    let place = range.lowerBound
+    let index = range.lowerBound
     switch below(12) {
-    case 0: if place < input.count { input[place] ^= 1 << below(8) }
-    case 1: input.removeSubrange(below(4) == 0 ? place..<input.count : range)
+    case 0: if index < input.count { input[index] ^= 1 << below(8) }
+    case 1: input.removeSubrange(below(4) == 0 ? index..<input.count : range)
     case 2:
       let copies = repeatElement(input[range], count: 1 << below(1 + below(13)))
-      input.insert(contentsOf: Bytes(copies.joined().prefix(Self.maxInputBytes)), at: place)
+      input.insert(contentsOf: Bytes(copies.joined().prefix(Self.maxInputBytes)), at: index)
     case 3:
       let other = pick(corpus)
       input.replaceSubrange(range, with: other[self.range(in: other)])
     default:
       if target.words.isEmpty {
-        changeNumber(&input, at: place)
+        changeNumber(&input, at: index)
       } else {
-        changeWord(&input, at: place)
+        changeWord(&input, at: index)
       }
     }
   }
 
-  private mutating func changeNumber(_ input: inout Bytes, at place: Int) {
+  private mutating func changeNumber(_ input: inout Bytes, at index: Int) {
     let value: UInt64 = pick([0, 0, 4, 8, 1 << below(64)]) &+ UInt64(below(5)) &- 2
     switch below(4) {
-    case 0: input.put(value, at: place & ~7)
-    case 1: input.put(value, at: place)
-    case 2: input.put(UInt32(truncatingIfNeeded: value), at: place)
-    default: input.put(UInt8(truncatingIfNeeded: value), at: place)
+    case 0: input.put(value, at: index & ~7)
+    case 1: input.put(value, at: index)
+    case 2: input.put(UInt32(truncatingIfNeeded: value), at: index)
+    default: input.put(UInt8(truncatingIfNeeded: value), at: index)
     }
   }
 
   /// Inserts a token, or puts it in the place of a number or a word.
-  private mutating func changeWord(_ input: inout Bytes, at place: Int) {
+  private mutating func changeWord(_ input: inout Bytes, at index: Int) {
     let kind = below(3)
     guard kind > 0 else {
       let word = pick(below(4) == 0 ? Self.characters : target.words)
-      return input.insert(contentsOf: word.utf8, at: place)
+      return input.insert(contentsOf: word.utf8, at: index)
     }
     let isPart = { (byte: UInt8) in
       kind == 1 ? (48...57).contains(byte) : (97...122).contains(byte | 32) || byte == 42
     }
-    let found = input[place...].firstIndex(where: isPart) ?? place
+    let found = input[index...].firstIndex(where: isPart) ?? index
     let start = input[..<found].lastIndex { !isPart($0) }.map { $0 + 1 } ?? 0
     let end = input[found...].firstIndex { !isPart($0) } ?? input.count
     input.replaceSubrange(start..<end, with: pick(kind == 1 ? Self.numbers : target.words).utf8)
@@ -113,18 +113,18 @@ struct Mutator {
     guard below(12) > 0 else { return value(around: tree) }
     switch tree {
     case .object(var members):
-      let place = below(members.count)
+      let index = below(members.count)
       switch members.isEmpty ? 0 : below(10) {
       case 0: members.append(JSON.Member(pick(target.words), value(around: tree)))
-      case 1: members[place].key = pick(target.words)
-      case 2: members.remove(at: place)
-      default: members[place].value = changed(members[place].value)
+      case 1: members[index].key = pick(target.words)
+      case 2: members.remove(at: index)
+      default: members[index].value = changed(members[index].value)
       }
       return .object(members)
     case .array(var items) where !items.isEmpty:
-      let place = below(items.count)
-      if below(4) == 0 { items.append(items[place]) }
-      items[place] = changed(items[place])
+      let index = below(items.count)
+      if below(4) == 0 { items.append(items[index]) }
+      items[index] = changed(items[index])
       return .array(items)
     case .string(let text):
       var bytes = Bytes(text.utf8)

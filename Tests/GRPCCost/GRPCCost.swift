@@ -56,8 +56,8 @@ struct GRPCCost {
       let clientAfter = try await clientLoop.submit { Usage.ofThisThread }.get()
       let seconds =
         Double(elapsed.components.attoseconds) / 1e18 + Double(elapsed.components.seconds)
-      func perCall(_ span: Double) -> String {
-        let hundredths = Int((span / Double(calls) * 100).rounded())
+      func perCall(_ duration: Double) -> String {
+        let hundredths = Int((duration / Double(calls) * 100).rounded())
         return "\(hundredths / 100).\(hundredths % 100 < 10 ? "0" : "")\(hundredths % 100)"
       }
       print(

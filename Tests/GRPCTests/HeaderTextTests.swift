@@ -51,8 +51,8 @@ struct HeaderTextTests {
             plain.append(stream)
           case 5..<7:
             if plain.isEmpty { continue }
-            let place = Int.random(in: plain.indices, using: &generator)
-            wheel.remove(plain.remove(at: place))
+            let index = Int.random(in: plain.indices, using: &generator)
+            wheel.remove(plain.remove(at: index))
           default:
             let bits = UInt64.random(in: 15..<34, using: &generator)
             now.nanoseconds += UInt64.random(in: 0...(1 << bits), using: &generator)

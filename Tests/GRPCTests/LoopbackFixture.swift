@@ -159,7 +159,7 @@ final class LoopbackFixture: Sendable {
   }
 
   /// Waits on real sockets, in tests that show that nothing happens.
-  func pause(_ span: Duration) async throws { try await Task.sleep(for: span) }
+  func pause(_ duration: Duration) async throws { try await Task.sleep(for: duration) }
 
   func unary(
     _ path: String, _ request: Bytes = [], metadata: Metadata = Metadata(),

@@ -10,8 +10,8 @@ struct PollGuardTests {
   func delaysATurnIfTheLastPollIsTooOld() {
     var pollGuard = PollGuard()
     var now = Monotonic(nanoseconds: 1_000_000_000)
-    func delay(_ polls: UInt64?, after span: TimeSpan = .zero) -> Int64? {
-      now = now + span
+    func delay(_ polls: UInt64?, after duration: TimeSpan = .zero) -> Int64? {
+      now = now + duration
       return pollGuard.delay(polls: polls, began: now) { now }?.microseconds
     }
     #expect(delay(1) == nil)

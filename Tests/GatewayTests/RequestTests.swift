@@ -152,12 +152,12 @@ import Units
     for _ in 0..<3_000 {
       var text = body
       for _ in 0...random.below(2) {
-        let place = Int(random.below(UInt64(text.count)))
+        let index = Int(random.below(UInt64(text.count)))
         let letter = alphabet[Int(random.below(UInt64(alphabet.count)))]
         switch random.below(3) {
-        case 0: text.remove(at: place)
-        case 1: text.insert(letter, at: place)
-        default: text[place] = letter
+        case 0: text.remove(at: index)
+        case 1: text.insert(letter, at: index)
+        default: text[index] = letter
         }
       }
       guard let bytes = try? RequestTests.encode("POST", "/executions", text) else { continue }

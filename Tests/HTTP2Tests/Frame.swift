@@ -22,9 +22,9 @@ struct Frame: Hashable, Sendable, CustomStringConvertible {
   var description: String { "kind \(kind) flags \(flags) stream \(stream): \(payload)" }
 
   /// The big-endian number in the payload at `place`.
-  func number(_ place: Int = 0) -> UInt32 {
-    payload.count < place + 4
-      ? 0 : payload[place..<place + 4].reduce(0) { $0 << 8 | UInt32($1) }
+  func number(_ index: Int = 0) -> UInt32 {
+    payload.count < index + 4
+      ? 0 : payload[index..<index + 4].reduce(0) { $0 << 8 | UInt32($1) }
   }
 
   /// Removes the complete frames from the start of `bytes` and returns them.

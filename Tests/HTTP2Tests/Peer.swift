@@ -66,8 +66,8 @@ final class Peer {
     if sendsPreface { try send(Peer.preface + settings.bytes + Frame.settingsACK.bytes) }
   }
 
-  func advance(_ span: TimeSpan) throws {
-    server.now = server.now + span
+  func advance(_ duration: TimeSpan) throws {
+    server.now = server.now + duration
     server.tick()
     try flush()
   }

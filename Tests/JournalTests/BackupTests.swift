@@ -70,21 +70,21 @@ import Units
 
   @Test func everyFlippedBitIsReportedWithItsPart() throws {
     let start = BackupTests.header.encoded().count
-    for place in BackupTests.whole.indices {
+    for index in BackupTests.whole.indices {
       for bit in [0, 5] {
         var flipped = BackupTests.whole
-        flipped[place] ^= UInt8(1 << bit)
+        flipped[index] ^= UInt8(1 << bit)
         let (_, damages) = BackupTests.check(flipped, piece: 64)
-        let damage = try #require(damages.first, "byte \(place)")
-        #expect(damages.count == 1, "byte \(place): \(damages)")
+        let damage = try #require(damages.first, "byte \(index)")
+        #expect(damages.count == 1, "byte \(index): \(damages)")
         // The reported damage includes the flipped byte.
-        if place < start {
+        if index < start {
           #expect(damage.part == "header")
-        } else if place >= BackupTests.whole.count - BackupTrailer.size {
+        } else if index >= BackupTests.whole.count - BackupTrailer.size {
           #expect(damage.part == "trailer")
         } else {
           #expect(damage.part.hasPrefix("file "))
-          #expect(damage.range.contains(UInt64(place)))
+          #expect(damage.range.contains(UInt64(index)))
         }
       }
     }

@@ -9,13 +9,13 @@ import Units
   @Test func identityIsReadIfOneCopyIsIntact() throws {
     let bytes = FormatTests.identity.encoded()
     #expect(try NodeIdentity(decoding: bytes) == FormatTests.identity)
-    for place in 0..<56 {
+    for index in 0..<56 {
       for bit in 0..<8 {
         var flipped = bytes
-        flipped[place] ^= UInt8(1 << bit)
+        flipped[index] ^= UInt8(1 << bit)
         #expect(try NodeIdentity(decoding: flipped) == FormatTests.identity)
-        flipped[place + 4_096] ^= 1
-        if place < 52 {
+        flipped[index + 4_096] ^= 1
+        if index < 52 {
           #expect(throws: DecodingFailure.self) { try NodeIdentity(decoding: flipped) }
         }
       }
@@ -42,12 +42,12 @@ import Units
   @Test func manifestRoundTripsAndRejectsFlippedBits() throws {
     let bytes = FormatTests.manifest.encoded()
     #expect(try SnapshotManifest(decoding: bytes) == FormatTests.manifest)
-    for place in bytes.indices {
+    for index in bytes.indices {
       var flipped = bytes
-      flipped[place] ^= 16
+      flipped[index] ^= 16
       #expect(throws: DecodingFailure.self) { try SnapshotManifest(decoding: flipped) }
       #expect(throws: DecodingFailure.self) {
-        try SnapshotManifest(decoding: Bytes(bytes.prefix(place)))
+        try SnapshotManifest(decoding: Bytes(bytes.prefix(index)))
       }
     }
   }
@@ -73,9 +73,9 @@ import Units
     let pointer = CurrentPointer(number: 41, incarnation: Incarnation(7))
     let bytes = pointer.encoded()
     #expect(try CurrentPointer(decoding: bytes) == pointer)
-    for place in bytes.indices {
+    for index in bytes.indices {
       var flipped = bytes
-      flipped[place] ^= 1
+      flipped[index] ^= 1
       #expect(throws: DecodingFailure.self) { try CurrentPointer(decoding: flipped) }
     }
   }

@@ -28,7 +28,7 @@ import Units
   @Test(arguments: [UInt64.max, 1 << 62])
   func aBackupWhoseSizesOverflowIsDamaged(_ size: UInt64) {
     var header = BackupTests.header
-    for place in header.manifest.files.indices { header.manifest.files[place].size = size }
+    for index in header.manifest.files.indices { header.manifest.files[index].size = size }
     let (checker, damages) = BackupTests.check(header.encoded())
     #expect(checker.header == nil)
     #expect(damages.first?.reason.hasSuffix("more than any disk holds") == true)

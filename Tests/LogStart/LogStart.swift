@@ -20,15 +20,15 @@ struct LogStart {
       print("log-start write|open DIRECTORY [entries] [bytes] [kept]")
       exit(64)
     }
-    func number(_ place: Int, _ fallback: Int) -> Int {
-      arguments.count > place ? Int(arguments[place]) ?? fallback : fallback
+    func number(_ position: Int, _ fallback: Int) -> Int {
+      arguments.count > position ? Int(arguments[position]) ?? fallback : fallback
     }
     let began = ContinuousClock.now
     if arguments[0] == "open" {
       let log = try RaftLog(directory: arguments[1], owner: Incarnation(1))
-      let span = (ContinuousClock.now - began) / .milliseconds(1)
+      let duration = (ContinuousClock.now - began) / .milliseconds(1)
       print(
-        "opened in \(Int(span)) ms: entries \(log.base.index) to \(log.last.index), "
+        "opened in \(Int(duration)) ms: entries \(log.base.index) to \(log.last.index), "
           + "\(log.segmentCount) segments, peak memory \(peak()) MiB")
       return
     }
@@ -52,9 +52,9 @@ struct LogStart {
       }
       try log.append([batch])
     }
-    let span = (ContinuousClock.now - began) / .seconds(1)
+    let duration = (ContinuousClock.now - began) / .seconds(1)
     print(
-      "wrote \(count) entries of \(size) bytes in \(Int(span)) s, peak memory \(peak()) MiB")
+      "wrote \(count) entries of \(size) bytes in \(Int(duration)) s, peak memory \(peak()) MiB")
     // Ends without closing the log, as a kill does, but first writes out what was printed.
     fflush(nil)
     _exit(0)

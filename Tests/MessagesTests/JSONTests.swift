@@ -29,8 +29,8 @@ import Units
   ]
 
   @Test(arguments: good.indices)
-  func validTextIsParsed(_ place: Int) throws {
-    let (text, expected) = JSONTests.good[place]
+  func validTextIsParsed(_ index: Int) throws {
+    let (text, expected) = JSONTests.good[index]
     #expect(try JSON(parsing: text) == expected)
     try JSON.validate(Bytes(text.utf8))
     // What is written is read back.
@@ -73,8 +73,8 @@ import Units
   ]
 
   @Test(arguments: bad.indices)
-  func invalidTextIsRejectedWithItsPosition(_ place: Int) throws {
-    let (text, line, column, what) = JSONTests.bad[place]
+  func invalidTextIsRejectedWithItsPosition(_ index: Int) throws {
+    let (text, line, column, what) = JSONTests.bad[index]
     let parsing = #expect(throws: JSON.SyntaxError.self) { try JSON(parsing: text) }
     let checking = #expect(throws: JSON.SyntaxError.self) { try JSON.validate(Bytes(text.utf8)) }
     #expect(parsing == checking)
@@ -137,9 +137,9 @@ import Units
     (TimeSpan.seconds(1), "1s"), (.milliseconds(1_500), "1.500s"), (.microseconds(1), "0.000001s"),
     (.milliseconds(-250), "-0.250s"), (.zero, "0s"), (.milliseconds(1), "0.001s"),
   ])
-  func durationsAreWrittenInSeconds(_ span: TimeSpan, _ expected: String) {
+  func durationsAreWrittenInSeconds(_ duration: TimeSpan, _ expected: String) {
     var writer = JSONWriter()
-    writer.value(span)
+    writer.value(duration)
     #expect(writer.text == "\"\(expected)\"")
   }
 

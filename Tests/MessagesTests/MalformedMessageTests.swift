@@ -225,13 +225,13 @@ import Units
         var bytes = random.message(type.typeName)
         guard !bytes.isEmpty else { continue }
         for _ in 0...draw.below(3) {
-          let place = Int(draw.below(UInt64(max(bytes.count, 1))))
+          let index = Int(draw.below(UInt64(max(bytes.count, 1))))
           switch draw.below(5) {
-          case 0: bytes.removeLast(bytes.count - place)
-          case 1 where place < bytes.count: bytes[place] = UInt8(truncatingIfNeeded: draw.next())
-          case 2 where place < bytes.count: bytes[place] ^= 1 << UInt8(draw.below(8))
-          case 3: bytes.insert(UInt8(truncatingIfNeeded: draw.next()), at: place)
-          default: bytes.insert(contentsOf: bytes[place...].prefix(9), at: place)
+          case 0: bytes.removeLast(bytes.count - index)
+          case 1 where index < bytes.count: bytes[index] = UInt8(truncatingIfNeeded: draw.next())
+          case 2 where index < bytes.count: bytes[index] ^= 1 << UInt8(draw.below(8))
+          case 3: bytes.insert(UInt8(truncatingIfNeeded: draw.next()), at: index)
+          default: bytes.insert(contentsOf: bytes[index...].prefix(9), at: index)
           }
         }
         if try roundTrips(type, bytes) { accepted += 1 } else { refused += 1 }

@@ -24,8 +24,8 @@ import Units
   /// Bytes that were made without the codec are the same after decoding and encoding, and the
   /// decoded values are equal.
   @Test(arguments: Registry.messages.indices)
-  func randomMessagesRoundTrip(_ place: Int) throws {
-    try check(Registry.messages[place], seeds: 12)
+  func randomMessagesRoundTrip(_ index: Int) throws {
+    try check(Registry.messages[index], seeds: 12)
   }
 
   private func check<Message: WireMessage>(_ type: Message.Type, seeds: UInt64) throws {

@@ -50,9 +50,9 @@ struct CallPipelineTests {
     _ = await cluster.onLoop(leader) { node in
       for command in commands { node.submit(command, for: nil) { _ in } }
     }
-    for place in cluster.nodes.indices {
+    for index in cluster.nodes.indices {
       try await cluster.eventually("it is on") {
-        await cluster.onLoop(place) { $0.access.isOn } == true
+        await cluster.onLoop(index) { $0.access.isOn } == true
       }
     }
   }
@@ -70,10 +70,10 @@ struct CallPipelineTests {
   func unary() async throws {
     let cluster = try await NodeCluster.start(3)
     try await enableAccessControl(cluster)
-    for place in 0..<3 {
-      #expect(try await cluster.code(place, ["authorization": "Bearer ada"]) == .ok)
-      #expect(try await cluster.code(place, ["authorization": "Bearer vic"]) == .permissionDenied)
-      #expect(try await cluster.code(place, [:]) == .unauthenticated)
+    for index in 0..<3 {
+      #expect(try await cluster.code(index, ["authorization": "Bearer ada"]) == .ok)
+      #expect(try await cluster.code(index, ["authorization": "Bearer vic"]) == .permissionDenied)
+      #expect(try await cluster.code(index, [:]) == .unauthenticated)
     }
     await cluster.stopAll()
     try await cluster.shutDown()
@@ -101,8 +101,8 @@ struct CallPipelineTests {
   func largeMetadata() async throws {
     let cluster = try await NodeCluster.start(3)
     let value = String(repeating: "v", count: 7_900)
-    for place in 0..<3 {
-      #expect(try await cluster.code(place, ["a": value, "b": value]) == .ok)
+    for index in 0..<3 {
+      #expect(try await cluster.code(index, ["a": value, "b": value]) == .ok)
     }
     await cluster.stopAll()
     try await cluster.shutDown()
@@ -117,14 +117,14 @@ struct CallPipelineTests {
     try await enableAccessControl(cluster, subject: subject)
     var claim: Metadata = ["carillon-forwarded": "2"]
     claim.add(Trailers.callerSubject, binary: Bytes(subject.utf8))
-    for place in 0..<2 {
+    for index in 0..<2 {
       try cluster.client.show("mallory", of: certificates)
-      #expect(try await cluster.code(place, claim) == .unauthenticated)
+      #expect(try await cluster.code(index, claim) == .unauthenticated)
       try cluster.client.show("alice", of: certificates)
       // A follower that passed this on would make the call one of a worker.
-      #expect(try await cluster.code(place, [Trailers.callerNode: "n1"]) == .ok)
+      #expect(try await cluster.code(index, [Trailers.callerNode: "n1"]) == .ok)
       try cluster.client.show("n1", of: certificates)
-      #expect(try await cluster.code(place, [:]) == .permissionDenied)
+      #expect(try await cluster.code(index, [:]) == .permissionDenied)
     }
     await cluster.stopAll()
     try await cluster.shutDown()
@@ -178,10 +178,10 @@ struct CallPipelineTests {
   func stream() async throws {
     let cluster = try await NodeCluster.start(2)
     try await enableAccessControl(cluster)
-    for place in 0..<2 {
-      let refused = try await cluster.client.echo(cluster.options[place].listen, as: "vic")
+    for index in 0..<2 {
+      let refused = try await cluster.client.echo(cluster.options[index].listen, as: "vic")
       #expect(refused.count == 0 && refused.end == .permissionDenied, "\(refused)")
-      let served = try await cluster.client.echo(cluster.options[place].listen, as: "wanda")
+      let served = try await cluster.client.echo(cluster.options[index].listen, as: "wanda")
       #expect(served.count == 1 && served.end == .ok, "\(served)")
     }
     await cluster.stopAll()
@@ -230,10 +230,10 @@ struct CallPipelineTests {
 
 extension NodeCluster {
   /// The status of a tick with these metadata. Repeats it while there is no leader.
-  fileprivate func code(_ place: Int, _ metadata: Metadata) async throws -> Status.Code {
+  fileprivate func code(_ index: Int, _ metadata: Metadata) async throws -> Status.Code {
     var code = Status.Code.unavailable
     try await eventually("a leader") {
-      code = try await client.code(options[place].listen, metadata)
+      code = try await client.code(options[index].listen, metadata)
       return code != .unavailable
     }
     return code

@@ -37,8 +37,8 @@ struct CallStepTests {
   func quota(calls: UInt64, bytes: UInt64, size: Int, accepted: Int) throws {
     let start = Monotonic(nanoseconds: 1_000_000_000)
     var quota = CallStepTests.quota(calls: calls, bytes: bytes)
-    func call(after span: TimeSpan) throws {
-      try quota.countCall(bytes: size, openStreams: nil, now: start + span)
+    func call(after duration: TimeSpan) throws {
+      try quota.countCall(bytes: size, openStreams: nil, now: start + duration)
     }
     for _ in 0..<accepted { try call(after: .zero) }
     let refusal = try #require(throws: Failure.self) { try call(after: .zero) }

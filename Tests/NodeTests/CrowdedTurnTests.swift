@@ -48,18 +48,18 @@ struct CrowdedTurnTests {
     let cluster = try await NodeCluster.start(3) {
       $0.replica.raft.electionTimeout = .milliseconds(1_500)
     }
-    let place = try await cluster.leader()
-    #expect(try await cluster.write(place).code == .ok)
-    let before = try #require(try await cluster.status(place))
-    try await send(crowd, to: cluster.options[place].listen, on: cluster.client.loop)
+    let index = try await cluster.leader()
+    #expect(try await cluster.write(index).code == .ok)
+    let before = try #require(try await cluster.status(index))
+    try await send(crowd, to: cluster.options[index].listen, on: cluster.client.loop)
     try await cluster.eventually("the long turn has ended") {
-      try await cluster.status(place)?.maxTurn ?? .zero >= .seconds(3)
+      try await cluster.status(index)?.maxTurn ?? .zero >= .seconds(3)
     }
-    #expect(try await cluster.write(place).code == .ok)
-    let after = try #require(try await cluster.status(place))
+    #expect(try await cluster.write(index).code == .ok)
+    let after = try #require(try await cluster.status(index))
     #expect(after.term == before.term && after.isReady)
     if crowd != .cancellations {
-      let causes = await cluster.onLoop(place) { $0.turnStatistics.causes } ?? [:]
+      let causes = await cluster.onLoop(index) { $0.turnStatistics.causes } ?? [:]
       let method = crowd == .calls ? Self.slowCall : Self.slowStream
       #expect(causes.max { $0.value.longest < $1.value.longest }?.key == method.path)
     }

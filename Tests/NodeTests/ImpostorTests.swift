@@ -31,14 +31,14 @@ import Units
     }
     // Restarts one of the two nodes, then the other. Each has no leader until it reaches the other
     // one, and meanwhile it meets the second cluster.
-    for place in [1, 2] {
-      await cluster.stop(place)
-      try await cluster.start(place)
-      try await cluster.eventually("n\(place + 1) logs the other cluster") {
-        cluster.log.lines(of: place).contains { $0.contains("a node of another cluster answers") }
+    for index in [1, 2] {
+      await cluster.stop(index)
+      try await cluster.start(index)
+      try await cluster.eventually("n\(index + 1) logs the other cluster") {
+        cluster.log.lines(of: index).contains { $0.contains("a node of another cluster answers") }
       }
-      #expect(try await cluster.write(place).code == .ok)
-      #expect(try await cluster.status(place)?.cluster == original)
+      #expect(try await cluster.write(index).code == .ok)
+      #expect(try await cluster.status(index)?.cluster == original)
     }
     await cluster.stopAll()
     try await cluster.shutDown()
@@ -48,7 +48,7 @@ import Units
     let cluster = try await NodeCluster.start(3)
     #expect(try await cluster.write(0).code == .ok)
     await cluster.stopAll()
-    for place in [0, 1] { cluster.wipe(place) }
+    for index in [0, 1] { cluster.wipe(index) }
     cluster.options[0].founds = true
     cluster.options[0].join = []
     try await cluster.start(0)
@@ -165,9 +165,9 @@ import Units
       ("n1", "the certificate of n1 does not prove n9"),
     ] as [(String?, String)] {
       try cluster.client.show(name, of: certificates)
-      for place in 0..<2 {
+      for index in 0..<2 {
         let answer = try await cluster.client.call(
-          cluster.options[place].listen, Methods.PeerService.join.path, request)
+          cluster.options[index].listen, Methods.PeerService.join.path, request)
         #expect(answer.contains(words), "\(answer)")
       }
     }
@@ -185,8 +185,8 @@ import Units
     cluster.options[1].tls = NodeTLS(files: certificates.files("other"))
     try await cluster.start(1)
     try await cluster.eventually("the node and the others say why") {
-      for place in [0, 2] {
-        let member = try await cluster.status(place)?.members.first { $0.id == NodeID(2) }
+      for index in [0, 2] {
+        let member = try await cluster.status(index)?.members.first { $0.id == NodeID(2) }
         let why = member?.connectFailure ?? ""
         guard why.contains("other") && why.contains("n2") else { return false }
       }

@@ -16,10 +16,10 @@ struct LongTurnTests {
     let cluster = try await NodeCluster.start(3) {
       $0.replica.raft.electionTimeout = .milliseconds(1_500)
     }
-    let place = try await cluster.leader()
-    #expect(try await cluster.write(place).code == .ok)
-    let before = try #require(try await cluster.status(place))
-    for busy in [place, (place + 1) % 3] {
+    let index = try await cluster.leader()
+    #expect(try await cluster.write(index).code == .ok)
+    let before = try #require(try await cluster.status(index))
+    for busy in [index, (index + 1) % 3] {
       await withCheckedContinuation { done in
         cluster.nodes[busy]?.onLoop { node in
           node.turn.atEnd {
@@ -29,11 +29,11 @@ struct LongTurnTests {
           }
         }
       }
-      #expect(try await cluster.write(place).code == .ok)
+      #expect(try await cluster.write(index).code == .ok)
     }
-    let after = try #require(try await cluster.status(place))
+    let after = try #require(try await cluster.status(index))
     #expect(after.term == before.term && after.isReady)
-    let cause = await cluster.onLoop(place) { $0.turnStatistics.causes }
+    let cause = await cluster.onLoop(index) { $0.turnStatistics.causes }
     #expect((cause?.values.map(\.longest).max() ?? .zero) >= .seconds(5))
     await cluster.stopAll()
     try await cluster.shutDown()
@@ -45,25 +45,25 @@ struct LongTurnTests {
     let cluster = try await NodeCluster.start(3) {
       $0.replica.raft.electionTimeout = .milliseconds(1_500)
     }
-    let place = try await cluster.leader()
-    #expect(try await cluster.write(place).code == .ok)
-    let before = try #require(try await cluster.status(place))
+    let index = try await cluster.leader()
+    #expect(try await cluster.write(index).code == .ok)
+    let before = try #require(try await cluster.status(index))
     let end = Clock.monotonic + .seconds(4)
     for node in cluster.nodes {
       node?.eventLoop.execute { while Clock.monotonic < end { usleep(10_000) } }
     }
-    #expect(try await cluster.write(place).code == .ok)
-    let after = try #require(try await cluster.status(place))
+    #expect(try await cluster.write(index).code == .ok)
+    let after = try #require(try await cluster.status(index))
     #expect(after.term == before.term && after.isReady)
-    #expect(cluster.log.lines(of: place).contains { $0.contains("event loop blocked") })
+    #expect(cluster.log.lines(of: index).contains { $0.contains("event loop blocked") })
     await cluster.stopAll()
     try await cluster.shutDown()
   }
 
   @Test func blockThatIsSeenTwiceCountsOnce() {
     var statistics = TurnStatistics(threshold: .milliseconds(10))
-    func uncounted(_ span: Int64, until end: Int64) -> TimeSpan {
-      statistics.uncounted(.milliseconds(span), until: .zero + .milliseconds(end))
+    func uncounted(_ duration: Int64, until end: Int64) -> TimeSpan {
+      statistics.uncounted(.milliseconds(duration), until: .zero + .milliseconds(end))
     }
     #expect(uncounted(400, until: 1_000) == .milliseconds(400))
     #expect(uncounted(380, until: 1_002) == .milliseconds(2))

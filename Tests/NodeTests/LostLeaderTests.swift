@@ -27,10 +27,10 @@ struct LostLeaderTests {
 
   @Test func leaderWithoutFollowersSaysSo() async throws {
     let cluster = try await NodeCluster.start(2)
-    let place = try await cluster.leader()
-    await cluster.stop(1 - place)
+    let index = try await cluster.leader()
+    await cluster.stop(1 - index)
     try await cluster.eventually("it steps down") {
-      cluster.log.lines(of: place).contains {
+      cluster.log.lines(of: index).contains {
         $0.contains("leader=none") && $0.contains("why=no majority answered")
       }
     }

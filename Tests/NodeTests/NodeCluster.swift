@@ -44,9 +44,9 @@ final class NodeCluster {
     _ count: Int, _ change: @escaping (inout NodeOptions) -> Void = { _ in }
   ) async throws -> NodeCluster {
     let cluster = try NodeCluster(change)
-    for place in 0..<count {
-      cluster.add { $0.founds = place == 0 }
-      try await cluster.start(place)
+    for index in 0..<count {
+      cluster.add { $0.founds = index == 0 }
+      try await cluster.start(index)
     }
     try await cluster.eventually("\(count) voters") {
       guard let status = try await cluster.status(0) else { return false }
@@ -66,31 +66,31 @@ final class NodeCluster {
     nodes.append(nil)
   }
 
-  func start(_ place: Int) async throws {
+  func start(_ index: Int) async throws {
     var started: RunningNode?
     // An outgoing connection of another test may hold the port for a moment.
     for _ in 0..<20 where started == nil {
       do {
-        started = try await host.start(options[place], logger: log.logger(place))
+        started = try await host.start(options[index], logger: log.logger(index))
       } catch {
-        log.logger(place).error("does not start", metadata: ["why": "\(error)"])
+        log.logger(index).error("does not start", metadata: ["why": "\(error)"])
         guard "\(error)".contains("in use") else { break }
         try await host.group.next().scheduleTask(in: .milliseconds(100)) {}.futureResult.get()
       }
     }
-    nodes[place] = started
+    nodes[index] = started
     if let started {
-      options[place].listen = started.address
+      options[index].listen = started.address
       // Every other node learns this address, so that it can join here.
       for other in options.indices where !options[other].join.contains(started.address) {
-        if other != place { options[other].join.append(started.address) }
+        if other != index { options[other].join.append(started.address) }
       }
     }
   }
 
   /// Why the node does not start, or nil if it does.
-  func refusal(_ place: Int) async -> NodeEnd? {
-    await host.refusal(of: options[place], logger: log.logger(place))
+  func refusal(_ index: Int) async -> NodeEnd? {
+    await host.refusal(of: options[index], logger: log.logger(index))
   }
 
   /// Waits until all nodes have applied the same entries. Followers learn of a commit only with the
@@ -98,21 +98,21 @@ final class NodeCluster {
   func waitUntilAllHaveApplied() async throws {
     try await eventually("everybody has applied everything") {
       var applied: Set<LogIndex> = []
-      for place in nodes.indices {
-        if let status = try await status(place) { applied.insert(status.appliedIndex) }
+      for index in nodes.indices {
+        if let status = try await status(index) { applied.insert(status.appliedIndex) }
       }
       return applied.count == 1
     }
   }
 
-  func stop(_ place: Int) async {
-    await nodes[place]?.stop()
-    nodes[place] = nil
+  func stop(_ index: Int) async {
+    await nodes[index]?.stop()
+    nodes[index] = nil
   }
 
-  func stopAll() async { for place in nodes.indices { await stop(place) } }
+  func stopAll() async { for index in nodes.indices { await stop(index) } }
   func shutDown() async throws { try await host.shutDown() }
-  func wipe(_ place: Int) { Directory.remove(options[place].dataDirectory) }
+  func wipe(_ index: Int) { Directory.remove(options[index].dataDirectory) }
 
   /// Waits at most ten seconds for a node to end by itself, and returns why it ended.
   func waitForEnd(of node: RunningNode) async throws -> NodeEnd {
@@ -133,28 +133,28 @@ final class NodeCluster {
 
   struct StillRuns: Error {}
 
-  func write(_ place: Int) async throws -> TestClient.Reply {
-    try await client.writeWithRetry(options[place].listen)
+  func write(_ index: Int) async throws -> TestClient.Reply {
+    try await client.writeWithRetry(options[index].listen)
   }
 
-  func checkConsistency(_ place: Int, isFull: Bool) async throws -> String {
-    try await client.call(options[place].listen, ClusterTests.checkMethod.path, isFull ? [1] : [])
+  func checkConsistency(_ index: Int, isFull: Bool) async throws -> String {
+    try await client.call(options[index].listen, ClusterTests.checkMethod.path, isFull ? [1] : [])
   }
 
-  func status(_ place: Int) async throws -> NodeStatus? {
-    guard let node = nodes[place] else { return nil }
+  func status(_ index: Int) async throws -> NodeStatus? {
+    guard let node = nodes[index] else { return nil }
     return try await client.status(node)
   }
 
   /// The machine version in force at the node, or zero if the node does not run.
-  func machineVersion(_ place: Int) async -> UInt32 {
-    await onLoop(place) { $0.machineVersion } ?? 0
+  func machineVersion(_ index: Int) async -> UInt32 {
+    await onLoop(index) { $0.machineVersion } ?? 0
   }
 
   func onLoop<Value: Sendable>(
-    _ place: Int, _ read: @escaping @Sendable (Node) -> Value
+    _ index: Int, _ read: @escaping @Sendable (Node) -> Value
   ) async -> Value? {
-    guard let node = nodes[place] else { return nil }
+    guard let node = nodes[index] else { return nil }
     return await withCheckedContinuation { done in
       node.onLoop { done.resume(returning: read($0)) }
     }
@@ -162,7 +162,7 @@ final class NodeCluster {
 
   func leader() async throws -> Int {
     for _ in 0..<6_000 {
-      for place in nodes.indices where try await status(place)?.isReady == true { return place }
+      for index in nodes.indices where try await status(index)?.isReady == true { return index }
       try await Task.sleep(for: .milliseconds(10))
     }
     Issue.record("nobody leads")
@@ -170,11 +170,11 @@ final class NodeCluster {
   }
 
   /// Transfers leadership to the node, and tries again if another node gets it.
-  func makeLeader(_ place: Int) async throws {
-    let target = NodeID(UInt64(place + 1))
-    try await eventually("\(options[place].name) leads") {
+  func makeLeader(_ index: Int) async throws {
+    let target = NodeID(UInt64(index + 1))
+    try await eventually("\(options[index].name) leads") {
       let leader = try await leader()
-      if leader == place { return true }
+      if leader == index { return true }
       nodes[leader]?.onLoop { $0.transferLeadership(to: target) { _ in } }
       try await Task.sleep(for: .milliseconds(50))
       return false
@@ -182,9 +182,9 @@ final class NodeCluster {
   }
 
   /// Removes a member. Returns the error, or nil if it was removed.
-  func remove(_ place: Int, at leader: Int) async throws -> Failure? {
+  func remove(_ index: Int, at leader: Int) async throws -> Failure? {
     let promise = host.group.next().makePromise(of: Failure?.self)
-    let target = NodeID(UInt64(place + 1))
+    let target = NodeID(UInt64(index + 1))
     nodes[leader]?.onLoop { node in
       node.changeForTests(.remove(target)) { answer in
         if case .failure(let failure) = answer.result { return promise.succeed(failure) }
@@ -196,9 +196,9 @@ final class NodeCluster {
 
   /// Changes the values in a stopped node's store that contain `word`. Returns how many it changed.
   func alter(
-    _ place: Int, _ word: String, inEvents: Bool = false, _ change: (inout Bytes) -> Void
+    _ index: Int, _ word: String, inEvents: Bool = false, _ change: (inout Bytes) -> Void
   ) throws -> Int {
-    let path = options[place].dataDirectory + "/state"
+    let path = options[index].dataDirectory + "/state"
     let store = try StateStore(directory: path + "/db-1")
     let page = try store.scan(
       StateScan(lower: [1], upper: [255, 255], limit: 100_000, byteLimit: 1 << 30))
@@ -220,8 +220,8 @@ final class NodeCluster {
 
   /// Prints the last lines that each node logged.
   func printLogs() {
-    for place in options.indices {
-      print("== \(options[place].name)", log.lines(of: place).suffix(20).joined(separator: "\n"))
+    for index in options.indices {
+      print("== \(options[index].name)", log.lines(of: index).suffix(20).joined(separator: "\n"))
     }
   }
 
@@ -234,15 +234,15 @@ final class NodeCluster {
 final class LogRecorder: Sendable {
   private let all = Mutex<[(place: Int, line: String)]>([])
 
-  func lines(of place: Int) -> [String] {
-    all.withLock { $0.filter { $0.place == place }.map(\.line) }
+  func lines(of index: Int) -> [String] {
+    all.withLock { $0.filter { $0.place == index }.map(\.line) }
   }
 
-  func logger(_ place: Int) -> Logger {
-    Logger(label: "n\(place + 1)") { _ in Handler(lines: self, place: place) }
+  func logger(_ index: Int) -> Logger {
+    Logger(label: "n\(index + 1)") { _ in Handler(lines: self, place: index) }
   }
 
-  private func add(_ place: Int, _ line: String) { all.withLock { $0.append((place, line)) } }
+  private func add(_ index: Int, _ line: String) { all.withLock { $0.append((index, line)) } }
 
   struct Handler: LogHandler {
     let lines: LogRecorder

@@ -38,29 +38,29 @@ import Units
     for _ in 0..<3 { #expect(try await cluster.write(survivor).code == .ok) }
     let acknowledged = try await cluster.write(survivor).index
     await cluster.stopAll()
-    for place in 0..<3 where place != survivor { cluster.wipe(place) }
+    for index in 0..<3 where index != survivor { cluster.wipe(index) }
     // A node may have waited when it first joined, and logged why.
     let logged = (0..<3).map { cluster.log.lines(of: $0).count }
-    for place in order {
+    for index in order {
       // The founder still starts with `--found`, as its unit file may say.
-      cluster.options[place].founds = place == 0
-      try await cluster.start(place)
+      cluster.options[index].founds = index == 0
+      try await cluster.start(index)
     }
     // Long enough for a wrong election, or for a node to be replaced.
     try await Task.sleep(for: .milliseconds(600))
     // Each wiped node logs why it waits, once it has tried to join in vain.
-    for place in 0..<3 where place != survivor {
-      try await cluster.eventually("\(order): \(cluster.options[place].name) says why it waits") {
-        cluster.log.lines(of: place).dropFirst(logged[place]).contains { line in
+    for index in 0..<3 where index != survivor {
+      try await cluster.eventually("\(order): \(cluster.options[index].name) says why it waits") {
+        cluster.log.lines(of: index).dropFirst(logged[index]).contains { line in
           line.contains("not let in yet") || line.contains("belongs to cluster")
             || line.contains("not founding yet")
         }
       }
     }
-    for place in 0..<3 {
-      let status = try #require(try await cluster.status(place))
-      #expect(status.leader == nil, "\(order): \(cluster.options[place].name) follows")
-      if place == survivor {
+    for index in 0..<3 {
+      let status = try #require(try await cluster.status(index))
+      #expect(status.leader == nil, "\(order): \(cluster.options[index].name) follows")
+      if index == survivor {
         #expect(status.lastIndex.rawValue >= acknowledged)
         #expect(status.node.rawValue == UInt64(survivor + 1))
       } else {
@@ -111,8 +111,8 @@ import Units
     // It cannot join, since the other node has no majority without it.
     try await cluster.start(1)
     try await cluster.eventually("both logs say why there is no stream") {
-      func says(_ place: Int, _ words: String) -> Bool {
-        cluster.log.lines(of: place).contains {
+      func says(_ index: Int, _ words: String) -> Bool {
+        cluster.log.lines(of: index).contains {
           $0.hasPrefix("info \(words)") && $0.contains("belongs to no cluster yet")
         }
       }
@@ -177,10 +177,10 @@ import Units
     // A version that no build has yet. The nodes behave in it as they do in the newest one.
     let newer = StateMachine.newestVersion + 1
     let cluster = try await NodeCluster.start(3)
-    for place in 1..<3 {
-      await cluster.stop(place)
-      cluster.options[place].machineVersion = newer
-      try await cluster.start(place)
+    for index in 1..<3 {
+      await cluster.stop(index)
+      cluster.options[index].machineVersion = newer
+      try await cluster.start(index)
     }
     #expect(try await cluster.write(0).code == .ok)
     #expect(await cluster.machineVersion(1) == StateMachine.newestVersion)
@@ -190,7 +190,7 @@ import Units
     cluster.options[0].machineVersion = newer
     try await cluster.start(0)
     try await cluster.eventually("the newer version everywhere") {
-      for place in 0..<3 { if await cluster.machineVersion(place) != newer { return false } }
+      for index in 0..<3 { if await cluster.machineVersion(index) != newer { return false } }
       return true
     }
     #expect(try await cluster.write(0).code == .ok)
@@ -203,8 +203,8 @@ import Units
       if cluster.log.lines(of: 2).contains(where: { $0.contains(unread) }) { return true }
       let words = "knows the state up to version \(StateMachine.newestVersion)"
       return cluster.log.lines(of: 2).contains { $0.contains("peer refuses") && $0.contains(words) }
-        && (0..<2).contains { place in
-          cluster.log.lines(of: place).contains {
+        && (0..<2).contains { index in
+          cluster.log.lines(of: index).contains {
             $0.contains("stream refused") && $0.contains(words)
           }
         }
@@ -260,25 +260,25 @@ import Units
     // One write only. A second would change nothing in the store, so the node would apply it again
     // after its start, and take itself out before anyone saw it lead.
     #expect(try await cluster.write(0).code == .ok)
-    let place = 1
+    let index = 1
     try await cluster.waitUntilAllHaveApplied()
-    await cluster.stop(place)
+    await cluster.stop(index)
     // If the node is to lead, it must not miss any entries: these would take it out before it
     // leads.
     if !leads { for _ in 0..<3 { #expect(try await cluster.write(0).code == .ok) } }
-    let count = try cluster.alter(place, "nobody") { value in
+    let count = try cluster.alter(index, "nobody") { value in
       // Changes the last digit of the port.
       value.lastIndex(of: UInt8(ascii: "1")).map { value[$0] = UInt8(ascii: "2") }
     }
     #expect(count == 1)
-    try await cluster.start(place)
+    try await cluster.start(index)
     try await cluster.eventually("it follows again") {
-      try await cluster.status(place)?.leader != nil
+      try await cluster.status(index)?.leader != nil
     }
-    if leads { try await cluster.makeLeader(place) }
-    let node = try #require(cluster.nodes[place])
+    if leads { try await cluster.makeLeader(index) }
+    let node = try #require(cluster.nodes[index])
     let began = ContinuousClock.now
-    while cluster.log.lines(of: place).allSatisfy({ !$0.contains("takes itself out") }) {
+    while cluster.log.lines(of: index).allSatisfy({ !$0.contains("takes itself out") }) {
       // If the leader leaves during a call, the outcome is unknown. The caller is told so at once,
       // and calls again.
       let reply = try await cluster.client.writeWithRetry(cluster.options[0].listen)
@@ -293,7 +293,7 @@ import Units
       word.filter(\.isHexDigit).count == 32
     }
     #expect(Set(digests).count == 2, "both digests: \(end)")
-    await cluster.stop(place)
+    await cluster.stop(index)
     // The others go on, and one of them leads.
     #expect(try await cluster.write(0).code == .ok)
     #expect(try await cluster.write(2).code == .ok)
@@ -302,11 +302,11 @@ import Units
       #expect(!status.isDisputed && status.leader != NodeID(2))
     }
     // The node stays out until an operator lets it join again.
-    let again = await cluster.refusal(place)
+    let again = await cluster.refusal(index)
     #expect(again?.code == .software && again?.description == end.description, "\(again as Any)")
-    cluster.options[place].rejoins = true
-    cluster.options[place].join = [cluster.options[0].listen, cluster.options[2].listen]
-    try await cluster.start(place)
+    cluster.options[index].rejoins = true
+    cluster.options[index].join = [cluster.options[0].listen, cluster.options[2].listen]
+    try await cluster.start(index)
     try await cluster.eventually("a new member in its place") {
       let members = try await cluster.status(0)?.members.filter { $0.name == "n2" } ?? []
       return members.count == 1 && members[0].id != NodeID(2) && members[0].role == .voter

@@ -38,9 +38,9 @@ struct PeerCodecTests {
     let large = Bytes(repeating: 7, count: PeerMessage.minPart)
     let payloads: [Bytes] = [[1, 2], large, [3], large + [4], Bytes(large.dropLast())]
     let previous = LogPosition(term: Term(1), index: LogIndex(4))
-    let entries = payloads.enumerated().map { place, payload in
+    let entries = payloads.enumerated().map { position, payload in
       EntryHeader(
-        term: Term(1), index: previous.index.advanced(by: place + 1), kind: .command,
+        term: Term(1), index: previous.index.advanced(by: position + 1), kind: .command,
         size: UInt32(payload.count))
     }
     let message = Message(
@@ -184,8 +184,8 @@ private struct RandomMessages {
     let previous = position()
     var request = AppendRequest(
       previous: previous, commit: LogIndex(number()), entries: [], configurations: [])
-    for place in 0..<Int(below(6)) {
-      let index = previous.index.advanced(by: place + 1)
+    for position in 0..<Int(below(6)) {
+      let index = previous.index.advanced(by: position + 1)
       var payload: Bytes = []
       var kind = EntryKind.noop
       switch below(3) {

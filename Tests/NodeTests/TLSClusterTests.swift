@@ -22,21 +22,21 @@ import Units
     let writer = Writer(cluster)
     defer { writer.task.cancel() }
     for acceptsPlaintext in [true, false] {
-      for place in 0..<3 {
-        await cluster.stop(place)
-        var tls = NodeTLS(files: certificates.files(cluster.options[place].name))
+      for index in 0..<3 {
+        await cluster.stop(index)
+        var tls = NodeTLS(files: certificates.files(cluster.options[index].name))
         tls.allowsPlaintext = acceptsPlaintext
-        cluster.options[place].tls = tls
-        try await cluster.start(place)
+        cluster.options[index].tls = tls
+        try await cluster.start(index)
         try await cluster.waitUntilAllAreConnected()
         for other in 0..<3 { #expect(try await cluster.write(other).code == .ok) }
       }
     }
     let written = try await writer.stop()
     #expect(written.failures == [] && written.count > 0)
-    for place in 0..<3 {
-      #expect(try await cluster.status(place)?.transport == .tls)
-      let areEncrypted = await cluster.onLoop(place) { node in
+    for index in 0..<3 {
+      #expect(try await cluster.status(index)?.transport == .tls)
+      let areEncrypted = await cluster.onLoop(index) { node in
         node.peers.inbound.values.map(\.call.isEncrypted)
       }
       #expect(areEncrypted == [true, true])
@@ -276,8 +276,8 @@ extension NodeCluster {
 
   fileprivate func waitUntilAllAreConnected() async throws {
     try await eventually("every node is connected to every other") {
-      for place in nodes.indices {
-        guard let status = try await status(place), status.members.allSatisfy(\.isConnected) else {
+      for index in nodes.indices {
+        guard let status = try await status(index), status.members.allSatisfy(\.isConnected) else {
           return false
         }
       }
@@ -288,16 +288,16 @@ extension NodeCluster {
   /// At each node, the number of the connection on which each other node sends its messages.
   fileprivate func peerConnections() async -> [[NodeID: UInt64]?] {
     var all: [[NodeID: UInt64]?] = []
-    for place in nodes.indices {
-      all.append(await onLoop(place) { $0.peers.inbound.mapValues(\.call.connection) })
+    for index in nodes.indices {
+      all.append(await onLoop(index) { $0.peers.inbound.mapValues(\.call.connection) })
     }
     return all
   }
 
   /// The certificate that a node shows on a new connection.
-  fileprivate func shownCertificate(_ place: Int) async throws -> ParsedCertificate? {
+  fileprivate func shownCertificate(_ index: Int) async throws -> ParsedCertificate? {
     try await TLSProbe.certificates(
-      of: options[place].listen, on: client.loop, within: .seconds(10)
+      of: options[index].listen, on: client.loop, within: .seconds(10)
     ).get().first
   }
 }

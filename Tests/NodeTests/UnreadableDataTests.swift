@@ -49,15 +49,15 @@ struct UnreadableDataTests {
   @Test func unreadableDataIsSetAsideAndItsNodeRejoinsAsANewOne() async throws {
     var cluster = try await ThreeNodes.start(compacts: true)
     // The founder's configuration names nobody to join, and still says that it founds.
-    for (place, damage) in [(0, Damage.identityFlipped), (0, .logHeadersFlipped)]
+    for (index, damage) in [(0, Damage.identityFlipped), (0, .logHeadersFlipped)]
       + Damage.allCases.map({ (2, $0) })
     {
-      let data = cluster.options[place].dataDirectory
-      let before = try await cluster.client.status(cluster.nodes[place])
+      let data = cluster.options[index].dataDirectory
+      let before = try await cluster.client.status(cluster.nodes[index])
       for _ in 0..<5 { #expect(try await cluster.write(1)) }
-      await cluster.nodes[place].stop()
+      await cluster.nodes[index].stop()
       damage.apply(to: data)
-      try await cluster.start(place)
+      try await cluster.start(index)
       let name = before.name
       try await eventually("\(damage): \(name) is a voter again", else: cluster.printStatus) {
         let status = try await cluster.client.status(cluster.nodes[1])
@@ -65,12 +65,12 @@ struct UnreadableDataTests {
         return status.members.count == 3 && own.map(\.incarnation) != [before.incarnation]
           && own.allSatisfy { $0.role == .voter }
       }
-      let after = try await cluster.client.status(cluster.nodes[place])
+      let after = try await cluster.client.status(cluster.nodes[index])
       #expect(after.cluster == before.cluster, "\(damage)")
       #expect(after.incarnation != before.incarnation, "\(damage)")
       let kept = Directory.names(data).filter { $0.hasPrefix("damaged-") }
       #expect((1...2).contains(kept.count), "\(damage): \(kept)")
-      #expect(try await cluster.write(place), "\(damage)")
+      #expect(try await cluster.write(index), "\(damage)")
     }
     try await cluster.digestsAgree()
     try await cluster.stop()
@@ -179,8 +179,8 @@ struct UnreadableDataTests {
     var flipped = 0
     for name in Directory.names(data + "/log") where name.hasSuffix(".seg") {
       let path = data + "/log/" + name
-      for place in FileDamage.find(note.configuration, in: path) {
-        FileDamage.flip(path, at: [place + 2])
+      for index in FileDamage.find(note.configuration, in: path) {
+        FileDamage.flip(path, at: [index + 2])
         flipped += 1
       }
     }
@@ -265,21 +265,21 @@ struct ThreeNodes {
     return cluster
   }
 
-  mutating func start(_ place: Int) async throws {
-    let node = try await host.start(options[place], logger: log.logger(place))
-    if place < nodes.count { nodes[place] = node } else { nodes.append(node) }
+  mutating func start(_ index: Int) async throws {
+    let node = try await host.start(options[index], logger: log.logger(index))
+    if index < nodes.count { nodes[index] = node } else { nodes.append(node) }
   }
 
   /// Prints the status of each node and its last log lines.
   func printStatus() async throws {
-    for place in nodes.indices {
-      print("\(options[place].name): \(try await client.status(nodes[place]))")
-      for line in log.lines(of: place).suffix(40) { print("  \(line)") }
+    for index in nodes.indices {
+      print("\(options[index].name): \(try await client.status(nodes[index]))")
+      for line in log.lines(of: index).suffix(40) { print("  \(line)") }
     }
   }
 
-  func write(_ place: Int) async throws -> Bool {
-    try await client.writeWithRetry(nodes[place].address).code == .ok
+  func write(_ index: Int) async throws -> Bool {
+    try await client.writeWithRetry(nodes[index].address).code == .ok
   }
 
   func digestsAgree() async throws {
@@ -308,11 +308,11 @@ enum FileDamage {
       return
     }
     defer { close(file) }
-    for place in places {
+    for index in places {
       var byte: UInt8 = 0
-      guard unsafe pread(file, &byte, 1, off_t(place)) == 1 else { continue }
+      guard unsafe pread(file, &byte, 1, off_t(index)) == 1 else { continue }
       byte ^= 0x5a
-      _ = unsafe pwrite(file, &byte, 1, off_t(place))
+      _ = unsafe pwrite(file, &byte, 1, off_t(index))
     }
   }
 

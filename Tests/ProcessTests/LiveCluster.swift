@@ -215,13 +215,13 @@ final class LiveCluster: Sendable {
 
   /// The index of the leading node. Waits if there is no leader at the moment.
   func leader() async throws -> Int {
-    var place: Int?
+    var index: Int?
     try await eventually("a leader", within: .seconds(10)) {
       let name = (try? await status().leader) ?? ""
-      place = addresses.indices.first { "n\($0 + 1)" == name }
-      return place != nil
+      index = addresses.indices.first { "n\($0 + 1)" == name }
+      return index != nil
     }
-    return try #require(place)
+    return try #require(index)
   }
 
   func makeJob(_ name: String, queue: String) async throws {
@@ -241,8 +241,8 @@ final class LiveCluster: Sendable {
     } while !request.pageToken.isEmpty
     return try await withThrowingTaskGroup(of: Execution.self) { group in
       var found: [Execution] = []
-      for (place, id) in ids.enumerated() {
-        if place >= 32, let next = try await group.next() { found.append(next) }
+      for (index, id) in ids.enumerated() {
+        if index >= 32, let next = try await group.next() { found.append(next) }
         group.addTask {
           try await self.read(
             Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id))

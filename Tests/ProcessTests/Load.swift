@@ -34,10 +34,10 @@ struct Load: Sendable {
   }
 
   /// - Parameter first: the first marker; each enqueue has the next.
-  func run(rate: Int, for span: Duration, first: UInt64 = 1) async -> [Sample] {
+  func run(rate: Int, for duration: Duration, first: UInt64 = 1) async -> [Sample] {
     await withTaskGroup(of: Sample.self) { group in
       let began = ContinuousClock.now
-      let count = Int(span / .milliseconds(1)) * rate / 1_000
+      let count = Int(duration / .milliseconds(1)) * rate / 1_000
       for number in 0..<count {
         let due = began + .microseconds(number * 1_000_000 / rate)
         if due > ContinuousClock.now { try? await Task.sleep(until: due, clock: .continuous) }

@@ -44,9 +44,9 @@ struct ManualPage {
       script += "echo '== \(number)'\n" + block + "\n"
     }
     script += "echo '== done'\n"
-    for (place, address) in try await Ports.free(ports).enumerated() {
+    for (index, address) in try await Ports.free(ports).enumerated() {
       script = script.replacingOccurrences(
-        of: "127.0.0.1:760\(place + 1)", with: address.description)
+        of: "127.0.0.1:760\(index + 1)", with: address.description)
     }
     // The REST API's port is 80 above a node's, which need not be free here.
     if script.contains("127.0.0.1:7681"), let address = try await Ports.free(1).first {

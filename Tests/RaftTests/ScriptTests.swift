@@ -72,7 +72,7 @@ extension ScriptTests {
 
 extension Zip2Sequence where Sequence1: Collection, Sequence2: Collection {
   fileprivate func firstIndex(where isMatch: (Element) -> Bool) -> Int? {
-    for (place, pair) in enumerated() where isMatch(pair) { return place }
+    for (index, pair) in enumerated() where isMatch(pair) { return index }
     return nil
   }
 }

@@ -6,8 +6,8 @@ import Units
 /// every job of that version.
 extension Leader {
   /// Advances time, and then finishes the work that has become due.
-  mutating func pass(_ span: TimeSpan) {
-    tick(after: span)
+  mutating func pass(_ duration: TimeSpan) {
+    tick(after: duration)
     finishSteps()
   }
 

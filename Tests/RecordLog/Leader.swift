@@ -27,9 +27,9 @@ struct Leader {
 
   @discardableResult
   mutating func apply(
-    _ commands: [Command], after span: TimeSpan = .milliseconds(1), takesSmallStep: Bool = false
+    _ commands: [Command], after duration: TimeSpan = .milliseconds(1), takesSmallStep: Bool = false
   ) -> [CommandOutcome] {
-    clock = clock + span
+    clock = clock + duration
     var batch = CommandBatch()
     for command in commands { batch.append(command) }
     batch.stamp(time: clock, seed: random.next(), takesSmallStep: takesSmallStep)
@@ -130,12 +130,12 @@ struct Leader {
 
   @discardableResult
   mutating func propose(
-    _ kind: CommandKind, _ body: Bytes, after span: TimeSpan = .milliseconds(1)
+    _ kind: CommandKind, _ body: Bytes, after duration: TimeSpan = .milliseconds(1)
   ) -> CommandOutcome {
-    apply([Command(CommandHeader(kind), body: body)], after: span)[0]
+    apply([Command(CommandHeader(kind), body: body)], after: duration)[0]
   }
 
-  mutating func tick(after span: TimeSpan) { propose(.tick, [], after: span) }
+  mutating func tick(after duration: TimeSpan) { propose(.tick, [], after: duration) }
 
   mutating func raiseVersion(to version: UInt32) {
     apply([Leader.raise(to: version)])

@@ -116,12 +116,12 @@ extension Scripts {
       Retention(completed: one, failed: one, cancelled: one, keepLast: 0),
       Retention(completed: .init(bytes: 8_000), cancelled: .init(age: .minutes(1))), nil,
     ]
-    for (place, rule) in rules.enumerated() {
-      let name = "kept\(place)"
+    for (index, rule) in rules.enumerated() {
+      let name = "kept\(index)"
       leader.job(name) { ($0.retention, $0.retry) = (rule, RetryPolicy(retries: 0)) }
       leader.enqueueBatch(Array(repeating: .init(job: name, payload: bytes(5_000)), count: 6))
-      for (place, grant) in leader.dispatch(4).enumerated() {
-        if place % 2 == 0 { leader.complete(grant) } else { leader.fail(grant) }
+      for (index, grant) in leader.dispatch(4).enumerated() {
+        if index % 2 == 0 { leader.complete(grant) } else { leader.fail(grant) }
       }
       leader.proceed(leader.start(.cancel) { $0.filter = "job = \(name)" })
       leader.proceed(leader.start(.discard) { $0.filter = "job = \(name)" })

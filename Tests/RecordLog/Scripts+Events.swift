@@ -148,8 +148,8 @@ extension Scripts {
     leader.expectAccepted(.publishEvents, events("order.placed", 4))
     for _ in 0..<4 {
       leader.leadConsumers()
-      for (place, grant) in leader.dispatch().enumerated() {
-        if place == 1 {
+      for (index, grant) in leader.dispatch().enumerated() {
+        if index == 1 {
           leader.fail(grant)
         } else {
           leader.complete(grant) { $0.events = [EventDraft(name: "order.seen")] }
@@ -222,7 +222,7 @@ extension Scripts {
     leader.run(try? OperationSpec(replay: .init(firstOffset: 1, into: .job("filtered"))))
 
     var delayed = events("vm.up", 3)
-    for place in 0..<3 { delayed.events[place].notBeforeTime = leader.clock + .minutes(1) }
+    for index in 0..<3 { delayed.events[index].notBeforeTime = leader.clock + .minutes(1) }
     let answer = leader.expectAccepted(.publishEvents, delayed)
     let cancel = CancelEventRequest(
       event: (try? PublishEventsResponse(decoding: answer))?.items.first?.id ?? "")

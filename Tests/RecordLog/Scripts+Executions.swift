@@ -182,8 +182,8 @@ extension Scripts {
     leader.completeAll()
 
     // Retention deletes what is old enough, but keeps dead letters.
-    for span: TimeSpan in [.hours(24 * 8), .hours(24 * 31)] {
-      leader.tick(after: span)
+    for duration: TimeSpan in [.hours(24 * 8), .hours(24 * 31)] {
+      leader.tick(after: duration)
       leader.retain()
     }
   }

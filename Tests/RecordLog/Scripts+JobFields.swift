@@ -69,10 +69,10 @@ extension Scripts {
       nil, RetryPolicy(), RetryPolicy(retries: 3), RetryPolicy(retries: 3, jitterPercent: 20),
       RetryPolicy(delay: .seconds(7)), RetryPolicy(retries: 3, backoff: .fixed),
     ]
-    for (place, retry) in policies.enumerated() {
-      leader.job("retry-\(place)") { $0.retry = retry }
-      failTwice(&leader, "retry-\(place)")
-      let job = Job(name: "applied-\(place)", handler: "run", retry: retry)
+    for (index, retry) in policies.enumerated() {
+      leader.job("retry-\(index)") { $0.retry = retry }
+      failTwice(&leader, "retry-\(index)")
+      let job = Job(name: "applied-\(index)", handler: "run", retry: retry)
       leader.expectAccepted(.applyJobs, ApplyJobsRequest(jobs: [job]))
       failTwice(&leader, job.name)
     }

@@ -44,9 +44,9 @@ extension Scripts {
     leader.expectAccepted(.applyModule, request)
     let session = leader.session()
     var waiting: [RecordID] = []
-    for (place, change) in jobs.enumerated() {
-      leader.job("launch\(place)", change)
-      waiting.append(leader.enqueue("launch\(place)"))
+    for (index, change) in jobs.enumerated() {
+      leader.job("launch\(index)", change)
+      waiting.append(leader.enqueue("launch\(index)"))
     }
     var all = Leader.capabilities
     all.features.append("cpu")
@@ -118,7 +118,7 @@ extension Scripts {
     // A key that the client needs for a short time only.
     var short = Leader.command(.enqueue, EnqueueRequest(job: "once").encoded(), key: "short")
     short.header.idempotency?.ttl = 30
-    for span: Int64 in [1, 10, 300, 1] { leader.apply([short], after: .seconds(span)) }
+    for duration: Int64 in [1, 10, 300, 1] { leader.apply([short], after: .seconds(duration)) }
     leader.proceed(leader.start(.cancel) { $0.filter = "priority = 5" })
   }
 
@@ -153,19 +153,19 @@ extension Scripts {
   static func manifestKeys(_ leader: inout Leader) {
     let session = leader.worker(on: "h1")
     leader.expectAccepted(.createPool, CreatePoolRequest(pool: Pool(name: "shared", units: 2)))
-    for (place, keys) in jobKeys.enumerated() {
+    for (index, keys) in jobKeys.enumerated() {
       let handler = #"{"name":"declared",\#(keys)}"#
       leader.expectAccepted(.applyModule, apply(manifest("keys", handlers: handler)))
       leader.enqueue("declared") { $0.payload = json(#"{"k":1}"#) }
       let found = leader.query(.getJob, GetJobRequest(job: "declared").encoded())
       guard var job = found.flatMap({ try? Job(decoding: $0) }) else { return leader.check(false) }
       (job.name, job.id, job.module, job.counts, job.warnings) = ("copy", "", "", [], [])
-      if place % 2 == 0 {
-        leader.expectAccepted(.applyJobs, ApplyJobsRequest(jobs: [job], owner: "set\(place % 3)"))
+      if index % 2 == 0 {
+        leader.expectAccepted(.applyJobs, ApplyJobsRequest(jobs: [job], owner: "set\(index % 3)"))
       } else {
         leader.expectAccepted(.updateJob, UpdateJobRequest(job: job))
       }
-      leader.work(failing: place % 3 == 0 ? ["declared"] : [])
+      leader.work(failing: index % 3 == 0 ? ["declared"] : [])
     }
 
     // An operator's change of each field, and a deploy that has to keep it or to replace it.

@@ -21,10 +21,10 @@ extension Scripts {
 
     // An id is printed in capitals, which the check of names refuses. In small letters it passes.
     var jobs: [Job] = []
-    for (place, module) in ["lib", id, id.lowercased(), "bare"].enumerated() {
+    for (index, module) in ["lib", id, id.lowercased(), "bare"].enumerated() {
       let created = Job(
-        name: "made-\(place)", module: module, handler: "run.sh", schedule: "@daily")
-      let applied = Job(name: "set-\(place)", module: module, handler: "run.sh")
+        name: "made-\(index)", module: module, handler: "run.sh", schedule: "@daily")
+      let applied = Job(name: "set-\(index)", module: module, handler: "run.sh")
       leader.send(.createJob, CreateJobRequest(job: created, validateOnly: true))
       if !leader.send(.createJob, CreateJobRequest(job: created)).isRefusal { jobs.append(created) }
       if !leader.send(.applyJobs, ApplyJobsRequest(jobs: [applied])).isRefusal {
@@ -113,9 +113,9 @@ extension Scripts {
   /// Each form of a handler in each place that takes one.
   static func handlerPaths(_ leader: inout Leader) {
     let session = leader.session("paths")
-    for (place, handler) in handlers.enumerated() {
+    for (index, handler) in handlers.enumerated() {
       for module in ["", "other"] {
-        let job = Job(name: "path-\(place)\(module)", module: module, handler: handler)
+        let job = Job(name: "path-\(index)\(module)", module: module, handler: handler)
         leader.expectAccepted(.createJob, CreateJobRequest(job: job))
         leader.enqueue(job.name)
       }

@@ -73,13 +73,13 @@ extension Scripts {
     leader.expectRefused(.createSchedule, create { $0.name = "" })
     leader.expectAccepted(.createSchedule, CreateScheduleRequest(schedule: fullSchedule()))
     let units: [Interval.Unit] = [.second, .minute, .hour, .day, .week, .month, .year]
-    for (place, unit) in units.enumerated() {
+    for (index, unit) in units.enumerated() {
       leader.expectAccepted(
         .createSchedule,
         create {
-          $0.name = "every-\(place)"
+          $0.name = "every-\(index)"
           $0.timing = .interval(
-            Interval(every: 2, unit: unit, anchorTime: place == 0 ? nil : Instant(seconds: 77)))
+            Interval(every: 2, unit: unit, anchorTime: index == 0 ? nil : Instant(seconds: 77)))
         })
     }
     leader.job("second") { $0.schedule = "@daily" }
@@ -206,8 +206,8 @@ extension Scripts {
     let policies: [Schedule.Overlap] = [
       .allow, .skip, .bufferOne, .bufferAll, .cancelOther, .terminateOther,
     ]
-    for (place, policy) in policies.enumerated() {
-      let id = schedule(&leader, "overlap-\(place)") {
+    for (index, policy) in policies.enumerated() {
+      let id = schedule(&leader, "overlap-\(index)") {
         $0.overlap = policy
         $0.bufferLimit = 2
       }
@@ -223,9 +223,9 @@ extension Scripts {
   /// Due times that passed without a leader. The entry's timestamp decides what happens to them.
   private static func catchUp(_ leader: inout Leader) {
     let policies: [Schedule.CatchUp] = [.latest, .each, .nothing]
-    for (place, policy) in policies.enumerated() {
+    for (index, policy) in policies.enumerated() {
       for window: TimeSpan in [.hours(24), .seconds(1)] {
-        let id = schedule(&leader, "missed-\(place)") {
+        let id = schedule(&leader, "missed-\(index)") {
           $0.overlap = .allow
           $0.catchUp = policy
           $0.catchUpLimit = 2

@@ -48,7 +48,7 @@ extension Scripts {
 
     // A secret that changes during a rotation of the key keeps its value.
     var items = leader.machine.secretsToReseal(with: KeyID(2), except: [])
-    for place in items.indices { items[place].value = SealedValue(key: KeyID(2), box: bytes(41)) }
+    for index in items.indices { items[index].value = SealedValue(key: KeyID(2), box: bytes(41)) }
     leader.expectAccepted(.updateSecret, UpdateSecretRequest(secret: sealed("open", size: 42)))
     let rotation = ResealCommand(from: KeyID(1), to: KeyID(2), items).encoded()
     for rule in [nil, "secret.keyChanged"] { leader.expect(rule, .resealSecrets, bytes: rotation) }
@@ -103,7 +103,7 @@ extension Scripts {
     }
     leader.job("asks") { ($0.notify, $0.approval) = (.init(to: ["team"]), Approval(by: .operator)) }
     for name in ["watched", "asks"] { leader.enqueue(name) }
-    for span: TimeSpan in [.minutes(2), .hours(2)] { leader.pass(span) }
+    for duration: TimeSpan in [.minutes(2), .hours(2)] { leader.pass(duration) }
     leader.worker(on: "notified")
     let grants = leader.dispatch()
     leader.pass(.seconds(20))

@@ -58,8 +58,8 @@ extension Scripts {
       { $0.rate = RateLimit(permits: 1, keyPointer: "/k") },
       { ($0.queue, $0.fairnessPointer, $0.fairnessWeight) = ("fair", "/k", 2) },
     ]
-    for (place, change) in limits.enumerated() {
-      let name = "limited\(place)"
+    for (index, change) in limits.enumerated() {
+      let name = "limited\(index)"
       leader.job(name, change)
       var ids = (0..<5).map { key in leader.enqueue(name) { $0.payload = keyed(key % 2) } }
       ids.append(
@@ -67,7 +67,7 @@ extension Scripts {
           ($0.concurrencyKey, $0.fairnessKey, $0.fairnessWeight) = ("c", "f", 9)
         }
       )
-      if place == 3 {
+      if index == 3 {
         leader.expect("gate.keyFull", .enqueue, EnqueueRequest(job: name, payload: keyed(0)))
       }
       for _ in 0..<3 {

@@ -83,12 +83,12 @@ extension Scripts {
     leader.offer(leader.enqueue(name), to: session)
 
     // Keys of a manifest and paths of a mask that came with version 6.
-    for (place, more) in ["", #","payloadSchema":{}"#, #","indexedLabels":[{"key":"k"}]"#]
+    for (index, more) in ["", #","payloadSchema":{}"#, #","indexedLabels":[{"key":"k"}]"#]
       .enumerated()
     {
       let handler = #"{"name":"climbs","handler":"h.sh","schedule":"@daily"\#(more)}"#
       leader.send(
-        .applyModule, apply(manifest("climbs", release: "\(version).\(place)", handlers: handler)))
+        .applyModule, apply(manifest("climbs", release: "\(version).\(index)", handlers: handler)))
     }
     let fewer = Job(name: name, retry: RetryPolicy(retries: 4))
     leader.send(.updateJob, UpdateJobRequest(job: fewer, updateMask: ["retry.retries"]))

@@ -94,10 +94,10 @@ extension Scripts {
   static func refuseJobs(
     _ leader: inout Leader, _ cases: [(String, Change<Job>)], line: UInt = #line
   ) {
-    for (place, (rule, change)) in cases.enumerated() {
+    for (index, (rule, change)) in cases.enumerated() {
       var job = Job(name: "refused", handler: "run")
       change(&job)
-      leader.expect(rule, .createJob, CreateJobRequest(job: job), file: "job \(place)", line: line)
+      leader.expect(rule, .createJob, CreateJobRequest(job: job), file: "job \(index)", line: line)
     }
   }
 

@@ -75,8 +75,8 @@ extension Scripts {
       leader.enqueue(name)
       return leader.dispatch().first
     }
-    func next(_ leader: inout Leader, after span: TimeSpan) -> Grant? {
-      leader.tick(after: span)
+    func next(_ leader: inout Leader, after duration: TimeSpan) -> Grant? {
+      leader.tick(after: duration)
       return leader.dispatch().first
     }
     // An attempt is reported once, again, and with another outcome.
@@ -252,9 +252,9 @@ extension Scripts {
       expectRefused(.reportProgress, ReportProgressRequest(progress: bad))
     }
     let extend = Extend(execution: id, token: token, by: .minutes(20))
-    for span: TimeSpan? in [nil, .seconds(-1), .hours(25)] {
+    for duration: TimeSpan? in [nil, .seconds(-1), .hours(25)] {
       expectRefused(
-        .extendLease, ExtendLeaseRequest(extend: Extend(execution: id, token: token, by: span)))
+        .extendLease, ExtendLeaseRequest(extend: Extend(execution: id, token: token, by: duration)))
     }
     for _ in 0..<2 {
       leader.expectAccepted(

@@ -103,9 +103,9 @@ extension Instant {
 }
 
 extension Array where Element == UInt8 {
-  func flipped(at place: Int) -> Bytes {
+  func flipped(at index: Int) -> Bytes {
     var copy = self
-    copy[place] ^= 1
+    copy[index] ^= 1
     return copy
   }
 }

@@ -22,11 +22,11 @@ public enum OutcomeRecord {
     _ outcomes: [CommandOutcome], of kinds: [CommandKind], at version: UInt32
   ) -> Hash128 {
     var kept = outcomes
-    for (place, kind) in zip(outcomes.indices, kinds) where version > 2 {
-      guard case .success(let answer) = outcomes[place], let rules = answerRules(of: kind) else {
+    for (index, kind) in zip(outcomes.indices, kinds) where version > 2 {
+      guard case .success(let answer) = outcomes[index], let rules = answerRules(of: kind) else {
         continue
       }
-      kept[place] = .success(rules.kept(answer, at: version))
+      kept[index] = .success(rules.kept(answer, at: version))
     }
     return Hash128(of: encoded(kept))
   }

@@ -85,17 +85,17 @@ public struct ReleasedLog: Sendable {
       bytes.append(contentsOf: batch[written..<end])
       written = end
     }
-    var place = 0
-    while place < batch.count {
-      var end = place + 1
-      while end < batch.count && batch[end] == batch[place] { end += 1 }
-      if end - place >= minRepeated {
-        copy(until: place)
-        bytes.append(littleEndian: UInt32(end - place) << 1 | 1)
-        bytes.append(batch[place])
+    var index = 0
+    while index < batch.count {
+      var end = index + 1
+      while end < batch.count && batch[end] == batch[index] { end += 1 }
+      if end - index >= minRepeated {
+        copy(until: index)
+        bytes.append(littleEndian: UInt32(end - index) << 1 | 1)
+        bytes.append(batch[index])
         written = end
       }
-      place = end
+      index = end
     }
     copy(until: batch.count)
   }

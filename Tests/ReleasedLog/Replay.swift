@@ -12,8 +12,8 @@ extension ReleasedLog {
     var store: [Bytes: Bytes] = [:]
     var loaded = LogIndex.zero
     var found: [String] = []
-    let span = max(1, entries.count / 8)
-    for (place, entry) in entries.enumerated() {
+    let duration = max(1, entries.count / 8)
+    for (index, entry) in entries.enumerated() {
       let kinds = ReleasedLog.kinds(in: entry.batch)
       let operations = machine.operations.running
       output.removeAll()
@@ -32,7 +32,7 @@ extension ReleasedLog {
       for change in output.changes where change.key[0] < Keys.decisions.upper[0] {
         store[change.key] = change.value
       }
-      guard place % span == span - 1 || place == entries.count - 1 else { continue }
+      guard index % duration == duration - 1 || index == entries.count - 1 else { continue }
       store[Keys.meta] = machine.metaRecord()
       machine = try ReleasedLog.load(store)
       loaded = entry.index

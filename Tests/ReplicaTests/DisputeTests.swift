@@ -52,8 +52,8 @@ import Units
   func noLeaseReturnIsQueuedWhileNothingCanBeWritten(isDisputed: Bool) throws {
     let cluster = FaultFreeCluster()
     cluster.simulation.addWorkers(1)
-    let place = try cluster.leader
-    for _ in 0..<8 { cluster.enqueueWithoutWaiting(place) }
+    let index = try cluster.leader
+    for _ in 0..<8 { cluster.enqueueWithoutWaiting(index) }
     var leader = try SteppedLeader(cluster.simulation)
     for _ in 0..<2_000 where leader.leases == 0 || leader.queued > 0 {
       cluster.wait(.milliseconds(5))
@@ -75,8 +75,8 @@ extension SteppedLeader {
   fileprivate mutating func dispute() {
     replica.reportDigest()
     let index = replica.machine.index
-    for (place, node) in others.enumerated() {
-      let word = UInt64(place + 1)
+    for (position, node) in others.enumerated() {
+      let word = UInt64(position + 1)
       _ = step(.peerDigest(from: node, index: index, digest: Hash128(high: word, low: word)))
     }
   }

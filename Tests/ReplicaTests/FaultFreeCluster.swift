@@ -22,7 +22,7 @@ extension Simulation {
     return Simulation(seed: seed, options: options)
   }
 
-  func advance(by span: TimeSpan) { advance(until: now + span) }
+  func advance(by duration: TimeSpan) { advance(until: now + duration) }
 }
 
 /// A simulated cluster without faults that has a job `work`, and the calls of a test to its nodes.
@@ -36,45 +36,45 @@ final class FaultFreeCluster {
     wait(.seconds(2))
   }
 
-  func wait(_ span: TimeSpan) { simulation.advance(by: span) }
+  func wait(_ duration: TimeSpan) { simulation.advance(by: duration) }
 
   func fill(_ places: [Int], _ level: DiskLevel) {
-    for place in places {
-      simulation.nodes[place].fullUntil = .distantFuture
-      simulation.setDisk(place, level)
+    for index in places {
+      simulation.nodes[index].fullUntil = .distantFuture
+      simulation.setDisk(index, level)
     }
   }
 
   /// The answer within a second, if there is one.
-  func ask(_ place: Int, _ input: (CallID) -> ReplicaInput) -> CallAnswer? {
+  func ask(_ index: Int, _ input: (CallID) -> ReplicaInput) -> CallAnswer? {
     last += 1
     let call = CallID(last)
-    simulation.step(place, input(call))
+    simulation.step(index, input(call))
     wait(.seconds(1))
     return simulation.clients.directAnswers[call]
   }
 
-  func command(_ place: Int, _ kind: CommandKind, _ body: Bytes) -> CallAnswer? {
-    ask(place) { .command($0, Command(CommandHeader(kind, principal: "test"), body: body)) }
+  func command(_ index: Int, _ kind: CommandKind, _ body: Bytes) -> CallAnswer? {
+    ask(index) { .command($0, Command(CommandHeader(kind, principal: "test"), body: body)) }
   }
 
-  func enqueue(_ place: Int, _ payload: String = "{}") -> CallAnswer? {
+  func enqueue(_ index: Int, _ payload: String = "{}") -> CallAnswer? {
     command(
-      place, .enqueue, EnqueueRequest(job: "work", payload: Bytes(payload.utf8)).encoded())
+      index, .enqueue, EnqueueRequest(job: "work", payload: Bytes(payload.utf8)).encoded())
   }
 
-  func enqueueWithoutWaiting(_ place: Int, _ payload: String = "{}") {
+  func enqueueWithoutWaiting(_ index: Int, _ payload: String = "{}") {
     last += 1
     let body = EnqueueRequest(job: "work", payload: Bytes(payload.utf8)).encoded()
     simulation.step(
-      place,
+      index,
       .command(CallID(last), Command(CommandHeader(.enqueue, principal: "test"), body: body)))
   }
 
   struct NotEnqueued: Error {}
 
-  func enqueued(_ place: Int) throws -> String {
-    guard case .success(let bytes, _, _)? = enqueue(place) else { throw NotEnqueued() }
+  func enqueued(_ index: Int) throws -> String {
+    guard case .success(let bytes, _, _)? = enqueue(index) else { throw NotEnqueued() }
     return try EnqueueResponse(decoding: bytes).execution
   }
 

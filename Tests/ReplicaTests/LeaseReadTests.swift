@@ -47,8 +47,8 @@ import Units
   @Test func leasesOfOneTurnShareReads() throws {
     let simulation = Simulation.withoutFaults { $0.limits.storeReads = 64 }
     simulation.advance(by: .seconds(2))
-    let place = try #require(simulation.leader)
-    var replica = try #require(simulation.nodes[place].replica)
+    let index = try #require(simulation.leader)
+    var replica = try #require(simulation.nodes[index].replica)
     let term = replica.leadership.term
     var numbers: [UInt64] = []
     for id in UInt64(1)...40 {

@@ -108,8 +108,8 @@ import Units
   @Test func payloadReadInAnEarlierTermCompletesNoGrant() throws {
     let simulation = Simulation.withoutFaults()
     simulation.advance(by: .seconds(2))
-    let place = try #require(simulation.leader)
-    var replica = try #require(simulation.nodes[place].replica)
+    let index = try #require(simulation.leader)
+    var replica = try #require(simulation.nodes[index].replica)
     let term = replica.leadership.term
     let id = RecordID(77)
     let grant = Grant(
@@ -131,11 +131,11 @@ import Units
   @Test func unfinishedSnapshotKeepsTheLogOnlyUpToALimit() throws {
     let simulation = Simulation.withoutFaults { $0.limits.streamEntries = 60 }
     simulation.advance(by: .seconds(2))
-    let place = try #require(simulation.leader)
-    let replica = try #require(simulation.nodes[place].replica)
+    let position = try #require(simulation.leader)
+    let replica = try #require(simulation.nodes[position].replica)
     let index = replica.machine.index
     let meta = try #require(replica.raft.snapshotMeta(at: index))
-    simulation.nodes[place].replica?.snapshots.checkpoint = Snapshots.Checkpoint(
+    simulation.nodes[position].replica?.snapshots.checkpoint = Snapshots.Checkpoint(
       id: CheckpointID(77), meta: meta, peers: [NodeID(9)], isMade: true,
       logged: replica.store.logged)
     func ask(_ count: Int) {
@@ -147,9 +147,9 @@ import Units
     }
     ask(40)
     // The log is kept, since the receiver continues from that index.
-    #expect(try #require(simulation.nodes[place].replica).raft.base.index <= index)
+    #expect(try #require(simulation.nodes[position].replica).raft.base.index <= index)
     ask(60)
-    #expect(try #require(simulation.nodes[place].replica).raft.base.index > index)
+    #expect(try #require(simulation.nodes[position].replica).raft.base.index > index)
     #expect(simulation.violation == nil)
   }
 
@@ -176,9 +176,9 @@ import Units
   }
 
   /// Changes the digest of one node, as faulty memory or a faulty build would.
-  private static func corruptDigest(_ simulation: Simulation, _ place: Int, _ word: UInt64 = 1) {
+  private static func corruptDigest(_ simulation: Simulation, _ index: Int, _ word: UInt64 = 1) {
     simulation.expectsStops = true
-    simulation.nodes[place].replica?.machine.digest = Hash128(high: word, low: word)
+    simulation.nodes[index].replica?.machine.digest = Hash128(high: word, low: word)
   }
 
   private static func applyTicks(_ simulation: Simulation, _ count: Int) {
@@ -217,8 +217,8 @@ import Units
     let simulation = Simulation.withoutFaults()
     simulation.advance(by: .seconds(2))
     let leader = try #require(simulation.leader)
-    for (place, word) in [((leader + 1) % 3, UInt64(1)), ((leader + 2) % 3, 2)] {
-      MaintenanceTests.corruptDigest(simulation, place, word)
+    for (index, word) in [((leader + 1) % 3, UInt64(1)), ((leader + 2) % 3, 2)] {
+      MaintenanceTests.corruptDigest(simulation, index, word)
     }
     MaintenanceTests.applyTicks(simulation, 100)
     for node in simulation.nodes {

@@ -86,8 +86,8 @@ import Units
   @Test func onlyAProvenNodeReplacesASilentMember() throws {
     let simulation = MembershipTests.cluster()
     let leader = try #require(simulation.leader)
-    let place = (leader + 1) % 3
-    let name = "node\(place + 1)"
+    let index = (leader + 1) % 3
+    let name = "node\(index + 1)"
     // The old node still answers.
     guard
       case .failure(let early) = MembershipTests.join(simulation, 1, name: name, incarnation: 99)
@@ -96,8 +96,8 @@ import Units
       return
     }
     #expect(early.reason == .quorumAtRisk)
-    simulation.kill(place)
-    simulation.nodes[place].downUntil = .distantFuture
+    simulation.kill(index)
+    simulation.nodes[index].downUntil = .distantFuture
     guard
       case .failure(let stranger) = MembershipTests.join(
         simulation, 2, name: name, incarnation: 99, isProved: false)
@@ -113,7 +113,7 @@ import Units
     simulation.add(joined, Incarnation(99))
     simulation.advance(by: .seconds(3))
     #expect(simulation.violation == nil)
-    let expected = [1, 2, 3, 4].filter { $0 != UInt64(place + 1) }
+    let expected = [1, 2, 3, 4].filter { $0 != UInt64(index + 1) }
     #expect(MembershipTests.voters(simulation) == expected)
     // A node number is never used twice.
     let next = MembershipTests.join(simulation, 4, name: "another", incarnation: 100)
@@ -126,10 +126,10 @@ import Units
   @Test func nodeWipedTwiceIsStillOneMember() throws {
     let simulation = MembershipTests.cluster()
     let leader = try #require(simulation.leader)
-    let place = (leader + 1) % 3
-    let name = "node\(place + 1)"
-    simulation.kill(place)
-    simulation.nodes[place].downUntil = .distantFuture
+    let index = (leader + 1) % 3
+    let name = "node\(index + 1)"
+    simulation.kill(index)
+    simulation.nodes[index].downUntil = .distantFuture
     for incarnation in [99, 100] as [UInt64] {
       let joined = try #require(
         MembershipTests.join(
@@ -142,7 +142,7 @@ import Units
     }
     simulation.advance(by: .seconds(3))
     #expect(simulation.violation == nil)
-    let expected = [1, 2, 3].filter { $0 != UInt64(place + 1) } + [5]
+    let expected = [1, 2, 3].filter { $0 != UInt64(index + 1) } + [5]
     #expect(MembershipTests.voters(simulation) == expected)
     let raft = try #require(simulation.leader.flatMap { simulation.nodes[$0].replica?.raft })
     #expect(raft.configuration.configuration.learners.isEmpty)
@@ -151,15 +151,15 @@ import Units
   @Test func secondMembershipChangeAtATimeIsRefused() throws {
     let simulation = MembershipTests.cluster()
     let leader = try #require(simulation.leader)
-    let place = (leader + 1) % 3
+    let position = (leader + 1) % 3
     let calls = [CallID(MembershipTests.lastCall), CallID(MembershipTests.lastCall + 1)]
     let index = simulation.nodes[leader].replica?.raft.configuration.index
     simulation.step(
       leader,
       .changeMembers(
         CallID(MembershipTests.lastCall + 9),
-        MembershipChange(.remove(simulation.nodes[place].id), basedOn: index?.next())))
-    simulation.step(leader, .changeMembers(calls[0], .remove(simulation.nodes[place].id)))
+        MembershipChange(.remove(simulation.nodes[position].id), basedOn: index?.next())))
+    simulation.step(leader, .changeMembers(calls[0], .remove(simulation.nodes[position].id)))
     simulation.step(
       leader, .changeMembers(calls[1], .remove(simulation.nodes[(leader + 2) % 3].id)))
     simulation.advance(by: .seconds(1))
@@ -189,16 +189,16 @@ import Units
   @Test func announcedNodeReplacesTheOldMemberAtOnce() throws {
     let simulation = MembershipTests.cluster()
     let leader = try #require(simulation.leader)
-    let place = (leader + 1) % 3
-    simulation.kill(place)
-    simulation.nodes[place].downUntil = .distantFuture
+    let index = (leader + 1) % 3
+    simulation.kill(index)
+    simulation.nodes[index].downUntil = .distantFuture
     simulation.advance(by: .seconds(1))
     let newcomer = MembershipChange.Announcement(name: "node4", address: "node4:1")
     let call = CallID(MembershipTests.lastCall)
     simulation.step(
       leader,
       .changeMembers(
-        call, MembershipChange(.replace(old: simulation.nodes[place].id, newcomer: newcomer))))
+        call, MembershipChange(.replace(old: simulation.nodes[index].id, newcomer: newcomer))))
     simulation.advance(by: .milliseconds(500))
     guard case .success = simulation.clients.directAnswers[call] else {
       Issue.record("\(String(describing: simulation.clients.directAnswers[call]))")
@@ -214,11 +214,11 @@ import Units
     simulation.add(NodeID(4), Incarnation(44))
     simulation.advance(by: .seconds(3))
     #expect(simulation.violation == nil)
-    let expected = [1, 2, 3, 4].filter { $0 != UInt64(place + 1) }
+    let expected = [1, 2, 3, 4].filter { $0 != UInt64(index + 1) }
     #expect(MembershipTests.voters(simulation) == expected)
     // Its member record tells the old node that it was removed.
     let record = simulation.nodes[leader].replica?.machine.allMembers.first {
-      $0.node == NodeID(UInt64(place + 1))
+      $0.node == NodeID(UInt64(index + 1))
     }
     #expect(record?.isGone == true)
   }

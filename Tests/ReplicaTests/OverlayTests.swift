@@ -123,8 +123,8 @@ import Units
     #expect(zip(keys, keys.dropFirst()).allSatisfy { $0.lexicographicallyPrecedes($1) })
     for step in [1, 2, 3, 5, 7] {
       var overlay = Overlay()
-      for place in keys.indices {
-        overlay.put(Change(key: keys[place * step % keys.count], value: [1], isFresh: true))
+      for index in keys.indices {
+        overlay.put(Change(key: keys[index * step % keys.count], value: [1], isFresh: true))
       }
       #expect(overlay.freeze().changes.map(\.key) == keys)
     }

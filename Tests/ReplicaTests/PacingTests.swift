@@ -169,8 +169,8 @@ import Units
   @Test(arguments: [(Int64(5_000), true), (100, false)])
   func writesAreSmallUnlessTheLoadIsHeavy(microsecondsApart: Int64, areSmall: Bool) {
     let leader = SoloLeader()
-    func enqueue(for span: TimeSpan) {
-      for _ in 0..<span.microseconds / microsecondsApart {
+    func enqueue(for duration: TimeSpan) {
+      for _ in 0..<duration.microseconds / microsecondsApart {
         leader.send(SoloLeader.enqueue())
         leader.wait(.microseconds(microsecondsApart))
       }

@@ -81,8 +81,8 @@ final class SoloLeader {
     turn(.resume)
   }
 
-  func wait(_ span: TimeSpan) {
-    let end = now + span
+  func wait(_ duration: TimeSpan) {
+    let end = now + duration
     while true {
       let next = min(alarm, syncs.first?.at ?? .distantFuture)
       guard next <= end else { break }

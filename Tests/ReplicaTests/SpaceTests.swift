@@ -107,19 +107,19 @@ import Units
       $0.limits.tailEntries = 1_000
     }
     let leader = try cluster.leader
-    let place = (leader + 1) % 3
-    let before = try #require(cluster.simulation.nodes[place].replica?.raft.last.index)
-    cluster.fill([place], .critical)
+    let index = (leader + 1) % 3
+    let before = try #require(cluster.simulation.nodes[index].replica?.raft.last.index)
+    cluster.fill([index], .critical)
     let payload = "{\"filler\":\"\(String(repeating: "x", count: 300))\"}"
     for _ in 0..<20 { #expect(SpaceTests.isSuccess(cluster.enqueue(leader, payload))) }
-    let last = try #require(cluster.simulation.nodes[place].replica?.raft.last.index)
+    let last = try #require(cluster.simulation.nodes[index].replica?.raft.last.index)
     // Each entry has more than 300 bytes.
     #expect(last <= before.advanced(by: 2_000 / 300), "\(last) after \(before)")
     let commit = try #require(cluster.simulation.nodes[leader].replica?.raft.commitIndex)
     #expect(commit >= before.advanced(by: 20))
-    cluster.fill([place], .normal)
+    cluster.fill([index], .normal)
     cluster.wait(.seconds(3))
-    let end = try #require(cluster.simulation.nodes[place].replica?.machine.index)
+    let end = try #require(cluster.simulation.nodes[index].replica?.machine.index)
     #expect(end >= commit, "\(end) of \(commit)")
     #expect(cluster.simulation.violation == nil)
   }
@@ -224,9 +224,9 @@ import Units
       $0.limits.tailEntries = 20
     }
     let leader = try cluster.leader
-    let place = (leader + 1) % 3
-    cluster.simulation.kill(place)
-    cluster.simulation.nodes[place].downUntil = .distantFuture
+    let index = (leader + 1) % 3
+    cluster.simulation.kill(index)
+    cluster.simulation.nodes[index].downUntil = .distantFuture
     for _ in 0..<100 {
       cluster.enqueueWithoutWaiting(leader)
       cluster.wait(.milliseconds(20))
@@ -235,7 +235,7 @@ import Units
     let made = { cluster.simulation.nodes[leader].replica?.snapshots.lastID ?? 0 }
     let before = made()
     cluster.simulation.breaksSnapshots = true
-    cluster.simulation.boot(place)
+    cluster.simulation.boot(index)
     cluster.wait(.seconds(10))
     #expect(try cluster.leader == leader)
     // The pauses are 50, 100, 200 ms … and then two seconds.
@@ -243,12 +243,12 @@ import Units
     cluster.simulation.breaksSnapshots = false
     cluster.wait(.seconds(4))
     let (theirs, ours) = (
-      cluster.simulation.nodes[place].replicaBox?.applied,
+      cluster.simulation.nodes[index].replicaBox?.applied,
       cluster.simulation.nodes[leader].replicaBox?.applied
     )
     #expect(theirs == ours)
     // After a successful snapshot the pauses begin anew.
-    let id = cluster.simulation.nodes[place].id
+    let id = cluster.simulation.nodes[index].id
     #expect(cluster.simulation.nodes[leader].replica?.leadership.nextSnapshot(to: id) == .zero)
     #expect(cluster.simulation.violation == nil)
   }
@@ -279,8 +279,8 @@ import Units
       cluster.simulation.ask(Command(CommandHeader(.tick)), .setup)
       cluster.wait(.milliseconds(10))
     }
-    func kept(_ place: Int) throws -> Int {
-      let raft = try #require(cluster.simulation.nodes[place].replica?.raft)
+    func kept(_ index: Int) throws -> Int {
+      let raft = try #require(cluster.simulation.nodes[index].replica?.raft)
       return raft.last.index.distance(from: raft.base.index)
     }
     #expect(try kept(leader) >= 80)

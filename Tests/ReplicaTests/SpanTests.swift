@@ -39,11 +39,11 @@ import Units
 
   @Test func bug22WallClockEndsNoLease() throws {
     let simulation = try SpanTests.silent()
-    for place in simulation.nodes.indices { simulation.nodes[place].clock.skew = .hours(1) }
+    for index in simulation.nodes.indices { simulation.nodes[index].clock.skew = .hours(1) }
     let forward = try #require(SpanTests.lifetime(simulation, maximum: .seconds(4)))
     #expect(forward >= .milliseconds(800), "it ended after \(forward), its span is \(Clients.ttl)")
     let other = try SpanTests.silent()
-    for place in other.nodes.indices { other.nodes[place].clock.skew = .hours(-1) }
+    for index in other.nodes.indices { other.nodes[index].clock.skew = .hours(-1) }
     #expect(
       SpanTests.lifetime(other, maximum: .seconds(4)) != nil, "the clock went back: it never ends")
   }

@@ -16,8 +16,8 @@ struct SteppedLeader {
   private var lastCall: UInt64 = 1 << 42
 
   init(_ simulation: Simulation) throws {
-    let place = try #require(simulation.leader)
-    let node = simulation.nodes[place]
+    let index = try #require(simulation.leader)
+    let node = simulation.nodes[index]
     replica = try #require(node.replica)
     others = simulation.nodes.map(\.id).filter { $0 != node.id }
     now = node.clock.monotonic(simulation.now)

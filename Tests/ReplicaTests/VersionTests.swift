@@ -23,10 +23,10 @@ import Units
     return simulation
   }
 
-  static func restart(_ simulation: Simulation, _ place: Int, knows version: UInt32) {
-    if simulation.nodes[place].isRunning { simulation.kill(place) }
-    simulation.nodes[place].build = version
-    simulation.boot(place)
+  static func restart(_ simulation: Simulation, _ index: Int, knows version: UInt32) {
+    if simulation.nodes[index].isRunning { simulation.kill(index) }
+    simulation.nodes[index].build = version
+    simulation.boot(index)
     simulation.advance(by: .seconds(3))
   }
 
@@ -43,7 +43,7 @@ import Units
     #expect(VersionTests.versions(simulation) == [newer, newer, newer])
     #expect(simulation.violation == nil)
     // The version survives the restart of every node.
-    for place in 0..<3 { VersionTests.restart(simulation, place, knows: newer) }
+    for index in 0..<3 { VersionTests.restart(simulation, index, knows: newer) }
     #expect(VersionTests.versions(simulation) == [newer, newer, newer])
     #expect(simulation.violation == nil)
   }
@@ -54,7 +54,7 @@ import Units
       MembershipTests.join(simulation, 1, name: "node4", incarnation: 44)
     ).get()
     // The node has joined, but has not reported its version yet.
-    for place in 0..<3 { VersionTests.restart(simulation, place, knows: newer) }
+    for index in 0..<3 { VersionTests.restart(simulation, index, knows: newer) }
     #expect(VersionTests.versions(simulation) == [today, today, today])
     simulation.add(joined, Incarnation(44))
     simulation.advance(by: .seconds(3))

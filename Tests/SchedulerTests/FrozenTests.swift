@@ -143,8 +143,8 @@ extension SchedulingLeader {
     }
     leader.runUntilIdle(at: now)
     for freeze in try leader.freezes {
-      let span = (freeze.pause?.startTime ?? .epoch)..<(freeze.endTime ?? .distantFuture)
-      #expect(!leader.creationRecords.contains { span.contains($0.due) })
+      let duration = (freeze.pause?.startTime ?? .epoch)..<(freeze.endTime ?? .distantFuture)
+      #expect(!leader.creationRecords.contains { duration.contains($0.due) })
     }
     let skips = try leader.skips
     let ran = leader.creationRecords.reduce(0) { $0 + $1.standsFor }

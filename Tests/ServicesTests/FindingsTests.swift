@@ -92,7 +92,7 @@ import Units
       $0.members[2].isSilent = true
     }
     expect(["/quorum bad", "n2/member bad", "n3/member bad"], saying: "writes need 2") {
-      for place in 1...2 { $0.members[place].report = nil }
+      for index in 1...2 { $0.members[index].report = nil }
     }
     expect(["n4/member bad"]) { $0.members.append(Facts.Member(name: "n4", isVoter: false)) }
     expect(["/quorum bad"], saying: "no leader") { $0.leader = nil }
@@ -112,7 +112,7 @@ import Units
     }
     // The node that measures is the wrong one.
     expect(["n1/clock bad"], saying: "behind") {
-      for place in 1...2 { $0.members[place].report?.clockOffset = .seconds(2) }
+      for index in 1...2 { $0.members[index].report?.clockOffset = .seconds(2) }
     }
     // A slow answer is not a wrong clock.
     expect([]) {

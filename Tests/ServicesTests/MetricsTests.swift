@@ -320,10 +320,10 @@ import Units
     try await eventually("the disk is measured") { await cluster.page(0)["disk_free"] != nil }
     let lines = await cluster.page(0).lines
     var printed: [String] = []
-    for place in lines.indices where lines[place].hasPrefix("# HELP ") {
-      let help = lines[place].split(separator: " ", maxSplits: 3)
-      let type = lines[place + 1].split(separator: " ")[3]
-      let labels = lines[place + 2].matches(of: /(\w+)="/).map(\.1).filter { $0 != "le" }
+    for index in lines.indices where lines[index].hasPrefix("# HELP ") {
+      let help = lines[index].split(separator: " ", maxSplits: 3)
+      let type = lines[index + 1].split(separator: " ")[3]
+      let labels = lines[index + 2].matches(of: /(\w+)="/).map(\.1).filter { $0 != "le" }
       let cell = labels.map { " `\($0)`" }.joined(separator: ",")
       printed.append("| `\(help[2])` | \(type) |\(cell) | \(help[3]) |")
     }

@@ -172,9 +172,9 @@ import Units
     }
     let _: Empty = try await cluster.ask(
       0, Jobs.deleteJob, DeleteJobRequest(job: "boot"), by: "admin")
-    for (place, (method, request)) in calls.enumerated() {
+    for (index, (method, request)) in calls.enumerated() {
       let answer = try await cluster.call(0, method, request, as: "bob")
-      #expect(answer.code == .notFound && answer.text == answers[place])
+      #expect(answer.code == .notFound && answer.text == answers[index])
     }
     try await cluster.stop()
   }

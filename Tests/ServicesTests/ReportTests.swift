@@ -48,8 +48,8 @@ import Units
           LogChunk(execution: lease.execution, data: Bytes("just text\n".utf8), token: lease.token)),
         "log.data"
       ))
-    for (place, (message, field)) in wrong.enumerated() {
-      let sequence = UInt64(place) + 10
+    for (index, (message, field)) in wrong.enumerated() {
+      let sequence = UInt64(index) + 10
       try await stream.send(WorkRequest(sequence: sequence, message: message))
       let result = try await ReportTests.result(stream, sequence)
       #expect(result.error?.field == field, "\(String(describing: result.error))")

@@ -62,8 +62,8 @@ struct SubscriberQueueTests {
       turn.atEnd {
         subscribe()
         turn.atEnd {
-          for (place, answer) in answers.enumerated() {
-            answer(SubscriberQueueTests.newest(UInt64(place) + 1))
+          for (index, answer) in answers.enumerated() {
+            answer(SubscriberQueueTests.newest(UInt64(index) + 1))
           }
         }
       }

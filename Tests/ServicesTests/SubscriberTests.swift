@@ -91,18 +91,18 @@ import Units
     let slow = try await SubscriberTests.received(subscriptions[0].stream).offsets.count
     try await subscriptions[0].stream.setReading(true)
 
-    for (place, one) in subscriptions.enumerated() {
+    for (index, one) in subscriptions.enumerated() {
       var history = one.request
       history.historyOnly = true
       let past = try await cluster.open(0, Method.subscribe, history.encoded(), closes: true)
       #expect(try await past.waitForEnd()?.code == .ok)
       let expected = try await SubscriberTests.received(past).offsets
-      try await cluster.eventually("subscription \(place) got everything") {
+      try await cluster.eventually("subscription \(index) got everything") {
         try await SubscriberTests.received(one.stream).offsets.count >= expected.count
       }
       let received = try await SubscriberTests.received(one.stream)
       #expect(received.offsets == expected && received.marks == 1, "\(one.request)")
-      if place == 0 { #expect(slow < expected.count, "it was never behind") }
+      if index == 0 { #expect(slow < expected.count, "it was never behind") }
     }
     try await cluster.stop()
   }

@@ -41,9 +41,9 @@ import Units
     var lines = String(decoding: simulation.recording.jsonLines, as: UTF8.self)
       .split(separator: "\n")
     // Removes a line of the final sweep, which saw everything.
-    let place = try #require(
+    let index = try #require(
       lines.lastIndex { $0.contains(kind) && $0.contains(#""process":0,"#) })
-    lines.remove(at: place)
+    lines.remove(at: index)
     let spoiled = try Recording(jsonLines: Bytes(lines.joined(separator: "\n").utf8))
     let suite = simulation.checkers(until: simulation.latestTimestamp)
     #expect(suite.check(simulation.recording).violations.isEmpty)

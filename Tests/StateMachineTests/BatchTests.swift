@@ -11,9 +11,9 @@ import Units
   private static func requests(
     _ count: Int = count, _ change: (Int, inout EnqueueRequest) -> Void = { _, _ in }
   ) -> [EnqueueRequest] {
-    (0..<count).map { place in
-      var request = EnqueueRequest(job: "one", payload: Bytes("\(place)".utf8))
-      change(place, &request)
+    (0..<count).map { index in
+      var request = EnqueueRequest(job: "one", payload: Bytes("\(index)".utf8))
+      change(index, &request)
       return request
     }
   }
@@ -29,12 +29,12 @@ import Units
   @Test func executionsCreatedInStepsMatchTheirRequests() throws {
     var node = SingleNode()
     _ = node.job("one")
-    let requests = BatchTests.requests { place, request in
-      if place % 3 == 0 { request.labels = [Label("place", "\(place % 7)")] }
-      if place % 5 == 0 { request.delay = .seconds(Int64(place)) }
-      if place % 7 == 0 { request.priority = 1 + UInt32(place % 9) }
-      if place % 11 == 0 { request.queue = "q\(place % 2)" }
-      if place % 17 == 0 { request.payload = Bytes(repeating: 0x31, count: 5_000) }
+    let requests = BatchTests.requests { index, request in
+      if index % 3 == 0 { request.labels = [Label("place", "\(index % 7)")] }
+      if index % 5 == 0 { request.delay = .seconds(Int64(index)) }
+      if index % 7 == 0 { request.priority = 1 + UInt32(index % 9) }
+      if index % 11 == 0 { request.queue = "q\(index % 2)" }
+      if index % 17 == 0 { request.payload = Bytes(repeating: 0x31, count: 5_000) }
     }
     let responses = BatchTests.responses(in: try node.batch(requests))
     #expect(responses.count == requests.count)

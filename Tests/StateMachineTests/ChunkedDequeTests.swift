@@ -19,9 +19,9 @@ import Units
       if grows || array.isEmpty {
         let border = deque.chunkCounts.prefix(draw(4)).reduce(0, +) + draw(3) - 1
         let wanted = [array.count, draw(array.count + 1), border, draw(3)][draw(4)]
-        let place = min(max(0, wanted), array.count)
-        deque.insert(step, at: place)
-        array.insert(step, at: place)
+        let index = min(max(0, wanted), array.count)
+        deque.insert(step, at: index)
+        array.insert(step, at: index)
       } else if draw(2) == 0 {
         deque.removeFirst()
         array.removeFirst()
@@ -30,8 +30,8 @@ import Units
         #expect(last == expected)
       }
       if !array.isEmpty {
-        let place = draw(array.count)
-        (deque[place], array[place]) = (-deque[place], -array[place])
+        let index = draw(array.count)
+        (deque[index], array[index]) = (-deque[index], -array[index])
       }
       if step % 997 == 0 { #expect(Array(deque) == array) }
     }

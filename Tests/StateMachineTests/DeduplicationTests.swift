@@ -195,7 +195,7 @@ import Units
     try node.ask("running", key: 1_099)
     let running = try #require(node.startAll().first)
     var requests = (0..<1_100).map { SingleNode.keyed("batch", key: $0) }
-    for place in requests.indices { requests[place].fairnessKey = "f\(place)" }
+    for index in requests.indices { requests[index].fairnessKey = "f\(index)" }
     let last = try #require(node.batch(requests).message(EnqueueBatchResponse.self)?.responses.last)
     #expect(last.disposition == .after && last.state == .blocked)
     let later = try node.ask("later", key: 1_099)

@@ -345,14 +345,14 @@ import Units
       ([DeployTests.handler("a", #","retries":1"#)], listener),
       ([DeployTests.handler("b")], ""),
     ]
-    for (place, step) in steps.enumerated() {
-      if place == 1 { #expect(node.send(.disableJob, DisableJobRequest(job: "a")).isSuccess) }
+    for (index, step) in steps.enumerated() {
+      if index == 1 { #expect(node.send(.disableJob, DisableJobRequest(job: "a")).isSuccess) }
       let handlers = step.0.joined(separator: ",")
       let before = node.machine.memoryLines.dropFirst()
       let planned = DeployTests.deploy(
-        &node, "\(place)", handlers, listeners: step.1, isDryRun: true)
+        &node, "\(index)", handlers, listeners: step.1, isDryRun: true)
       #expect(node.output.changes.isEmpty && node.machine.memoryLines.dropFirst() == before)
-      let done = DeployTests.deploy(&node, "\(place)", handlers, listeners: step.1)
+      let done = DeployTests.deploy(&node, "\(index)", handlers, listeners: step.1)
       #expect(planned.map(\.json) == done.map(\.json))
       #expect(!planned.isEmpty)
     }

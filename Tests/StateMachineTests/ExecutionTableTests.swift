@@ -28,7 +28,7 @@ import Units
       case .oldest: break
       case .newest: ids.reverse()
       case .any:
-        for place in ids.indices { ids.swapAt(place, Int(random.below(UInt64(ids.count)))) }
+        for index in ids.indices { ids.swapAt(index, Int(random.below(UInt64(ids.count)))) }
       }
       for (number, id) in ids.dropLast(5).enumerated() {
         guard let slot = known.removeValue(forKey: id) else { continue }

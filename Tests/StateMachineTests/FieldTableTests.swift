@@ -37,8 +37,8 @@ import Units
     full.retry?.multiplierPermille = 1
     full.retry?.lostLimit = 1
     full.retry?.finalExitCodes = [1]
-    for span in [\Timeouts.total, \.progress, \.finishWithin, \.killGrace] {
-      full.timeouts?[keyPath: span] = .zero
+    for duration in [\Timeouts.total, \.progress, \.finishWithin, \.killGrace] {
+      full.timeouts?[keyPath: duration] = .zero
     }
     full.logs = .init(limitBytes: 1, overflow: .fail)
     full.concurrency = Concurrency(limit: 1, limitPerKey: 1, keyPointer: "/")

@@ -7,9 +7,9 @@ import Units
 extension SingleNode {
   @discardableResult
   fileprivate mutating func freeze(
-    _ scope: FreezeRequest.Scope = .unspecified, for span: TimeSpan? = nil
+    _ scope: FreezeRequest.Scope = .unspecified, for duration: TimeSpan? = nil
   ) -> String {
-    let request = FreezeRequest(scope: scope, note: "new array", untilTime: span.map { clock + $0 })
+    let request = FreezeRequest(scope: scope, note: "new array", untilTime: duration.map { clock + $0 })
     return send(.freeze, request).message(FreezeRecord.self)?.id ?? "refused"
   }
 

@@ -114,8 +114,8 @@ struct LogPageTests {
   func linesWithoutOffsetsGetThem(given: [UInt64]?, size: UInt64, shown: [UInt64]) throws {
     var (node, grant) = try LogPageTests.running()
     for start in [0, size] {
-      let lines = ["a", "", "ccc"].enumerated().map { place, text in
-        LogLine(offset: given.map { start + $0[place] } ?? 0, text: text)
+      let lines = ["a", "", "ccc"].enumerated().map { index, text in
+        LogLine(offset: given.map { start + $0[index] } ?? 0, text: text)
       }
       var chunk = LogChunk(
         execution: grant.execution.text, offset: start, data: LogLines(lines: lines).encoded(),

@@ -65,7 +65,7 @@ import Units
     switch value {
     case .text(let maximum): "text, up to \(maximum) bytes"
     case .number(let range): "\(range.lowerBound) to \(range.upperBound)"
-    case .span(let maximum): "a span, up to \(maximum)"
+    case .duration(let maximum): "a span, up to \(maximum)"
     case .size: "bytes, or a size: `100KiB`"
     case .flag: "`true` or `false`"
     case .json(let maximum): "any JSON, up to \(ByteCount(UInt64(maximum)))"

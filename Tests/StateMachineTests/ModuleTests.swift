@@ -74,9 +74,9 @@ import Units
     var restarted = node
     restarted.machine = try node.reloaded()
     for number in [0, 1, 2] { #expect(ModuleTests.chunk(&restarted, whole, number).isSuccess) }
-    let place = try #require(restarted.machine.modules.bundle(hash))
-    #expect(restarted.machine.modules.bundles[place].isComplete)
-    #expect(restarted.machine.modules.bundles[place].size == UInt64(whole.count))
+    let index = try #require(restarted.machine.modules.bundle(hash))
+    #expect(restarted.machine.modules.bundles[index].isComplete)
+    #expect(restarted.machine.modules.bundles[index].size == UInt64(whole.count))
     #expect(ModuleTests.apply(&restarted, ModuleTests.manifest("1"), whole).isSuccess)
     #expect(try restarted.reloaded().memoryLines == restarted.machine.memoryLines)
   }

@@ -51,8 +51,8 @@ import Units
         node.send(.deleteJob, DeleteJobRequest(job: "b", liveExecutions: .cancel))
       case let action:
         grants += node.dispatch(node.machine.allSessions.map(\.id))
-        guard let place = pick(Array(grants.indices)) else { break }
-        let grant = grants.remove(at: place)
+        guard let index = pick(Array(grants.indices)) else { break }
+        let grant = grants.remove(at: index)
         request.parent = grant.execution.text
         if action < 12 {
           node.fail(grant)

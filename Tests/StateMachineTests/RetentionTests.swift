@@ -19,11 +19,11 @@ import Units
       (TimeSpan.hours(1), ids + [failed]), (.hours(2), [ids[0], ids[1], failed]),
       (Self.days(7), [ids[0], failed]), (Self.days(23), [ids[0]]), (Self.days(70), []),
     ]
-    for (span, left) in expected {
+    for (duration, left) in expected {
       // No entry is written meanwhile.
-      node.clock = node.clock + span
+      node.clock = node.clock + duration
       node.clean()
-      #expect(node.history == left, "after \(span)")
+      #expect(node.history == left, "after \(duration)")
       try node.checkLedger()
     }
     #expect(node.clean() == 0 && node.machine.ledger.series.isEmpty)

@@ -18,8 +18,8 @@ import Units
         #expect(removed == array.filter { $0.job == job }.map(\.id))
         array.removeAll { $0.job == job }
       } else if generator.below(5) == 0, !array.isEmpty {
-        let place = Int(generator.below(UInt64(array.count)))
-        let (removed, expected) = (storage.remove(at: place), array.remove(at: place))
+        let index = Int(generator.below(UInt64(array.count)))
+        let (removed, expected) = (storage.remove(at: index), array.remove(at: index))
         #expect(removed.name == expected.name && storage.place(of: expected.id) == nil)
       } else {
         var schedule = ScheduleState()
@@ -30,10 +30,10 @@ import Units
       }
       maximum = max(maximum, array.count)
       guard !array.isEmpty else { continue }
-      let place = Int(generator.below(UInt64(array.count)))
-      storage[place].fired += step
-      array[place].fired += step
-      #expect(storage.place(of: array[place].id) == place)
+      let index = Int(generator.below(UInt64(array.count)))
+      storage[index].fired += step
+      array[index].fired += step
+      #expect(storage.place(of: array[index].id) == index)
     }
     #expect(storage.map { $0.encoded() } == array.map { $0.encoded() })
     #expect(maximum > ScheduleStorage.chunkSize && storage.slotCount == maximum)

@@ -48,13 +48,13 @@ extension SingleNode {
   }
 
   /// After `clean`: sums and indexes agree with the stored events, also after a restart.
-  func checkEventLedger(_ place: SourceLocation = #_sourceLocation) throws {
+  func checkEventLedger(_ index: SourceLocation = #_sourceLocation) throws {
     let events = records(.event).compactMap(EventReads.event)
-    #expect(machine.storedEventCount == events.count, sourceLocation: place)
+    #expect(machine.storedEventCount == events.count, sourceLocation: index)
     #expect(
-      machine.events.first == events.first?.offset ?? machine.events.next, sourceLocation: place)
+      machine.events.first == events.first?.offset ?? machine.events.next, sourceLocation: index)
     let indexed = records(.eventIndex).compactMap { Keys.number($0.key) }
-    #expect(indexed == Set(events.map(\.entry.rawValue)).sorted(), sourceLocation: place)
+    #expect(indexed == Set(events.map(\.entry.rawValue)).sorted(), sourceLocation: index)
     var byType: [RecordID: [EventRecord]] = [:]
     for event in events {
       for type in machine.eventTypes.counting(event.name) {
@@ -67,9 +67,9 @@ extension SingleNode {
       let wanted = [UInt64(own.count), UInt64(bytes), own.first?.offset ?? 0]
       #expect(
         [shown.count, shown.bytes, shown.firstOffset] == wanted, "\(type.name)",
-        sourceLocation: place)
+        sourceLocation: index)
     }
-    #expect(records(.eventByType).count == byType.values.joined().count, sourceLocation: place)
-    #expect(try reloaded().memoryLines == machine.memoryLines, sourceLocation: place)
+    #expect(records(.eventByType).count == byType.values.joined().count, sourceLocation: index)
+    #expect(try reloaded().memoryLines == machine.memoryLines, sourceLocation: index)
   }
 }

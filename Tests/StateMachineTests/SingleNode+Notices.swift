@@ -40,8 +40,8 @@ extension SingleNode {
   }
 
   /// Ticks only when the machine asks for it, as a leader does.
-  mutating func idle(for span: TimeSpan) {
-    let end = clock + span
+  mutating func idle(for duration: TimeSpan) {
+    let end = clock + duration
     while let next = machine.soonestNoticeCheck, next <= end, machine.needsTick(at: next) {
       tick(after: max(next - clock, .microseconds(1)))
     }

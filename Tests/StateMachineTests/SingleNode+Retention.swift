@@ -112,32 +112,32 @@ extension SingleNode {
 
   /// After `clean`: the ledger has each ended execution but dead letters once, its sums are right, and no
   /// record has lost its execution.
-  func checkLedger(_ place: SourceLocation = #_sourceLocation) throws {
+  func checkLedger(_ index: SourceLocation = #_sourceLocation) throws {
     let stored = records(.ledgerEntry)
     let ended = history
     #expect(
       stored.compactMap { LedgerEntry($0)?.id }.sorted()
-        == ended.filter { machine.deadLetters.job(of: $0) == nil }, sourceLocation: place)
+        == ended.filter { machine.deadLetters.job(of: $0) == nil }, sourceLocation: index)
     var sums: [Ledger.SeriesID: Volume] = [:]
     for record in stored {
       let entry = try #require(LedgerEntry(record))
       let id = Ledger.SeriesID(job: Keys.id(record.key) ?? .none, group: OutcomeGroup(entry.state))
       sums[id, default: Volume()].add(entry.volume)
       let oldest = machine.ledger.series.first { $0.id == id }?.oldest ?? .distantFuture
-      #expect(oldest <= entry.ended, sourceLocation: place)
+      #expect(oldest <= entry.ended, sourceLocation: index)
     }
     #expect(
       sums == Dictionary(uniqueKeysWithValues: machine.ledger.series.map { ($0.id, $0.volume) }),
-      sourceLocation: place)
+      sourceLocation: index)
     let known = Set(ended + records(.live).compactMap { Keys.id($0.key) })
     let owners =
       [Keys.Kind.payload, .result, .attempt, .log, .requeued].flatMap(records).map {
         Keys.id($0.key)
       }
       + [Keys.Kind.creation, .byState, .byLabel].flatMap(records).map { Keys.secondID($0.key) }
-    #expect(owners.allSatisfy { known.contains($0 ?? .none) }, sourceLocation: place)
-    #expect(records(.ledgerNote).isEmpty, sourceLocation: place)
+    #expect(owners.allSatisfy { known.contains($0 ?? .none) }, sourceLocation: index)
+    #expect(records(.ledgerNote).isEmpty, sourceLocation: index)
     let difference = try reloaded().memoryLines.difference(from: machine.memoryLines)
-    #expect(difference.isEmpty, "\(difference)", sourceLocation: place)
+    #expect(difference.isEmpty, "\(difference)", sourceLocation: index)
   }
 }

@@ -51,9 +51,9 @@ struct SingleNode {
   /// Applies an entry with these commands, `span` after the previous one.
   @discardableResult
   mutating func apply(
-    _ commands: [Command], after span: TimeSpan = .milliseconds(1), takesSmallStep: Bool = false
+    _ commands: [Command], after duration: TimeSpan = .milliseconds(1), takesSmallStep: Bool = false
   ) -> [CommandOutcome] {
-    clock = clock + span
+    clock = clock + duration
     var batch = CommandBatch()
     for command in commands { batch.append(command) }
     batch.stamp(time: clock, seed: generator.next(), takesSmallStep: takesSmallStep)
@@ -78,7 +78,7 @@ struct SingleNode {
   @discardableResult
   mutating func send(
     _ kind: CommandKind, _ message: some WireMessage, session: RecordID = .none,
-    principal: String = "ann", key: String? = nil, after span: TimeSpan = .milliseconds(1)
+    principal: String = "ann", key: String? = nil, after duration: TimeSpan = .milliseconds(1)
   ) -> CommandOutcome {
     let body = message.encoded()
     var header = CommandHeader(kind, principal: principal, session: session)
@@ -86,19 +86,19 @@ struct SingleNode {
       header.idempotency = CommandHeader.Idempotency(
         principal: principal, method: "\(kind)", key: key, body: body)
     }
-    return apply([Command(header, body: body)], after: span)[0]
+    return apply([Command(header, body: body)], after: duration)[0]
   }
 
   /// Applies a command that the leader writes itself, in an entry of its own.
   @discardableResult
   mutating func propose(
-    _ kind: CommandKind, _ body: Bytes, after span: TimeSpan = .milliseconds(1)
+    _ kind: CommandKind, _ body: Bytes, after duration: TimeSpan = .milliseconds(1)
   ) -> CommandOutcome {
-    apply([Command(CommandHeader(kind), body: body)], after: span)[0]
+    apply([Command(CommandHeader(kind), body: body)], after: duration)[0]
   }
 
   @discardableResult
-  mutating func tick(after span: TimeSpan) -> CommandOutcome { propose(.tick, [], after: span) }
+  mutating func tick(after duration: TimeSpan) -> CommandOutcome { propose(.tick, [], after: duration) }
 
   // MARK: Shorthands
 
@@ -122,7 +122,7 @@ struct SingleNode {
   /// Applies a batch in the form in which the called node forwards it.
   @discardableResult
   mutating func batch(
-    _ requests: [EnqueueRequest], key: String? = nil, after span: TimeSpan = .milliseconds(1)
+    _ requests: [EnqueueRequest], key: String? = nil, after duration: TimeSpan = .milliseconds(1)
   ) throws -> CommandOutcome {
     var writer = try EnqueueItemsCommand.Writer(requests: requests.count, size: 0)
     for request in requests { try writer.add(request) }
@@ -131,7 +131,7 @@ struct SingleNode {
       header.idempotency = CommandHeader.Idempotency(
         principal: "ann", method: "batch", key: key, hash: Hash128(of: writer.finished()))
     }
-    return apply([Command(header, body: writer.finished())], after: span)[0]
+    return apply([Command(header, body: writer.finished())], after: duration)[0]
   }
 
   mutating func session(_ name: String = "w", capacity: UInt32 = 10, queues: [String] = [])

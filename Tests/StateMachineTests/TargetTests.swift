@@ -34,8 +34,8 @@ import Units
 
   @Test mutating func hostsThatAreAwayAreNamedAndThenForgotten() throws {
     node.singleTryJobs("patch") { $0.target = Target(mode: .all) }
-    for place in [0, 1] {
-      node.send(.closeSession, CloseSessionRequest(session: workers[place].text))
+    for index in [0, 1] {
+      node.send(.closeSession, CloseSessionRequest(session: workers[index].text))
     }
     let id = node.enqueue("patch")
     #expect(node.flowTop(id).waiting?.detail.hasSuffix("away: h1, h2") == true)

@@ -26,11 +26,11 @@ import Units
   }
 
   /// Returns whether the token's expiry has moved.
-  private func renews(_ node: inout SingleNode, _ secret: String = "w", after span: TimeSpan) -> Bool
+  private func renews(_ node: inout SingleNode, _ secret: String = "w", after duration: TimeSpan) -> Bool
   {
     let before = end(node, secret)
     let body = RenewTokenCommand(secretHash: Self.hash(secret)).encoded()
-    #expect(node.propose(.renewToken, body, after: span).isSuccess)
+    #expect(node.propose(.renewToken, body, after: duration).isSuccess)
     #expect(node.audited.map(\.method) == (end(node, secret) == before ? [] : ["RenewToken"]))
     return end(node, secret) != before
   }

@@ -187,8 +187,8 @@ import Units
     for start in [0, 4_096] {
       bytes[start + 8] = UInt8(format)
       let checksum = CRC32C(Bytes(bytes[start..<start + 48])).value
-      for place in 0..<4 {
-        bytes[start + 48 + place] = UInt8(truncatingIfNeeded: checksum >> (8 * UInt32(place)))
+      for index in 0..<4 {
+        bytes[start + 48 + index] = UInt8(truncatingIfNeeded: checksum >> (8 * UInt32(index)))
       }
     }
     try OpenFile(scratch.path + "/identity", .update).write(bytes, at: 0)
@@ -217,11 +217,11 @@ import Units
     try OpenFile(scratch.path + "/members", .update).write([0xff], at: 8)
     #expect(throws: StorageError.self) { try directory.saveMembership(membership) }
     let bytes = membership.encoded()
-    for place in bytes.indices {
+    for position in bytes.indices {
       var wrong = bytes
-      wrong[place] ^= 4
-      #expect((try? SavedMembership(decoding: wrong)) == nil, "byte \(place)")
-      #expect((try? SavedMembership(decoding: Bytes(bytes[..<place]))) == nil)
+      wrong[position] ^= 4
+      #expect((try? SavedMembership(decoding: wrong)) == nil, "byte \(position)")
+      #expect((try? SavedMembership(decoding: Bytes(bytes[..<position]))) == nil)
     }
   }
 
@@ -229,15 +229,15 @@ import Units
   /// step a copy of the directory opens with the old state or with the new one.
   @Test func snapshotInstallationIsSafeAtEveryStep() throws {
     let scratch = try Scratch()
-    let place = DataDirectoryTests.place
+    let index = DataDirectoryTests.place
     let outgoing = scratch.path + "/a/outgoing"
     let threads = StateThreads(
       try StateStore(directory: scratch.path + "/a/db"), applied: .zero,
       onFailure: { Issue.record("\($0)") })
-    #expect(threads.write(rows(0..<5_000, " new"), applied: place.index) { _ in })
+    #expect(threads.write(rows(0..<5_000, " new"), applied: index.index) { _ in })
     let made = Awaited<Result<SnapshotManifest, StorageError>>()
     let wanted = SnapshotManifest(
-      position: place, configurationIndex: LogIndex(1), configuration: [7], digest: .zero, files: []
+      position: index, configurationIndex: LogIndex(1), configuration: [7], digest: .zero, files: []
     )
     threads.checkpoint(into: outgoing, manifest: wanted) { made.set($0) }
     let manifest = try made.get()?.get()
@@ -253,7 +253,7 @@ import Units
       try store.write(rows(0..<10, " old"))
       try store.flush()
     }
-    try receive(reader, into: directory.incomingDirectory(at: place))
+    try receive(reader, into: directory.incomingDirectory(at: index))
 
     let points = Mutex<[Failpoint]>([])
     Failpoint.arm(
@@ -265,7 +265,7 @@ import Units
         }
         try? Directory.copy(path, to: scratch.path + "/image-\(number)")
       })
-    let installed = try directory.install(snapshotAt: place)
+    let installed = try directory.install(snapshotAt: index)
     Failpoint.disarm(prefix: path)
     #expect(
       points.withLock { $0 } == [.installMoved, .installWritten, .installRenamed, .installRemoved])

@@ -84,8 +84,8 @@ struct Model: Equatable, Sendable {
     }
     model.apply(LogBatch(entries: batch.entries))
     if random.below(10) == 0, !model.entries.isEmpty {
-      let place = Int(random.below(UInt64(model.entries.count)))
-      batch.compactUpTo = model.entries[place].header.position
+      let position = Int(random.below(UInt64(model.entries.count)))
+      batch.compactUpTo = model.entries[position].header.position
     }
     return batch
   }

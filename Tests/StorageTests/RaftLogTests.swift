@@ -223,9 +223,9 @@ import Units
       try log.append([LogBatch(entries: written)])
       try log.syncRing()
       let file = try OpenFile(LogFiles.path(scratch.path, 1), .update)
-      let place = SegmentHeader.span + 2 * (64 + 56) + 64 + 10
-      let byte = try file.read(count: 1, at: place)
-      try file.write([byte[0] ^ 8], at: place)
+      let index = SegmentHeader.span + 2 * (64 + 56) + 64 + 10
+      let byte = try file.read(count: 1, at: index)
+      try file.write([byte[0] ^ 8], at: index)
       do throws(StorageError) {
         _ = try log.read(from: LogIndex(1), through: LogIndex(5), maxBytes: 1 << 20)
         Issue.record("served")

@@ -70,10 +70,10 @@ import Units
         60, files.enumerated().map { Self.file("\($0.offset + 1).sst", $0.element) }))
     let next = writer.next
     #expect(next?.file == 0 && next?.offset == 0)
-    for (place, bytes) in files.enumerated() {
+    for (index, bytes) in files.enumerated() {
       for start in stride(from: 0, to: bytes.count, by: 1_000) {
         let chunk = Bytes(bytes[start..<min(start + 1_000, bytes.count)])
-        try writer.write(file: place, offset: UInt64(start), chunk)
+        try writer.write(file: index, offset: UInt64(start), chunk)
       }
     }
     try writer.finish()

@@ -371,9 +371,9 @@ func key(_ number: Int) -> Bytes {
     let tables = try System.list(directory).filter { $0.hasSuffix(".sst") }
     let name = try #require(tables.first)
     let file = try OpenFile(directory + "/" + name, .update)
-    let place = try file.size() / 2
-    let byte = try file.read(count: 1, at: place)
-    try file.write([byte[0] ^ 1], at: place)
+    let index = try file.size() / 2
+    let byte = try file.read(count: 1, at: index)
+    try file.write([byte[0] ^ 1], at: index)
     return directory
   }
 
@@ -455,9 +455,9 @@ func key(_ number: Int) -> Bytes {
           try System.remove(copy + "/" + name)
         } else {
           let file = try OpenFile(copy + "/" + name, .update)
-          let place = Int(random.below(UInt64(size)))
-          let byte = try file.read(count: 1, at: place)
-          try file.write([byte[0] ^ UInt8(1 << random.below(8))], at: place)
+          let index = Int(random.below(UInt64(size)))
+          let byte = try file.read(count: 1, at: index)
+          try file.write([byte[0] ^ UInt8(1 << random.below(8))], at: index)
         }
         do throws(StorageError) {
           let store = try StateStore(directory: copy)

@@ -67,10 +67,10 @@ struct ImportTable {
   private static func declarations(of kind: String, in text: String) -> [String] {
     text.components(after: kind).compactMap { rest in
       var depth = 1
-      for place in rest.indices {
-        if rest[place] == "(" { depth += 1 }
-        if rest[place] == ")" { depth -= 1 }
-        if depth == 0 { return String(rest[..<place]) }
+      for index in rest.indices {
+        if rest[index] == "(" { depth += 1 }
+        if rest[index] == ")" { depth -= 1 }
+        if depth == 0 { return String(rest[..<index]) }
       }
       return nil
     }

@@ -132,15 +132,15 @@ struct Rules {
   /// `@testable internal import struct Foo.Bar` → Foo.
   static func importedModule(_ line: Substring) -> String? {
     let words = line.split(separator: " ")
-    guard let place = words.firstIndex(of: "import"), place + 1 < words.count,
-      words[..<place].allSatisfy({
+    guard let index = words.firstIndex(of: "import"), index + 1 < words.count,
+      words[..<index].allSatisfy({
         $0.hasPrefix("@")
           || ["public", "package", "internal", "fileprivate", "private"].contains($0)
       })
     else { return nil }
     let kinds: Set<Substring> = ["struct", "enum", "class", "protocol", "func", "var", "let"]
     let name =
-      kinds.contains(words[place + 1]) ? words.dropFirst(place + 2).first : words[place + 1]
+      kinds.contains(words[index + 1]) ? words.dropFirst(index + 2).first : words[index + 1]
     return name.flatMap { $0.split(separator: ".").first }.map(String.init)
   }
 
@@ -149,10 +149,10 @@ struct Rules {
     var code = ""
     var isInString = false
     var previous: Character = " "
-    for place in line.indices {
-      let character = line[place]
+    for index in line.indices {
+      let character = line[index]
       if character == "\"", previous != "\\" { isInString.toggle() }
-      if !isInString, line[place...].hasPrefix("//") { return (code, String(line[place...])) }
+      if !isInString, line[index...].hasPrefix("//") { return (code, String(line[index...])) }
       if !isInString { code.append(character) }
       previous = character
     }

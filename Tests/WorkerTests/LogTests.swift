@@ -134,8 +134,8 @@ struct SimulatedLogs {
     var text: Bytes = []
     while text.count < bytes {
       let length: Int = random.next() % 50 == 0 ? 40_000 : Int(random.next() % 120)
-      for place in 0..<length {
-        if place % 7 == 3 { text += letters } else { text.append(UInt8(97 + place % 26)) }
+      for index in 0..<length {
+        if index % 7 == 3 { text += letters } else { text.append(UInt8(97 + index % 26)) }
       }
       text.append(10)
     }

@@ -25,10 +25,10 @@ struct FakeCluster {
 
   mutating func run(_ steps: Int) {
     for step in 0..<steps {
-      let place = Int(generator.below(UInt64(workload.processes.count)))
-      let plan = workload.next(place)
+      let position = Int(generator.below(UInt64(workload.processes.count)))
+      let plan = workload.next(position)
       requests.append(plan)
-      let process = workload.processes[place].number
+      let process = workload.processes[position].number
       let call = recording.begin(plan.operation, key: plan.key, process: process, at: Int64(step))
       let draw = generator.below(10)
       // One request in ten is lost on its way, and one answer in ten on its way back.
@@ -37,7 +37,7 @@ struct FakeCluster {
         draw <= 1 ? .unknown : answer.map { .acknowledged($0.0) } ?? .unknown
       recording.end(
         call, outcome, index: LogIndex(draw <= 1 ? 0 : answer?.1 ?? 0), at: Int64(step))
-      workload.recordOutcome(place, plan, outcome)
+      workload.recordOutcome(position, plan, outcome)
     }
   }
 

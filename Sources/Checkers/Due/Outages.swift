@@ -52,12 +52,12 @@ enum Outages {
     var known: UInt64 = 0
     for line in recording.lines {
       switch line.content {
-      case .began(let place):
-        guard !recording.calls[place].operation.isRead else { continue }
+      case .began(let index):
+        guard !recording.calls[index].operation.isRead else { continue }
         if open == 0 { since = line.time }
         open += 1
-      case .ended(let place):
-        let call = recording.calls[place]
+      case .ended(let index):
+        let call = recording.calls[index]
         guard !call.operation.isRead else { continue }
         open -= 1
         guard call.answer != nil else { continue }

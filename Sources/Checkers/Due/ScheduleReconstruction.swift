@@ -159,8 +159,8 @@ public struct ScheduleReconstruction: Sendable {
       else { continue }
       let change = ScheduleChange(
         time: event.time, version: number(json["version"]) ?? 0, kind: kind)
-      if let place = places[event.key] {
-        schedules[place].changes.append(change)
+      if let index = places[event.key] {
+        schedules[index].changes.append(change)
       } else {
         places[event.key] = schedules.count
         schedules.append((event.key, [change]))

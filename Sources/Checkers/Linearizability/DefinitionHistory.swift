@@ -18,8 +18,8 @@ public struct DefinitionHistory: Sendable {
       switch search.check(fresh.map(DefinitionHistory.item)) {
       case .holds: break
       case .undecided: undecided += 1
-      case .broken(let place):
-        let item = fresh[place]
+      case .broken(let index):
+        let item = fresh[index]
         found.append(
           Violation(
             .linearizability,
@@ -38,8 +38,8 @@ public struct DefinitionHistory: Sendable {
     for request in requests {
       guard case .define(let kind, let name, _) = request.operation else { continue }
       let key = "\(kind.rawValue) '\(name)'"
-      if let place = places[key] {
-        parts[place].items.append(request)
+      if let index = places[key] {
+        parts[index].items.append(request)
       } else {
         places[key] = parts.count
         parts.append((key, [request]))

@@ -67,12 +67,12 @@ public struct Linearizability<Model: SequentialModel>: Sendable {
         ($0.time, $0.isEnd ? 1 : 0, $0.request) < ($1.time, $1.isEnd ? 1 : 0, $1.request)
       }
       nodes.append(Node(request: -1, isEnd: false, before: -1, after: order.isEmpty ? -1 : 1))
-      for (place, item) in order.enumerated() {
-        if item.isEnd { endOf[item.request] = place + 1 }
+      for (index, item) in order.enumerated() {
+        if item.isEnd { endOf[item.request] = index + 1 }
         nodes.append(
           Node(
-            request: item.request, isEnd: item.isEnd, before: place,
-            after: place + 1 < order.count ? place + 2 : -1))
+            request: item.request, isEnd: item.isEnd, before: index,
+            after: index + 1 < order.count ? index + 2 : -1))
       }
     }
 

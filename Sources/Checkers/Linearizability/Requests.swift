@@ -42,30 +42,30 @@ extension Recording {
         continue
       }
       let name = Name(process: call.process, key: call.key)
-      guard let place = keyed[name] else {
+      guard let index = keyed[name] else {
         keyed[name] = requests.count
         requests.append(request)
         isVoid.append(call.outcome == .refused)
         continue
       }
       if call.outcome == .refused { continue }
-      if isVoid[place] {
+      if isVoid[index] {
         // The earlier calls had no effect, so this one counts as the first.
-        requests[place].answer = answer
-        requests[place].ended = request.ended
-        requests[place].index = request.index
-        requests[place].isExact = request.isExact
-        isVoid[place] = false
+        requests[index].answer = answer
+        requests[index].ended = request.ended
+        requests[index].index = request.index
+        requests[index].isExact = request.isExact
+        isVoid[index] = false
         continue
       }
       // The request was repeated before its answer arrived, so either call may have decided it.
-      if call.began < requests[place].ended { requests[place].isExact = false }
-      if answer != nil, request.ended < requests[place].ended {
+      if call.began < requests[index].ended { requests[index].isExact = false }
+      if answer != nil, request.ended < requests[index].ended {
         // The earliest answer counts, even if the request was repeated meanwhile.
-        requests[place].answer = answer
-        requests[place].ended = request.ended
-        requests[place].index = request.index
-        requests[place].isExact = false
+        requests[index].answer = answer
+        requests[index].ended = request.ended
+        requests[index].index = request.index
+        requests[index].isExact = false
       }
     }
     return zip(requests, isVoid).filter { !$0.1 }.map(\.0)

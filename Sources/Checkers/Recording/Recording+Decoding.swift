@@ -49,13 +49,13 @@ extension Recording {
         process: process, at: time)
     case .ok, .fail, .info:
       let call = try line.number("call")
-      guard let place = open[call] else {
+      guard let position = open[call] else {
         throw LineReader.Problem(what: "call \(call) ends and never began")
       }
-      guard calls[place].ended == .max else {
+      guard calls[position].ended == .max else {
         throw LineReader.Problem(what: "call \(call) ended before")
       }
-      guard Fields.name(calls[place].operation) == name else {
+      guard Fields.name(calls[position].operation) == name else {
         throw LineReader.Problem(what: "call \(call) began as another operation than '\(name)'")
       }
       let outcome: History.Outcome<Answer> =
@@ -65,7 +65,7 @@ extension Recording {
         default: .unknown
         }
       end(
-        place, outcome, index: LogIndex(try line.optionalNumber("index") ?? 0),
+        position, outcome, index: LogIndex(try line.optionalNumber("index") ?? 0),
         tries: UInt32(truncatingIfNeeded: try line.optionalNumber("tries") ?? 1), at: time)
     case .see: record(try line.observation(name), process: process, at: time)
     }

@@ -86,12 +86,12 @@ struct Replay<Model: SequentialModel> {
     var inexact = InexactRequests(items)
     var openReads = OpenReads(items)
     var candidates: [Candidate] = [Candidate(state: model.initial, used: 0)]
-    var place = 0
+    var position = 0
     for index in steps {
       var writes: [Int] = []
-      while place < exact.count, items[exact[place]].index == index {
-        writes.append(exact[place])
-        place += 1
+      while position < exact.count, items[exact[position]].index == index {
+        writes.append(exact[position])
+        position += 1
       }
       // Reads that began at an earlier entry may have seen the current state.
       guard openAll(&openReads, before: index, &candidates, items),
@@ -128,7 +128,7 @@ struct Replay<Model: SequentialModel> {
       let bit = 1 << UInt64(slot) as UInt64
       candidates.removeAll { $0.used & bit == 0 }
       if candidates.isEmpty { return inexact.slots[slot] }
-      for place in candidates.indices { candidates[place].used &= ~bit }
+      for position in candidates.indices { candidates[position].used &= ~bit }
       inexact.free(slot)
     }
     return nil
@@ -144,7 +144,7 @@ struct Replay<Model: SequentialModel> {
     while openReads.hasMore(before: index) {
       // Reads that match in every candidate are finished.
       let through = candidates.reduce(openReads.open) { $0 & $1.seen }
-      for place in candidates.indices { candidates[place].seen &= ~through }
+      for position in candidates.indices { candidates[position].seen &= ~through }
       openReads.free(through)
       guard openReads.openSome(before: index) else { return false }
       candidates = candidates.map { matchReads($0, openReads.open, openReads, items) }
@@ -181,7 +181,7 @@ struct Replay<Model: SequentialModel> {
       candidates.removeAll { $0.seen & 1 << UInt64(slot) == 0 }
       if candidates.isEmpty { return openReads.slots[slot] }
     }
-    for place in candidates.indices { candidates[place].seen &= ~openReads.closing }
+    for index in candidates.indices { candidates[index].seen &= ~openReads.closing }
     openReads.free(openReads.closing)
     return nil
   }

@@ -53,12 +53,12 @@ public struct Witness: Sendable {
     let byBegin = requests.indices.sorted { requests[$0].began < requests[$1].began }
     let byEnd = requests.indices.sorted { requests[$0].ended < requests[$1].ended }
     var floors = [UInt64](repeating: 0, count: requests.count)
-    var place = 0
+    var index = 0
     var known: UInt64 = 0
     for number in byBegin {
-      while place < byEnd.count, requests[byEnd[place]].ended < requests[number].began {
-        known = max(known, requests[byEnd[place]].index.rawValue)
-        place += 1
+      while index < byEnd.count, requests[byEnd[index]].ended < requests[number].began {
+        known = max(known, requests[byEnd[index]].index.rawValue)
+        index += 1
       }
       floors[number] = known
     }
@@ -71,15 +71,15 @@ public struct Witness: Sendable {
     let byBegin = requests.indices.sorted { requests[$0].began > requests[$1].began }
     let byEnd = requests.indices.sorted { requests[$0].ended > requests[$1].ended }
     var ceilings = [UInt64](repeating: .max, count: requests.count)
-    var place = 0
+    var index = 0
     var minimum = UInt64.max
     for number in byEnd {
-      while place < byBegin.count, requests[byBegin[place]].began > requests[number].ended {
-        let later = requests[byBegin[place]]
+      while index < byBegin.count, requests[byBegin[index]].began > requests[number].ended {
+        let later = requests[byBegin[index]]
         if later.isExact, later.answer != nil, later.operation.hasEntry {
           minimum = min(minimum, later.index.rawValue - 1)
         }
-        place += 1
+        index += 1
       }
       ceilings[number] = minimum
     }
@@ -126,8 +126,8 @@ public struct Witness: Sendable {
     _ requests: [LoggedRequest], _ floors: [UInt64], _ ceilings: [UInt64]
   ) -> [(name: String, items: [(request: LoggedRequest, item: Replay<DefinitionModel>.Item)])] {
     var bounds: [UInt64: (floor: UInt64, ceiling: UInt64)] = [:]
-    for (place, request) in requests.enumerated() {
-      bounds[request.began] = (floors[place], ceilings[place])
+    for (position, request) in requests.enumerated() {
+      bounds[request.began] = (floors[position], ceilings[position])
     }
     return DefinitionHistory.parts(requests).map { part in
       var items: [(request: LoggedRequest, item: Replay<DefinitionModel>.Item)] = []
@@ -154,8 +154,8 @@ public struct Witness: Sendable {
     case .undecided:
       undecided += 1
       return nil
-    case .broken(let place):
-      return violation("\(name): the log gives another answer to \(describe(request(place)))")
+    case .broken(let index):
+      return violation("\(name): the log gives another answer to \(describe(request(index)))")
     }
   }
 
@@ -183,8 +183,8 @@ public struct Witness: Sendable {
         last: last, isExact: isExact, isRead: isRead, isStale: read?.operation.isStale ?? false,
         floor: floor)
     }
-    for (place, request) in requests.enumerated() {
-      let floor = floors[place]
+    for (position, request) in requests.enumerated() {
+      let floor = floors[position]
       switch request.operation {
       case .enqueue:
         // The id contains the log index at which the execution was created.
@@ -197,7 +197,7 @@ public struct Witness: Sendable {
           id,
           item(
             .look, request.answer, at: request.index.rawValue, isRead: true,
-            last: ceilings[place], request))
+            last: ceilings[position], request))
       case .report(let id, let token, let isSuccess):
         let isKnown = request.isExact && request.answer != nil
         add(
@@ -226,8 +226,8 @@ public struct Witness: Sendable {
       switch Replay(model: ExecutionModel()).run(items) {
       case .holds: break
       case .undecided: undecided += 1
-      case .broken(let place):
-        let item = items[place]
+      case .broken(let position):
+        let item = items[position]
         found.append(
           violation(
             "execution \(id): \(item.request.input), answered "
@@ -251,18 +251,18 @@ public struct Witness: Sendable {
       if case .event(let event) = entry.observation { events[event.offset] = event.id }
     }
     for request in requests {
-      let place: LogIndex
+      let index: LogIndex
       switch request.answer {
-      case .execution(let id, isNew: true)?: place = id.index
+      case .execution(let id, isNew: true)?: index = id.index
       case .event(let offset)?:
         guard let id = events[offset] else { continue }
-        place = id.index
-      case .session(let id)?: place = id.index
+        index = id.index
+      case .session(let id)?: index = id.index
       default: continue
       }
-      if request.isExact ? request.index != place : request.index != .zero && request.index < place
+      if request.isExact ? request.index != index : request.index != .zero && request.index < index
       {
-        found.append(violation("\(describe(request)), and what it made is of entry \(place)"))
+        found.append(violation("\(describe(request)), and what it made is of entry \(index)"))
       }
     }
     return found

@@ -14,9 +14,9 @@ struct Chart {
   init(columns: Int, _ scale: ChartScale) { (count, self.scale) = (columns, scale) }
 
   /// A column that tells `title` to whoever points at it.
-  mutating func add(_ place: Int, _ parts: HTML, title: String, target: Link?) {
+  mutating func add(_ index: Int, _ parts: HTML, title: String, target: Link?) {
     let content: HTML = """
-      <title>\(title)</title><rect class="slot" x="\(percent(place * 10))" width="\(percent(10))" \
+      <title>\(title)</title><rect class="slot" x="\(percent(index * 10))" width="\(percent(10))" \
       height="\(Chart.height)"/>\(parts)
       """
     shapes +=
@@ -24,13 +24,13 @@ struct Chart {
   }
 
   /// Bars on top of each other. One failure among thousands still shows.
-  func stack(_ place: Int, _ parts: [(look: String, value: Int64)]) -> HTML {
+  func stack(_ index: Int, _ parts: [(look: String, value: Int64)]) -> HTML {
     var (sum, bottom, bars) = (Int64(0), Chart.height, HTML())
     for part in parts {
       sum += part.value
       let top = min(bottom - 2, level(sum))
       bars += """
-        <rect class="\(part.look)" x="\(percent(place * 10 + 1))" y="\(top)" width="\(percent(8))" \
+        <rect class="\(part.look)" x="\(percent(index * 10 + 1))" y="\(top)" width="\(percent(8))" \
         height="\(bottom - top)"/>
         """
       bottom = top
@@ -38,13 +38,13 @@ struct Chart {
     return bars
   }
 
-  func sign(_ place: Int, _ text: String, look: String, above value: Int64) -> HTML {
-    #"<text class="\#(look)" x="\#(middle(place))" y="\#(level(value) - 4)">\#(text)</text>"#
+  func sign(_ index: Int, _ text: String, look: String, above value: Int64) -> HTML {
+    #"<text class="\#(look)" x="\#(middle(index))" y="\#(level(value) - 4)">\#(text)</text>"#
   }
 
   /// A dot on a line from `low` to `high`.
-  func spread(_ place: Int, low: Int64, mean: Int64, high: Int64) -> HTML {
-    let x = middle(place)
+  func spread(_ index: Int, low: Int64, mean: Int64, high: Int64) -> HTML {
+    let x = middle(index)
     return """
       <line class="spread" x1="\(x)" x2="\(x)" y1="\(level(low))" y2="\(level(high))"/>\
       <circle cx="\(x)" cy="\(level(mean))" r="3"/>
@@ -52,7 +52,7 @@ struct Chart {
   }
 
   /// - Parameter keys: the legend. Screen readers and keyboards get only this, so it has the figures.
-  func html(keys: [HTML], label: (_ place: Int) -> HTML) -> HTML {
+  func html(keys: [HTML], label: (_ index: Int) -> HTML) -> HTML {
     let lines = scale.ticks.dropFirst().map { tick -> HTML in
       #"<line x2="100%" y1="\#(level(tick.value))" y2="\#(level(tick.value))"/>"#
     }
@@ -75,7 +75,7 @@ struct Chart {
     Chart.height - (value * Chart.height + scale.top / 2) / scale.top
   }
 
-  private func middle(_ place: Int) -> String { percent(place * 10 + 5) }
+  private func middle(_ index: Int) -> String { percent(index * 10 + 5) }
 
   /// Of the width, for so many tenths of a column.
   private func percent(_ tenths: Int) -> String {

@@ -39,7 +39,7 @@ struct ChartRange {
     first = Instant(microseconds: (last - Int64(count) + 1) * step.microseconds)
   }
 
-  func start(of place: Int) -> Instant { first + step * Int64(place) }
+  func start(of index: Int) -> Instant { first + step * Int64(index) }
 
   /// Nil before the range. The leader's clock may be ahead, so later times are in the last step.
   func place(of time: Instant?) -> Int? {
@@ -48,24 +48,24 @@ struct ChartRange {
   }
 
   /// The filter for executions that ended in a step.
-  func term(_ place: Int) -> String {
+  func term(_ index: Int) -> String {
     FilterText.all([
-      FilterText.term("end_time", start(of: place).stamp, ">="),
-      FilterText.term("end_time", start(of: place + 1).stamp, "<"),
+      FilterText.term("end_time", start(of: index).stamp, ">="),
+      FilterText.term("end_time", start(of: index + 1).stamp, "<"),
     ])
   }
 
   /// `28 Dec` or `09:30 UTC`.
-  func name(_ place: Int) -> String {
-    let parts = start(of: place).stamp.split(whereSeparator: "-T:".contains)
+  func name(_ index: Int) -> String {
+    let parts = start(of: index).stamp.split(whereSeparator: "-T:".contains)
     guard kind.isDaily else { return "\(parts[3]):\(parts[4]) UTC" }
     return "\(Int(parts[2]) ?? 1) \(ChartRange.monthNames[(Int(parts[1]) ?? 1) - 1])"
   }
 
   /// Days are counted in UTC, so only times of day follow the page's zone.
-  func label(_ place: Int) -> HTML {
-    if kind.isDaily { return .text(name(place)) }
+  func label(_ index: Int) -> HTML {
+    if kind.isDaily { return .text(name(index)) }
     return
-      #"<time datetime="\#(start(of: place).stamp)" data-format="clock">\#(name(place))</time>"#
+      #"<time datetime="\#(start(of: index).stamp)" data-format="clock">\#(name(index))</time>"#
   }
 }

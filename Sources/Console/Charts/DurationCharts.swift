@@ -12,14 +12,14 @@ enum DurationCharts {
     let longest = runs.compactMap(\.duration).max()
     var chart = Chart(columns: maxRuns, ChartScale(duration: longest ?? .zero))
     let signs: [RunOutcome: String] = [.failed: "×", .cancelled: "–"]
-    for (place, run) in runs.enumerated() {
+    for (index, run) in runs.enumerated() {
       let (outcome, value) = (RunOutcome(run.state), run.duration?.milliseconds ?? 0)
-      var bar = chart.stack(place, [(outcome.look, value)])
+      var bar = chart.stack(index, [(outcome.look, value)])
       if let sign = signs[outcome] {
-        bar += chart.sign(place, sign, look: outcome.look, above: value)
+        bar += chart.sign(index, sign, look: outcome.look, above: value)
       }
       chart.add(
-        place, bar,
+        index, bar,
         title:
           "\(run.state.word), \(run.duration?.brief ?? "never started"), \(run.endTime?.utc ?? "")",
         target: stored.contains(run.execution) ? .execution(run.execution) : nil)
@@ -49,22 +49,22 @@ enum DurationCharts {
     else { return "" }
     var chart = Chart(columns: range.count, ChartScale(duration: longest))
     for day in days {
-      guard let place = range.place(of: day.startTime), let mean = day.meanDuration else {
+      guard let index = range.place(of: day.startTime), let mean = day.meanDuration else {
         continue
       }
       let (low, high) = (day.minDuration ?? mean, day.maxDuration ?? mean)
       chart.add(
-        place,
+        index,
         chart.spread(
-          place, low: low.milliseconds, mean: mean.milliseconds, high: high.milliseconds),
-        title: "\(range.name(place)): \(mean.brief)"
+          index, low: low.milliseconds, mean: mean.milliseconds, high: high.milliseconds),
+        title: "\(range.name(index)): \(mean.brief)"
           + (low == high ? "" : ", from \(low.brief) to \(high.brief)"),
-        target: .executions(where: scope, RunOutcome.completed.term, range.term(place)))
+        target: .executions(where: scope, RunOutcome.completed.term, range.term(index)))
     }
     let keys = [
       Chart.key("mean", "mean of completed runs"),
       days.contains { $0.completed > 1 } ? Chart.key("spread", "shortest to longest") : "",
-      .muted(shortest == longest ? .span(longest) : "\(shortest.brief) to \(longest.brief)"),
+      .muted(shortest == longest ? .duration(longest) : "\(shortest.brief) to \(longest.brief)"),
     ]
     return .section("Duration per day", chart.html(keys: keys, label: range.label))
   }

@@ -47,12 +47,12 @@ struct OutcomeChart {
   private mutating func add(
     _ time: Instant?, _ completed: UInt64, _ failed: UInt64, _ cancelled: UInt64
   ) {
-    guard let place = range.place(of: time) else { return }
+    guard let index = range.place(of: time) else { return }
     for (outcome, count) in [
       (RunOutcome.completed, completed), (.failed, failed), (.cancelled, cancelled),
     ]
     where count > 0 {
-      bars[place][outcome, default: 0] += Int64(clamping: count)
+      bars[index][outcome, default: 0] += Int64(clamping: count)
     }
   }
 
@@ -60,13 +60,13 @@ struct OutcomeChart {
     let highest = bars.map { $0.values.reduce(0, +) }.max() ?? 0
     guard highest > 0 else { return #"<p class="empty">Nothing has ended in this time.</p>"# }
     var chart = Chart(columns: range.count, ChartScale(count: max(3, highest)))
-    for (place, bar) in bars.enumerated() where !bar.isEmpty {
+    for (index, bar) in bars.enumerated() where !bar.isEmpty {
       let parts = RunOutcome.allCases.compactMap { outcome in bar[outcome].map { (outcome, $0) } }
       let text = parts.reversed().map { "\($1.grouped) \($0.rawValue)" }.joined(separator: ", ")
       chart.add(
-        place, chart.stack(place, parts.map { ($0.look, $1) }),
-        title: "\(range.name(place)): \(text)",
-        target: .executions(where: scope, range.term(place)))
+        index, chart.stack(index, parts.map { ($0.look, $1) }),
+        title: "\(range.name(index)): \(text)",
+        target: .executions(where: scope, range.term(index)))
     }
     let since = FilterText.term("end_time", range.start(of: 0).stamp, ">=")
     let keys = RunOutcome.allCases.reversed().map { outcome -> HTML in

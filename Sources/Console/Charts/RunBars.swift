@@ -18,8 +18,8 @@ enum RunBars {
       let own = runs.enumerated().filter { RunOutcome($0.element.state) == outcome }
       guard !own.isEmpty else { continue }
       var (bars, marks) = ("", "")
-      for (place, run) in own {
-        let left = (maxBars - runs.count + place) * 8 + 1
+      for (index, run) in own {
+        let left = (maxBars - runs.count + index) * 8 + 1
         let share = (run.duration?.milliseconds ?? 0) * maxHeight
         bars += "M\(left) 18h6v-\(max(3, share / max(1, longest?.milliseconds ?? 0)))h-6z"
         if outcome == .failed { marks += "M\(left + 1) 20l4 4m0-4-4 4" }

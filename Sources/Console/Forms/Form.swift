@@ -160,7 +160,7 @@ struct Form: Sendable {
 
   private func fields(_ failure: Failure?) -> HTML {
     var groups: [(title: String, content: HTML, isOpen: Bool)] = []
-    for (place, field) in values.fields.enumerated() {
+    for (index, field) in values.fields.enumerated() {
       let violations = failure?.violations.filter { field.covers($0.field) } ?? []
       var remark = HTML(violations.map { "<p>\($0.description)</p>" })
       if !violations.isEmpty, let failure, failure.reason == .filterSyntax {
@@ -174,7 +174,7 @@ struct Form: Sendable {
       }
       if groups.last?.title != field.group { groups.append((field.group, "", false)) }
       groups[groups.count - 1].content += field.html(
-        "field-\(place)", value: values[field.name], offset: values.input[field.name + ".offset"],
+        "field-\(index)", value: values[field.name], offset: values.input[field.name + ".offset"],
         remark: remark, isWrong: !violations.isEmpty)
       if field.opensGroup || !remark.isEmpty || values.typed(field) != nil {
         groups[groups.count - 1].isOpen = true

@@ -43,12 +43,12 @@ extension FormRow {
     }
   }
 
-  static func span(
+  static func duration(
     _ path: String, _ value: any Path<TimeSpan?>, _ flag: String, _ label: String, hint: String = ""
   ) -> FormRow {
     FormRow(path, flag, { Field(path, label, .text, $0[keyPath: value]?.exact ?? "", hint: hint) })
     {
-      values, record throws(Failure) in record[keyPath: value] = try values.span(path)
+      values, record throws(Failure) in record[keyPath: value] = try values.duration(path)
     }
   }
 

@@ -91,7 +91,7 @@ struct FormValues: Sendable {
     try read(name, "a whole number that fits here") { Value($0) }
   }
 
-  func span(_ name: String) throws(Failure) -> TimeSpan? {
+  func duration(_ name: String) throws(Failure) -> TimeSpan? {
     try read(name, "a span with a unit, such as 90s, 5m or 1h30m") {
       TimeSpan(text: $0.filter { $0 != " " })
     }

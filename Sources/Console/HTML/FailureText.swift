@@ -26,9 +26,9 @@ extension Failure {
       return (text, Int(column)..<Int(column) + Int(length))
     }
     guard reason == .filterSyntax, let found = message.firstRange(of: "at character "),
-      let place = Int(message[found.upperBound...].prefix(5).prefix(while: \.isNumber)), place > 0
+      let index = Int(message[found.upperBound...].prefix(5).prefix(while: \.isNumber)), index > 0
     else { return nil }
-    return (filter, place - 1..<place)
+    return (filter, index - 1..<index)
   }
 }
 

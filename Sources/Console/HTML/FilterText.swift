@@ -24,22 +24,22 @@ enum FilterText {
   /// The parts of a filter between its outermost ANDs.
   static func terms(of filter: String) -> [String] {
     let bytes = Bytes(filter.utf8)
-    var (terms, start, place, depth) = ([String](), 0, 0, 0)
+    var (terms, start, index, depth) = ([String](), 0, 0, 0)
     var quote: UInt8?
-    while place < bytes.count {
-      let byte = bytes[place]
+    while index < bytes.count {
+      let byte = bytes[index]
       if quote != nil {
-        if byte == UInt8(ascii: "\\") { place += 1 } else if byte == quote { quote = nil }
+        if byte == UInt8(ascii: "\\") { index += 1 } else if byte == quote { quote = nil }
       } else if "\"'".utf8.contains(byte) {
         quote = byte
       } else if "()".utf8.contains(byte) {
         depth += byte == UInt8(ascii: "(") ? 1 : -1
-      } else if depth == 0, bytes[place...].starts(with: " AND ".utf8) {
-        terms.append(String(decoding: bytes[start..<place], as: UTF8.self))
-        start = place + 5
-        place += 4
+      } else if depth == 0, bytes[index...].starts(with: " AND ".utf8) {
+        terms.append(String(decoding: bytes[start..<index], as: UTF8.self))
+        start = index + 5
+        index += 4
       }
-      place += 1
+      index += 1
     }
     terms.append(String(decoding: bytes[start...], as: UTF8.self))
     return terms.map(\.trimmed).filter { !$0.isEmpty }

@@ -50,10 +50,10 @@ extension Page {
     if top == .hosts { top = .workers }
     if top == .calendars { top = .schedules }
     let current = [.eventTypes, .consumers].contains(top) ? Link.events : top
-    let links = Page.places.map { place -> HTML in
-      let isCurrent = place.target == current
+    let links = Page.places.map { index -> HTML in
+      let isCurrent = index.target == current
       return
-        #"<a href="\#(place.target)"\#(if: isCurrent, #" aria-current="page""#)>\#(place.name)</a>"#
+        #"<a href="\#(index.target)"\#(if: isCurrent, #" aria-current="page""#)>\#(index.name)</a>"#
     }
     let person: HTML = """
       <form method="post" action="\(Link("sign-out"))">\

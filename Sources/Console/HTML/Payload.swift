@@ -60,8 +60,8 @@ struct Payload {
     guard before.count + after.count <= 2_000 else { return "<p>It is too long to compare.</p>" }
     let changes = after.difference(from: before)
     var (removed, inserted) = (Set<Int>(), Set<Int>())
-    for case .remove(let place, _, _) in changes.removals { removed.insert(place) }
-    for case .insert(let place, _, _) in changes.insertions { inserted.insert(place) }
+    for case .remove(let index, _, _) in changes.removals { removed.insert(index) }
+    for case .insert(let index, _, _) in changes.insertions { inserted.insert(index) }
     var (html, left, right) = (HTML(), 0, 0)
     while left < before.count || right < after.count {
       if removed.contains(left) {

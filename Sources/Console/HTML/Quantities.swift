@@ -66,8 +66,8 @@ extension BinaryInteger {
   /// `12,345`.
   var grouped: String {
     var digits = Array(String(self))
-    for place in stride(from: digits.count - 3, to: self < 0 ? 1 : 0, by: -3) {
-      digits.insert(",", at: place)
+    for index in stride(from: digits.count - 3, to: self < 0 ? 1 : 0, by: -3) {
+      digits.insert(",", at: index)
     }
     return String(digits)
   }
@@ -99,7 +99,7 @@ extension HTML {
       ? "\(time(due, zone: zone)) \(Badge.html("skipped", .warning))" : time(due, zone: zone)
   }
 
-  static func span(_ span: TimeSpan?) -> HTML { text(span?.brief ?? "") }
+  static func duration(_ duration: TimeSpan?) -> HTML { text(duration?.brief ?? "") }
 
   /// A count as a link to what it counts. Zero stays quiet.
   static func count(_ count: some BinaryInteger, _ target: Link) -> HTML {

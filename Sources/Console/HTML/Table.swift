@@ -76,9 +76,9 @@ struct Table {
   }
 
   var html: HTML {
-    let shown = columns.indices.filter { place in
+    let shown = columns.indices.filter { index in
       isEmpty || changes == .streamed
-        || rows.contains { $0.cells.dropFirst(place).first?.isEmpty == false }
+        || rows.contains { $0.cells.dropFirst(index).first?.isEmpty == false }
     }
     let ticks = rows.contains(where: \.canTick) ? ticks : nil
     var body = HTML()
@@ -87,8 +87,8 @@ struct Table {
       if let ticks {
         body += #"<td class="tick" data-key="tick">\#(if: row.canTick, ticks.box(row.key))</td>"#
       }
-      for place in shown where place < row.cells.count {
-        body += Table.cell(columns[place], row.cells[place])
+      for index in shown where index < row.cells.count {
+        body += Table.cell(columns[index], row.cells[index])
       }
       body += "</tr>"
     }

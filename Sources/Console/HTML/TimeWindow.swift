@@ -26,12 +26,12 @@ struct TimeWindow {
         throw .field("until", .fieldInvalid, "it has to be later than From")
       }
     } else if !input["time"].isEmpty {
-      guard let span = TimeSpan(text: input["time"]), span > .zero, span < now - .epoch else {
+      guard let duration = TimeSpan(text: input["time"]), duration > .zero, duration < now - .epoch else {
         throw .field("time", .fieldInvalid, "choose one, or write a span such as 90m or 2d")
       }
       let pinned = input["page"].isEmpty ? nil : Instant(stamp: input[TimeWindow.pinName])
       // Whole minutes keep the page's links the same from one refresh to the next.
-      start = pinned ?? Instant(seconds: (now - span).seconds / 60 * 60)
+      start = pinned ?? Instant(seconds: (now - duration).seconds / 60 * 60)
     }
   }
 

@@ -48,7 +48,7 @@ struct TypedSearch {
   /// - Parameter offset: the minutes by which times without a zone are ahead of UTC.
   func filter(offset: Int16 = 0) -> String {
     var bytes = bytes
-    for place in joints.joined() { bytes[place] &= ~0x20 }
+    for index in joints.joined() { bytes[index] &= ~0x20 }
     for term in terms.reversed() {
       if let exact = TypedSearch.exact(term, offset: offset) {
         bytes.replaceSubrange(term.range, with: exact.utf8)

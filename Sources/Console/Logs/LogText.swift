@@ -38,10 +38,10 @@ enum LogText {
       (7, milliseconds / 1_000 % 60),
       (11, milliseconds % 1_000),
     ]
-    for var (place, value) in parts {
+    for var (index, value) in parts {
       while value > 0 {
-        text[place] += UInt8(value % 10)
-        (place, value) = (place - 1, value / 10)
+        text[index] += UInt8(value % 10)
+        (index, value) = (index - 1, value / 10)
       }
     }
     return String(decoding: text, as: UTF8.self)

@@ -166,7 +166,7 @@ enum OverviewPage {
         execution.id,
         [
           .link(execution.job, .execution(execution.id)), execution.why,
-          .span(execution.age(at: visit.now)),
+          .duration(execution.age(at: visit.now)),
         ])
     }
     let all = HTML.link(

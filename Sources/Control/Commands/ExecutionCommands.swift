@@ -42,13 +42,13 @@ enum ExecutionText {
   }
 
   static func duration(_ execution: Execution, now: Instant) -> String {
-    if let duration = execution.duration { return TimeText.span(duration) }
+    if let duration = execution.duration { return TimeText.duration(duration) }
     switch execution.state {
     case .running,
       .blocked where execution.waiting?.reason == .children && execution.startTime != nil:
-      return execution.startTime.map { TimeText.span(now - $0) } ?? "–"
+      return execution.startTime.map { TimeText.duration(now - $0) } ?? "–"
     case .pending, .delayed, .blocked:
-      return execution.createTime.map { "waits \(TimeText.span(now - $0))" } ?? "–"
+      return execution.createTime.map { "waits \(TimeText.duration(now - $0))" } ?? "–"
     default: return "–"
     }
   }
@@ -137,7 +137,7 @@ struct ExecutionGet: ClusterCommand {
         lines.append("attempts before \(first.number) are not shown")
       }
       for attempt in found.attempts {
-        let elapsed = attempt.duration.map { " in \(TimeText.span($0))" } ?? ""
+        let elapsed = attempt.duration.map { " in \(TimeText.duration($0))" } ?? ""
         let start = attempt.startTime.map { TimeText.moment($0, now: now) } ?? ""
         let outcome = attempt.outcome == .unspecified ? "RUNNING" : attempt.outcome.protoName ?? ""
         lines.append(
@@ -160,7 +160,7 @@ enum ExecutionEnd {
 
   static func lines(_ ended: Execution) -> [String] {
     var line = ended.state.protoName ?? ""
-    if let duration = ended.duration { line += " in \(TimeText.span(duration))" }
+    if let duration = ended.duration { line += " in \(TimeText.duration(duration))" }
     if ended.attempt > 1 { line += ", attempt \(ended.attempt)" }
     if !ended.result.isEmpty {
       line += ", result \(JSONLine.payload(ended.result))"
@@ -198,8 +198,8 @@ enum ExecutionEnd {
     var events: [(name: String, count: Int)] = []
     var executions: [(name: String, count: Int)] = []
     func count(_ name: String, in list: inout [(name: String, count: Int)]) {
-      if let place = list.firstIndex(where: { $0.name == name }) {
-        list[place].count += 1
+      if let index = list.firstIndex(where: { $0.name == name }) {
+        list[index].count += 1
       } else {
         list.append((name, 1))
       }

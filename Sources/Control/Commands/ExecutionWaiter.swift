@@ -19,7 +19,7 @@ enum ExecutionWaiter {
         group.addTask {
           try await Task.sleep(for: .microseconds(limit.microseconds))
           throw Problem(
-            "execution \(execution) has not ended within \(TimeText.span(limit)), and goes on",
+            "execution \(execution) has not ended within \(TimeText.duration(limit)), and goes on",
             hint: "clusterctl execution logs \(execution) --follow, or cancel it",
             status: .tryAgain)
         }

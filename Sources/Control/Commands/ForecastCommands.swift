@@ -68,7 +68,7 @@ struct ScheduleForecast: ClusterCommand {
     for item in items {
       let due = item.dueTime ?? now
       let cells = [
-        TimeText.moment(due, now: now), TimeText.span(due - now), item.job, item.schedule,
+        TimeText.moment(due, now: now), TimeText.duration(due - now), item.job, item.schedule,
         item.usualDuration.map(TimeText.span) ?? "–",
       ]
       table.add(

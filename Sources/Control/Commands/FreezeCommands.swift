@@ -51,16 +51,16 @@ struct FreezeCommand: ClusterCommand {
 
 extension MomentText {
   /// The end that `--until` or `--for` gives.
-  func end(until: String?, for span: String?) throws(Problem) -> Instant? {
-    guard until == nil || span == nil else {
+  func end(until: String?, for duration: String?) throws(Problem) -> Instant? {
+    guard until == nil || duration == nil else {
       throw Problem("give one of --until and --for, not both", status: .usage)
     }
     if let until { return try read(until, "--until").local }
-    guard let span else { return nil }
-    guard let length = DurationText.parse(span), length > .zero else {
-      throw Problem("--for '\(span)' is no time span", hint: "as in 90m or 2h", status: .usage)
+    guard let duration else { return nil }
+    guard let length = DurationText.parse(duration), length > .zero else {
+      throw Problem("--for '\(duration)' is no time span", hint: "as in 90m or 2h", status: .usage)
     }
-    return try read(span, "--for").local
+    return try read(duration, "--for").local
   }
 }
 
@@ -116,7 +116,7 @@ enum FreezeText {
 
   static func extent(_ freeze: FreezeRecord, now: Instant) -> String {
     let end = freeze.pause?.untilTime.map {
-      "\(TimeText.minute($0)), \(TimeText.span(max(.zero, $0 - now))) from now"
+      "\(TimeText.minute($0)), \(TimeText.duration(max(.zero, $0 - now))) from now"
     }
     let scope = ChoiceText.name(freeze.scope)
     let some = "\(freeze.scope == .everything ? "jobs" : scope) with \(freeze.filter)"

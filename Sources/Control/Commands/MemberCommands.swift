@@ -82,12 +82,12 @@ struct ChangeOptions: ParsableArguments {
 
   var waitLimit: TimeSpan {
     get throws {
-      guard let span = DurationText.parse(wait) else {
+      guard let duration = DurationText.parse(wait) else {
         throw Problem(
           "'\(wait)' is no time span", hint: "write a number and ms, s, m or h: 10m",
           status: .usage)
       }
-      return span
+      return duration
     }
   }
 }
@@ -219,7 +219,7 @@ struct MemberPromote: ClusterCommand {
         progress.clear()
         guard !change.dryRun else { return Terminal.print("\(displayName) would become a voter") }
         return Printer(format: cluster.output).object(answer, name: answer.name) {
-          ["\(displayName) is a voter   \(TimeText.span(TimeText.now() - start))"]
+          ["\(displayName) is a voter   \(TimeText.duration(TimeText.now() - start))"]
         }
       } catch let problem as Problem where problem.code.hasSuffix("QUORUM_AT_RISK") {
         // A learner that answers is catching up; one that does not may be down for good.
@@ -315,7 +315,7 @@ struct LeaderTransfer: ClusterCommand {
     let answer: TransferLeadershipResponse = try await cluster.change(
       Methods.ClusterService.transferLeadership, request)
     Printer(format: cluster.output).object(answer, name: answer.leader) {
-      let elapsed = answer.took.map { " after \(TimeText.span($0))" } ?? ""
+      let elapsed = answer.took.map { " after \(TimeText.duration($0))" } ?? ""
       return ["\(answer.leader) leads (term \(answer.term))\(elapsed)"]
     }
   }

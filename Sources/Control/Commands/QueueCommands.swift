@@ -232,7 +232,7 @@ struct WorkerList: ClusterCommand {
       if hasBuilds { columns.append(.init("HANDLERS")) }
       var table = Table(columns)
       for worker in workers {
-        let idle = worker.seenTime.map { "takes nothing for \(TimeText.span(now - $0))" }
+        let idle = worker.seenTime.map { "takes nothing for \(TimeText.duration(now - $0))" }
         let capabilities = worker.capabilities ?? Capabilities()
         var cells: [String] = [
           worker.name, idle ?? worker.state.protoName?.lowercased() ?? "",

@@ -194,9 +194,9 @@ enum Timing {
       guard let count = UInt32(digits), count > 0 else { return nil }
       return Interval(every: count, unit: unit)
     }
-    guard !text.contains("d"), !text.contains("w"), let span = DurationText.parse(text),
-      span >= .seconds(1), span.microseconds % 1_000_000 == 0,
-      let seconds = UInt32(exactly: span.microseconds / 1_000_000)
+    guard !text.contains("d"), !text.contains("w"), let duration = DurationText.parse(text),
+      duration >= .seconds(1), duration.microseconds % 1_000_000 == 0,
+      let seconds = UInt32(exactly: duration.microseconds / 1_000_000)
     else { return nil }
     return Interval(every: seconds, unit: .second)
   }

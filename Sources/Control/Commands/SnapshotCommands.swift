@@ -77,12 +77,12 @@ struct SnapshotSave: ClusterCommand {
     let elapsed = TimeText.now() - start
     guard file != "-" else {
       return Terminal.printError(
-        "wrote \(ByteCount(report.size)) to standard output in \(TimeText.span(elapsed)), every "
+        "wrote \(ByteCount(report.size)) to standard output in \(TimeText.duration(elapsed)), every "
           + "checksum right; \(BackupText.position(report)), cluster \(report.cluster)")
     }
     Printer(format: cluster.output).tree(BackupText.json(report), name: file) {
       [
-        "saved \(file): \(ByteCount(report.size)) in \(TimeText.span(elapsed)) "
+        "saved \(file): \(ByteCount(report.size)) in \(TimeText.duration(elapsed)) "
           + "(\(ProgressLine.rate(report.size, elapsed))), \(report.files.count) files, every checksum "
           + "read back and right",
         "\(BackupText.position(report)), taken at \(report.nodeName); cluster \(report.cluster)",

@@ -36,7 +36,7 @@ enum StatusText {
     if !status.leader.isEmpty {
       leader = "\(status.leader) (term \(status.term)"
       if let now = status.time, let since = status.leaderSinceTime {
-        leader += ", for \(TimeText.span(now - since))"
+        leader += ", for \(TimeText.duration(now - since))"
       }
       leader += ")"
     }
@@ -60,7 +60,7 @@ enum StatusText {
     var last = "QUEUES  \(queues)"
     if busy.count > 6 { last += "   and \(busy.count - 6) more" }
     last += "   |   DEAD LETTERS \(NumberText.grouped(status.deadLetters))"
-    if let late = status.lateP99 { last += "   |   LATE p99 \(TimeText.span(late))" }
+    if let late = status.lateP99 { last += "   |   LATE p99 \(TimeText.duration(late))" }
     // Who is narrowed to a part of the cluster gets no totals.
     if status.executions.isEmpty, status.machineVersion > 0 {
       last =

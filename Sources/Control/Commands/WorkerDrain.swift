@@ -34,8 +34,8 @@ struct WorkerDrain: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     var request = DrainWorkerRequest(worker: worker, note: note, undo: undo)
-    if let deadline, case .span(let span) = try FieldValue(deadline, as: .span, for: "--deadline") {
-      request.deadline = span
+    if let deadline, case .duration(let duration) = try FieldValue(deadline, as: .duration, for: "--deadline") {
+      request.deadline = duration
     }
     let start = TimeText.now()
     let drained: Worker = try await cluster.write(Methods.WorkerService.drainWorker, request)
@@ -57,7 +57,7 @@ struct WorkerDrain: ClusterCommand {
     Interruption.explain("worker \(drained.name) goes on draining; --undo ends that")
     var (pause, shown) = (TimeSpan.milliseconds(50), "")
     while try !watch.isDone(at: TimeText.now()) {
-      line.show("\(TimeText.span(TimeText.now() - start))  \(watch.progress)")
+      line.show("\(TimeText.duration(TimeText.now() - start))  \(watch.progress)")
       if !Terminal.isErrorTerminal, watch.progress != shown {
         shown = watch.progress
         Terminal.printError("worker \(drained.name): \(shown)")
@@ -130,7 +130,7 @@ struct DrainWatch {
     case .worker:
       guard worker.busy > 0, isLate == true else { return worker.busy == 0 }
       throw Problem(
-        "worker \(worker.name) is not drained after \(TimeText.span(now - start)): \(progress)",
+        "worker \(worker.name) is not drained after \(TimeText.duration(now - start)): \(progress)",
         hint: "it goes on draining; run this again to wait longer, or cancel the executions",
         status: .tryAgain)
     case .gone(let namesakes):

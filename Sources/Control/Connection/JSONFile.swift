@@ -55,11 +55,11 @@ enum JSONFile {
   private static func problem(
     _ error: JSON.SyntaxError, _ text: Bytes, _ path: String, _ hint: String?, _ status: ExitStatus
   ) -> Problem {
-    let place = min(error.offset, text.count)
-    let start = text[..<place].lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
-    let end = text[place...].firstIndex(of: UInt8(ascii: "\n")) ?? text.count
-    let before = String(decoding: text[start..<place], as: UTF8.self)
-    var line = before + String(decoding: text[place..<end], as: UTF8.self)
+    let index = min(error.offset, text.count)
+    let start = text[..<index].lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
+    let end = text[index...].firstIndex(of: UInt8(ascii: "\n")) ?? text.count
+    let before = String(decoding: text[start..<index], as: UTF8.self)
+    var line = before + String(decoding: text[index..<end], as: UTF8.self)
     if line.last == "\r" { line.removeLast() }
     // Of a long line, only the part around the mistake is shown.
     let skipped = max(0, before.count - widest * 2 / 3)
@@ -69,7 +69,7 @@ enum JSONFile {
       excerpt: line.isEmpty
         ? []
         : [LogText.printable(shown), String(repeating: " ", count: before.count - skipped) + "^"],
-      hint: typographyHint(text[place...]) ?? hint, status: status)
+      hint: typographyHint(text[index...]) ?? hint, status: status)
   }
 
   /// Recognizes the quotes and spaces that word processors and web pages put in place of plain

@@ -211,7 +211,7 @@ extension FlagRow {
     switch kind {
     case .number, .numbers: "n"
     case .size: "size"
-    case .span: "span"
+    case .duration: "span"
     case .time: "time"
     case .json: "json"
     case .choice, .choices: "choice"

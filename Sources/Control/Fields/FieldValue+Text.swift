@@ -24,7 +24,7 @@ extension FieldValue {
         throw wrong("size", "write a whole number and B, KiB, MiB, GiB or TiB: 512MiB")
       }
       self = .number(size)
-    case .span: self = .span(try DurationText.read(text, name))
+    case .duration: self = .duration(try DurationText.read(text, name))
     case .time:
       guard DurationText.parse(text) == nil,
         case .instant(let time)? = DurationText.moment(text, now: .epoch)
@@ -76,7 +76,7 @@ extension FieldValue {
     case (.text(let text), _): text
     case (.texts(let texts), _): texts.joined(separator: " ")
     case (.bytes(let bytes), _): JSONLine.payload(bytes)
-    case (.span(let span), _): DurationText.exact(span)
+    case (.duration(let duration), _): DurationText.exact(duration)
     case (.time(let time), _): TimeText.utc(time)
     case (.labels(let labels), _): labels.map { "\($0.key)=\($0.value)" }.joined(separator: " ")
     case (.list(let items), .list(SecretReference.typeName)):

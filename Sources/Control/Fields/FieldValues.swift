@@ -9,7 +9,7 @@ enum FieldValue: Hashable, Sendable {
   case texts([String])
   /// JSON, unless a content type beside it says otherwise.
   case bytes(Bytes)
-  case span(TimeSpan)
+  case duration(TimeSpan)
   case time(Instant)
   case labels([Label])
   case list([FieldValues])
@@ -55,7 +55,7 @@ extension FieldValues {
         }
       case .numbers: value = wire.packedNumbers(field.number).map { .texts($0.map { String($0) }) }
       case .json: value = wire.bytes(field.number).map { .bytes($0) }
-      case .span: value = inner.last.map { .span(.microseconds(Self.microseconds($0))) }
+      case .duration: value = inner.last.map { .duration(.microseconds(Self.microseconds($0))) }
       case .time: value = inner.last.map { .time(Instant(microseconds: Self.microseconds($0))) }
       case .labels:
         let labels = inner.map { Label($0.text(1) ?? "", $0.text(2) ?? "") }
@@ -92,8 +92,8 @@ extension FieldValues {
         }
       case (.texts(let texts)?, _): return texts.flatMap { encode(Bytes($0.utf8)) }
       case (.bytes(let bytes)?, _): return encode(bytes)
-      case (.span(let span)?, _):
-        return encode(Self.encoded(seconds: span.microseconds / 1_000_000, of: span.microseconds))
+      case (.duration(let duration)?, _):
+        return encode(Self.encoded(seconds: duration.microseconds / 1_000_000, of: duration.microseconds))
       case (.time(let time)?, _):
         return encode(Self.encoded(seconds: time.seconds, of: time.microseconds))
       case (.labels(let labels)?, _):
@@ -125,7 +125,7 @@ extension FieldValues {
 extension MessageType.Field.Kind {
   fileprivate var holdsMessages: Bool {
     switch self {
-    case .span, .time, .labels, .list, .message: true
+    case .duration, .time, .labels, .list, .message: true
     case .bool, .number, .size, .choice, .choices, .numbers, .text, .texts, .json, .other: false
     }
   }

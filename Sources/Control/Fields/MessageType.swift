@@ -5,7 +5,7 @@ internal import Units
 struct MessageType: Sendable {
   struct Field: Sendable {
     enum Kind: Hashable, Sendable {
-      case bool, text, texts, json, span, time, labels
+      case bool, text, texts, json, duration, time, labels
       case number(max: UInt64)
       /// A number of bytes.
       case size
@@ -133,7 +133,7 @@ struct MessageType: Sendable {
       guard let element = messages[type] else { return .other }
       return element.messages(7).first?.number(7) == 1 ? .labels : .list(of: type)
     }
-    if type == "google.protobuf.Duration" { return .span }
+    if type == "google.protobuf.Duration" { return .duration }
     if type == "google.protobuf.Timestamp" { return .time }
     if messages[type] != nil { return .message(type) }
     switch field.number(5) {

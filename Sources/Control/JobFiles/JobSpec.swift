@@ -35,7 +35,7 @@ struct JobSpec: Hashable {
     let zeroIsNone = [
       "jitter", "spread", "timeouts.attempt", "timeouts.start_within", "resources.cpu_time",
     ]
-    var plain = values.filter { !(zeroIsNone.contains($0.key) && $0.value == .span(.zero)) }
+    var plain = values.filter { !(zeroIsNone.contains($0.key) && $0.value == .duration(.zero)) }
     for case (let path, .bytes(let bytes)) in values where values.hasJSONPayload {
       guard let tree = try? JSON(parsing: bytes) else { continue }
       plain[path] = tree == .null ? nil : .bytes(Bytes(tree.encoded.utf8))

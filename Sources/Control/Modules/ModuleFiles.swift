@@ -53,8 +53,8 @@ struct ModuleFiles {
   }
 
   private mutating func walk(_ folder: String) throws(Problem) {
-    let place = folder.isEmpty ? root : "\(root)/\(folder)"
-    for name in try Folder.names(in: place, hint: "give the folder that holds module.json")
+    let index = folder.isEmpty ? root : "\(root)/\(folder)"
+    for name in try Folder.names(in: index, hint: "give the folder that holds module.json")
     where name != "__pycache__" {
       let path = folder.isEmpty ? name : "\(folder)/\(name)"
       var info = carillon_file_t()
@@ -66,7 +66,7 @@ struct ModuleFiles {
       guard error == 0 else {
         // A name that is not UTF-8 changes when it is decoded, and no file has the changed name.
         throw Problem(
-          "\(place)/\(name) cannot be looked at: \(unsafe String(cString: strerror(error)))",
+          "\(index)/\(name) cannot be looked at: \(unsafe String(cString: strerror(error)))",
           hint: "names in a module are UTF-8: rename it", status: .data)
       }
       switch info.mode & S_IFMT {
@@ -78,7 +78,7 @@ struct ModuleFiles {
         }
       default:
         throw Problem(
-          "\(place)/\(name) is neither a plain file nor a folder",
+          "\(index)/\(name) is neither a plain file nor a folder",
           hint: "links are not followed: copy the file", status: .data)
       }
     }

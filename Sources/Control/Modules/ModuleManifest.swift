@@ -75,7 +75,7 @@ struct ModuleManifest {
   }
 
   private mutating func check(_ list: JSON?, at pointer: String, in root: String) {
-    for (place, entry) in (list?.elements ?? []).enumerated() {
+    for (index, entry) in (list?.elements ?? []).enumerated() {
       if let timeout = entry["timeout"]?.integer, (1..<1_000).contains(timeout) {
         let name = entry["name"]?.text ?? entry["handler"]?.text ?? ""
         warnings.append(
@@ -86,11 +86,11 @@ struct ModuleManifest {
       }
       do throws(Problem) {
         if let function = try check(handler: handler, in: root) {
-          functions.append((function, handler, "\(pointer)/\(place)/handler"))
+          functions.append((function, handler, "\(pointer)/\(index)/handler"))
         }
       } catch {
         mistakes.append(
-          Mistake(handler: handler, pointer: "\(pointer)/\(place)/handler", problem: error))
+          Mistake(handler: handler, pointer: "\(pointer)/\(index)/handler", problem: error))
       }
     }
   }

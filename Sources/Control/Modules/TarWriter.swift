@@ -8,9 +8,9 @@ struct TarWriter {
   /// Splits a path into ustar's prefix and name; nil if it does not fit.
   static func split(_ path: String) -> (prefix: String, name: String)? {
     if path.utf8.count <= 100 { return ("", path) }
-    for place in path.indices.reversed() where path[place] == "/" {
-      let prefix = String(path[..<place])
-      let name = String(path[path.index(after: place)...])
+    for index in path.indices.reversed() where path[index] == "/" {
+      let prefix = String(path[..<index])
+      let name = String(path[path.index(after: index)...])
       if prefix.utf8.count <= 155 && name.utf8.count <= 100 && !name.isEmpty {
         return (prefix, name)
       }
@@ -25,7 +25,7 @@ struct TarWriter {
     }
     var header = Bytes(repeating: 0, count: 512)
     func put(_ text: String, at offset: Int) {
-      for (place, byte) in text.utf8.enumerated() { header[offset + place] = byte }
+      for (index, byte) in text.utf8.enumerated() { header[offset + index] = byte }
     }
     func octal(_ value: Int, _ digits: Int, at offset: Int) {
       let text = String(value, radix: 8)

@@ -33,7 +33,7 @@ struct ChangeProgress {
       guard TimeText.now() < start + limit else {
         clear()
         throw Problem(
-          "the change of \(name) is not complete after \(TimeText.span(limit)): "
+          "the change of \(name) is not complete after \(TimeText.duration(limit)): "
             + (shownSteps.last ?? "nobody answers"),
           hint: "it continues by itself; see 'clusterctl member list'", status: .tryAgain)
       }
@@ -86,7 +86,7 @@ struct ChangeProgress {
       var text = "\(MemberText.displayName(member)) is a \(asLearner ? "learner" : "voter")"
       if let replaces { text += " in the place of \(replaces)" }
       return [
-        "\(text)   \(MemberText.voters(status))   \(TimeText.span(TimeText.now() - start))"
+        "\(text)   \(MemberText.voters(status))   \(TimeText.duration(TimeText.now() - start))"
       ]
     }
   }

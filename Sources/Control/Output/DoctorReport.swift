@@ -59,9 +59,9 @@ struct DoctorReport {
 
   private mutating func add(_ finding: DiagnoseResponse) {
     guard
-      let place = all.firstIndex(where: { $0.node == finding.node && $0.check == finding.check })
+      let index = all.firstIndex(where: { $0.node == finding.node && $0.check == finding.check })
     else { return all.append(finding) }
-    if finding.verdict.rawValue > all[place].verdict.rawValue { all[place] = finding }
+    if finding.verdict.rawValue > all[index].verdict.rawValue { all[index] = finding }
   }
 
   static func name(_ finding: DiagnoseResponse) -> String {

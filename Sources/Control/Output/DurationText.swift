@@ -49,21 +49,21 @@ enum DurationText {
 
   /// - Parameter flag: the flag or the field, for the error.
   static func read(_ text: String, _ flag: String) throws(Problem) -> TimeSpan {
-    guard let span = text == "0" ? .zero : parse(text.filter { $0 != " " }) else {
+    guard let duration = text == "0" ? .zero : parse(text.filter { $0 != " " }) else {
       throw Problem(
         "\(flag): '\(Table.cut(text, to: 80))' is no time span",
         hint: "write a whole number and its unit, as in 90s, 5m, 1h30m or 7d", status: .usage)
     }
-    return span
+    return duration
   }
 
   /// As `parse` reads it, without rounding: `1h30m`.
-  static func exact(_ span: TimeSpan) -> String { span.exactText }
+  static func exact(_ duration: TimeSpan) -> String { duration.exactText }
 
   /// Reads `2027-03-27`, `2027-03-27T02:30`, `2027-03-27T02:30:00[.123456][Z|±hh:mm]`, or a span before
   /// `now` such as `24h`. Nil for anything else.
   static func moment(_ text: String, now: Instant) -> Moment? {
-    if let span = parse(text) { return .instant(now - span) }
+    if let duration = parse(text) { return .instant(now - duration) }
     var rest = Substring(text)
     func number(_ width: Int) -> Int64? {
       let digits = rest.prefix(width)

@@ -50,8 +50,8 @@ extension Problem {
     problem.hint = hint ?? example.map { "a filter reads like: \($0)" }
     // The cluster counts Unicode scalars, from 1.
     let rest = message.split(separator: "at character ", maxSplits: 1).dropFirst().first
-    if let place = rest.flatMap({ Int($0.prefix(while: \.isNumber)) }), place > 0 {
-      let before = String(filter.unicodeScalars.prefix(place - 1))
+    if let index = rest.flatMap({ Int($0.prefix(while: \.isNumber)) }), index > 0 {
+      let before = String(filter.unicodeScalars.prefix(index - 1))
       problem.excerpt.append(String(repeating: " ", count: before.count) + "^")
     }
     return problem

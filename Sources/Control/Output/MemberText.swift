@@ -73,7 +73,7 @@ enum MemberText {
 
   private static func timeSinceContact(_ member: ClusterMember, _ now: Instant?) -> String {
     guard let now, let seen = member.seenTime, member.role != .leader else { return "–" }
-    return TimeText.span(max(.zero, now - seen))
+    return TimeText.duration(max(.zero, now - seen))
   }
 
   static func role(_ member: ClusterMember) -> String {

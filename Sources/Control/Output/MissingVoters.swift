@@ -2,7 +2,7 @@ internal import Messages
 
 /// Why a cluster has fewer voters than a command has waited for.
 enum MissingVoters {
-  static func problem(_ status: ClusterStatus, wanted: UInt32, after span: String) -> Problem {
+  static func problem(_ status: ClusterStatus, wanted: UInt32, after duration: String) -> Problem {
     let down = status.members.filter { $0.voter && !$0.up }.map(\.name)
     var reasons: [String] = []
     if !down.isEmpty {
@@ -16,7 +16,7 @@ enum MissingVoters {
           : "\(others.joined(separator: ", ")) \(others.count == 1 ? "does" : "do") not vote yet")
     }
     if status.leader.isEmpty { reasons.append("none leads") }
-    let count = "\(status.votersUp) of \(wanted) voters are up after \(span)"
+    let count = "\(status.votersUp) of \(wanted) voters are up after \(duration)"
     return Problem(
       reasons.isEmpty ? count : "\(count): \(reasons.joined(separator: "; "))",
       // What the other nodes report of them.

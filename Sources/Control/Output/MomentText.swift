@@ -35,10 +35,10 @@ struct MomentText {
   ///   the name of a day is the midnight at which it begins.
   func read(_ text: String, _ flag: String, isEnd: Bool = false) throws(Problem) -> Moment {
     guard let moment = moment(text, isEnd: isEnd), MomentText.years.contains(moment.local) else {
-      let span = direction == .past ? "24h (before now), yesterday" : "12h (from now), tomorrow"
+      let duration = direction == .past ? "24h (before now), yesterday" : "12h (from now), tomorrow"
       throw Problem(
         "\(flag): '\(text)' is no span or moment",
-        hint: "as in \(span), 06:00, 2027-03-27, 2027-03-27T02:30 or 2027-03-27T02:30+01:00",
+        hint: "as in \(duration), 06:00, 2027-03-27, 2027-03-27T02:30 or 2027-03-27T02:30+01:00",
         status: .usage)
     }
     return moment
@@ -55,8 +55,8 @@ struct MomentText {
     if let days = ["yesterday": -1, "today": 0, "tomorrow": 1][word] {
       return .wall(midnight + MomentText.day * Int64(days + (isEnd ? 1 : 0)))
     }
-    if let span = DurationText.parse(text) {
-      return .instant(direction == .past ? now - span : now + span)
+    if let duration = DurationText.parse(text) {
+      return .instant(direction == .past ? now - duration : now + duration)
     }
     let clock = text.dropFirst().first == ":" ? "0" + text : text
     switch DurationText.moment("1970-01-01T" + clock, now: now) {

@@ -32,7 +32,7 @@ enum OperationText {
     let handled = handled(operation)
     return "\(NumberText.grouped(handled)) of \(NumberText.grouped(operation.total))  "
       + ProgressLine.bar(handled, operation.total) + leftOut(operation)
-      + (operation.estimate.map { ", about \(TimeText.span($0)) left" } ?? "")
+      + (operation.estimate.map { ", about \(TimeText.duration($0)) left" } ?? "")
   }
 
   /// `operation … SUCCEEDED in 0.31 s: 410 of 412 executions requeued, 2 skipped`, and its errors.
@@ -50,7 +50,7 @@ enum OperationText {
     var line = "operation \(operation.id) \(operation.state.protoName ?? "")"
     if !operation.cancelledBy.isEmpty { line += " by \(operation.cancelledBy)" }
     if let start = operation.createTime, let end = operation.endTime {
-      line += " \(operation.state == .succeeded ? "in" : "after") \(TimeText.span(end - start))"
+      line += " \(operation.state == .succeeded ? "in" : "after") \(TimeText.duration(end - start))"
     }
     line += ": \(NumberText.grouped(operation.done)) of \(count(operation)) \(verb)"
     var lines = [line + leftOut(operation)]

@@ -15,8 +15,8 @@ struct Printer {
       show(table(items, format == .wide).lines + footer)
     case .json: show(items.map(\.jsonLine))
     case .yaml:
-      for (place, item) in items.enumerated() {
-        if place > 0 { Terminal.print("---") }
+      for (index, item) in items.enumerated() {
+        if index > 0 { Terminal.print("---") }
         yaml(item)
       }
     case .name: show(items.map(names))

@@ -36,8 +36,8 @@ struct ProgressLine {
 
   func clear() { if hasLine { Terminal.replaceErrorLine("") } }
 
-  static func text(_ label: String, _ done: UInt64, _ all: UInt64, _ span: TimeSpan) -> String {
-    "\(label)  \(ByteCount(done)) of \(ByteCount(all))  \(bar(done, all))  \(rate(done, span))"
+  static func text(_ label: String, _ done: UInt64, _ all: UInt64, _ duration: TimeSpan) -> String {
+    "\(label)  \(ByteCount(done)) of \(ByteCount(all))  \(bar(done, all))  \(rate(done, duration))"
   }
 
   /// `██████████░░░░░░░░░░  50 %`
@@ -49,8 +49,8 @@ struct ProgressLine {
   }
 
   /// `36 MiB/s`
-  static func rate(_ bytes: UInt64, _ span: TimeSpan) -> String {
-    let microseconds = max(1, span.microseconds)
+  static func rate(_ bytes: UInt64, _ duration: TimeSpan) -> String {
+    let microseconds = max(1, duration.microseconds)
     return "\(ByteCount(UInt64(Double(bytes) * 1_000_000 / Double(microseconds))))/s"
   }
 }

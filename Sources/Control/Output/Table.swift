@@ -31,16 +31,16 @@ struct Table {
   var lines: [String] {
     var widths = columns.map(\.title.count)
     for row in rows {
-      for (place, cell) in row.enumerated() { widths[place] = max(widths[place], cell.count) }
+      for (index, cell) in row.enumerated() { widths[index] = max(widths[index], cell.count) }
     }
     if let width { fit(&widths, into: width) }
     return ([columns.map(\.title)] + rows).map { row in
       var line = ""
-      for (place, cell) in row.enumerated() {
-        let isLast = place == row.count - 1
-        let text = Table.cut(cell, to: widths[place])
-        let padding = String(repeating: " ", count: max(0, widths[place] - text.count))
-        switch columns[place].alignment {
+      for (index, cell) in row.enumerated() {
+        let isLast = index == row.count - 1
+        let text = Table.cut(cell, to: widths[index])
+        let padding = String(repeating: " ", count: max(0, widths[index] - text.count))
+        switch columns[index].alignment {
         case .left: line += text + (isLast ? "" : padding)
         case .right: line += padding + text
         }

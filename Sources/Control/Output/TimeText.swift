@@ -5,8 +5,8 @@ internal import Units
 /// Times and spans as people read them.
 enum TimeText {
   /// `0.31 s`, `12 s`, `4m`, `3h 5m`, `2d 4h`.
-  static func span(_ span: TimeSpan) -> String {
-    let microseconds = max(0, span.microseconds)
+  static func duration(_ duration: TimeSpan) -> String {
+    let microseconds = max(0, duration.microseconds)
     if microseconds < 1_000 { return "\(microseconds) µs" }
     if microseconds < 100_000 { return "\(microseconds / 1_000) ms" }
     if microseconds < 10_000_000 {
@@ -104,10 +104,10 @@ enum NumberText {
   /// `184,202`.
   static func grouped(_ value: UInt64) -> String {
     var digits = Array(String(value))
-    var place = digits.count - 3
-    while place > 0 {
-      digits.insert(",", at: place)
-      place -= 3
+    var index = digits.count - 3
+    while index > 0 {
+      digits.insert(",", at: index)
+      index -= 3
     }
     return String(digits)
   }

@@ -87,10 +87,10 @@ final class Lab {
       network = try LabNetwork(nodes: scenario.nodes, folder: folder)
     }
     let binary = Lab.node(in: options.programs)
-    for place in 0..<scenario.nodes {
-      let name = "n\(place + 1)"
-      var listen = Address(host: "127.0.0.1", port: base + 1 + place)
-      if network != nil { listen = Address(host: LabNetwork.host(place), port: 7_600) }
+    for index in 0..<scenario.nodes {
+      let name = "n\(index + 1)"
+      var listen = Address(host: "127.0.0.1", port: base + 1 + index)
+      if network != nil { listen = Address(host: LabNetwork.host(index), port: 7_600) }
       var advertised = listen
       if scenario.network == .proxies { advertised.port += 100 }
       let disk = try LabDisk(scenario.disk, folder: "\(folder)/\(name)")
@@ -98,8 +98,8 @@ final class Lab {
         LabNode(
           name: name, listen: listen, advertised: advertised, disk: disk, binary: binary,
           logPath: "\(folder)/\(name).log"))
-      try System.write("", to: diskFaultFile(place))
-      try System.write(Lab.rightClock, to: clockFile(place))
+      try System.write("", to: diskFaultFile(index))
+      try System.write(Lab.rightClock, to: clockFile(index))
     }
     if options.usesTLS { certificates = try LabCertificates(of: nodes, in: folder + "/pki") }
     try System.write(
@@ -164,14 +164,14 @@ final class Lab {
       return running.sorted { $0.key < $1.key }.first { SocketTable.holds($0.value, inode) }?.key
         ?? LabNetwork.clients
     }
-    for (place, node) in nodes.enumerated() {
-      try await made.listen(at: node.advertised, for: place, target: node.listen)
+    for (index, node) in nodes.enumerated() {
+      try await made.listen(at: node.advertised, for: index, target: node.listen)
     }
     proxies = made
   }
 
-  private func diskFaultFile(_ place: Int) -> String { "\(folder)/n\(place + 1).disk" }
-  private func clockFile(_ place: Int) -> String { "\(folder)/n\(place + 1).clock" }
+  private func diskFaultFile(_ index: Int) -> String { "\(folder)/n\(index + 1).disk" }
+  private func clockFile(_ index: Int) -> String { "\(folder)/n\(index + 1).clock" }
 
   /// Where clients connect: to the proxies if there are any, so that their links can be faulty too.
   var addresses: [Address] { nodes.map(\.advertised) }
@@ -182,10 +182,10 @@ final class Lab {
 
   // MARK: Life
 
-  func start(_ place: Int) throws {
-    let node = nodes[place]
+  func start(_ index: Int) throws {
+    let node = nodes[index]
     guard node.pid == nil else { return }
-    if withoutPower.remove(place) != nil { try node.disk.powerOn() }
+    if withoutPower.remove(index) != nil { try node.disk.powerOn() }
     var arguments = [
       "--config", folder + "/clusterd.json", "--name", node.name, "--listen",
       node.listen.description, "--data", node.data, "--join",
@@ -206,26 +206,26 @@ final class Lab {
     var preloads: [String] = []
     if usesFakeClock, let library = Lab.fakeClock {
       preloads.append(library)
-      environment["FAKETIME_TIMESTAMP_FILE"] = clockFile(place)
+      environment["FAKETIME_TIMESTAMP_FILE"] = clockFile(index)
       environment["FAKETIME_CACHE_DURATION"] = "1"
       environment["FAKETIME_DONT_FAKE_MONOTONIC"] = "1"
       environment["DONT_FAKE_MONOTONIC"] = "1"
     }
     if usesSlowDisk {
       preloads.append(Layout.slowDisk(beside: options.programs))
-      environment["CARILLON_SLOW_DISK"] = diskFaultFile(place)
+      environment["CARILLON_SLOW_DISK"] = diskFaultFile(index)
     }
     if !preloads.isEmpty { environment["LD_PRELOAD"] = preloads.joined(separator: ":") }
     // libfaketime changes the environment of the first program it is loaded into, after which Swift
     // no longer finds that program's arguments: so the first is `env`, which becomes the node.
     let prefix = usesFakeClock ? ["/usr/bin/env"] : []
-    let isBad = failing.contains(place) || full.contains(place)
+    let isBad = failing.contains(index) || full.contains(index)
     try node.start(
-      prefix, arguments, environment: environment, network: network?.namespaces[place] ?? -1,
+      prefix, arguments, environment: environment, network: network?.namespaces[index] ?? -1,
       ledger: namespaces.isOwn ? nil : ledger, excused: isBad ? [LabNode.Status.diskFailed] : [])
-    members.insert(place)
+    members.insert(index)
     let pid = node.pid
-    pids.pids.withLock { $0[place] = pid }
+    pids.pids.withLock { $0[index] = pid }
   }
 
   /// Nodes that ended by themselves since the last call.
@@ -233,38 +233,38 @@ final class Lab {
     nodes.indices.flatMap { place in nodes[place].removeEnds().map { (place, $0) } }
   }
 
-  func kill(_ place: Int) {
+  func kill(_ index: Int) {
     // SIGKILL also ends a paused process.
-    nodes[place].kill()
+    nodes[index].kill()
   }
 
   /// Sends SIGTERM. The caller waits until the process has ended.
-  func terminate(_ place: Int) { nodes[place].signal(SIGTERM) }
+  func terminate(_ index: Int) { nodes[index].signal(SIGTERM) }
 
-  func pause(_ place: Int) {
-    nodes[place].signal(SIGSTOP)
-    nodes[place].isPaused = true
+  func pause(_ index: Int) {
+    nodes[index].signal(SIGSTOP)
+    nodes[index].isPaused = true
   }
 
-  func resume(_ place: Int) {
-    nodes[place].signal(SIGCONT)
-    nodes[place].isPaused = false
+  func resume(_ index: Int) {
+    nodes[index].signal(SIGCONT)
+    nodes[index].isPaused = false
   }
 
   /// Switches the node to the other build from its next start on. Each further call switches again.
-  func upgrade(_ place: Int) {
+  func upgrade(_ index: Int) {
     guard let next = options.nextPrograms else { return }
     let (first, second) = (Lab.node(in: options.programs), Lab.node(in: next))
-    nodes[place].binary = nodes[place].binary == first ? second : first
+    nodes[index].binary = nodes[index].binary == first ? second : first
   }
 
   private static func node(in programs: String) -> String {
     System.absolute(programs) + "/clusterd"
   }
 
-  func removeMember(_ place: Int) throws {
-    members.remove(place)
-    try wipe(place)
+  func removeMember(_ index: Int) throws {
+    members.remove(index)
+    try wipe(index)
   }
 
   /// A free place for an added node.
@@ -282,7 +282,7 @@ final class Lab {
     }
   }
 
-  func setClock(_ place: Int, offset: TimeSpan, permille: Int = 1_000) throws {
+  func setClock(_ index: Int, offset: TimeSpan, permille: Int = 1_000) throws {
     let seconds = offset.microseconds / 1_000_000
     let millis = abs(offset.microseconds / 1_000 % 1_000)
     let sign = offset < .zero ? "-" : "+"
@@ -292,51 +292,51 @@ final class Lab {
     } else {
       text = "+0 x\(permille / 1_000).\(String(permille % 1_000 + 1_000).dropFirst())"
     }
-    try System.write(text, to: clockFile(place))
-    clocks.insert(place)
-    clockSettings[place, default: 0] += 1
+    try System.write(text, to: clockFile(index))
+    clocks.insert(index)
+    clockSettings[index, default: 0] += 1
   }
 
   /// Names the rate too, because libfaketime otherwise keeps the previous one.
   private static let rightClock = "+0 x1"
 
-  func slowDisk(_ place: Int, _ span: TimeSpan) throws {
-    try System.write("delay \(span.microseconds)", to: diskFaultFile(place))
-    slow.insert(place)
+  func slowDisk(_ index: Int, _ duration: TimeSpan) throws {
+    try System.write("delay \(duration.microseconds)", to: diskFaultFile(index))
+    slow.insert(index)
   }
 
-  func failDisk(_ place: Int, once: Bool) throws {
-    try System.write(once ? "error once" : "error", to: diskFaultFile(place))
-    slow.insert(place)
-    if !once { failing.insert(place) }
+  func failDisk(_ index: Int, once: Bool) throws {
+    try System.write(once ? "error once" : "error", to: diskFaultFile(index))
+    slow.insert(index)
+    if !once { failing.insert(index) }
   }
 
   /// Syncs of the node that waited or failed so far.
-  func faultySyncs(_ place: Int) -> Int {
-    System.text(diskFaultFile(place) + ".struck", limit: 64 << 20)?.utf8.count ?? 0
+  func faultySyncs(_ index: Int) -> Int {
+    System.text(diskFaultFile(index) + ".struck", limit: 64 << 20)?.utf8.count ?? 0
   }
 
-  func clearDiskFault(_ place: Int) throws {
-    try System.write("", to: diskFaultFile(place))
-    slow.remove(place)
-    failing.remove(place)
+  func clearDiskFault(_ index: Int) throws {
+    try System.write("", to: diskFaultFile(index))
+    slow.remove(index)
+    failing.remove(index)
   }
 
-  func fillDisk(_ place: Int) throws {
-    full.insert(place)
-    try nodes[place].disk.fill()
+  func fillDisk(_ index: Int) throws {
+    full.insert(index)
+    try nodes[index].disk.fill()
   }
 
-  func freeDisk(_ place: Int) throws {
-    try nodes[place].disk.free()
-    full.remove(place)
+  func freeDisk(_ index: Int) throws {
+    try nodes[index].disk.free()
+    full.remove(index)
   }
 
   /// Cuts the power of all nodes at once: first every disk fails, then the processes are killed.
   func cutPower(_ places: [Int]) throws {
-    for place in places where !withoutPower.contains(place) {
-      try nodes[place].disk.powerOff()
-      withoutPower.insert(place)
+    for index in places where !withoutPower.contains(index) {
+      try nodes[index].disk.powerOff()
+      withoutPower.insert(index)
     }
     LabNode.kill(places.map { nodes[$0] })
   }
@@ -344,10 +344,10 @@ final class Lab {
   /// Damages a file of the node. The node is killed first, so that the file does not change
   /// meanwhile.
   func corrupt(
-    _ place: Int, _ kind: Action.FileClass, _ damage: Action.Damage, draw: (Int) -> Int
+    _ index: Int, _ kind: Action.FileClass, _ damage: Action.Damage, draw: (Int) -> Int
   ) throws -> String {
-    try killAndPowerOn(place)
-    let node = nodes[place]
+    try killAndPowerOn(index)
+    let node = nodes[index]
     guard let what = try node.disk.corrupt(kind, damage, in: node.data, draw: draw) else {
       throw LabError(
         .data,
@@ -357,17 +357,17 @@ final class Lab {
     return what
   }
 
-  func wipe(_ place: Int) throws {
-    try killAndPowerOn(place)
-    try nodes[place].disk.empty()
-    nodes[place].markUndamaged()
+  func wipe(_ index: Int) throws {
+    try killAndPowerOn(index)
+    try nodes[index].disk.empty()
+    nodes[index].markUndamaged()
   }
 
   /// Kills the node and mounts a disk without power again, since nothing on it can be changed
   /// before.
-  private func killAndPowerOn(_ place: Int) throws {
-    kill(place)
-    if withoutPower.remove(place) != nil { try nodes[place].disk.powerOn() }
+  private func killAndPowerOn(_ index: Int) throws {
+    kill(index)
+    if withoutPower.remove(index) != nil { try nodes[index].disk.powerOn() }
   }
 
   // MARK: Undoing
@@ -380,17 +380,17 @@ final class Lab {
   }
 
   private func undoLocalFaults() throws {
-    for place in nodes.indices where nodes[place].isPaused { resume(place) }
+    for index in nodes.indices where nodes[index].isPaused { resume(index) }
     if let network, !network.isHealthy { try network.heal() }
-    for place in slow.sorted() { try System.write("", to: diskFaultFile(place)) }
+    for index in slow.sorted() { try System.write("", to: diskFaultFile(index)) }
     slow = []
     failing = []
-    for place in clocks.sorted() {
-      try System.write(Lab.rightClock, to: clockFile(place))
-      clockSettings[place, default: 0] += 1
+    for index in clocks.sorted() {
+      try System.write(Lab.rightClock, to: clockFile(index))
+      clockSettings[index, default: 0] += 1
     }
     clocks = []
-    for place in full.sorted() { try freeDisk(place) }
+    for index in full.sorted() { try freeDisk(index) }
     for pid in burners {
       System.signal(pid, SIGKILL)
       while System.reap(pid) == nil { System.pause(.milliseconds(1)) }
@@ -401,7 +401,7 @@ final class Lab {
   /// Ends all processes and removes proxies, networks and mounts.
   nonisolated(nonsending) func close() async {
     try? await undo()
-    for place in nodes.indices { kill(place) }
+    for index in nodes.indices { kill(index) }
     await proxies?.close()
     try? await proxyThread?.shutdownGracefully()
     network?.remove()

@@ -72,8 +72,8 @@ struct LabClient: Sendable {
     try await withThrowingTaskGroup(of: Execution.self) { group in
       var found: [Execution] = []
       found.reserveCapacity(executions.count)
-      for (place, execution) in executions.enumerated() {
-        if place >= 64, let next = try await group.next() { found.append(next) }
+      for (index, execution) in executions.enumerated() {
+        if index >= 64, let next = try await group.next() { found.append(next) }
         let id = execution.id
         group.addTask {
           try await self.read(

@@ -137,8 +137,8 @@ final class LabDisk {
     }
     switch damage {
     case .bit:
-      let place = draw(used)
-      return Change(place: place, bytes: [bytes[place] ^ (1 << UInt8(draw(8)))])
+      let index = draw(used)
+      return Change(place: index, bytes: [bytes[index] ^ (1 << UInt8(draw(8)))])
     case .cut: return Change(place: draw(used), bytes: nil)
     case .zeros:
       let number = draw(blocks)

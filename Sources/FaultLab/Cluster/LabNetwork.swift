@@ -30,8 +30,8 @@ final class LabNetwork {
   private var counts: [Link: Int] = [:]
   private var isCounting = false
 
-  static func host(_ place: Int) -> String {
-    place == clients ? "10.77.0.254" : "10.77.0.\(place + 1)"
+  static func host(_ index: Int) -> String {
+    index == clients ? "10.77.0.254" : "10.77.0.\(index + 1)"
   }
 
   init(nodes: Int, folder: String) throws(LabError) {
@@ -43,8 +43,8 @@ final class LabNetwork {
       addr add \(LabNetwork.host(LabNetwork.clients))/24 dev lab0
 
       """
-    for place in 0..<nodes {
-      let name = "n\(place + 1)"
+    for index in 0..<nodes {
+      let name = "n\(index + 1)"
       try System.run(["ip", "netns", "add", name])
       batch += """
         link add lab\(name) type veth peer name eth0 netns \(name)
@@ -54,15 +54,15 @@ final class LabNetwork {
     }
     try System.write(batch, to: "\(folder)/links")
     try System.run(["ip", "-batch", "\(folder)/links"])
-    for place in 0..<nodes {
-      let namespace = System.open("/run/netns/n\(place + 1)")
+    for index in 0..<nodes {
+      let namespace = System.open("/run/netns/n\(index + 1)")
       guard namespace >= 0 else {
         throw LabError(
-          .system, "the namespace of n\(place + 1) cannot be opened: \(System.lastError)")
+          .system, "the namespace of n\(index + 1) cannot be opened: \(System.lastError)")
       }
       namespaces.append(namespace)
       try System.write(
-        "addr add \(LabNetwork.host(place))/24 dev eth0\nlink set eth0 up\nlink set lo up\n",
+        "addr add \(LabNetwork.host(index))/24 dev eth0\nlink set eth0 up\nlink set lo up\n",
         to: "\(folder)/links")
       try System.run(["ip", "-batch", "\(folder)/links"], network: namespace)
     }
@@ -78,10 +78,10 @@ final class LabNetwork {
   /// Removes everything, so that the next scenario of this run can use the same names.
   func remove() {
     closeNamespaces()
-    for place in 0..<nodes {
+    for index in 0..<nodes {
       // What is gone already need not be removed.
-      _ = try? System.run(["ip", "link", "del", "labn\(place + 1)"])
-      _ = try? System.run(["ip", "netns", "del", "n\(place + 1)"])
+      _ = try? System.run(["ip", "link", "del", "labn\(index + 1)"])
+      _ = try? System.run(["ip", "netns", "del", "n\(index + 1)"])
     }
     _ = try? System.run(["ip", "link", "del", "lab0"])
   }
@@ -117,15 +117,15 @@ final class LabNetwork {
 
   /// The rules of one node's namespace, each with a counter of what it dropped. The counters
   /// outlive the rules, since flushing a table removes only its rules.
-  private func ruleset(_ place: Int) -> String {
+  private func ruleset(_ index: Int) -> String {
     var lines: [String] = []
     func add(_ link: Link, _ share: String) {
-      if link.to == place {
+      if link.to == index {
         lines.append(
           "add rule inet lab into ip saddr \(LabNetwork.host(link.from)) \(share)counter name "
             + "\(LabNetwork.counter(link)) drop")
       }
-      if link.from == place, link.to == LabNetwork.clients {
+      if link.from == index, link.to == LabNetwork.clients {
         lines.append(
           "add rule inet lab out ip daddr \(LabNetwork.host(link.to)) \(share)counter name "
             + "\(LabNetwork.counter(link)) drop")
@@ -161,13 +161,13 @@ final class LabNetwork {
 
   /// Applies the rules of each namespace for which they have changed.
   private func apply() throws(LabError) {
-    for place in 0..<nodes {
-      let wanted = ruleset(place)
-      guard rules[place, default: ""] != wanted else { continue }
-      let made = rules[place] == nil ? table() : ""
+    for index in 0..<nodes {
+      let wanted = ruleset(index)
+      guard rules[index, default: ""] != wanted else { continue }
+      let made = rules[index] == nil ? table() : ""
       try System.write(made + "flush table inet lab\n" + wanted, to: "\(folder)/rules")
-      try System.run(["nft", "-f", "\(folder)/rules"], network: namespaces[place])
-      rules[place] = wanted
+      try System.run(["nft", "-f", "\(folder)/rules"], network: namespaces[index])
+      rules[index] = wanted
       isCounting = true
     }
   }
@@ -180,13 +180,13 @@ final class LabNetwork {
 
   /// Reads the counters of each namespace that ever had rules.
   private func count() throws(LabError) {
-    for place in 0..<nodes where rules[place] != nil {
+    for index in 0..<nodes where rules[index] != nil {
       let listing = try System.run(
-        ["nft", "list", "counters", "table", "inet", "lab"], network: namespaces[place])
+        ["nft", "list", "counters", "table", "inet", "lab"], network: namespaces[index])
       let packets = LabNetwork.packets(listing)
-      counts[Link(from: place, to: LabNetwork.clients)] = packets["to_clients"]
-      for from in [LabNetwork.clients] + (0..<nodes) where from != place {
-        let link = Link(from: from, to: place)
+      counts[Link(from: index, to: LabNetwork.clients)] = packets["to_clients"]
+      for from in [LabNetwork.clients] + (0..<nodes) where from != index {
+        let link = Link(from: from, to: index)
         counts[link] = packets[LabNetwork.counter(link)]
       }
     }

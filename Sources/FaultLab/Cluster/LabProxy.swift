@@ -55,7 +55,7 @@ final class LabProxies: Sendable {
   ///
   /// - Returns: the address, with the port that was chosen if it was 0.
   @discardableResult
-  func listen(at address: Address, for place: Int, target: Address) async throws -> Address {
+  func listen(at address: Address, for index: Int, target: Address) async throws -> Address {
     let (state, identify, identifying) = (state, identify, identifying)
     identifying.start()
     let listener = try await ServerBootstrap(group: eventLoop)
@@ -66,13 +66,13 @@ final class LabProxies: Sendable {
         return identifying.runIfActive(eventLoop: channel.eventLoop) {
           remote.map(identify) ?? LabNetwork.clients
         }.flatMapThrowing { dialer in
-          let pair = ProxyPair(dialer: dialer, node: place, seed: state.value.generator.next())
+          let pair = ProxyPair(dialer: dialer, node: index, seed: state.value.generator.next())
           state.value.pairs[ObjectIdentifier(pair)] = pair
           pair.behaviour = { link in state.value.behaviours[link] ?? Behaviour() }
           pair.onFault = { state.value.applied[AppliedFault(kind: $0, link: $1), default: 0] += 1 }
           pair.onClose = { pair in state.value.pairs[ObjectIdentifier(pair)] = nil }
           try channel.pipeline.syncOperations.addHandler(
-            ProxyHalf(pair, link: LabNetwork.Link(from: dialer, to: place)))
+            ProxyHalf(pair, link: LabNetwork.Link(from: dialer, to: index)))
           pair.near = channel
           pair.dial(target, on: channel.eventLoop)
         }
@@ -88,7 +88,7 @@ final class LabProxies: Sendable {
       for link in links {
         var behaviour = state.value.behaviours[link] ?? Behaviour()
         switch fault {
-        case .delay(let span): behaviour.delay = span
+        case .delay(let duration): behaviour.delay = duration
         case .throttle(let rate): behaviour.bytesPerSecond = rate
         case .stall: behaviour.isStalled = true
         case .swallow: behaviour.swallows = true
@@ -280,7 +280,7 @@ private final class ProxyHalf: ChannelInboundHandler {
   private func healed() {
     if pair.behaviour(link) == LabProxies.Behaviour() {
       lastDue = NIODeadline.now()
-      for place in waiting.indices { waiting[place].due = min(waiting[place].due, lastDue) }
+      for index in waiting.indices { waiting[index].due = min(waiting[index].due, lastDue) }
     }
     release()
   }
@@ -311,13 +311,13 @@ private final class ProxyHalf: ChannelInboundHandler {
   }
 
   private func corrupt(_ bytes: inout ByteBuffer, oneIn count: Int) {
-    var place = bytes.readerIndex + Int(pair.generator.below(UInt64(count)))
-    while place < bytes.writerIndex {
-      if let byte = bytes.getInteger(at: place, as: UInt8.self) {
-        bytes.setInteger(byte ^ UInt8(1 << pair.generator.below(8)), at: place)
+    var index = bytes.readerIndex + Int(pair.generator.below(UInt64(count)))
+    while index < bytes.writerIndex {
+      if let byte = bytes.getInteger(at: index, as: UInt8.self) {
+        bytes.setInteger(byte ^ UInt8(1 << pair.generator.below(8)), at: index)
         pair.onFault(.corrupt, link)
       }
-      place += 1 + Int(pair.generator.below(UInt64(2 * count)))
+      index += 1 + Int(pair.generator.below(UInt64(2 * count)))
     }
   }
 

@@ -39,18 +39,18 @@ actor LeaderWatch {
   /// Until the task is cancelled.
   func run() async {
     await withTaskGroup(of: Void.self) { group in
-      for place in clients.indices { group.addTask { await self.watch(place) } }
+      for index in clients.indices { group.addTask { await self.watch(index) } }
       for await _ in group {}
     }
   }
 
-  private func watch(_ place: Int) async {
+  private func watch(_ index: Int) async {
     while !Task.isCancelled {
-      if let status = try? await clients[place].status(local: true, within: .milliseconds(300)) {
-        views[place] = View(
+      if let status = try? await clients[index].status(local: true, within: .milliseconds(300)) {
+        views[index] = View(
           leader: status.leader, term: status.term, voters: status.voters, isFresh: true)
       } else {
-        views[place].isFresh = false
+        views[index].isFresh = false
       }
       updateLeader()
       try? await Task.sleep(for: .microseconds(interval.microseconds))
@@ -65,7 +65,7 @@ actor LeaderWatch {
 
   private func updateLeader() {
     var found: (leader: String, term: UInt64)?
-    for (place, view) in views.enumerated() where view.isFresh && view.leader == names[place] {
+    for (index, view) in views.enumerated() where view.isFresh && view.leader == names[index] {
       let followers = views.count { $0.isFresh && $0.leader == view.leader && $0.term == view.term }
       if followers > Int(view.voters) / 2, view.term > found?.term ?? 0 {
         found = (view.leader, view.term)

@@ -153,30 +153,30 @@ final class ClientLoads {
     let process = recorder.process()
     var registers = [Register](repeating: Register(), count: LabNames.registers)
     var count: UInt64 = 0
-    func next(_ place: Int) {
-      guard !registers[place].isBusy, let due = registers[place].due.popFirst() else { return }
-      registers[place].isBusy = true
+    func next(_ index: Int) {
+      guard !registers[index].isBusy, let due = registers[index].due.popFirst() else { return }
+      registers[index].isBusy = true
       count += 1
-      let request = define(place, registers[place].version, count, process, due: due)
+      let request = define(index, registers[index].version, count, process, due: due)
       caller.call(request, decode: ClientLoads.record) { outcome in
-        registers[place].isBusy = false
+        registers[index].isBusy = false
         if case .acknowledged(.record(_, _, let version)) = outcome {
-          registers[place].version = version
+          registers[index].version = version
         }
-        next(place)
+        next(index)
       }
     }
     open(rate) { due in
-      let place = Int(caller.draw(UInt64(LabNames.registers)))
-      registers[place].due.append(due)
-      next(place)
+      let index = Int(caller.draw(UInt64(LabNames.registers)))
+      registers[index].due.append(due)
+      next(index)
     }
   }
 
   private func define(
-    _ place: Int, _ version: UInt64, _ count: UInt64, _ process: UInt32, due: Monotonic
+    _ index: Int, _ version: UInt64, _ count: UInt64, _ process: UInt32, due: Monotonic
   ) -> Caller.Request {
-    let name = names.register(place)
+    let name = names.register(index)
     guard count % 3 != 0, version > 0 else {
       return Caller.Request(
         method: Methods.JobService.getJob, bytes: GetJobRequest(job: name).encoded(),
@@ -203,7 +203,7 @@ final class ClientLoads {
 
   /// Reads at every node separately: no other node is asked in its place.
   private func read(_ rate: Int) {
-    for (place, address) in addresses.enumerated() {
+    for (index, address) in addresses.enumerated() {
       let caller = caller([address])
       let process = recorder.process()
       open(rate) { [self] due in
@@ -212,7 +212,7 @@ final class ClientLoads {
           method: Methods.ExecutionService.getExecution,
           bytes: GetExecutionRequest(execution: id.text).encoded(),
           operation: .readExecution(execution: id, .linearizable), process: process, due: due,
-          node: place)
+          node: index)
         caller.call(request) { bytes in
           guard let execution = try? Execution(decoding: bytes) else { return nil }
           return .state(History.State(execution.state))
@@ -262,7 +262,7 @@ struct LabNames: Sendable {
 
   func consumer(_ mode: ConsumerObservation.Mode) -> String { "failover-\(run)-\(mode.rawValue)" }
 
-  func register(_ place: Int) -> String { "failover-\(run)-register-\(place + 1)" }
+  func register(_ index: Int) -> String { "failover-\(run)-register-\(index + 1)" }
 }
 
 extension History.State {

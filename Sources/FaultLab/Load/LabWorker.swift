@@ -161,9 +161,9 @@ actor LabWorker {
       send(.beat(WorkRequest.Beat(held: held)))
       if stream != nil, System.now - lastReceived > LabWorker.silence {
         if let address = try? await client.preferredAddress(),
-          let place = addresses.firstIndex(of: address)
+          let index = addresses.firstIndex(of: address)
         {
-          try? await client.prefer(addresses[(place + 1) % addresses.count])
+          try? await client.prefer(addresses[(index + 1) % addresses.count])
         }
         stream?.cancel()
       }

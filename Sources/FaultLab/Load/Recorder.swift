@@ -180,14 +180,14 @@ final class Recorder: Sendable {
     }
     var moments: [(time: Monotonic, rank: Int, place: Int, moment: Moment)] = []
     moments.reserveCapacity(calls.count * 2 + observations.count)
-    for (place, call) in calls.enumerated() {
+    for (index, call) in calls.enumerated() {
       // At equal times requests come before answers, so that the checkers take the calls as
       // concurrent.
-      moments.append((call.began, 1, place, .began(place)))
-      if let ended = call.ended { moments.append((ended, 2, place, .ended(place))) }
+      moments.append((call.began, 1, index, .began(index)))
+      if let ended = call.ended { moments.append((ended, 2, index, .ended(index))) }
     }
-    for (place, entry) in observations.enumerated() {
-      moments.append((entry.time, 0, place, .observed(place)))
+    for (index, entry) in observations.enumerated() {
+      moments.append((entry.time, 0, index, .observed(index)))
     }
     moments.sort {
       ($0.time.nanoseconds, $0.rank, $0.place) < ($1.time.nanoseconds, $1.rank, $1.place)
@@ -197,17 +197,17 @@ final class Recorder: Sendable {
     for (time, _, _, moment) in moments {
       let since = (time - start).microseconds
       switch moment {
-      case .began(let place):
-        let call = calls[place]
-        numbers[place] = recording.begin(
+      case .began(let index):
+        let call = calls[index]
+        numbers[index] = recording.begin(
           call.operation, key: call.key, process: call.process, at: since)
-      case .ended(let place):
-        let call = calls[place]
+      case .ended(let index):
+        let call = calls[index]
         recording.end(
-          numbers[place], call.outcome, index: call.index, tries: call.tries, at: since)
-      case .observed(let place):
+          numbers[index], call.outcome, index: call.index, tries: call.tries, at: since)
+      case .observed(let index):
         recording.record(
-          observations[place].observation, process: observations[place].process, at: since)
+          observations[index].observation, process: observations[index].process, at: since)
       }
     }
     return recording

@@ -26,8 +26,8 @@ struct SetUp: Sendable {
     try await makeJob(names.job)
     let process = recorder.process()
     if hasRegisters {
-      for place in 0..<LabNames.registers {
-        let name = names.register(place)
+      for position in 0..<LabNames.registers {
+        let name = names.register(position)
         let call = recorder.begin(
           .define(.job, name: name, .create(value: "v0")), process: process, at: System.now)
         let (made, index) = try await makeJob(name, description: "v0")

@@ -59,7 +59,7 @@ public actor EtcdPeer {
       System.remove(folder)
       ledger.undone(.directory(folder))
     }
-    for place in 0..<3 { try start(place) }
+    for index in 0..<3 { try start(index) }
     let recorder = Recorder(start: System.now)
     let loop = group.next()
     _ = try await leader(within: .seconds(30))
@@ -73,12 +73,12 @@ public actor EtcdPeer {
     try await Task.sleep(for: .seconds(2))
     var passes: [Run.Try] = []
     for number in 1...max(tries, 1) {
-      let place = try await leader(within: .seconds(30))
+      let index = try await leader(within: .seconds(30))
       let began = System.now
-      if let pid = pids[place] { end(pid) }
-      pids[place] = nil
+      if let pid = pids[index] { end(pid) }
+      pids[index] = nil
       try await Task.sleep(for: .milliseconds(1_200))
-      try start(place)
+      try start(index)
       try await Task.sleep(for: .milliseconds(800))
       _ = try await leader(within: .seconds(30))
       let pass = Run.Try(began: began, fault: began, undone: System.now, ended: System.now)
@@ -96,23 +96,23 @@ public actor EtcdPeer {
     return RunReport.measure(passes, finalState, [])
   }
 
-  private func start(_ place: Int) throws {
+  private func start(_ index: Int) throws {
     guard let etcd = System.find("etcd") else { return }
     let peers = addresses.map { "http://\($0.host):\($0.port + 3)" }
     let members = peers.enumerated().map { "e\($0.offset + 1)=\($0.element)" }
-    let client = "http://\(addresses[place])"
-    let log = try System.log("\(folder)/e\(place + 1).log")
+    let client = "http://\(addresses[index])"
+    let log = try System.log("\(folder)/e\(index + 1).log")
     defer { System.closeDescriptor(log) }
     // The quota is raised because etcd keeps every version until it is compacted.
     let pid = try System.spawn(
       [
-        etcd, "--name", "e\(place + 1)", "--data-dir", "\(folder)/e\(place + 1)",
+        etcd, "--name", "e\(index + 1)", "--data-dir", "\(folder)/e\(index + 1)",
         "--listen-client-urls", client, "--advertise-client-urls", client, "--listen-peer-urls",
-        peers[place], "--initial-advertise-peer-urls", peers[place], "--initial-cluster",
+        peers[index], "--initial-advertise-peer-urls", peers[index], "--initial-cluster",
         members.joined(separator: ","), "--initial-cluster-state", "new",
         "--quota-backend-bytes", String(8 << 30),
       ] + tuning.flags, output: log)
-    pids[place] = pid
+    pids[index] = pid
     if !namespaces.isOwn, let time = System.startTime(of: pid) {
       try ledger.willMake(.process(pid, started: time))
     }
@@ -126,14 +126,14 @@ public actor EtcdPeer {
   private func leader(within limit: TimeSpan) async throws -> Int {
     let last = System.now + limit
     while System.now < last {
-      for (place, address) in addresses.enumerated() where pids[place] != nil {
+      for (index, address) in addresses.enumerated() where pids[index] != nil {
         let client = try await Client.connect(to: [address], on: group.next())
         var options = CallOptions()
         options.isRead = true
         options.timeout = .milliseconds(500)
         let answer = try? await client.unary(Etcd.status, [], options)
         await client.close()
-        if let answer, Etcd.isLeader(answer.message) == true { return place }
+        if let answer, Etcd.isLeader(answer.message) == true { return index }
       }
       try await Task.sleep(for: .milliseconds(20))
     }

@@ -145,12 +145,12 @@ struct Timeline {
     var buckets = [Bucket](repeating: Bucket(), count: Timeline.bucketCount)
     for sample in report.samples {
       let time = Double((sample.ended - report.start).microseconds) / 1_000_000
-      let place = min(
+      let index = min(
         Timeline.bucketCount - 1, max(0, Int(time / span * Double(Timeline.bucketCount))))
-      if sample.isAcknowledged { buckets[place].acknowledged += 1 }
-      if sample.error != nil { buckets[place].errors += 1 }
+      if sample.isAcknowledged { buckets[index].acknowledged += 1 }
+      if sample.error != nil { buckets[index].errors += 1 }
       let latency = Double((sample.ended - sample.due).microseconds) / 1_000
-      buckets[place].slowest = max(buckets[place].slowest, latency)
+      buckets[index].slowest = max(buckets[index].slowest, latency)
     }
     return buckets
   }
@@ -172,8 +172,8 @@ struct Timeline {
     parts.append(label(160, "latency", "log, ms"))
     parts.append(latencies(buckets.map(\.slowest), top: 150, height: 110, step))
     parts.append(label(285, "errors", nil))
-    for (place, bucket) in buckets.enumerated() where bucket.errors > 0 {
-      let x = Timeline.left + (Double(place) + 0.5) * step
+    for (index, bucket) in buckets.enumerated() where bucket.errors > 0 {
+      let x = Timeline.left + (Double(index) + 0.5) * step
       parts.append(
         "<circle cx=\"\(Timeline.short(x))\" cy=282 r=3.5 fill=\"var(--bad)\">"
           + "<title>\(bucket.errors) errors</title></circle>"
@@ -196,9 +196,9 @@ struct Timeline {
 
   private func curve(_ values: [Double], top: Double, height: Double, _ step: Double) -> String {
     var path = "M\(Timeline.short(Timeline.left)) \(Timeline.short(top + height))"
-    for (place, value) in values.enumerated() {
+    for (index, value) in values.enumerated() {
       path +=
-        "L\(Timeline.short(Timeline.left + Double(place) * step)) "
+        "L\(Timeline.short(Timeline.left + Double(index) * step)) "
         + "\(Timeline.short(top + height * (1 - value)))"
     }
     path += "V\(Timeline.short(top + height))Z"
@@ -228,8 +228,8 @@ struct Timeline {
       )
     }
     var path = ""
-    for (place, value) in values.enumerated() where value > 0 {
-      let x = Timeline.short(Timeline.left + Double(place) * step)
+    for (index, value) in values.enumerated() where value > 0 {
+      let x = Timeline.short(Timeline.left + Double(index) * step)
       path +=
         "M\(x) \(Timeline.short(top + height))V\(Timeline.short(top + height * (1 - level(value))))"
     }
@@ -257,11 +257,11 @@ struct Timeline {
     let names = report.changes.compactMap(\.leader).reduce(into: [String]()) { names, name in
       if !names.contains(name) { names.append(name) }
     }.sorted()
-    for (place, change) in report.changes.enumerated() {
+    for (index, change) in report.changes.enumerated() {
       guard let leader = change.leader else { continue }
       let from = x(change.time)
       let to =
-        place + 1 < report.changes.count ? x(report.changes[place + 1].time) : Timeline.width - 20
+        index + 1 < report.changes.count ? x(report.changes[index + 1].time) : Timeline.width - 20
       let colour = Timeline.colours[(names.firstIndex(of: leader) ?? 0) % Timeline.colours.count]
       parts.append(
         "<rect x=\"\(Timeline.short(from))\" y=\"\(Timeline.short(top))\" "

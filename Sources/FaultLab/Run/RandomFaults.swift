@@ -75,11 +75,11 @@ extension Run {
       }
       guard allowed > 0 || lab.nodes.count < 3 else { continue }
       for _ in 0..<nodeCount(kind, max(allowed, 1)) {
-        let free = lab.running.filter { place in
-          lab.members.contains(place) && !activeFaults.contains { $0.place == place }
+        let free = lab.running.filter { index in
+          lab.members.contains(index) && !activeFaults.contains { $0.place == index }
         }
         guard !free.isEmpty else { break }
-        let place = free[Int(generator.below(UInt64(free.count)))]
+        let index = free[Int(generator.below(UInt64(free.count)))]
         var until = System.now + .milliseconds(300 + Int64(generator.below(2_700)))
         // A wrong clock shows only after some seconds.
         if kind == .clock { until = until + Run.clockDelay }
@@ -87,7 +87,7 @@ extension Run {
         let (kept, keptClocks) = (watched, clockChecks)
         watched = []
         clockChecks = []
-        let repair = try await inject(kind, place, client)
+        let repair = try await inject(kind, index, client)
         draws[kind, default: Draw()].drawn += 1
         let (meters, clocks) = (watched, clockChecks)
         watched = kept
@@ -96,7 +96,7 @@ extension Run {
         if meters.isEmpty, clocks.isEmpty, repair.takesEffectAtOnce { countEffect(kind) }
         activeFaults.append(
           ActiveFault(
-            kind: kind, place: place, until: until, repair: repair, watched: meters, clocks: clocks)
+            kind: kind, place: index, until: until, repair: repair, watched: meters, clocks: clocks)
         )
       }
     }
@@ -137,8 +137,8 @@ extension Run {
   private func restartEnded(_ faulty: [Int], _ client: LabClient) async throws {
     guard let lab else { return }
     checkEndedNodes()
-    for place in lab.members.sorted() where lab.nodes[place].pid == nil && !faulty.contains(place) {
-      try await perform(.start(.node(place)), "start n\(place + 1)", client)
+    for index in lab.members.sorted() where lab.nodes[index].pid == nil && !faulty.contains(index) {
+      try await perform(.start(.node(index)), "start n\(index + 1)", client)
     }
   }
 
@@ -163,53 +163,53 @@ extension Run {
       // Starts the nodes in a random order and not all at once.
       var left = lab.members.sorted()
       while !left.isEmpty {
-        let place = left.remove(at: Int(generator.below(UInt64(left.count))))
-        try await perform(.start(.node(place)), "start n\(place + 1)", client)
+        let index = left.remove(at: Int(generator.below(UInt64(left.count))))
+        try await perform(.start(.node(index)), "start n\(index + 1)", client)
         try await Task.sleep(for: .milliseconds(Int64(generator.below(200))))
       }
     }
     try await waitUntilWhole(client, within: scenario.recovery, atStart: false)
-    for place in lab.nodes.indices { markRepaired(place) }
+    for index in lab.nodes.indices { markRepaired(index) }
   }
 
   private func inject(
-    _ kind: Kind, _ place: Int, _ client: LabClient
+    _ kind: Kind, _ index: Int, _ client: LabClient
   ) async throws -> Repair? {
     // Drawn for every kind, even if unused, so that a seed always gives the same faults.
-    let other = other(place)
+    let other = other(index)
     return switch kind {
-    case .cut, .oneWay, .isolate, .flap, .lose: try await injectLinkFault(kind, place, other)
+    case .cut, .oneWay, .isolate, .flap, .lose: try await injectLinkFault(kind, index, other)
     case .stall, .delay, .throttle, .swallow, .reset, .corruptBytes:
-      try await injectProxyFault(kind, place, other)
+      try await injectProxyFault(kind, index, other)
     case .kill, .stop, .pause, .transfer, .slow, .failDisk, .fillDisk, .powerCut, .corrupt, .wipe,
       .failpoint, .clock, .drift, .replace, .rollingRestart, .rollingUpgrade, .stopAll, .killAll,
       .powerCutAll:
-      try await injectNodeFault(kind, place, client)
+      try await injectNodeFault(kind, index, client)
     }
   }
 
   /// Draws another node as the other end of a link.
-  private func other(_ place: Int) -> Int {
-    let others = (lab?.members ?? []).sorted().filter { $0 != place }
-    return others.isEmpty ? place : others[Int(generator.below(UInt64(others.count)))]
+  private func other(_ index: Int) -> Int {
+    let others = (lab?.members ?? []).sorted().filter { $0 != index }
+    return others.isEmpty ? index : others[Int(generator.below(UInt64(others.count)))]
   }
 
-  private func toPeers(_ place: Int) -> [LabNetwork.Link] {
-    isolation(of: [place]).filter {
+  private func toPeers(_ index: Int) -> [LabNetwork.Link] {
+    isolation(of: [index]).filter {
       $0.from != LabNetwork.clients && $0.to != LabNetwork.clients
     }
   }
 
-  private func injectLinkFault(_ kind: Kind, _ place: Int, _ other: Int) async throws -> Repair? {
-    let (name, otherName) = ("n\(place + 1)", "n\(other + 1)")
-    let there = LabNetwork.Link(from: place, to: other)
-    let back = LabNetwork.Link(from: other, to: place)
+  private func injectLinkFault(_ kind: Kind, _ index: Int, _ other: Int) async throws -> Repair? {
+    let (name, otherName) = ("n\(index + 1)", "n\(other + 1)")
+    let there = LabNetwork.Link(from: index, to: other)
+    let back = LabNetwork.Link(from: other, to: index)
     let (links, text) =
       switch kind {
       case .oneWay: ([there], "cut \(name) -> \(otherName)")
-      case .isolate: (isolation(of: [place]), "isolate \(name)")
+      case .isolate: (isolation(of: [index]), "isolate \(name)")
       case .flap: ([there, back], "flap \(name) <-> \(otherName)")
-      case .lose: (toPeers(place), "lose 20% \(name) <-> all")
+      case .lose: (toPeers(index), "lose 20% \(name) <-> all")
       default: ([there, back], "cut \(name) <-> \(otherName)")
       }
     try await watch(text, .packets(links))
@@ -222,20 +222,20 @@ extension Run {
     return .links(links)
   }
 
-  private func injectProxyFault(_ kind: Kind, _ place: Int, _ other: Int) async throws -> Repair? {
-    let (name, otherName) = ("n\(place + 1)", "n\(other + 1)")
-    let there = LabNetwork.Link(from: place, to: other)
-    let back = LabNetwork.Link(from: other, to: place)
+  private func injectProxyFault(_ kind: Kind, _ index: Int, _ other: Int) async throws -> Repair? {
+    let (name, otherName) = ("n\(index + 1)", "n\(other + 1)")
+    let there = LabNetwork.Link(from: index, to: other)
+    let back = LabNetwork.Link(from: other, to: index)
     let (fault, links, text): (ProxyFault, [LabNetwork.Link], String) =
       switch kind {
       case .stall: (.stall, [there], "stall \(name) -> \(otherName)")
-      case .delay: (.delay(.milliseconds(40)), toPeers(place), "delay 40ms \(name) <-> all")
+      case .delay: (.delay(.milliseconds(40)), toPeers(index), "delay 40ms \(name) <-> all")
       case .throttle:
         (
-          .throttle(bytesPerSecond: 32 << 10), toPeers(place), "throttle 32KiB/s \(name) <-> all"
+          .throttle(bytesPerSecond: 32 << 10), toPeers(index), "throttle 32KiB/s \(name) <-> all"
         )
-      case .reset: (.reset, isolation(of: [place]), "reset \(name) <-> all")
-      case .swallow: (.swallow, isolation(of: [place]), "swallow \(name) <-> all")
+      case .reset: (.reset, isolation(of: [index]), "reset \(name) <-> all")
+      case .swallow: (.swallow, isolation(of: [index]), "swallow \(name) <-> all")
       default:
         (.corrupt(oneIn: 5_000), [there, back], "corrupt-bytes 1/5000 \(name) <-> \(otherName)")
       }
@@ -250,7 +250,7 @@ extension Run {
 
   /// Faults of a node's process, disk or clock are steps like those of a scenario file. Nil means
   /// that there is nothing to undo.
-  private func injectNodeFault(_ kind: Kind, _ place: Int, _ client: LabClient) async throws
+  private func injectNodeFault(_ kind: Kind, _ index: Int, _ client: LabClient) async throws
     -> Repair?
   {
     switch kind {
@@ -259,35 +259,35 @@ extension Run {
       if (try? await transfer(client)) != nil { countEffect(kind) }
       return nil
     case .corrupt:
-      try await corruptSome(place, client)
+      try await corruptSome(index, client)
       return .startAndWait
     default:
-      let (action, text, repair) = step(kind, place)
+      let (action, text, repair) = step(kind, index)
       try await perform(action, text, client)
       return repair
     }
   }
 
-  private func corruptSome(_ place: Int, _ client: LabClient) async throws {
+  private func corruptSome(_ index: Int, _ client: LabClient) async throws {
     let kinds = Action.FileClass.allCases
     let kind = kinds[Int(generator.below(UInt64(kinds.count)))]
     let damages = Action.Damage.allCases
     let damage = damages[Int(generator.below(UInt64(damages.count)))]
-    let isThere = (try? await corrupt(place, kind, damage, client)) != nil
+    let isThere = (try? await corrupt(index, kind, damage, client)) != nil
     // There may be no file of that class yet, or only a single block. A log always exists.
-    if !isThere { try await corrupt(place, .log, .bit, client) }
+    if !isThere { try await corrupt(index, .log, .bit, client) }
   }
 
   private func corrupt(
-    _ place: Int, _ kind: Action.FileClass, _ damage: Action.Damage, _ client: LabClient
+    _ index: Int, _ kind: Action.FileClass, _ damage: Action.Damage, _ client: LabClient
   ) async throws {
-    let text = "corrupt n\(place + 1) \(kind.rawValue) \(damage.rawValue)"
-    try await perform(.corrupt(.node(place), kind, damage), text, client)
+    let text = "corrupt n\(index + 1) \(kind.rawValue) \(damage.rawValue)"
+    try await perform(.corrupt(.node(index), kind, damage), text, client)
   }
 
-  private func step(_ kind: Kind, _ place: Int) -> (Action, String, Repair) {
-    let node = Selector.node(place)
-    let name = "n\(place + 1)"
+  private func step(_ kind: Kind, _ index: Int) -> (Action, String, Repair) {
+    let node = Selector.node(index)
+    let name = "n\(index + 1)"
     switch kind {
     case .stop: return (.stop(node), "stop \(name)", .start)
     case .pause: return (.pause(node), "pause \(name)", .resume)
@@ -306,8 +306,8 @@ extension Run {
       return (.restartArmed(node, arming), "restart \(name) with \(arming)", .disarm)
     case .clock:
       let seconds = 5 + Int64(generator.below(3_596))
-      let span = TimeSpan.seconds(generator.below(2) == 0 ? seconds : -seconds)
-      return (.clock(node, offset: span), "clock \(name) \(span)", .clock)
+      let duration = TimeSpan.seconds(generator.below(2) == 0 ? seconds : -seconds)
+      return (.clock(node, offset: duration), "clock \(name) \(duration)", .clock)
     case .drift:
       let off = 30 + Int(generator.below(71))
       let permille = generator.below(2) == 0 ? 1_000 + off : 1_000 - off

@@ -28,54 +28,54 @@ extension Run {
   private static let clockSlack: Int64 = 1_000_000
 
   /// Checks after some seconds that the node's wall clock is off by `offset`.
-  func watchClock(_ text: String, _ place: Int, _ offset: TimeSpan) {
-    guard let setting = lab?.clockSettings[place] else { return }
-    checkClock(text, place) { run, clock in
+  func watchClock(_ text: String, _ index: Int, _ offset: TimeSpan) {
+    guard let setting = lab?.clockSettings[index] else { return }
+    checkClock(text, index) { run, clock in
       try? await Task.sleep(for: .microseconds(Run.clockDelay.microseconds))
       let reading = await clock.read()
-      guard await run.clockSetting(place) == setting else {
+      guard await run.clockSetting(index) == setting else {
         return .wrong("it was set right before it could be seen, \(Run.clockDelay) later")
       }
-      guard let reading else { return .unseen("n\(place + 1) does not answer") }
+      guard let reading else { return .unseen("n\(index + 1) does not answer") }
       guard abs((reading.ahead - offset).microseconds) > Run.clockSlack + reading.error.microseconds
       else { return .right }
-      return .wrong("the clock of n\(place + 1) is off by \(reading.ahead), \(offset) was ordered")
+      return .wrong("the clock of n\(index + 1) is off by \(reading.ahead), \(offset) was ordered")
     }
   }
 
   /// Checks that the node's clock runs too fast or too slow: over some seconds it must gain or lose
   /// what the rate says.
-  func watchDrift(_ text: String, _ place: Int, permille: Int) {
-    guard let setting = lab?.clockSettings[place] else { return }
-    checkClock(text, place) { run, clock in
+  func watchDrift(_ text: String, _ index: Int, permille: Int) {
+    guard let setting = lab?.clockSettings[index] else { return }
+    checkClock(text, index) { run, clock in
       try? await Task.sleep(for: .microseconds(Run.clockDelay.microseconds))
       guard let first = await clock.read() else {
-        return .unseen("n\(place + 1) does not answer")
+        return .unseen("n\(index + 1) does not answer")
       }
       var last = first
       while last.time - first.time < Run.driftSpan {
         try? await Task.sleep(for: .milliseconds(250))
-        guard let reading = await clock.read(), await run.clockSetting(place) == setting else {
+        guard let reading = await clock.read(), await run.clockSetting(index) == setting else {
           break
         }
         last = reading
       }
       return LabClock.verdict(
-        from: first, to: last, permille: permille, of: "n\(place + 1)")
+        from: first, to: last, permille: permille, of: "n\(index + 1)")
     }
   }
 
   private func checkClock(
-    _ text: String, _ place: Int,
+    _ text: String, _ index: Int,
     _ body: @escaping @Sendable (Run, LabClock) async -> ClockCheck.Verdict
   ) {
-    guard let address = lab?.addresses[place] else { return }
+    guard let address = lab?.addresses[index] else { return }
     let loop = group.next()
     let connecting = clientOptions
     let task = Task {
       guard let client = try? await LabClient.connect(to: [address], options: connecting, on: loop)
       else {
-        return ClockCheck.Verdict.unseen("n\(place + 1) does not answer")
+        return ClockCheck.Verdict.unseen("n\(index + 1) does not answer")
       }
       let verdict = await body(self, LabClock(client: client))
       await client.client.close()
@@ -84,7 +84,7 @@ extension Run {
     clockChecks.append(ClockCheck(text: text, task: task))
   }
 
-  private func clockSetting(_ place: Int) -> UInt64? { lab?.clockSettings[place] }
+  private func clockSetting(_ index: Int) -> UInt64? { lab?.clockSettings[index] }
 }
 
 /// Compares a node's wall clock with this machine's.
@@ -113,18 +113,18 @@ struct LabClock: Sendable {
   static func verdict(
     from first: Reading, to last: Reading, permille: Int, of node: String
   ) -> ClockCheck.Verdict {
-    let span = (last.time - first.time).microseconds
-    let wanted = span * Int64(permille - 1_000) / 1_000
+    let duration = (last.time - first.time).microseconds
+    let wanted = duration * Int64(permille - 1_000) / 1_000
     let seen = (last.ahead - first.ahead).microseconds
     let slack = first.error.microseconds + last.error.microseconds + 5_000
     guard abs(wanted) > 3 * slack else {
       return .unseen(
-        "\(TimeSpan.microseconds(span)) of looking at \(node), and calls that took "
+        "\(TimeSpan.microseconds(duration)) of looking at \(node), and calls that took "
           + "\(first.error * 2) and \(last.error * 2), leave it open")
     }
     guard abs(seen - wanted) > abs(wanted) / 3 + slack else { return .right }
     return .wrong(
-      "the clock of \(node) gained \(TimeSpan.microseconds(seen)) in \(TimeSpan.microseconds(span)), "
+      "the clock of \(node) gained \(TimeSpan.microseconds(seen)) in \(TimeSpan.microseconds(duration)), "
         + "\(TimeSpan.microseconds(wanted)) was ordered")
   }
 }

@@ -27,9 +27,9 @@ extension Run {
   /// then, since the count cannot tell the two apart later.
   ///
   /// - Parameter ending: a node that the fault must end.
-  func watch(_ text: String, _ meter: Meter, ending place: Int? = nil) async throws {
+  func watch(_ text: String, _ meter: Meter, ending index: Int? = nil) async throws {
     await checkWatched { $0.overlaps(meter) }
-    let last = place.flatMap { place in lab.map { (place, $0.nodes[place].starts) } }
+    let last = index.flatMap { index in lab.map { (index, $0.nodes[index].starts) } }
     watched.append(
       Watched(text: text, meter: meter, before: try await count(meter), mustEnd: last))
   }
@@ -38,7 +38,7 @@ extension Run {
     switch meter {
     case .packets(let links): try lab?.network?.dropped(links) ?? 0
     case .proxied(let kind, let links): try await lab?.proxies?.appliedCount(kind, links) ?? 0
-    case .syncs(let place): lab?.faultySyncs(place) ?? 0
+    case .syncs(let index): lab?.faultySyncs(index) ?? 0
     }
   }
 
@@ -50,9 +50,9 @@ extension Run {
 
   /// After a failed sync the content of the disk is unknown. A node that goes on would acknowledge
   /// writes that may be lost.
-  private func requireEnd(_ place: Int, _ start: Int, _ text: String) async throws {
+  private func requireEnd(_ index: Int, _ start: Int, _ text: String) async throws {
     let limit = System.now + .seconds(2)
-    while let node = lab?.nodes[place], node.starts == start, node.pid != nil {
+    while let node = lab?.nodes[index], node.starts == start, node.pid != nil {
       checkEndedNodes()
       guard node.pid != nil else { return }
       guard System.now < limit else {

@@ -31,7 +31,7 @@ extension Run {
     case .any:
       let running = lab.running
       found = running.isEmpty ? [] : [running[Int(generator.below(UInt64(running.count)))]]
-    case .node(let place): found = [place]
+    case .node(let index): found = [index]
     case .clients: return [LabNetwork.clients]
     }
     victims = found
@@ -124,11 +124,11 @@ extension Run {
       try await watch(text, .packets(found))
       mark(text, found)
       try lab.network?.lose(percent: percent, found)
-    case .flap(let from, let to, let bothWays, let span):
+    case .flap(let from, let to, let bothWays, let duration):
       let found = try await links(from, to, bothWays: bothWays)
       try await watch(text, .packets(found))
       mark(text, found)
-      flap(found, span)
+      flap(found, duration)
     case .proxy(let fault, let from, let to, let bothWays):
       let found = try await links(from, to, bothWays: bothWays)
       try await watch(text, .proxied(fault.kind, found))
@@ -157,10 +157,10 @@ extension Run {
       }
     case .freeDisk(let nodes):
       for place in recordStep(text, try await places(nodes)) { try lab.freeDisk(place) }
-    case .slowDisk(let nodes, let span):
+    case .slowDisk(let nodes, let duration):
       for place in running(text, recordStep(text, try await places(nodes))) {
         try await watch(text, .syncs(place))
-        try lab.slowDisk(place, span)
+        try lab.slowDisk(place, duration)
       }
     case .failDisk(let nodes, let isOnce):
       for place in running(text, recordStep(text, try await places(nodes))) {
@@ -220,9 +220,9 @@ extension Run {
 
   /// Places with a running process. A fault of a process has no effect on a node that does not run.
   private func running(_ text: String, _ places: [Int]) -> [Int] {
-    places.filter { place in
-      let runs = lab?.nodes[place].pid != nil
-      if !runs { fail("'\(text)' met n\(place + 1), which does not run: the fault did not strike") }
+    places.filter { index in
+      let runs = lab?.nodes[index].pid != nil
+      if !runs { fail("'\(text)' met n\(index + 1), which does not run: the fault did not strike") }
       return runs
     }
   }
@@ -230,21 +230,21 @@ extension Run {
   func isolation(of places: [Int]) -> [LabNetwork.Link] {
     guard let lab else { return [] }
     let others = Array(lab.nodes.indices) + [LabNetwork.clients]
-    return places.flatMap { place in
-      others.filter { $0 != place }.flatMap {
-        [LabNetwork.Link(from: place, to: $0), LabNetwork.Link(from: $0, to: place)]
+    return places.flatMap { index in
+      others.filter { $0 != index }.flatMap {
+        [LabNetwork.Link(from: index, to: $0), LabNetwork.Link(from: $0, to: index)]
       }
     }
   }
 
   @discardableResult
-  func flap(_ links: [LabNetwork.Link], _ span: TimeSpan) -> Task<Void, Never> {
+  func flap(_ links: [LabNetwork.Link], _ duration: TimeSpan) -> Task<Void, Never> {
     let task = Task {
       var isCut = false
       while !Task.isCancelled {
         isCut.toggle()
         self.setCut(links, isCut)
-        try? await Task.sleep(for: .microseconds(span.microseconds))
+        try? await Task.sleep(for: .microseconds(duration.microseconds))
       }
       self.setCut(links, false)
     }
@@ -261,22 +261,22 @@ extension Run {
 
   func stop(_ places: [Int]) async throws {
     guard let lab else { return }
-    for place in places { lab.terminate(place) }
+    for index in places { lab.terminate(index) }
     let last = System.now + .seconds(15)
-    for place in places {
-      while lab.nodes[place].pid != nil {
+    for index in places {
+      while lab.nodes[index].pid != nil {
         // Before a node listens it has nothing to hand over, and the signal itself may end it.
-        if let status = lab.nodes[place].reap(), status != 0,
-          status != 128 + SIGTERM || lab.nodes[place].hasListened
+        if let status = lab.nodes[index].reap(), status != 0,
+          status != 128 + SIGTERM || lab.nodes[index].hasListened
         {
-          mark(.note, "n\(place + 1) ended with \(status) after SIGTERM")
+          mark(.note, "n\(index + 1) ended with \(status) after SIGTERM")
           fail(
-            "n\(place + 1) ended with \(status) after SIGTERM:\n\(lab.nodes[place].lastLogLines)")
+            "n\(index + 1) ended with \(status) after SIGTERM:\n\(lab.nodes[index].lastLogLines)")
         }
         if System.now > last {
-          let lines = lab.nodes[place].lastLogLines
-          fail("n\(place + 1) did not end within 15 s after SIGTERM:\n\(lines)")
-          lab.kill(place)
+          let lines = lab.nodes[index].lastLogLines
+          fail("n\(index + 1) did not end within 15 s after SIGTERM:\n\(lines)")
+          lab.kill(index)
         }
         try await Task.sleep(for: .milliseconds(2))
       }
@@ -285,27 +285,27 @@ extension Run {
 
   func rolling(_ client: LabClient, upgrading: Bool) async throws {
     guard let lab else { return }
-    for place in lab.members.sorted() {
-      mark(.fault, "\(upgrading ? "upgrade" : "restart") n\(place + 1)")
-      markFaulty([place])
-      try await stop([place])
-      if upgrading { lab.upgrade(place) }
-      try lab.start(place)
+    for index in lab.members.sorted() {
+      mark(.fault, "\(upgrading ? "upgrade" : "restart") n\(index + 1)")
+      markFaulty([index])
+      try await stop([index])
+      if upgrading { lab.upgrade(index) }
+      try lab.start(index)
       try await waitUntilWhole(client, within: scenario.recovery, atStart: false)
-      guard let pid = lab.nodes[place].pid else { continue }
-      let wanted = lab.nodes[place].binary
+      guard let pid = lab.nodes[index].pid else { continue }
+      let wanted = lab.nodes[index].binary
       if !System.isSame("/proc/\(pid)/exe", wanted) {
         let runs = System.target(of: "/proc/\(pid)/exe") ?? "nothing"
-        fail("n\(place + 1) runs \(runs), not \(wanted)")
+        fail("n\(index + 1) runs \(runs), not \(wanted)")
       }
     }
   }
 
   /// Retries while another change is under way or there is no leader to decide. If an answer was
   /// lost, `notFound` shows that the node was removed.
-  func remove(_ place: Int, _ client: LabClient) async throws {
+  func remove(_ index: Int, _ client: LabClient) async throws {
     guard let lab else { return }
-    let node = lab.nodes[place]
+    let node = lab.nodes[index]
     node.mayEnd(with: [LabNode.Status.removed])
     let last = System.now + scenario.recovery
     while true {
@@ -320,7 +320,7 @@ extension Run {
         try await Task.sleep(for: .milliseconds(100))
       }
     }
-    try lab.removeMember(place)
+    try lab.removeMember(index)
   }
 
   func transfer(_ client: LabClient) async throws {
@@ -332,9 +332,9 @@ extension Run {
   }
 
   /// Repeats the transfer until the node leads: one that just came back may have to catch up first.
-  private func lead(_ place: Int, _ text: String, _ client: LabClient) async throws {
+  private func lead(_ index: Int, _ text: String, _ client: LabClient) async throws {
     guard let lab else { return }
-    let name = lab.nodes[place].name
+    let name = lab.nodes[index].name
     mark(.fault, text)
     let last = System.now + .seconds(10)
     while await watch?.leader != name {

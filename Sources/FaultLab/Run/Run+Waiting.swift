@@ -21,14 +21,14 @@ extension Run {
         let isSettled = !status.changeInProgress && !status.leader.isEmpty
         if status.votersUp == wanted, status.voters == wanted, isSettled { return }
       }
-      if atStart, let (place, end) = lab?.endedNodes().first, let lab {
+      if atStart, let (index, end) = lab?.endedNodes().first, let lab {
         throw LabError(
-          .unavailable, "\(lab.nodes[place].name) ended with \(end.status):\n\(end.lastLogLines)")
+          .unavailable, "\(lab.nodes[index].name) ended with \(end.status):\n\(end.lastLogLines)")
       }
       checkEndedNodes()
       if let lab, !atStart {
         // Restarts nodes that ended after the faults were undone, once per poll.
-        for place in lab.members.sorted() where lab.nodes[place].pid == nil { try lab.start(place) }
+        for index in lab.members.sorted() where lab.nodes[index].pid == nil { try lab.start(index) }
       }
       guard System.now < last else {
         guard atStart else {
@@ -37,8 +37,8 @@ extension Run {
             "the cluster was not whole again within \(limit): \(seen)"
               + absent.map { "\n\($0.name):\n\($0.lastLogLines)" }.joined())
         }
-        let place = addresses.map { $0.description }.joined(separator: ", ")
-        throw LabError(.unavailable, "no cluster answers at \(place) within \(limit) (\(seen))")
+        let index = addresses.map { $0.description }.joined(separator: ", ")
+        throw LabError(.unavailable, "no cluster answers at \(index) within \(limit) (\(seen))")
       }
       try await Task.sleep(for: .milliseconds(20))
     }

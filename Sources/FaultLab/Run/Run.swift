@@ -166,7 +166,7 @@ public actor Run {
         remark("nodes and clients speak TLS")
       }
       try await lab.makeProxies()
-      for place in lab.nodes.indices { try lab.start(place) }
+      for index in lab.nodes.indices { try lab.start(index) }
       let report = try await load(folder: folder)
       await lab.close()
       self.lab = nil
@@ -198,18 +198,18 @@ public actor Run {
   func fail(_ text: String) { if !failures.contains(text) { failures.append(text) } }
 
   func markFaulty(_ places: [Int]) {
-    for place in places where !faultyPeriods.contains(where: { $0.place == place && $0.to == nil })
+    for index in places where !faultyPeriods.contains(where: { $0.place == index && $0.to == nil })
     {
-      faultyPeriods.append(FaultyPeriod(place: place, from: System.now, to: nil))
+      faultyPeriods.append(FaultyPeriod(place: index, from: System.now, to: nil))
     }
   }
 
   /// How long after its repair a node may still be recovering.
   private static let recoveryTime = TimeSpan.seconds(5)
 
-  func markRepaired(_ place: Int) {
+  func markRepaired(_ index: Int) {
     for number in faultyPeriods.indices
-    where faultyPeriods[number].place == place && faultyPeriods[number].to == nil {
+    where faultyPeriods[number].place == index && faultyPeriods[number].to == nil {
       faultyPeriods[number].to = System.now + Run.recoveryTime
     }
   }
@@ -337,7 +337,7 @@ public actor Run {
       pass.undone = System.now
       try await undo()
       if let lab {
-        for place in lab.members.sorted() where lab.nodes[place].pid == nil { try lab.start(place) }
+        for index in lab.members.sorted() where lab.nodes[index].pid == nil { try lab.start(index) }
       }
       try await waitUntilWhole(client, within: scenario.recovery, atStart: false)
       try await waitForWrite(within: scenario.recovery)
@@ -420,10 +420,10 @@ public actor Run {
   /// status, as a failed disk does.
   func checkEndedNodes() {
     guard let lab else { return }
-    for (place, end) in lab.endedNodes() {
-      let node = lab.nodes[place]
+    for (index, end) in lab.endedNodes() {
+      let node = lab.nodes[index]
       mark(.note, "\(node.name) ended by itself (\(end.status))")
-      markFaulty([place])
+      markFaulty([index])
       if !end.isExcused {
         fail("\(node.name) ended by itself with status \(end.status):\n\(end.lastLogLines)")
       }

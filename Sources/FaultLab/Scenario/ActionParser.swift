@@ -35,9 +35,9 @@ extension Action {
     case "flap":
       let link = try line.link()
       guard line.next() == "every" else { throw line.wrong("'flap A -> B every 200ms' is meant") }
-      let span = try line.duration()
-      guard span >= .milliseconds(10) else { throw line.wrong("a link flaps every 10ms at most") }
-      self = .flap(link.0, link.1, bothWays: link.bothWays, every: span)
+      let duration = try line.duration()
+      guard duration >= .milliseconds(10) else { throw line.wrong("a link flaps every 10ms at most") }
+      self = .flap(link.0, link.1, bothWays: link.bothWays, every: duration)
     case "delay", "throttle", "stall", "swallow", "reset", "corrupt-bytes":
       let fault = try Action.proxyFault(verb, &line)
       let link = try line.link()
@@ -131,7 +131,7 @@ extension Action {
     guard action.hasPrefix("stall:") else {
       throw line.wrong("'\(action)' is nothing that a failpoint does: kill, error or stall:MS")
     }
-    guard let span = Int(action.dropFirst(6)), (1...60_000).contains(span) else {
+    guard let duration = Int(action.dropFirst(6)), (1...60_000).contains(duration) else {
       throw line.wrong(
         "'\(action)' is no stall: write stall:20, in milliseconds from 1 to 60000")
     }

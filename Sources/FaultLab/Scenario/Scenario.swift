@@ -160,7 +160,7 @@ public enum Selector: Hashable, Sendable, CustomStringConvertible {
     case .all: "all"
     case .victim: "victim"
     case .any: "any"
-    case .node(let place): "n\(place + 1)"
+    case .node(let index): "n\(index + 1)"
     case .clients: "clients"
     }
   }

@@ -182,8 +182,8 @@ extension Scenario {
           "'wipe' needs 'network loopback' or 'network proxies': from another machine a wiped node is "
             + "let in with a certificate only, or by 'remove' and 'add'")
       }
-      for case .node(let place) in step.action.selectors where place >= nodes {
-        throw line.wrong("there is no n\(place + 1) among \(nodes) nodes")
+      for case .node(let index) in step.action.selectors where index >= nodes {
+        throw line.wrong("there is no n\(index + 1) among \(nodes) nodes")
       }
       let selectors = step.action.selectors
       guard hasVictim || !selectors.contains(.victim) else {
@@ -300,10 +300,10 @@ struct ScenarioLine {
   /// `500us`, `20ms`, `1.5s`, `10m`, `1h`.
   mutating func duration() throws(LabError) -> TimeSpan {
     let word = next()
-    guard let span = ScenarioLine.duration(word), span >= .zero else {
+    guard let duration = ScenarioLine.duration(word), duration >= .zero else {
       throw wrong("'\(word)' is no duration: write 500us, 20ms, 1.5s, 10m or 1h")
     }
-    return span
+    return duration
   }
 
   /// With a sign in front, as in `-1h`.
@@ -311,13 +311,13 @@ struct ScenarioLine {
     let word = next()
     let isBack = word.hasPrefix("-")
     guard isBack || word.hasPrefix("+"),
-      let span = ScenarioLine.duration(String(word.dropFirst()))
+      let duration = ScenarioLine.duration(String(word.dropFirst()))
     else { throw wrong("'\(word)' is no offset of a clock: write +1h or -30s") }
     // libfaketime reads its settings once a second.
-    guard span >= .seconds(2) else {
+    guard duration >= .seconds(2) else {
       throw wrong("a clock is set off by 2s at least, so that it can be seen, not by \(word)")
     }
-    return isBack ? TimeSpan.zero - span : span
+    return isBack ? TimeSpan.zero - duration : duration
   }
 
   static func duration(_ word: String) -> TimeSpan? {
@@ -332,9 +332,9 @@ struct ScenarioLine {
     case "h": unit = 3_600_000_000
     default: return nil
     }
-    let span = value * unit
-    guard span <= 86_400_000_000 * 30 else { return nil }
-    return .microseconds(Int64(span.rounded()))
+    let duration = value * unit
+    guard duration <= 86_400_000_000 * 30 else { return nil }
+    return .microseconds(Int64(duration.rounded()))
   }
 
   /// `500/s`
@@ -371,8 +371,8 @@ struct ScenarioLine {
     ]
     if clients { names.append(("clients", .clients)) }
     if let found = names.first(where: { $0.0 == word }) { return found.1 }
-    if word.hasPrefix("n"), let place = Int(word.dropFirst()), (1...9).contains(place) {
-      return .node(place - 1)
+    if word.hasPrefix("n"), let index = Int(word.dropFirst()), (1...9).contains(index) {
+      return .node(index - 1)
     }
     throw unknown(word, among: names.map(\.0) + ["n1"], "a node")
   }

@@ -13,10 +13,10 @@ final class NodeConnections: Sendable {
     private let owner: NodeConnections
     private let place: Int
 
-    fileprivate init(_ owner: NodeConnections, _ place: Int) {
-      client = owner.clients[place]
+    fileprivate init(_ owner: NodeConnections, _ index: Int) {
+      client = owner.clients[index]
       self.owner = owner
-      self.place = place
+      self.place = index
     }
 
     deinit { owner.room.withLock { $0[place] += 1 } }
@@ -39,12 +39,12 @@ final class NodeConnections: Sendable {
 
   /// Nil if all slots are taken.
   func take() -> Slot? {
-    let place = room.withLock { room -> Int? in
-      guard let place = room.firstIndex(where: { $0 > 0 }) else { return nil }
-      room[place] -= 1
-      return place
+    let index = room.withLock { room -> Int? in
+      guard let index = room.firstIndex(where: { $0 > 0 }) else { return nil }
+      room[index] -= 1
+      return index
     }
-    return place.map { Slot(self, $0) }
+    return index.map { Slot(self, $0) }
   }
 
   func close() async { for client in clients { await client.close() } }

@@ -18,9 +18,9 @@ extension RESTAPI {
       isEventStream: accepted.contains(EventFormat.eventStream), type: call.route.response)
     var query = call.target.parameters
     var position = try request.headers.single(.lastEventID)
-    if call.route.hasPositions, let place = query.firstIndex(where: { $0.name == "position" }) {
+    if call.route.hasPositions, let index = query.firstIndex(where: { $0.name == "position" }) {
       // EventSource keeps its URL when it reconnects, so the header is the newer one.
-      let given = query.remove(at: place).value
+      let given = query.remove(at: index).value
       position = position ?? given
     }
     if position == EventFormat.endID { return Response(status: .noContent) }

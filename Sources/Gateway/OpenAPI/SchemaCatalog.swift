@@ -166,8 +166,8 @@ struct SchemaCatalog {
         "pattern": .string(#"^-?[0-9]+(\.[0-9]+)?s$"#), "maxLength": .whole(24),
       ])
     case .map: return .of(["type": .string("object"), "additionalProperties": string])
-    case .enumeration(let place):
-      let type = schema.enums[place]
+    case .enumeration(let index):
+      let type = schema.enums[index]
       let name = Schema.shortName(type.name)
       let note = "Deprecated: \(type.deprecatedValues.joined(separator: ", "))."
       made[name] = string.adding([
@@ -175,7 +175,7 @@ struct SchemaCatalog {
         "description": type.deprecatedValues.isEmpty ? nil : .string(note),
       ])
       return .reference("schemas", name)
-    case .message(let place): return reference(to: schema.messages[place], use)
+    case .message(let index): return reference(to: schema.messages[index], use)
     }
   }
 

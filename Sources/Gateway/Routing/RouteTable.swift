@@ -134,11 +134,11 @@ final class RouteTable: Sendable {
     {
       throw Mistake(description: "\(route.method.path) collides with \(other.method.path)")
     }
-    if let place = resources.firstIndex(where: { $0.template == route.template }) {
-      resources[place].routes.append(route)
+    if let index = resources.firstIndex(where: { $0.template == route.template }) {
+      resources[index].routes.append(route)
     } else {
-      let place = route.template.verb.isEmpty ? resources.count : 0
-      resources.insert(Resource(template: route.template, routes: [route]), at: place)
+      let index = route.template.verb.isEmpty ? resources.count : 0
+      resources.insert(Resource(template: route.template, routes: [route]), at: index)
     }
   }
 

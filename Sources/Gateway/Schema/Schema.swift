@@ -14,8 +14,8 @@ final class Schema: Sendable {
 
   /// The type of a field that holds a message.
   func type(of field: Field) -> MessageType? {
-    guard case .message(let place) = field.kind else { return nil }
-    return messages[place]
+    guard case .message(let index) = field.kind else { return nil }
+    return messages[index]
   }
 
   static func shortName(_ name: String) -> String {
@@ -29,10 +29,10 @@ final class Schema: Sendable {
       declared.add(messages: file.messages(4), enums: file.messages(5), in: file.text(2))
     }
     let fields = declared.messages.map { declared.fields(of: $0.descriptor) }
-    messages = declared.messages.enumerated().map { place, message in
+    messages = declared.messages.enumerated().map { index, message in
       MessageType(
-        name: message.name, fields: fields[place],
-        aliases: ShortNames.spellings(of: message.name, fields[place]) { fields[$0] })
+        name: message.name, fields: fields[index],
+        aliases: ShortNames.spellings(of: message.name, fields[index]) { fields[$0] })
     }
     enums = declared.enums
     places = declared.messageIndexes

@@ -43,7 +43,7 @@ enum ShortNames {
           preconditionFailure("\(message) has no field \(path)")
         }
         found.append(field)
-        if case .message(let place) = field.kind { candidates = fieldsOf(place) }
+        if case .message(let index) = field.kind { candidates = fieldsOf(index) }
       }
       let field = found.removeLast()
       return Spelling(name, parents: found, field: field, isMilliseconds: field.kind == .duration)

@@ -72,7 +72,7 @@ struct WireReader {
   private mutating func fixed(_ count: Int) -> UInt64? {
     guard end - position >= count else { return nil }
     var value: UInt64 = 0
-    for place in 0..<count { value |= UInt64(bytes[position + place]) << UInt64(8 * place) }
+    for index in 0..<count { value |= UInt64(bytes[position + index]) << UInt64(8 * index) }
     position += count
     return value
   }

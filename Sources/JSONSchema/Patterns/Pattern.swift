@@ -136,12 +136,12 @@ struct Pattern: Sendable {
   /// For each ASCII character, whether a match may begin with it.
   func beginnings() -> [Bool] {
     var (open, seen, first) = ([Int32(0)], Set<Int32>(), Set<Int32>())
-    while let place = open.popLast() {
-      guard seen.insert(place).inserted else { continue }
-      switch states[Int(place)] {
+    while let index = open.popLast() {
+      guard seen.insert(index).inserted else { continue }
+      switch states[Int(index)] {
       case .character(let set): first.insert(set)
-      case .assertion, .lookaround: open.append(place + 1)
-      case .fork(let target): open += [target, place + 1]
+      case .assertion, .lookaround: open.append(index + 1)
+      case .fork(let target): open += [target, index + 1]
       case .jump(let target): open.append(target)
       case .match: break
       }
@@ -167,11 +167,11 @@ struct Pattern: Sendable {
       var work = 0
       open.append((0, position))
       while let path = advanced.popLast() { open.append(path) }
-      while let (place, start) = open.popLast() {
+      while let (offset, start) = open.popLast() {
         work += 1
-        guard search.reached[Int(place)] != position else { continue }
-        search.reached[Int(place)] = position
-        switch states[Int(place)] {
+        guard search.reached[Int(offset)] != position else { continue }
+        search.reached[Int(offset)] = position
+        switch states[Int(offset)] {
         case .match:
           var first = start
           while let last = found.last, last.upperBound >= first {
@@ -181,15 +181,15 @@ struct Pattern: Sendable {
         case .jump(let target): open.append((target, start))
         case .fork(let target):
           open.append((target, start))
-          open.append((place + 1, start))
+          open.append((offset + 1, start))
         case .assertion(let assertion):
           let previous = position > 0 ? text[position - 1] : nil
-          if Pattern.holds(assertion, previous, scalar) { open.append((place + 1, start)) }
+          if Pattern.holds(assertion, previous, scalar) { open.append((offset + 1, start)) }
         case .lookaround(let index, let isNegated):
-          if search.holds(index, at: position) != isNegated { open.append((place + 1, start)) }
+          if search.holds(index, at: position) != isNegated { open.append((offset + 1, start)) }
         case .character(let set):
           if !sets[Int(set)].categories.isEmpty { work += 8 }
-          if let scalar, sets[Int(set)].contains(scalar) { advanced.append((place + 1, start)) }
+          if let scalar, sets[Int(set)].contains(scalar) { advanced.append((offset + 1, start)) }
         }
       }
       try budget.spend(work)
@@ -212,11 +212,11 @@ struct Pattern: Sendable {
       let scalar = scalars.next()
       var work = 0
       open.append(start)
-      while let place = open.popLast() {
+      while let offset = open.popLast() {
         work += 1
-        guard search.reached[Int(place)] != position else { continue }
-        search.reached[Int(place)] = position
-        switch states[Int(place)] {
+        guard search.reached[Int(offset)] != position else { continue }
+        search.reached[Int(offset)] = position
+        switch states[Int(offset)] {
         case .match:
           guard isDone(position) else { continue }
           try budget.spend(work)
@@ -224,16 +224,16 @@ struct Pattern: Sendable {
         case .jump(let target): open.append(target)
         case .fork(let target):
           open.append(target)
-          open.append(place + 1)
+          open.append(offset + 1)
         case .assertion(let assertion):
           let (before, after) = length == nil ? (previous, scalar) : (scalar, previous)
-          if Pattern.holds(assertion, before, after) { open.append(place + 1) }
+          if Pattern.holds(assertion, before, after) { open.append(offset + 1) }
         case .lookaround(let index, let isNegated):
-          if search.holds(index, at: position) != isNegated { open.append(place + 1) }
+          if search.holds(index, at: position) != isNegated { open.append(offset + 1) }
         case .character(let set):
           // Unicode's tables are slow.
           if !sets[Int(set)].categories.isEmpty { work += 8 }
-          if let scalar, sets[Int(set)].contains(scalar) { advanced.append(place + 1) }
+          if let scalar, sets[Int(set)].contains(scalar) { advanced.append(offset + 1) }
         }
       }
       try budget.spend(work)

@@ -20,7 +20,7 @@ extension Import {
     if let reason = Self.whyNoCrontab(file, path: path) { return skip(path, reason) }
     var comments: [String] = []
     for (index, (text, isValid)) in file.lines.enumerated() {
-      let (line, place) = (text.trimmed, "\(path), line \(index + 1)")
+      let (line, position) = (text.trimmed, "\(path), line \(index + 1)")
       if line.unicodeScalars.first == "#" {
         comments.append(isValid ? String(line.unicodeScalars.drop { $0 == "#" }).trimmed : "")
         continue
@@ -29,13 +29,13 @@ extension Import {
       if line.isEmpty { continue }
       do throws(Unimportable) {
         guard isValid else { throw Unimportable("it is not UTF-8 text; save the file as UTF-8") }
-        let notes = try reader.read(text, below: comments, at: place, into: &self)
-        for note in notes { warn("\(place): \(note)") }
+        let notes = try reader.read(text, below: comments, at: position, into: &self)
+        for note in notes { warn("\(position): \(note)") }
         if index == file.lines.count - 1 {
-          warn("\(place): it has no line end, so cron may never have run this file")
+          warn("\(position): it has no line end, so cron may never have run this file")
         }
       } catch {
-        skip(place, error.reason)
+        skip(position, error.reason)
       }
     }
     if jobs.count + skippedCount == before { warn("\(path) has no jobs") }

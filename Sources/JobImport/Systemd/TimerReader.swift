@@ -86,11 +86,11 @@ private struct TimerReader {
     }
     guard !schedules.isEmpty else { return }
     let isFixed = timer.flag("FixedRandomDelay")
-    guard let delay = try Self.span(timer.value("RandomizedDelaySec")) else { return }
+    guard let delay = try Self.duration(timer.value("RandomizedDelaySec")) else { return }
     if delay > .hours(24) { notes.append("RandomizedDelaySec= is cut to 24 hours") }
     for index in schedules.indices {
-      let span = min(delay, .hours(24))
-      if isFixed { schedules[index].spread = span } else { schedules[index].jitter = span }
+      let duration = min(delay, .hours(24))
+      if isFixed { schedules[index].spread = duration } else { schedules[index].jitter = duration }
     }
   }
 
@@ -111,10 +111,10 @@ private struct TimerReader {
       bootDelay = min(seconds, bootDelay ?? .max)
       return
     }
-    let span =
+    let duration =
       seconds % 3_600 == 0
       ? "\(seconds / 3_600)h" : seconds % 60 == 0 ? "\(seconds / 60)m" : "\(seconds)s"
-    var schedule = Schedule("@every \(span)", in: options.zone)
+    var schedule = Schedule("@every \(duration)", in: options.zone)
     do {
       _ = try Recurrence(checking: schedule.expression, anchor: .epoch, allowsWraparound: true)
     } catch {
@@ -123,7 +123,7 @@ private struct TimerReader {
     schedule.catchUp = .latest
     schedules.append(schedule)
     notes.append(
-      "\(key)= becomes every \(span) from the import on; a run does not move the next one")
+      "\(key)= becomes every \(duration) from the import on; a run does not move the next one")
   }
 
   private mutating func readProcess() throws {
@@ -145,14 +145,14 @@ private struct TimerReader {
     let timeout =
       service.value("Type") == "oneshot"
       ? service.value("TimeoutStartSec", "TimeoutSec") : service.value("RuntimeMaxSec")
-    let attempt = try Self.span(timeout).map { $0 + .seconds(bootDelay ?? 0) }
+    let attempt = try Self.duration(timeout).map { $0 + .seconds(bootDelay ?? 0) }
     job.timeouts?.attempt = attempt
     var limits = ResourceLimits()
     limits.memoryBytes = limit("MemoryLimit", "MemoryMax")
     limits.fileBytes = limit("LimitFSIZE")
     limits.processes = UInt32(min(limit("TasksMax"), 1_000_000))
     limits.openFiles = UInt32(min(limit("LimitNOFILE"), 1_000_000))
-    limits.cpuTime = try Self.span(service.value("LimitCPU")?.parts(":")[0])
+    limits.cpuTime = try Self.duration(service.value("LimitCPU")?.parts(":")[0])
     if let quota = service.value("CPUQuota") {
       guard quota.hasSuffix("%"), let percent = Double(quota.dropLast()),
         (0.1...1e5).contains(percent)
@@ -171,7 +171,7 @@ private struct TimerReader {
   }
 
   /// Nil also for 0 and `infinity`.
-  private static func span(_ text: String?) throws -> TimeSpan? {
+  private static func duration(_ text: String?) throws -> TimeSpan? {
     try text.flatMap(UnitValue.seconds).flatMap { $0 > 0 ? .seconds($0) : nil }
   }
 }

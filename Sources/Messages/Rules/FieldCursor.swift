@@ -77,7 +77,7 @@ struct FieldCursor {
   private mutating func fixed(_ count: Int, in bytes: Span<UInt8>) -> Bool {
     guard end - position >= count else { return fail() }
     value = 0
-    for place in 0..<count { value |= UInt64(bytes[position + place]) << UInt64(8 * place) }
+    for index in 0..<count { value |= UInt64(bytes[position + index]) << UInt64(8 * index) }
     position += count
     return true
   }

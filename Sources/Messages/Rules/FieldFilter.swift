@@ -67,7 +67,7 @@ struct FieldFilter {
 extension Bytes {
   fileprivate mutating func append(from bytes: Span<UInt8>, _ range: Range<Int>) {
     reserveCapacity(count + range.count)
-    for place in range { append(bytes[place]) }
+    for index in range { append(bytes[index]) }
   }
 
   fileprivate mutating func append(varint value: UInt64) {

@@ -10,7 +10,7 @@ public struct MessageRules: Hashable, Sendable {
   /// The index in `carillon_message_rules`; 0 for a message of another package, which has no rules.
   let place: UInt16
 
-  init(_ place: UInt16) { self.place = place }
+  init(_ index: UInt16) { self.place = index }
 
   /// The fields and enum values that are set but that `version` does not support, at most `limit`,
   /// in the order of the bytes. For an update with a mask, only the fields in the mask count.

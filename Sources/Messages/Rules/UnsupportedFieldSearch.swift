@@ -135,7 +135,7 @@ struct UnsupportedFieldSearch {
 
   /// Prepends the name of the containing field to the paths found from `place` on.
   private mutating func prefix(
-    from place: Int, _ rule: carillon_field_rule, _ cursor: FieldCursor, in bytes: Span<UInt8>,
+    from position: Int, _ rule: carillon_field_rule, _ cursor: FieldCursor, in bytes: Span<UInt8>,
     _ start: Int, _ message: UInt16
   ) {
     var name = FieldNames.field(message, cursor.number)
@@ -145,10 +145,10 @@ struct UnsupportedFieldSearch {
       while earlier.next(in: bytes) { if earlier.number == cursor.number { index += 1 } }
       name += "[\(index)]"
     }
-    for place in place..<found.count {
-      let path = found[place].path
+    for position in position..<found.count {
+      let path = found[position].path
       // A field without a name is separated by a colon from the names before it.
-      found[place].path = name + (path.hasPrefix("field ") ? ": " : ".") + path
+      found[position].path = name + (path.hasPrefix("field ") ? ": " : ".") + path
     }
   }
 }

@@ -41,11 +41,11 @@ struct UpdateMask {
     _ path: Range<Int>, in bytes: Span<UInt8>, with type: UInt16, _ number: UInt64
   ) -> Bool {
     guard unsafe carillon_name_of_field(type, number) != nil else { return false }
-    var place = path.lowerBound
+    var index = path.lowerBound
     for byte in FieldNames.field(type, number).utf8 {
-      guard place < path.upperBound, bytes[place] == byte else { return false }
-      place += 1
+      guard index < path.upperBound, bytes[index] == byte else { return false }
+      index += 1
     }
-    return place == path.upperBound || bytes[place] == UInt8(ascii: ".")
+    return index == path.upperBound || bytes[index] == UInt8(ascii: ".")
   }
 }

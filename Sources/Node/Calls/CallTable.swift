@@ -35,9 +35,9 @@ struct CallTable {
 
   /// Nil if `limit` calls are open.
   mutating func add(_ pending: consuming Pending) -> CallID? {
-    if let place = free.popLast() {
-      slots[Int(place)].pending = pending
-      return CallID(UInt64(slots[Int(place)].generation) << 32 | UInt64(place))
+    if let index = free.popLast() {
+      slots[Int(index)].pending = pending
+      return CallID(UInt64(slots[Int(index)].generation) << 32 | UInt64(index))
     }
     guard slots.count < limit else { return nil }
     slots.append(Slot(generation: 1, pending: pending))
@@ -46,25 +46,25 @@ struct CallTable {
 
   /// Removes and returns the call. Nil if the id is not open.
   mutating func remove(_ id: CallID) -> Pending? {
-    let place = Int(id.rawValue & 0xFFFF_FFFF)
-    guard place < slots.count, UInt64(slots[place].generation) == id.rawValue >> 32 else {
+    let index = Int(id.rawValue & 0xFFFF_FFFF)
+    guard index < slots.count, UInt64(slots[index].generation) == id.rawValue >> 32 else {
       return nil
     }
-    guard let pending = slots[place].pending.take() else { return nil }
-    slots[place].generation &+= 1
-    free.append(UInt32(place))
+    guard let pending = slots[index].pending.take() else { return nil }
+    slots[index].generation &+= 1
+    free.append(UInt32(index))
     return pending
   }
 
   /// Removes and returns all open calls, in no particular order.
   mutating func removeAll() -> [Pending] {
     var all: [Pending] = []
-    for place in slots.indices {
-      guard let pending = slots[place].pending else { continue }
+    for index in slots.indices {
+      guard let pending = slots[index].pending else { continue }
       all.append(pending)
-      slots[place].pending = nil
-      slots[place].generation &+= 1
-      free.append(UInt32(place))
+      slots[index].pending = nil
+      slots[index].generation &+= 1
+      free.append(UInt32(index))
     }
     return all
   }

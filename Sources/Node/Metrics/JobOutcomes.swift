@@ -32,8 +32,8 @@ struct JobOutcomes: Sendable {
   func write(_ jobs: [(id: RecordID, name: String)], to text: inout MetricsText) {
     let outcomes = JobOutcomes.outcomes.map { (Int($0.rawValue), $0.name.lowercased()) }
     func write(_ name: String, _ counts: Counts) {
-      for (place, outcome) in outcomes {
-        text.add(Family.executions, [name, outcome], count: counts[place])
+      for (index, outcome) in outcomes {
+        text.add(Family.executions, [name, outcome], count: counts[index])
       }
     }
     for job in jobs { write(job.name, named[job.id] ?? Counts()) }

@@ -52,13 +52,13 @@ final class NodeMetrics {
     }
     replica.takeReport(into: &report)
     for end in report.ends { jobs.add(end.state, of: end.job, in: replica.machine) }
-    for span in report.lateness { lateness.record(span) }
-    for span in report.startDelays { startDelays.record(span) }
+    for duration in report.lateness { lateness.record(duration) }
+    for duration in report.startDelays { startDelays.record(duration) }
     if report.missed > 0 { missed.increment(by: Int64(clamping: report.missed)) }
     report.removeAll()
   }
 }
 
 extension Timer {
-  func record(_ span: TimeSpan) { recordNanoseconds(span.nanoseconds) }
+  func record(_ duration: TimeSpan) { recordNanoseconds(duration.nanoseconds) }
 }

@@ -112,9 +112,9 @@ struct Peer: Sendable {
       microseconds: smoothed.microseconds + (sample.microseconds - smoothed.microseconds) / 8)
   }
 
-  func isActive(at now: Monotonic, within span: TimeSpan) -> Bool {
+  func isActive(at now: Monotonic, within duration: TimeSpan) -> Bool {
     guard let lastMessageAt else { return false }
-    return now < lastMessageAt + span
+    return now < lastMessageAt + duration
   }
 }
 

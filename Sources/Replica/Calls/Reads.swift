@@ -123,13 +123,13 @@ struct StoreRun: Sendable {
   /// Applies the results of the reads in `open`.
   mutating func apply(_ results: [StoreReadResult]) {
     var next = 0
-    for place in slots.indices {
-      switch slots[place] {
+    for index in slots.indices {
+      switch slots[index] {
       case .done: continue
       case .get:
-        slots[place] = .done(results[next].records)
+        slots[index] = .done(results[next].records)
       case .scan(var merge):
-        slots[place] = merge.add(results[next]) ? .done(merge.found) : .scan(merge)
+        slots[index] = merge.add(results[next]) ? .done(merge.found) : .scan(merge)
       }
       next += 1
     }

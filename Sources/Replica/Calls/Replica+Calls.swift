@@ -129,10 +129,10 @@ extension Replica {
     precondition(
       outcomes.count == entry.callers.count,
       "\(outcomes.count) outcomes for \(entry.callers.count) commands at \(entry.position)")
-    for (place, (caller, outcome)) in zip(entry.callers, outcomes).enumerated()
+    for (index, (caller, outcome)) in zip(entry.callers, outcomes).enumerated()
     where !caller.isOwn {
       // Without leadership no further entry may arrive that completes the batch here.
-      if isLeader, let batch = output.pending.first(where: { $0.outcome == place })?.batch,
+      if isLeader, let batch = output.pending.first(where: { $0.outcome == index })?.batch,
         let answer = HeldAnswer.Answer(outcome)
       {
         proposals.held.append(HeldAnswer(batch: batch, call: caller.call, answer: answer))

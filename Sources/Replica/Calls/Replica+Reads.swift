@@ -53,8 +53,8 @@ extension Replica {
   }
 
   private mutating func endRound(_ id: ReadID) -> RoundPurpose? {
-    guard let place = reads.rounds.firstIndex(where: { $0.id == id }) else { return nil }
-    return reads.rounds.remove(at: place).purpose
+    guard let index = reads.rounds.firstIndex(where: { $0.id == id }) else { return nil }
+    return reads.rounds.remove(at: index).purpose
   }
 
   mutating func readReady(_ id: ReadID, _ index: LogIndex) {
@@ -159,17 +159,17 @@ extension Replica {
   /// read, and the answer may include some of them; `place` is the position that it certainly
   /// includes.
   private mutating func continueQuery(
-    _ step: QueryStep, of call: CallID, at place: LogPosition, records: Int = 0
+    _ step: QueryStep, of call: CallID, at index: LogPosition, records: Int = 0
   ) {
     switch step {
-    case .read(let list, let run): read(list, .query(call, run, at: place, records: records))
-    case .answer(let bytes): succeed(call, bytes, at: place)
+    case .read(let list, let run): read(list, .query(call, run, at: index, records: records))
+    case .answer(let bytes): succeed(call, bytes, at: index)
     case .failure(let failure):
       reads.calls -= 1
-      effects.append(.answer(call, .failure(failure, at: place.index, place.term)))
+      effects.append(.answer(call, .failure(failure, at: index.index, index.term)))
     case .refused(let refusal):
       reads.calls -= 1
-      effects.append(.answer(call, .refused(refusal, at: place.index, place.term)))
+      effects.append(.answer(call, .refused(refusal, at: index.index, index.term)))
     }
   }
 
@@ -190,12 +190,12 @@ extension Replica {
   }
 
   private mutating func finish(
-    _ outcome: DeferredOutcome, for call: CallID, at place: LogPosition, _ found: QueryRun.Found
+    _ outcome: DeferredOutcome, for call: CallID, at index: LogPosition, _ found: QueryRun.Found
   ) {
     switch outcome.resolve(found) {
-    case .success(let bytes): succeed(call, bytes, at: place)
-    case .failure(let failure): continueQuery(.failure(failure), of: call, at: place)
-    case .refused(let refusal): continueQuery(.refused(refusal), of: call, at: place)
+    case .success(let bytes): succeed(call, bytes, at: index)
+    case .failure(let failure): continueQuery(.failure(failure), of: call, at: index)
+    case .refused(let refusal): continueQuery(.refused(refusal), of: call, at: index)
     case .deferred: preconditionFailure("an outcome that was deferred cannot be so again")
     }
   }
@@ -248,8 +248,8 @@ extension Replica {
   mutating func evaluated(_ id: StoreReadID, _ step: QueryStep) {
     guard let run = reads.store.end(id) else { return }
     switch run.purpose {
-    case .query(let call, _, let place, let records):
-      continueQuery(step, of: call, at: place, records: records + run.count)
+    case .query(let call, _, let index, let records):
+      continueQuery(step, of: call, at: index, records: records + run.count)
     case .retention(let term, _): continueRetention(step, of: term)
     case .operation(let term, _): continueStep(step, of: term)
     case .consumers(let term, let kind, _): continueConsumerStep(step, kind, of: term)
@@ -265,15 +265,15 @@ extension Replica {
 
   private mutating func finish(_ run: StoreRun) {
     switch run.purpose {
-    case .query(let call, let query, let place, let records):
-      continueQuery(query.resume(run.results), of: call, at: place, records: records + run.count)
+    case .query(let call, let query, let index, let records):
+      continueQuery(query.resume(run.results), of: call, at: index, records: records + run.count)
     case .retention(let term, let query):
       continueRetention(query.resume(run.results), of: term)
     case .operation(let term, let query): continueStep(query.resume(run.results), of: term)
     case .consumers(let term, let kind, let query):
       continueConsumerStep(query.resume(run.results), kind, of: term)
-    case .deferred(let call, let outcome, let place):
-      finish(outcome, for: call, at: place, run.results)
+    case .deferred(let call, let outcome, let index):
+      finish(outcome, for: call, at: index, run.results)
     case .lease(let term, let number): finishPush(number, of: term, run.results)
     case .leases(let term, let numbers): finishPushes(numbers, of: term, run.results)
     }

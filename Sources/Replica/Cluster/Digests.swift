@@ -107,8 +107,8 @@ struct Digests: Sendable {
     guard let majority = majority(at: index, kind, voters: voters) else { return }
     for claim in claims
     where claim.index == index && claim.kind == kind && claim.digest == majority {
-      if let place = agreed.firstIndex(where: { $0.node == claim.node }) {
-        agreed[place].index = max(agreed[place].index, index)
+      if let position = agreed.firstIndex(where: { $0.node == claim.node }) {
+        agreed[position].index = max(agreed[position].index, index)
       } else if agreed.count < 2_048 {
         agreed.append((claim.node, index))
       }

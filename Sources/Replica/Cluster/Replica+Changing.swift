@@ -147,8 +147,8 @@ extension Replica {
     let voters = members.voters.filter { $0.id != node }
     if members.isVoter(node) { try checkQuorum(of: voters, without: node, since: since) }
     var learners = members.learners.filter { $0.member.id != node }
-    for place in learners.indices where learners[place].replaces == node {
-      learners[place].replaces = nil
+    for index in learners.indices where learners[index].replaces == node {
+      learners[index].replaces = nil
     }
     return .members(voters: voters, learners: learners)
   }
@@ -162,15 +162,15 @@ extension Replica {
     guard let known = member(named: newcomer.name), known.id != old else {
       return .record(try record(for: newcomer, replaces: old))
     }
-    guard let place = members.learners.firstIndex(where: { $0.member.id == known.id }) else {
+    guard let index = members.learners.firstIndex(where: { $0.member.id == known.id }) else {
       throw Failure(
         .failedPrecondition, .alreadyExists,
         "\(label(known.id)) is a voter already: remove \(label(old)) instead")
     }
     var learners = members.learners
-    if learners[place].replaces != old { try checkUnreplaced(old) }
-    learners[place].promotes = true
-    learners[place].replaces = old
+    if learners[index].replaces != old { try checkUnreplaced(old) }
+    learners[index].promotes = true
+    learners[index].replaces = old
     return .members(voters: members.voters, learners: learners)
   }
 

@@ -8,8 +8,8 @@ extension Replica {
   /// Records the version that a peer's newest connection states. Earlier ones do not count: the
   /// node may have been restarted with an older release.
   mutating func recordVersion(_ version: UInt32, of peer: NodeID) {
-    if let place = knownVersions.firstIndex(where: { $0.node == peer }) {
-      knownVersions[place].version = version
+    if let index = knownVersions.firstIndex(where: { $0.node == peer }) {
+      knownVersions[index].version = version
       return
     }
     // Drop former members to make room.

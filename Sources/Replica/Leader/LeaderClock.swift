@@ -20,8 +20,8 @@ struct LeaderClock: Sendable {
     let roundTrip = max(.zero, now - sentAt)
     let sample = Sample(
       node: node, clock: clock + TimeSpan(microseconds: roundTrip.microseconds / 2), taken: now)
-    if let place = samples.firstIndex(where: { $0.node == node }) {
-      samples[place] = sample
+    if let index = samples.firstIndex(where: { $0.node == node }) {
+      samples[index] = sample
     } else {
       samples.append(sample)
     }

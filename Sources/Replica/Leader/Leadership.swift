@@ -96,7 +96,7 @@ struct Leadership: Sendable {
   private func other(_ node: NodeID) -> OtherNode? { others.first { $0.node == node } }
 
   private mutating func place(of node: NodeID) -> Int {
-    if let place = others.firstIndex(where: { $0.node == node }) { return place }
+    if let index = others.firstIndex(where: { $0.node == node }) { return index }
     others.append(OtherNode(node: node))
     return others.count - 1
   }
@@ -121,8 +121,8 @@ struct Leadership: Sendable {
   }
 
   mutating func recordAnswer(from node: NodeID, sentAt: Monotonic) {
-    let place = place(of: node)
-    others[place].answered = max(others[place].answered, sentAt)
+    let index = place(of: node)
+    others[index].answered = max(others[index].answered, sentAt)
   }
 
   /// Whether the node has answered a heartbeat that was sent at `time` or later.

@@ -7,8 +7,8 @@ extension Replica {
   /// How long a session may be silent: its time to live, the grace for a kill, and the drift of two
   /// clocks over both.
   private var expirySpan: TimeSpan {
-    let span = TimeSpan.milliseconds(Int64(clamping: machine.settings.sessionTTL)) + killGrace
-    return span + max(.milliseconds(100), TimeSpan(microseconds: span.microseconds / 100))
+    let duration = TimeSpan.milliseconds(Int64(clamping: machine.settings.sessionTTL)) + killGrace
+    return duration + max(.milliseconds(100), TimeSpan(microseconds: duration.microseconds / 100))
   }
 
   /// Expires silent sessions. The leader may have been paused itself, so it first reads what
@@ -41,8 +41,8 @@ extension Replica {
     guard !expired.isEmpty else { return }
     leadership.sessions.nextExpiry = now + .milliseconds(100)
     for command in expired.prefix(limits.batchCommands) {
-      if command.overdue > .zero, let place = leadership.sessions.place(of: command.session) {
-        leadership.sessions[place].isLosingLeases = true
+      if command.overdue > .zero, let index = leadership.sessions.place(of: command.session) {
+        leadership.sessions[index].isLosingLeases = true
       }
       propose(Command(CommandHeader(.sessionLost), body: command.encoded()), .sessionExpiry)
     }
@@ -58,8 +58,8 @@ extension Replica {
 
   /// A session that outlives the loss of its short leases gets nothing until that loss is applied. It
   /// might start an attempt that is being taken from it.
-  func isLosingLeases(_ place: Int) -> Bool {
-    leadership.sessions[place].isLosingLeases && leadership.tasksInProgress.contains(.sessionExpiry)
+  func isLosingLeases(_ index: Int) -> Bool {
+    leadership.sessions[index].isLosingLeases && leadership.tasksInProgress.contains(.sessionExpiry)
   }
 
   /// The silent sessions that have something to lose by now. Sets `nextExpiry`.
@@ -69,17 +69,17 @@ extension Replica {
       var command = SessionLostCommand(session: session, term: leadership.term)
       let spans = machine.leases(of: session).map(\.withoutContact)
       guard let shortest = spans.min(), spans.contains(where: { $0 > .zero }),
-        let place = leadership.sessions.place(of: session)
+        let index = leadership.sessions.place(of: session)
       else {
         expired.append(command)
         continue
       }
       // The session may last for hours, and new grants to it would only be lost.
-      if leadership.sessions[place].isAttached {
+      if leadership.sessions[index].isAttached {
         leadership.sessions.detach(session)
         effects.append(.sessionEnded(session: session, .notLeader(nil)))
       }
-      let silentSince = leadership.sessions[place].lastMessageAt + expirySpan
+      let silentSince = leadership.sessions[index].lastMessageAt + expirySpan
       // Two clocks may drift apart by a hundredth.
       let overdue = TimeSpan(microseconds: (now - silentSince).microseconds / 101 * 100)
       // The first command takes no lease yet. It records the silence, so that somebody is notified.

@@ -21,9 +21,9 @@ extension Replica {
     if spreads { holdBack(&pairs) }
     guard !pairs.isEmpty else { return }
     for pair in pairs {
-      guard let place = leadership.sessions.place(of: pair.session) else { continue }
+      guard let index = leadership.sessions.place(of: pair.session) else { continue }
       leadership.sessions.free.granted(to: pair.session)
-      leadership.sessions[place].inFlight += 1
+      leadership.sessions[index].inFlight += 1
     }
     leadership.granting = pairs
     if leadership.areGrantsSpread, pacing.isBacklog(grantedAt: now) { load.markHeavy(at: now) }
@@ -35,10 +35,10 @@ extension Replica {
   private mutating func holdBack(_ pairs: inout [GrantCommand.Pair]) {
     var room = limits.pacing.grants
     pairs = pairs.filter { pair in
-      guard let place = leadership.sessions.place(of: pair.session),
-        !leadership.sessions[place].isPoll
+      guard let index = leadership.sessions.place(of: pair.session),
+        !leadership.sessions[index].isPoll
       else { return true }
-      let pauseEnd = leadership.sessions[place].pausesUntil
+      let pauseEnd = leadership.sessions[index].pausesUntil
       guard pauseEnd <= now else {
         leadership.nextGrantsAt = min(leadership.nextGrantsAt, pauseEnd)
         return false
@@ -53,14 +53,14 @@ extension Replica {
   mutating func endGrants() {
     guard isLeader else { return }
     for pair in leadership.granting {
-      guard let place = leadership.sessions.place(of: pair.session) else { continue }
-      leadership.sessions[place].inFlight -= 1
-      if machine.holder(of: pair.execution) != pair.session, leadership.sessions[place].isAttached {
+      guard let index = leadership.sessions.place(of: pair.session) else { continue }
+      leadership.sessions[index].inFlight -= 1
+      if machine.holder(of: pair.execution) != pair.session, leadership.sessions[index].isAttached {
         leadership.sessions.free[credits: pair.session] += 1
       }
-      if leadership.areGrantsSpread, !leadership.sessions[place].isPoll {
-        leadership.sessions[place].pausesUntil =
-          max(now, leadership.sessions[place].pausesUntil) + limits.pacing.grantPause
+      if leadership.areGrantsSpread, !leadership.sessions[index].isPoll {
+        leadership.sessions[index].pausesUntil =
+          max(now, leadership.sessions[index].pausesUntil) + limits.pacing.grantPause
       }
     }
     if leadership.areGrantsSpread { pacing.spreadGrantsApplied(at: now) }

@@ -12,12 +12,12 @@ extension Replica {
   mutating func watchIdleWorkers() {
     guard now >= leadership.sessions.idleCheckAt else { return }
     leadership.sessions.idleCheckAt = now + Replica.idleCheckInterval
-    for place in leadership.sessions.sessions.indices {
-      let session = leadership.sessions[place]
+    for index in leadership.sessions.sessions.indices {
+      let session = leadership.sessions[index]
       let isIdle =
         leadership.sessions.free[credits: session.id] == 0 && session.inFlight == 0
         && machine.hasRoom(session.id)
-      leadership.sessions[place].idleSince = isIdle ? session.idleSince ?? now : nil
+      leadership.sessions[index].idleSince = isIdle ? session.idleSince ?? now : nil
     }
   }
 

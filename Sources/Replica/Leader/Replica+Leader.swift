@@ -142,9 +142,9 @@ extension Replica {
     }
     leadership.lastCommands = decisions.commands
     leadership.wakeAt = now
-    for (place, command) in decisions.commands.enumerated() {
+    for (index, command) in decisions.commands.enumerated() {
       // Commands are applied in order, so the end of the last one is the end of all.
-      propose(command, place == decisions.commands.count - 1 ? .time : [])
+      propose(command, index == decisions.commands.count - 1 ? .time : [])
     }
   }
 
@@ -154,8 +154,8 @@ extension Replica {
       leadership.wakeAt = .distantFuture
       return
     }
-    let span = time <= stamp ? TimeSpan.milliseconds(20) : max(.milliseconds(1), time - stamp)
-    leadership.wakeAt = now + span
+    let duration = time <= stamp ? TimeSpan.milliseconds(20) : max(.milliseconds(1), time - stamp)
+    leadership.wakeAt = now + duration
   }
 
   /// Ends the tasks whose entry is applied.

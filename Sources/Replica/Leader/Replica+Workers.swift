@@ -19,14 +19,14 @@ extension Replica {
         .attach(session, lastGrant: lastGrant, held: held, isPoll: isPoll))
       return
     }
-    guard let place = leadership.sessions.place(of: session), let state = machine.session(session)
+    guard let index = leadership.sessions.place(of: session), let state = machine.session(session)
     else { return effects.append(.sessionEnded(session: session, .closed)) }
-    guard !isLosingLeases(place) else {
+    guard !isLosingLeases(index) else {
       return effects.append(.sessionEnded(session: session, .notLeader(nil)))
     }
-    leadership.sessions.attach(place)
-    leadership.sessions[place].isPoll = isPoll
-    leadership.sessions[place].lastMessageAt = now
+    leadership.sessions.attach(index)
+    leadership.sessions[index].isPoll = isPoll
+    leadership.sessions[index].lastMessageAt = now
     returnUndelivered(session, lastGrant: lastGrant, held: held)
     // Send again what was granted after the last grant that arrived.
     let known = Set(held)
@@ -65,14 +65,14 @@ extension Replica {
       }
       return
     }
-    guard let place = leadership.sessions.place(of: session) else { return }
-    leadership.sessions[place].lastMessageAt = now
-    guard leadership.sessions[place].isAttached else { return }
+    guard let index = leadership.sessions.place(of: session) else { return }
+    leadership.sessions[index].lastMessageAt = now
+    guard leadership.sessions[index].isAttached else { return }
     // Grants on their way to the worker use up its credit.
     let onTheirWay = machine.leaseCount(of: session, after: lastGrant)
     leadership.sessions.free[credits: session] =
       mutations.contains(.creditsTwice)
-      ? count : max(0, min(count, 1 << 20) - onTheirWay - leadership.sessions[place].inFlight)
+      ? count : max(0, min(count, 1 << 20) - onTheirWay - leadership.sessions[index].inFlight)
   }
 
   mutating func renew(
@@ -81,8 +81,8 @@ extension Replica {
     guard isLeader, reads.renewals.count < limits.waitingCalls else {
       return effects.append(.renewed(id, false))
     }
-    if let place = leadership.sessions.place(of: session) {
-      leadership.sessions[place].lastMessageAt = now
+    if let index = leadership.sessions.place(of: session) {
+      leadership.sessions[index].lastMessageAt = now
       if leadership.isReady {
         returnUndelivered(session, lastGrant: lastGrant, held: held)
         endSilence(of: session)
@@ -143,17 +143,17 @@ extension Replica {
   }
 
   private func isAttached(_ session: RecordID) -> Bool {
-    guard isLeader, let place = leadership.sessions.place(of: session) else {
+    guard isLeader, let index = leadership.sessions.place(of: session) else {
       return false
     }
-    return leadership.sessions[place].isAttached
+    return leadership.sessions[index].isAttached
   }
 
   // MARK: Leases on their way
 
   private mutating func push(_ grant: Grant) {
-    guard isLeader, let place = leadership.sessions.place(of: grant.session),
-      leadership.sessions[place].isAttached
+    guard isLeader, let index = leadership.sessions.place(of: grant.session),
+      leadership.sessions[index].isAttached
     else { return }
     let key = grant.creationKey
     let record = overlay.get(key)
@@ -162,8 +162,8 @@ extension Replica {
     if case .value(let record) = record { lease = Rendering.lease(grant, ifComplete: record) }
     let number = leadership.pushes.append(
       PushQueue.Push(
-        session: grant.session, epoch: leadership.sessions[place].epoch, grant: grant, lease: lease),
-      isToPoll: leadership.sessions[place].isPoll)
+        session: grant.session, epoch: leadership.sessions[index].epoch, grant: grant, lease: lease),
+      isToPoll: leadership.sessions[index].isPoll)
     guard lease == nil else { return }
     if case .unknown = record, grant.attempt == 1 {
       leadership.unreadPushes.append((number, key))
@@ -217,9 +217,9 @@ extension Replica {
   mutating func push() {
     while let push = leadership.pushes.popReady() {
       guard case .ready(let lease?) = push.state, isLeader,
-        let place = leadership.sessions.place(of: push.session),
-        leadership.sessions[place].isAttached,
-        leadership.sessions[place].epoch == push.epoch
+        let index = leadership.sessions.place(of: push.session),
+        leadership.sessions[index].isAttached,
+        leadership.sessions[index].epoch == push.epoch
       else { continue }
       effects.append(
         .lease(session: push.session, lease, grant: push.grantNumber))

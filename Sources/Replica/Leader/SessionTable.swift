@@ -41,8 +41,8 @@ struct SessionTable: Sendable {
   init() {}
 
   func place(of id: RecordID) -> Int? {
-    let place = lowerBound(id)
-    return place < sessions.count && sessions[place].id == id ? place : nil
+    let index = lowerBound(id)
+    return index < sessions.count && sessions[index].id == id ? index : nil
   }
 
   private func lowerBound(_ id: RecordID) -> Int {
@@ -61,41 +61,41 @@ struct SessionTable: Sendable {
   }
 
   mutating func insert(_ id: RecordID, at now: Monotonic) {
-    let place = lowerBound(id)
-    if place < sessions.count && sessions[place].id == id { return }
-    sessions.insert(TrackedSession(id: id, lastMessageAt: now), at: place)
+    let index = lowerBound(id)
+    if index < sessions.count && sessions[index].id == id { return }
+    sessions.insert(TrackedSession(id: id, lastMessageAt: now), at: index)
     nextExpiry = .zero
   }
 
   /// Returns whether it was attached.
   mutating func remove(_ id: RecordID) -> Bool {
-    guard let place = place(of: id) else { return false }
-    if sessions[place].isAttached { attached -= 1 }
-    return sessions.remove(at: place).isAttached
+    guard let index = place(of: id) else { return false }
+    if sessions[index].isAttached { attached -= 1 }
+    return sessions.remove(at: index).isAttached
   }
 
-  mutating func attach(_ place: Int) {
-    if !sessions[place].isAttached { attached += 1 }
+  mutating func attach(_ index: Int) {
+    if !sessions[index].isAttached { attached += 1 }
     lastEpoch += 1
-    sessions[place].isAttached = true
-    sessions[place].epoch = lastEpoch
-    free[credits: sessions[place].id] = 0
-    sessions[place].isLosingLeases = false
+    sessions[index].isAttached = true
+    sessions[index].epoch = lastEpoch
+    free[credits: sessions[index].id] = 0
+    sessions[index].isLosingLeases = false
   }
 
   mutating func detach(_ id: RecordID) {
-    guard let place = place(of: id), sessions[place].isAttached else { return }
+    guard let index = place(of: id), sessions[index].isAttached else { return }
     attached -= 1
-    sessions[place].isAttached = false
-    free[credits: sessions[place].id] = 0
+    sessions[index].isAttached = false
+    free[credits: sessions[index].id] = 0
   }
 
   /// The sessions that sent nothing for `span`; sets `nextExpiry`. O(sessions), but rarely called.
-  mutating func silent(for span: TimeSpan, at now: Monotonic) -> [RecordID] {
+  mutating func silent(for duration: TimeSpan, at now: Monotonic) -> [RecordID] {
     var found: [RecordID] = []
     var next = Monotonic.distantFuture
     for session in sessions {
-      let end = session.lastMessageAt + span
+      let end = session.lastMessageAt + duration
       if end <= now { found.append(session.id) } else { next = min(next, end) }
     }
     nextExpiry = next

@@ -45,8 +45,8 @@ struct LogPayloads: Sendable {
 
   /// Returns nil for a read whose result is not needed any more.
   mutating func endRead(_ id: LogReadID) -> Reader? {
-    guard let place = readers.firstIndex(where: { $0.id == id }) else { return nil }
-    return readers.remove(at: place).reader
+    guard let index = readers.firstIndex(where: { $0.id == id }) else { return nil }
+    return readers.remove(at: index).reader
   }
 
   mutating func forgetPeers() {

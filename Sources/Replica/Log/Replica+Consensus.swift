@@ -123,8 +123,8 @@ extension Replica {
   }
 
   private mutating func delayAppend(_ message: Message) {
-    if let place = log.delayed.firstIndex(where: { $0.peer == message.to }) {
-      log.delayed[place].requests.append(message)
+    if let index = log.delayed.firstIndex(where: { $0.peer == message.to }) {
+      log.delayed[index].requests.append(message)
       return
     }
     log.delayed.append(LogPayloads.DelayedAppends(peer: message.to, requests: [message]))
@@ -132,19 +132,19 @@ extension Replica {
   }
 
   /// Reads the first missing payload and those after it.
-  private mutating func readForPeer(_ place: Int) {
-    guard let message = log.delayed[place].requests.first,
+  private mutating func readForPeer(_ index: Int) {
+    guard let message = log.delayed[index].requests.first,
       case .appendRequest(let request) = message.body
     else { return }
-    while log.delayed[place].payloads.count < request.entries.count,
+    while log.delayed[index].payloads.count < request.entries.count,
       let payload = payload(
-        of: request.entries[log.delayed[place].payloads.count], in: request)
+        of: request.entries[log.delayed[index].payloads.count], in: request)
     {
-      log.delayed[place].payloads.append(payload)
+      log.delayed[index].payloads.append(payload)
     }
-    let count = log.delayed[place].payloads.count
+    let count = log.delayed[index].payloads.count
     guard count < request.entries.count, let last = request.entries.last else { return }
-    let id = log.newRead(.peer(log.delayed[place].peer))
+    let id = log.newRead(.peer(log.delayed[index].peer))
     effects.append(
       .readLog(
         id, from: request.entries[count].index, through: last.index, bytes: limits.logReadBytes))
@@ -157,40 +157,40 @@ extension Replica {
       // Nil if a snapshot compacted the log meanwhile; apply then asks again for what it needs.
       if let entries { log.replay.append(contentsOf: entries) }
     case .peer(let peer)?:
-      guard let place = log.delayed.firstIndex(where: { $0.peer == peer }) else { return }
-      guard let entries, addPayloads(of: entries, forPeer: place) else {
-        log.delayed.remove(at: place)
+      guard let index = log.delayed.firstIndex(where: { $0.peer == peer }) else { return }
+      guard let entries, addPayloads(of: entries, forPeer: index) else {
+        log.delayed.remove(at: index)
         return raftStep(.peerUnreachable(peer))
       }
-      sendDelayed(place)
+      sendDelayed(index)
     case .repair(let peer)?: effects.append(.sendEntries(entries ?? [], to: peer))
     }
   }
 
   /// Returns false if the log has other entries than the request, or none.
-  private mutating func addPayloads(of entries: [LoggedEntry], forPeer place: Int) -> Bool {
-    guard !entries.isEmpty, let message = log.delayed[place].requests.first,
+  private mutating func addPayloads(of entries: [LoggedEntry], forPeer index: Int) -> Bool {
+    guard !entries.isEmpty, let message = log.delayed[index].requests.first,
       case .appendRequest(let request) = message.body
     else { return false }
-    for entry in entries where log.delayed[place].payloads.count < request.entries.count {
-      guard request.entries[log.delayed[place].payloads.count] == entry.header else { return false }
-      log.delayed[place].payloads.append(entry.payload)
+    for entry in entries where log.delayed[index].payloads.count < request.entries.count {
+      guard request.entries[log.delayed[index].payloads.count] == entry.header else { return false }
+      log.delayed[index].payloads.append(entry.payload)
     }
     return true
   }
 
-  private mutating func sendDelayed(_ place: Int) {
-    while let message = log.delayed[place].requests.first,
+  private mutating func sendDelayed(_ index: Int) {
+    while let message = log.delayed[index].requests.first,
       case .appendRequest(let request) = message.body
     {
-      guard let payloads = gather(request, from: log.delayed[place].payloads) else {
-        return readForPeer(place)
+      guard let payloads = gather(request, from: log.delayed[index].payloads) else {
+        return readForPeer(index)
       }
-      log.delayed[place].requests.removeFirst()
-      log.delayed[place].payloads = []
+      log.delayed[index].requests.removeFirst()
+      log.delayed[index].payloads = []
       effects.append(.send(message, payloads: payloads))
     }
-    log.delayed.remove(at: place)
+    log.delayed.remove(at: index)
   }
 
   mutating func logCompactionDone(upTo index: LogIndex) {

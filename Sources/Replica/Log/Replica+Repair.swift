@@ -55,17 +55,17 @@ extension Replica {
       raft.term(at: position.index) == position.term && position.index <= raft.durableIndex
         && !raft.damaged.contains(position.index)
     }
-    guard let place = positions.prefix(Replica.repairRequestLimit).firstIndex(where: isHere) else {
+    guard let index = positions.prefix(Replica.repairRequestLimit).firstIndex(where: isHere) else {
       return effects.append(.sendEntries([], to: peer))
     }
-    var last = positions[place]
-    for position in positions[(place + 1)...] {
+    var last = positions[index]
+    for position in positions[(index + 1)...] {
       guard position.index == last.index.next(), isHere(position) else { break }
       last = position
     }
     effects.append(
       .readLog(
-        log.newRead(.repair(peer)), from: positions[place].index, through: last.index,
+        log.newRead(.repair(peer)), from: positions[index].index, through: last.index,
         bytes: limits.logReadBytes))
   }
 

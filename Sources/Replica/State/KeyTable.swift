@@ -15,7 +15,7 @@ struct KeyTable: Sendable {
     guard count > 0 else { return nil }
     var cell = KeyTable.start(hash, cells.count)
     while cells[cell] != 0 {
-      if let place = KeyTable.place(in: cells[cell], hash), hasKey(place) { return place }
+      if let index = KeyTable.place(in: cells[cell], hash), hasKey(index) { return index }
       cell = (cell + 1) & (cells.count - 1)
     }
     return nil
@@ -23,14 +23,14 @@ struct KeyTable: Sendable {
 
   /// Returns the place of a known key. Adds an unknown key with `place`, and returns nil.
   @inline(__always)
-  mutating func find(_ hash: UInt64, orAdd place: Int32, where hasKey: (Int32) -> Bool) -> Int32? {
+  mutating func find(_ hash: UInt64, orAdd index: Int32, where hasKey: (Int32) -> Bool) -> Int32? {
     if 2 * (count + 1) > cells.count { grow() }
     var cell = KeyTable.start(hash, cells.count)
     while cells[cell] != 0 {
       if let known = KeyTable.place(in: cells[cell], hash), hasKey(known) { return known }
       cell = (cell + 1) & (cells.count - 1)
     }
-    cells[cell] = hash & 0xFFFF_FFFF_0000_0000 | UInt64(UInt32(bitPattern: place + 1))
+    cells[cell] = hash & 0xFFFF_FFFF_0000_0000 | UInt64(UInt32(bitPattern: index + 1))
     count += 1
     return nil
   }

@@ -121,11 +121,11 @@ package enum KeyOrder {
   @inline(__always)
   package static func isBefore(_ left: Bytes, _ right: Bytes) -> Bool {
     let shared = min(left.count, right.count)
-    var place = 0
-    while place < shared {
-      let (one, other) = (left[place], right[place])
+    var index = 0
+    while index < shared {
+      let (one, other) = (left[index], right[index])
       if one != other { return one < other }
-      place += 1
+      index += 1
     }
     return left.count < right.count
   }

@@ -9,10 +9,10 @@ extension Checks {
     typealias Problem = ValidateManifestResponse.Problem
     var response = ValidateManifestResponse()
     func add(_ pointer: String, _ reason: Reason, _ message: String) {
-      let place = JSONPosition(of: pointer, in: manifest)
+      let index = JSONPosition(of: pointer, in: manifest)
       response.problems.append(
         Problem(
-          path: pointer, line: UInt32(clamping: place.line), column: UInt32(clamping: place.column),
+          path: pointer, line: UInt32(clamping: index.line), column: UInt32(clamping: index.column),
           reason: reason.rawValue, message: message))
     }
     if let refusal = ManifestCheck.sizeRefusal(manifest) {
@@ -31,8 +31,8 @@ extension Checks {
       return response
     }
     // Report these alone, because the other messages would quote the NUL characters.
-    for place in Checks.pointersToNUL(in: tree, maximum: ManifestCheck.maximum) {
-      add(place, .fieldInvalid, Checks.nulMessage)
+    for index in Checks.pointersToNUL(in: tree, maximum: ManifestCheck.maximum) {
+      add(index, .fieldInvalid, Checks.nulMessage)
     }
     guard response.problems.isEmpty else { return response }
     let check = ManifestCheck(manifest, at: version)
@@ -43,8 +43,8 @@ extension Checks {
       add(pointer, refusal.reason, worded?.violations.first?.description ?? refusal.sentence)
     }
     if case .array(let handlers) = tree["capabilities"]?["jobs"]?["handlers"] {
-      for (place, handler) in handlers.prefix(ManifestCheck.maximum).enumerated() {
-        let path = "/capabilities/jobs/handlers/\(place)"
+      for (index, handler) in handlers.prefix(ManifestCheck.maximum).enumerated() {
+        let path = "/capabilities/jobs/handlers/\(index)"
         if let failure = schemaRefusal(of: handler, at: path), let found = failure.violations.first
         {
           add(found.field, failure.reason, found.description)
@@ -55,10 +55,10 @@ extension Checks {
     }
     if version >= .v9, case .array(let items) = tree["capabilities"]?["events"]?["emitters"]
     {
-      for (place, emitter) in items.prefix(ManifestCheck.maxItems).enumerated() {
+      for (index, emitter) in items.prefix(ManifestCheck.maxItems).enumerated() {
         guard let schema = emitter["schema"], schema != .null else { continue }
         let failure = PayloadSchema(eventType: "", source: Bytes(schema.encoded.utf8))
-          .definitionRefusal(at: "/capabilities/events/emitters/\(place)/schema", version: version)
+          .definitionRefusal(at: "/capabilities/events/emitters/\(index)/schema", version: version)
         if let failure, let found = failure.violations.first {
           add(found.field, failure.reason, found.description)
         }

@@ -6,26 +6,26 @@ internal import Units
 extension Checks {
   static func complete(_ report: Complete, at path: String) throws(Failure) {
     try json(report.result, report.contentType, at: "\(path).result")
-    for (place, event) in report.events.enumerated() {
-      try json(event.payload, event.contentType, at: "\(path).events[\(place)].payload")
+    for (index, event) in report.events.enumerated() {
+      try json(event.payload, event.contentType, at: "\(path).events[\(index)].payload")
     }
-    for (place, request) in report.enqueues.enumerated() {
-      try json(request.payload, request.contentType, at: "\(path).enqueues[\(place)].payload")
-      try children(of: request, at: "\(path).enqueues[\(place)].")
+    for (index, request) in report.enqueues.enumerated() {
+      try json(request.payload, request.contentType, at: "\(path).enqueues[\(index)].payload")
+      try children(of: request, at: "\(path).enqueues[\(index)].")
     }
   }
 
   static func children(of request: EnqueueRequest, at path: String) throws(Failure) {
-    for (place, child) in request.children.enumerated() {
-      try json(child.payload, child.contentType, at: "\(path)children[\(place)].payload")
-      try children(of: child, at: "\(path)children[\(place)].")
+    for (index, child) in request.children.enumerated() {
+      try json(child.payload, child.contentType, at: "\(path)children[\(index)].payload")
+      try children(of: child, at: "\(path)children[\(index)].")
     }
   }
 
   static func fail(_ report: Fail) throws(Failure) {
     try json(report.result, report.contentType, at: "fail.result")
-    for (place, event) in report.events.enumerated() {
-      try json(event.payload, event.contentType, at: "fail.events[\(place)].payload")
+    for (index, event) in report.events.enumerated() {
+      try json(event.payload, event.contentType, at: "fail.events[\(index)].payload")
     }
   }
 

@@ -46,8 +46,8 @@ struct Checks: Sendable {
       throw Failure.field(path, .fieldInvalid, "the definition is missing")
     }
     try Checks.json(job.config, "", at: "\(path).config")
-    for (place, step) in job.steps.enumerated() {
-      try Checks.json(step.payload, "", at: "\(path).steps[\(place)].payload")
+    for (index, step) in job.steps.enumerated() {
+      try Checks.json(step.payload, "", at: "\(path).steps[\(index)].payload")
     }
     try Checks.masking(rules: job.masking?.rules ?? [], at: "\(path).masking.rules")
     if !job.payloadSchema.isEmpty {

@@ -52,8 +52,8 @@ final class FetchPoll: GroupMember {
     // A delivery that begins at the last moment needs time to arrive.
     let left = call.deadline - node.turn.now
     let limit = max(left - .milliseconds(500), .microseconds(left.microseconds / 2))
-    let span = min(wait == .zero ? FetchPoll.maxSearch : wait, limit)
-    timer = node.turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(span.microseconds))
+    let duration = min(wait == .zero ? FetchPoll.maxSearch : wait, limit)
+    timer = node.turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(duration.microseconds))
     {
       [self] in
       isExpired = true

@@ -102,10 +102,10 @@ struct Diagnosis {
       guard status.leader == status.node, status.term >= own.term.rawValue else { return }
       leaderWarnings = status.warnings
       let silent = ClusterService.silentVoters(status)
-      for (place, member) in own.members.enumerated() {
+      for (index, member) in own.members.enumerated() {
         let known = status.members.first { $0.id == member.id.rawValue }
-        members[place].isSilent = silent.contains(member.id.rawValue)
-        members[place].snapshotPercent = Int(known?.snapshotPercent ?? 0)
+        members[index].isSilent = silent.contains(member.id.rawValue)
+        members[index].snapshotPercent = Int(known?.snapshotPercent ?? 0)
       }
     }
     var missing = 1
@@ -113,9 +113,9 @@ struct Diagnosis {
       missing -= 1
       if missing == 0 { completion(members, leaderWarnings) }
     }
-    for (place, member) in own.members.enumerated() {
+    for (index, member) in own.members.enumerated() {
       guard member.id != node.id else {
-        members[place].report = Facts.Report(
+        members[index].report = Facts.Report(
           release: own.version, applied: own.appliedIndex.rawValue,
           committed: own.commitIndex.rawValue)
         learn(from: ClusterService(context: ServiceContext(node: node)).status(nil))
@@ -129,11 +129,11 @@ struct Diagnosis {
       ) { messages, status in
         if status.isOK, let theirs = try? ClusterStatus(decoding: messages.first ?? []) {
           let isMember = theirs.cluster == own.cluster.description
-          members[place].report = isMember ? report(of: member, theirs, sent: sent) : nil
-          members[place].failure = "another node answers there"
-          if members[place].report != nil { learn(from: theirs) }
+          members[index].report = isMember ? report(of: member, theirs, sent: sent) : nil
+          members[index].failure = "another node answers there"
+          if members[index].report != nil { learn(from: theirs) }
         } else {
-          members[place].failure = member.connectFailure ?? Findings.reason(status)
+          members[index].failure = member.connectFailure ?? Findings.reason(status)
         }
         arrived()
       }

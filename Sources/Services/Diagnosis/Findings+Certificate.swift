@@ -8,16 +8,16 @@ extension Findings {
     let (own, now) = (facts.certificate, facts.now)
     var texts: [String] = []
     var remedies: [String] = []
-    for (place, one) in own.inUse.enumerated() {
+    for (index, one) in own.inUse.enumerated() {
       let isDue = one.urgency(at: now) > .fine
-      guard isDue || place == 0 else { continue }
+      guard isDue || index == 0 else { continue }
       texts.append(one.use == .node ? one.when(at: now) : "\(one.title) \(one.when(at: now))")
       let remedy = one.remedy(for: facts.name, at: now)
       if isDue, !remedies.contains(remedy) { remedies.append(remedy) }
     }
     if !own.inUse.contains(where: { $0.use == .node }) {
-      let place = own.isLoopback ? "plain text on loopback" : "it speaks plain text beyond loopback"
-      texts.append("\(texts.isEmpty ? "none" : "the node has none"): \(place)")
+      let index = own.isLoopback ? "plain text on loopback" : "it speaks plain text beyond loopback"
+      texts.append("\(texts.isEmpty ? "none" : "the node has none"): \(index)")
       if !own.isLoopback {
         remedies.append(
           "make certificates with 'clusterctl cert init', and name them with tls.directory")

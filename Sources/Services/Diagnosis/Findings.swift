@@ -38,8 +38,8 @@ struct Findings {
   }
 
   /// `0.3 ms`, `12 ms`, `4.2 s`.
-  static func text(_ span: TimeSpan) -> String {
-    let count = span.microseconds.magnitude
+  static func text(_ duration: TimeSpan) -> String {
+    let count = duration.microseconds.magnitude
     if count < 10_000 { return "\(count / 1_000).\(count / 100 % 10) ms" }
     if count < 1_000_000 { return "\(count / 1_000) ms" }
     return "\(count / 1_000_000).\(count / 100_000 % 10) s"

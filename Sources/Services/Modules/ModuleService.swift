@@ -111,8 +111,8 @@ extension Checks {
     } catch {
       throw Failure.field("manifest", .jsonSyntax, Checks.sentence(error, in: bytes))
     }
-    if let place = Checks.pointersToNUL(in: manifest, maximum: 1).first {
-      throw Failure.field("manifest\(place)", .fieldInvalid, Checks.nulMessage)
+    if let index = Checks.pointersToNUL(in: manifest, maximum: 1).first {
+      throw Failure.field("manifest\(index)", .fieldInvalid, Checks.nulMessage)
     }
     if case .object = manifest, manifest["name"] == nil {
       throw Failure.field("manifest/name", .nameInvalid, Checks.missingName)
@@ -120,8 +120,8 @@ extension Checks {
     if version >= .v9,
       case .array(let listeners) = manifest["capabilities"]?["events"]?["listeners"]
     {
-      for place in listeners.indices.prefix(ManifestCheck.maxItems) {
-        let pointer = "/capabilities/events/listeners/\(place)/filter"
+      for index in listeners.indices.prefix(ManifestCheck.maxItems) {
+        let pointer = "/capabilities/events/listeners/\(index)/filter"
         if let failure = Checks.filterFailure(at: pointer, in: manifest) { throw failure }
       }
     }
@@ -129,15 +129,15 @@ extension Checks {
     guard let list = manifest["capabilities"]?["jobs"]?["handlers"],
       case .array(let handlers) = list
     else { return }
-    for (place, handler) in handlers.enumerated() {
+    for (index, handler) in handlers.enumerated() {
       if handler["timeout"]?.text != nil, version < .v3 {
         throw Failure.field(
-          "manifest.capabilities.jobs.handlers[\(place)].timeout", .fieldInvalid,
+          "manifest.capabilities.jobs.handlers[\(index)].timeout", .fieldInvalid,
           "a unit is understood once all nodes run the newer release: write a whole number of "
             + "milliseconds")
       }
       let failures = timingFailures(of: handler) { pointer in
-        pointer.reduce("manifest.capabilities.jobs.handlers[\(place)]") {
+        pointer.reduce("manifest.capabilities.jobs.handlers[\(index)]") {
           Int($1) == nil ? "\($0).\($1)" : "\($0)[\($1)]"
         }
       }
@@ -166,7 +166,7 @@ extension Checks {
       switch json {
       case .string(let text): if text.containsNUL { report() }
       case .array(let elements):
-        for (place, element) in elements.enumerated() { visit(element, under: "\(place)") }
+        for (index, element) in elements.enumerated() { visit(element, under: "\(index)") }
       case .object(let members):
         for member in members
         where !["config", "payloadSchema", "payload"].contains(member.key)

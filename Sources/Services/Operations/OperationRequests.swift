@@ -87,9 +87,9 @@ enum OperationRequests {
     var spec = OperationSpec(kind)
     spec.filter = filter
     var seen: Set<RecordID> = []
-    for (place, text) in ids.enumerated() {
+    for (index, text) in ids.enumerated() {
       guard let id = RecordID(text: text), id != .none else {
-        throw Refusal.badID("selection.ids[\(place)]", text: text).clientFailure
+        throw Refusal.badID("selection.ids[\(index)]", text: text).clientFailure
       }
       if seen.insert(id).inserted { spec.ids.append(id) }
     }

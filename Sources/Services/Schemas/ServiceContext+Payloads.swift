@@ -81,9 +81,9 @@ extension Payloads {
     _ byJob: [JobReference: PayloadSchema], _ byEvent: [String: PayloadSchema]
   ) -> [(PayloadSchema, Payload)] {
     var pairs = list().compactMap { job, payload in byJob[job].map { ($0, payload) } }
-    for (place, event) in events.enumerated() {
+    for (index, event) in events.enumerated() {
       guard let schema = byEvent[event.name] else { continue }
-      let path = eventPath.map { "\($0)[\(place)]." } ?? ""
+      let path = eventPath.map { "\($0)[\(index)]." } ?? ""
       pairs.append(
         (schema, Payload(bytes: event.payload, contentType: event.contentType, path: path)))
     }

@@ -98,15 +98,15 @@ final class BackupStream {
       ).encoded())
     offset += UInt64(bytes.count)
     if rate > 0 {
-      let span = UInt64(bytes.count).multipliedReportingOverflow(by: 1_000_000)
-      next = max(next, node.turn.now) + .microseconds(Int64(clamping: span.partialValue / rate))
+      let duration = UInt64(bytes.count).multipliedReportingOverflow(by: 1_000_000)
+      next = max(next, node.turn.now) + .microseconds(Int64(clamping: duration.partialValue / rate))
     }
     sendNext()
   }
 
-  private func pause(for span: TimeSpan) {
+  private func pause(for duration: TimeSpan) {
     isPaused = true
-    node.turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(span.microseconds)) {
+    node.turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(duration.microseconds)) {
       [self] in
       isPaused = false
       sendNext()

@@ -69,9 +69,9 @@ struct BatchWarnings: Sendable {
     "deduplication.conflict REFUSE has no effect between the items of one batch: an earlier item has "
     + "this dedup_key, and its execution is kept"
 
-  mutating func add(_ request: EnqueueRequest, at place: Int) {
-    warnings.add(request.warnings, about: place)
-    if place > 0, request.deduplication?.conflict == .refuse { refusing.append(place) }
+  mutating func add(_ request: EnqueueRequest, at index: Int) {
+    warnings.add(request.warnings, about: index)
+    if index > 0, request.deduplication?.conflict == .refuse { refusing.append(index) }
   }
 
   var forAnswer: AnswerWarnings? {
@@ -79,8 +79,8 @@ struct BatchWarnings: Sendable {
     return AnswerWarnings(EnqueueBatchResponse.self) { answer in
       var warnings = warnings
       let count = answer.responses.count
-      for place in refusing where place < count && answer.responses[place].disposition == .kept {
-        warnings.add([BatchWarnings.equalKeys], about: place)
+      for index in refusing where index < count && answer.responses[index].disposition == .kept {
+        warnings.add([BatchWarnings.equalKeys], about: index)
       }
       warnings.forEach(below: count) { answer.responses[$0].warnings.append($1) }
     }

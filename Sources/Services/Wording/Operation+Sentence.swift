@@ -23,8 +23,8 @@ extension ServiceContext {
     if let error = record.error, error.reason.rawValue == operation.error?.reason {
       operation.error?.message = error.sentence
     }
-    for (place, item) in zip(operation.itemErrors.indices, record.itemErrors) {
-      operation.itemErrors[place].message = item.refusal.sentence
+    for (index, item) in zip(operation.itemErrors.indices, record.itemErrors) {
+      operation.itemErrors[index].message = item.refusal.sentence
     }
     return operation
   }

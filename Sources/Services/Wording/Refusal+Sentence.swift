@@ -349,7 +349,7 @@ extension Refusal.JSONKind {
     case .list: "a list"
     case .string: "a string"
     case .flag: "true or false"
-    case .span: "a span such as \"60s\", or a whole number of milliseconds from 1 up,"
+    case .duration: "a span such as \"60s\", or a whole number of milliseconds from 1 up,"
     case .time: "a time such as \"2027-03-01T08:00:00+01:00\""
     case .interval: "a whole number with one of s, m, h, d, w, mo and y, such as \"90m\","
     case .size: "a size from 1 byte to 1024TiB, such as 4096, \"100KiB\" or \"2GiB\","

@@ -73,9 +73,9 @@ final class LeasePoll {
       held: request.held.map { RecordID($0.token) }, isPoll: true, sink: sink)
     guard !isOver else { return }
     node.credit(session: session, count, lastGrant: request.lastGrant)
-    let span = max(.zero, min(wait, left))
+    let duration = max(.zero, min(wait, left))
     timer = node.turn.eventLoop.assumeIsolated().scheduleTask(
-      in: .microseconds(span.microseconds)
+      in: .microseconds(duration.microseconds)
     ) { [self] in answer() }
   }
 

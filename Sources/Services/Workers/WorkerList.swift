@@ -52,9 +52,9 @@ struct WorkerList {
       guard case .success(let bytes) = reply, let known = try? ListWorkersResponse(decoding: bytes)
       else { return completion(list) }
       var list = list
-      for place in list.workers.indices {
-        list.workers[place].seenTime =
-          known.workers.first { $0.id == list.workers[place].id }?.seenTime
+      for index in list.workers.indices {
+        list.workers[index].seenTime =
+          known.workers.first { $0.id == list.workers[index].id }?.seenTime
       }
       completion(list)
     }
@@ -64,9 +64,9 @@ struct WorkerList {
     var list = list
     let now = node.wallClock
     let idle = node.silentWorkers + node.idleWorkers
-    for place in list.workers.indices {
-      list.workers[place].seenTime =
-        idle.first { $0.session.text == list.workers[place].id }.map { now - $0.span }
+    for index in list.workers.indices {
+      list.workers[index].seenTime =
+        idle.first { $0.session.text == list.workers[index].id }.map { now - $0.span }
     }
     return list
   }

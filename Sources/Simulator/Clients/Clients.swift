@@ -124,9 +124,9 @@ extension Simulation {
     mix.slow(byThousandths: 1_000_000 / max(self.mix.load, 1))
     adjust(&mix)
     clients.workload = Workload(seed: random.clients.next(), mix: mix)
-    for place in clients.workload.processes.indices {
+    for index in clients.workload.processes.indices {
       queue.add(
-        .client(.process(place)), at: now + .milliseconds(Int64(random.clients.draw(1...200))))
+        .client(.process(index)), at: now + .milliseconds(Int64(random.clients.draw(1...200))))
     }
     queue.add(.client(.arrival), at: now)
     for number in 0..<2 {
@@ -147,7 +147,7 @@ extension Simulation {
     switch event {
     case .ask(let number): submit(number)
     case .callTimeout(let number): giveUp(number)
-    case .process(let place): act(process: place)
+    case .process(let index): act(process: index)
     case .arrival: arrive()
     case .freeze: freeze()
     case .keepQuiet: keepQuiet()
@@ -178,32 +178,32 @@ extension Simulation {
   }
 
   /// Delivers effects that are meant for callers, workers and watchers.
-  func deliverToClients(_ effect: ReplicaEffect, from place: Int) {
+  func deliverToClients(_ effect: ReplicaEffect, from index: Int) {
     switch effect {
     case .answer(let call, let answer):
-      guard let ask = nodes[place].calls.removeValue(forKey: call) else {
+      guard let ask = nodes[index].calls.removeValue(forKey: call) else {
         if call.rawValue >= 1 << 40, clients.directAnswers[call] == nil {
           clients.directAnswers[call] = answer
           return
         }
         return fail("call \(call.rawValue) was answered twice, or never asked")
       }
-      receive(answer, ask: ask, from: place)
+      receive(answer, ask: ask, from: index)
     case .joined(let call, let node): clients.joined[call] = node
-    case .lease(let session, let bytes, let grant): push(session, bytes, grant, from: place)
+    case .lease(let session, let bytes, let grant): push(session, bytes, grant, from: index)
     case .leaseEnded(let session, _, let token):
-      sendToWorker(session, .leaseEnded(token), from: place)
-    case .sessionEnded(let session, let reason): ended(session, reason, from: place)
-    case .renewed(let id, let confirmed): renewed(id, confirmed, by: place)
+      sendToWorker(session, .leaseEnded(token), from: index)
+    case .sessionEnded(let session, let reason): ended(session, reason, from: index)
+    case .renewed(let id, let confirmed): renewed(id, confirmed, by: index)
     default: break
     }
   }
 
   /// A process died while these calls waited in it, in order of arrival. Its workers lose their
   /// connection.
-  func processDied(_ place: Int, _ calls: [Int]) {
-    for ask in calls { receive(.lost(hasKey: true), ask: ask, from: place) }
-    for number in clients.workers.indices where clients.workers[number].attachedTo == place {
+  func processDied(_ index: Int, _ calls: [Int]) {
+    for ask in calls { receive(.lost(hasKey: true), ask: ask, from: index) }
+    for number in clients.workers.indices where clients.workers[number].attachedTo == index {
       clients.workers[number].attachedTo = nil
       clients.workers[number].epoch += 1
     }

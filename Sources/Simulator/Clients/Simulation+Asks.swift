@@ -62,16 +62,16 @@ extension Simulation {
     guard !clients.asks[number].isDone else { return }
     clients.asks[number].tries += 1
     if clients.asks[number].tries > 4_000 { return fail("ask \(number) is never answered") }
-    var place = clients.asks[number].target ?? Int(random.clients.below(UInt64(nodes.count)))
-    if random.clients.happens(100) { place = Int(random.clients.below(UInt64(nodes.count))) }
-    guard nodes[place].replicaBox != nil else { return retry(number, nil) }
+    var index = clients.asks[number].target ?? Int(random.clients.below(UInt64(nodes.count)))
+    if random.clients.happens(100) { index = Int(random.clients.below(UInt64(nodes.count))) }
+    guard nodes[index].replicaBox != nil else { return retry(number, nil) }
     nextCall += 1
     let call = CallID(nextCall)
-    nodes[place].calls[call] = number
+    nodes[index].calls[call] = number
     clients.asks[number].commitWhenSent = oracle.commit
     switch clients.asks[number].request {
-    case .query(let query, let consistency): step(place, .query(call, query, consistency))
-    case .command(let command): step(place, .command(call, command))
+    case .query(let query, let consistency): step(index, .query(call, query, consistency))
+    case .command(let command): step(index, .command(call, command))
     }
   }
 
@@ -80,7 +80,7 @@ extension Simulation {
     queue.add(.client(.ask(number)), at: now + .milliseconds(Int64(random.clients.draw(2...30))))
   }
 
-  func receive(_ answer: CallAnswer, ask number: Int, from place: Int) {
+  func receive(_ answer: CallAnswer, ask number: Int, from position: Int) {
     // A caller that has given up ignores the answer.
     guard !clients.asks[number].isDone else { return }
     switch answer {
@@ -185,16 +185,16 @@ extension Simulation {
       clients.recording.end(
         call, outcome, index: index, tries: clients.asks[number].lostAnswers + 1, at: timestamp)
     }
-    guard case .process(let place, let plan) = clients.asks[number].owner else { return }
-    clients.workload.recordOutcome(place, plan, outcome)
-    queue.add(.client(.process(place)), at: now + clients.workload.think())
+    guard case .process(let position, let plan) = clients.asks[number].owner else { return }
+    clients.workload.recordOutcome(position, plan, outcome)
+    queue.add(.client(.process(position)), at: now + clients.workload.think())
   }
 
   // MARK: The workload
 
-  func act(process place: Int) {
+  func act(process index: Int) {
     guard !clients.isClosing else { return }
-    begin(clients.workload.next(place), .process(place))
+    begin(clients.workload.next(index), .process(index))
   }
 
   /// Freezes the queues every three seconds. Nobody unfreezes them, so the run ends well only if each
@@ -228,9 +228,9 @@ extension Simulation {
     let process: UInt32
     let owner: Ask.Owner
     switch caller {
-    case .process(let place):
-      process = clients.workload.processes[place].number
-      owner = .process(place, plan)
+    case .process(let index):
+      process = clients.workload.processes[index].number
+      owner = .process(index, plan)
     case .arrival, .finalRead:
       process = clients.workload.openProcess
       owner = .alone(plan)

@@ -114,12 +114,12 @@ extension Simulation {
 
   /// Checks record by record that the other nodes hold what this one holds; equal digests only show
   /// that they applied the same entries. The record of the applied index may differ between stores.
-  func compareStores(with place: Int) {
-    guard var replica = nodes[place].replicaBox?.read({ $0 }) else { return }
-    let store = nodes[place].disk.store
+  func compareStores(with index: Int) {
+    guard var replica = nodes[index].replicaBox?.read({ $0 }) else { return }
+    let store = nodes[index].disk.store
     let kinds = Keys.Kind.allCases.filter { $0 != .meta }
     let wanted = kinds.map { kind in replica.records(Keys.all(kind)) { store.read($0) } }
-    for node in nodes where node !== nodes[place] && !node.isRetired && node.installing == nil {
+    for node in nodes where node !== nodes[index] && !node.isRetired && node.installing == nil {
       guard var other = node.replicaBox?.read({ $0 }), other.machine.index == replica.machine.index
       else { continue }
       let theirs = node.disk.store
@@ -129,15 +129,15 @@ extension Simulation {
         let key = zip(found, records).first { $0 != $1 }.map { $0.0.key } ?? []
         return fail(
           "\(node.id) holds \(found.count) records of \(kind) at \(other.machine.index), "
-            + "\(nodes[place].id) \(records.count), first different at \(key)")
+            + "\(nodes[index].id) \(records.count), first different at \(key)")
       }
     }
   }
 
   /// Records every execution and every event as one node holds them; the others hold the same.
-  private func recordFinalState(_ place: Int) {
-    guard var replica = nodes[place].replicaBox?.read({ $0 }) else { return }
-    let store = nodes[place].disk.store
+  private func recordFinalState(_ index: Int) {
+    guard var replica = nodes[index].replicaBox?.read({ $0 }) else { return }
+    let store = nodes[index].disk.store
     func records(_ kind: Keys.Kind) -> [StoreRecord] {
       replica.records(Keys.all(kind)) { store.read($0) }
     }
@@ -145,7 +145,7 @@ extension Simulation {
     checkImported(imported)
     let finals = finals(
       created: created, finished: records(.finished), attempts: records(.attempt))
-    guard let finals else { return fail("\(nodes[place].id) has a record that cannot be read") }
+    guard let finals else { return fail("\(nodes[index].id) has a record that cannot be read") }
     let counts = replica.machine.counts
     let ended = finals.count { $0.state.isTerminal }
     let made = finals.count + imported.count
@@ -165,7 +165,7 @@ extension Simulation {
     for record in records(.event) {
       last = Simulation.number(record.key[1..<9])
       guard let event = EventRecord(offset: last, record.value) else {
-        return fail("\(nodes[place].id) cannot read event \(last)")
+        return fail("\(nodes[index].id) cannot read event \(last)")
       }
       clients.recording.record(
         .event(
@@ -250,8 +250,8 @@ extension Simulation {
   // MARK: Checkers
 
   /// Runs all checkers over everything that was recorded.
-  private func runCheckers(_ place: Int) {
-    guard let time = nodes[place].replicaBox?.read({ $0.machine.time }) else { return }
+  private func runCheckers(_ index: Int) {
+    guard let time = nodes[index].replicaBox?.read({ $0.machine.time }) else { return }
     let finding = checkers(until: time).check(clients.recording)
     report.statistics.undecided += finding.undecided
     if let first = finding.violations.first { fail("\(first)") }

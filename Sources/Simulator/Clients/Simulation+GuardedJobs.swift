@@ -77,9 +77,9 @@ extension Simulation {
   }
 
   /// Checks by the stored attempts that no limit was exceeded, and that no parent is left.
-  func checkGuardedJobs(_ place: Int) {
-    guard hasGuardedJobs, var replica = nodes[place].replicaBox?.read({ $0 }) else { return }
-    let store = nodes[place].disk.store
+  func checkGuardedJobs(_ index: Int) {
+    guard hasGuardedJobs, var replica = nodes[index].replicaBox?.read({ $0 }) else { return }
+    let store = nodes[index].disk.store
     func records(_ kind: Keys.Kind) -> [StoreRecord] {
       replica.records(Keys.all(kind)) { store.read($0) }
     }

@@ -37,10 +37,10 @@ extension Simulation {
     let hasKeys = random.clients.happens(500)
     do throws(Refusal) {
       var items = try EnqueueItemsCommand.Writer(requests: size, size: 0)
-      for place in 0..<size {
-        request.payload = Importer.payload(batch: batch, place: place)
-        if hasKeys { request.dedupKey = "\(batch)-\(place)" }
-        try items.add(request, repeatsLabels: place > 0)
+      for index in 0..<size {
+        request.payload = Importer.payload(batch: batch, place: index)
+        if hasKeys { request.dedupKey = "\(batch)-\(index)" }
+        try items.add(request, repeatsLabels: index > 0)
       }
       clients.importer.sizes.append(size)
       ask(ClientCommands.keyed(.enqueueItems, "batch \(batch)", items.finished()), .batch(batch))
@@ -55,10 +55,10 @@ extension Simulation {
     guard responses.count == size else {
       return fail("batch \(batch) has \(size) items, and its answer \(responses.count)")
     }
-    for (place, response) in responses.enumerated() {
+    for (index, response) in responses.enumerated() {
       guard let id = RecordID(text: response.execution), clients.importer.acknowledged[id] == nil
-      else { return fail("item \(place) of batch \(batch) was answered '\(response.execution)'") }
-      clients.importer.acknowledged[id] = Importer.payload(batch: batch, place: place)
+      else { return fail("item \(index) of batch \(batch) was answered '\(response.execution)'") }
+      clients.importer.acknowledged[id] = Importer.payload(batch: batch, place: index)
     }
   }
 

@@ -51,11 +51,11 @@ extension Simulation {
 
   /// Checks that each due time has one decision, that none has run which was excluded or frozen, and
   /// that no attempt has started in a window or a freeze.
-  func checkQuietTimes(_ place: Int) {
-    guard var replica = nodes[place].replicaBox?.read({ $0 }),
+  func checkQuietTimes(_ index: Int) {
+    guard var replica = nodes[index].replicaBox?.read({ $0 }),
       let schedule = replica.machine.schedule(named: QuietJob.schedule)
     else { return }
-    let store = nodes[place].disk.store
+    let store = nodes[index].disk.store
     func records(_ kind: Keys.Kind) -> [StoreRecord] {
       replica.records(Keys.all(kind)) { store.read($0) }
     }

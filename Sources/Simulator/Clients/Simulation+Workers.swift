@@ -99,47 +99,47 @@ extension Simulation {
     if !isHealed, random.clients.happens(15) {
       clients.workers[number].silentUntil =
         now + .milliseconds(Int64(random.clients.draw(50...2_500)))
-      guard let place = clients.workers[number].attachedTo else { return }
+      guard let index = clients.workers[number].attachedTo else { return }
       clients.workers[number].attachedTo = nil
       clients.workers[number].epoch += 1
-      return sendToNode(place, .detach(session: session))
+      return sendToNode(index, .detach(session: session))
     }
     // Sometimes a stream breaks; the leader learns of it a little later.
-    if !isHealed, random.clients.happens(30), let place = clients.workers[number].attachedTo {
+    if !isHealed, random.clients.happens(30), let index = clients.workers[number].attachedTo {
       clients.workers[number].attachedTo = nil
       clients.workers[number].epoch += 1
-      sendToNode(place, .detach(session: session))
+      sendToNode(index, .detach(session: session))
       return
     }
     if !isHealed, random.clients.happens(3) { return killWorker(number) }
-    guard let place = clients.workers[number].attachedTo else { return attach(number, session) }
-    if now >= clients.workers[number].renewAt { renew(number, session, at: place) }
+    guard let index = clients.workers[number].attachedTo else { return attach(number, session) }
+    if now >= clients.workers[number].renewAt { renew(number, session, at: index) }
     for lease in clients.workers[number].leases where lease.until <= now && !lease.isEnded {
       end(lease, of: number)
     }
     // The worker may have died while it ended a lease.
     guard clients.workers[number].session == session else { return }
-    credit(number, session, at: place)
+    credit(number, session, at: index)
   }
 
   /// No renewal was confirmed in time: ends the attempts that may not go on. False if none may.
   private func outlast(_ number: Int, _ session: RecordID) -> Bool {
     let worker = clients.workers[number]
     guard worker.leases.contains(where: { worker.runs($0, at: now) }) else { return false }
-    for (place, lease) in worker.leases.enumerated() where !lease.isEnded {
+    for (index, lease) in worker.leases.enumerated() where !lease.isEnded {
       if worker.runs(lease, at: now) {
-        clients.workers[number].leases[place].hasOutlasted = true
+        clients.workers[number].leases[index].hasOutlasted = true
       } else {
-        interrupt(place, of: number, session)
+        interrupt(index, of: number, session)
       }
     }
     return true
   }
 
-  private func interrupt(_ place: Int, of number: Int, _ session: RecordID) {
-    clients.workers[number].leases[place].isEnded = true
-    clients.workers[number].leases[place].isInterrupted = true
-    report(clients.workers[number].leases[place], of: number, session: session)
+  private func interrupt(_ index: Int, of number: Int, _ session: RecordID) {
+    clients.workers[number].leases[index].isEnded = true
+    clients.workers[number].leases[index].isInterrupted = true
+    report(clients.workers[number].leases[index], of: number, session: session)
   }
 
   /// The worker's process number in the recording.
@@ -149,8 +149,8 @@ extension Simulation {
   /// Sometimes it was only frozen and reports its results afterwards.
   private func killWorker(_ number: Int) {
     if let session = clients.workers[number].session {
-      if let place = clients.workers[number].attachedTo {
-        sendToNode(place, .detach(session: session))
+      if let index = clients.workers[number].attachedTo {
+        sendToNode(index, .detach(session: session))
       }
       for lease in clients.workers[number].leases
       where !lease.isEnded && !isHealed && random.clients.happens(300) {
@@ -167,55 +167,55 @@ extension Simulation {
   }
 
   private func attach(_ number: Int, _ session: RecordID) {
-    let place =
+    let index =
       random.clients.happens(850) ? leader ?? 0 : Int(random.clients.below(UInt64(nodes.count)))
-    guard nodes[place].replicaBox != nil else { return }
-    clients.workers[number].attachedTo = place
+    guard nodes[index].replicaBox != nil else { return }
+    clients.workers[number].attachedTo = index
     clients.workers[number].epoch += 1
     clients.workers[number].credit = nil
     clients.streams.append(
       WorkerStream(
-        place: place, generation: nodes[place].generation, session: session,
+        place: index, generation: nodes[index].generation, session: session,
         epoch: clients.workers[number].epoch))
     sendToNode(
-      place,
+      index,
       .attach(
         session: session, lastGrant: clients.workers[number].lastGrant, held: held(by: number)))
-    credit(number, session, at: place)
-    renew(number, session, at: place)
+    credit(number, session, at: index)
+    renew(number, session, at: index)
   }
 
   private func held(by number: Int) -> [RecordID] { clients.workers[number].leases.map(\.token) }
 
-  private func credit(_ number: Int, _ session: RecordID, at place: Int) {
+  private func credit(_ number: Int, _ session: RecordID, at index: Int) {
     let credit = Worker.Credit(
-      place: place, count: Clients.capacity - clients.workers[number].leases.count,
+      place: index, count: Clients.capacity - clients.workers[number].leases.count,
       lastGrant: clients.workers[number].lastGrant)
     guard credit != clients.workers[number].credit else { return }
     clients.workers[number].credit = credit
     sendToNode(
-      place, .credit(session: session, count: credit.count, lastGrant: credit.lastGrant))
+      index, .credit(session: session, count: credit.count, lastGrant: credit.lastGrant))
   }
 
-  private func renew(_ number: Int, _ session: RecordID, at place: Int) {
+  private func renew(_ number: Int, _ session: RecordID, at index: Int) {
     clients.workers[number].renewAt = now + .milliseconds(300)
     nextCall += 1
     clients.renewals[nextCall] = (number, session, now, oracle.highestLed)
     sendToNode(
-      place,
+      index,
       .renew(
         session: session, RenewalID(nextCall), lastGrant: clients.workers[number].lastGrant,
         held: held(by: number)))
   }
 
-  func renewed(_ id: RenewalID, _ isConfirmed: Bool, by place: Int) {
+  func renewed(_ id: RenewalID, _ isConfirmed: Bool, by index: Int) {
     guard let (number, session, sent, led) = clients.renewals.removeValue(forKey: id.rawValue)
     else {
       return fail("renewal \(id.rawValue) is answered twice")
     }
-    if isConfirmed, let term = nodes[place].replicaBox?.summary.term, term < led {
+    if isConfirmed, let term = nodes[index].replicaBox?.summary.term, term < led {
       fail(
-        "\(nodes[place].id) renews in term \(term), and \(led) had a leader before it was asked")
+        "\(nodes[index].id) renews in term \(term), and \(led) had a leader before it was asked")
     }
     guard isConfirmed, clients.workers[number].session == session else { return }
     clients.workers[number].confirmed = max(clients.workers[number].confirmed, sent)
@@ -223,10 +223,10 @@ extension Simulation {
   }
 
   private func end(_ lease: Worker.HeldLease, of number: Int) {
-    guard let place = clients.workers[number].leases.firstIndex(where: { $0.token == lease.token }),
+    guard let index = clients.workers[number].leases.firstIndex(where: { $0.token == lease.token }),
       let session = clients.workers[number].session
     else { return }
-    clients.workers[number].leases[place].isEnded = true
+    clients.workers[number].leases[index].isEnded = true
     if lease.hasOutlasted { report.statistics.outlasted += 1 }
     switch lease.plan.end {
     case .completes, .fails: report(lease, of: number, session: session)
@@ -239,7 +239,7 @@ extension Simulation {
         queue.add(.client(.lateReport(worker: number, lease, session: session)), at: now + again)
       }
     case .reportsNothing:
-      clients.workers[number].leases[place].isEnded = isHealed
+      clients.workers[number].leases[index].isEnded = isHealed
       applyEffect(lease, of: number)
       if isHealed { report(lease, of: number, session: session) } else { killWorker(number) }
     }
@@ -270,21 +270,21 @@ extension Simulation {
   }
 
   /// Sends from a worker to a node, with a constant delay so that the order is kept.
-  private func sendToNode(_ place: Int, _ input: ReplicaInput) {
+  private func sendToNode(_ index: Int, _ input: ReplicaInput) {
     queue.add(
-      .input(at: place, generation: nodes[place].generation, input), at: now + .milliseconds(4))
+      .input(at: index, generation: nodes[index].generation, input), at: now + .milliseconds(4))
   }
 
   // MARK: Messages from nodes
 
   /// A node learns of a stream and uses it for everything it sends to the worker from then on.
-  func streamOpens(_ session: RecordID, at place: Int) {
-    let generation = nodes[place].generation
+  func streamOpens(_ session: RecordID, at index: Int) {
+    let generation = nodes[index].generation
     func isMeant(_ stream: WorkerStream) -> Bool {
-      stream.place == place && stream.generation == generation && stream.session == session
+      stream.place == index && stream.generation == generation && stream.session == session
     }
     guard let next = clients.streams.firstIndex(where: { isMeant($0) && !$0.isOpen }) else {
-      return fail("\(session) attaches to \(nodes[place].id) without a stream")
+      return fail("\(session) attaches to \(nodes[index].id) without a stream")
     }
     clients.streams[next].isOpen = true
     let epoch = clients.streams[next].epoch
@@ -294,11 +294,11 @@ extension Simulation {
     }
   }
 
-  func sendToWorker(_ session: RecordID, _ message: WorkerMessage, from place: Int) {
-    let generation = nodes[place].generation
+  func sendToWorker(_ session: RecordID, _ message: WorkerMessage, from index: Int) {
+    let generation = nodes[index].generation
     guard
       let stream = clients.streams.last(where: {
-        $0.isOpen && $0.place == place && $0.generation == generation && $0.session == session
+        $0.isOpen && $0.place == index && $0.generation == generation && $0.session == session
       }), let number = clients.workers.firstIndex(where: { $0.session == session })
     else { return }
     queue.add(
@@ -306,13 +306,13 @@ extension Simulation {
       at: now + .milliseconds(4))
   }
 
-  func push(_ session: RecordID, _ bytes: Bytes, _ grant: UInt64, from place: Int) {
+  func push(_ session: RecordID, _ bytes: Bytes, _ grant: UInt64, from index: Int) {
     clients.pushed += 1
-    sendToWorker(session, .lease(bytes, grant: grant), from: place)
+    sendToWorker(session, .lease(bytes, grant: grant), from: index)
   }
 
-  func ended(_ session: RecordID, _ reason: SessionEndReason, from place: Int) {
-    sendToWorker(session, .ended(reason), from: place)
+  func ended(_ session: RecordID, _ reason: SessionEndReason, from index: Int) {
+    sendToWorker(session, .ended(reason), from: index)
   }
 
   func receive(_ message: WorkerMessage, session: RecordID, epoch: Int, at number: Int) {

@@ -6,10 +6,10 @@ import Units
 
 /// Adds, wipes, replaces and removes nodes.
 extension Simulation {
-  private func nextCallID(for operatorCall: OperatorCall, at place: Int) -> CallID {
+  private func nextCallID(for operatorCall: OperatorCall, at index: Int) -> CallID {
     nextCall += 1
     let call = CallID(nextCall)
-    nodes[place].operatorCalls[call] = operatorCall
+    nodes[index].operatorCalls[call] = operatorCall
     return call
   }
 
@@ -19,8 +19,8 @@ extension Simulation {
   /// place again.
   func recordMembers() {
     let members = nodes[leader ?? 0].replicaBox?.read { $0.machine.allMembers } ?? []
-    let unnamed = nodes.indices.filter { place in
-      let id = nodes[place].id
+    let unnamed = nodes.indices.filter { index in
+      let id = nodes[index].id
       return id != NodeID(0) && !members.contains { $0.node == id }
     }
     guard let leader, !unnamed.isEmpty else {
@@ -29,10 +29,10 @@ extension Simulation {
       }
       return
     }
-    for place in unnamed {
+    for index in unnamed {
       let record = MemberRecord(
-        node: nodes[place].id, name: nodes[place].name, address: address(place))
-      let call = nextCallID(for: .record(place: place), at: leader)
+        node: nodes[index].id, name: nodes[index].name, address: address(index))
+      let call = nextCallID(for: .record(place: index), at: leader)
       step(
         leader,
         .command(call, Command(CommandHeader(.setMember), body: MemberCommand(record).encoded())))
@@ -40,7 +40,7 @@ extension Simulation {
     queue.add(.recordMembers, at: now + .milliseconds(500))
   }
 
-  private func address(_ place: Int) -> String { "n\(place + 1):1" }
+  private func address(_ index: Int) -> String { "n\(index + 1):1" }
 
   // MARK: Joining
 
@@ -75,42 +75,42 @@ extension Simulation {
   }
 
   /// Asks to join, and repeats the request until it is answered, whichever node leads.
-  func askToJoin(_ place: Int) {
-    guard nodes[place].isRunning, nodes[place].isJoining else { return }
+  func askToJoin(_ index: Int) {
+    guard nodes[index].isRunning, nodes[index].isJoining else { return }
     queue.add(
-      .join(place, generation: nodes[place].generation),
+      .join(index, generation: nodes[index].generation),
       at: now + .milliseconds(Int64(random.processes.draw(50...300))))
     let target = leader ?? Int(random.processes.below(UInt64(nodes.count)))
-    guard target != place, nodes[target].replicaBox != nil,
-      !network.isBlocked(place, target), !network.isBlocked(target, place)
+    guard target != index, nodes[target].replicaBox != nil,
+      !network.isBlocked(index, target), !network.isBlocked(target, index)
     else { return }
-    let operatorCall = OperatorCall.join(place: place, incarnation: nodes[place].incarnation)
+    let operatorCall = OperatorCall.join(place: index, incarnation: nodes[index].incarnation)
     let call = nextCallID(for: operatorCall, at: target)
     step(
       target,
       .join(
         call,
         NodeJoinRequest(
-          name: nodes[place].name, incarnation: nodes[place].incarnation,
-          address: address(place), isProved: true, knownVersion: nodes[place].build)))
+          name: nodes[index].name, incarnation: nodes[index].incarnation,
+          address: address(index), isProved: true, knownVersion: nodes[index].build)))
   }
 
   func joined(_ node: NodeID, by operatorCall: OperatorCall) {
-    guard case .join(let place, let incarnation) = operatorCall, nodes[place].isJoining,
-      nodes[place].incarnation == incarnation, nodes[place].isRunning
+    guard case .join(let index, let incarnation) = operatorCall, nodes[index].isJoining,
+      nodes[index].incarnation == incarnation, nodes[index].isRunning
     else { return }
-    report.note("\(nodes[place].name) is let in as \(node)", now)
-    nodes[place].isJoining = false
-    nodes[place].id = node
-    nodes[place].isRunning = false
-    boot(place)
+    report.note("\(nodes[index].name) is let in as \(node)", now)
+    nodes[index].isJoining = false
+    nodes[index].id = node
+    nodes[index].isRunning = false
+    boot(index)
   }
 
   func receive(_ answer: CallAnswer, of operatorCall: OperatorCall) {
     switch operatorCall {
-    case .remove(let place):
+    case .remove(let index):
       changeIsUnderWay = false
-      if case .success = answer { report.note("\(nodes[place].id) is taken out", now) }
+      if case .success = answer { report.note("\(nodes[index].id) is taken out", now) }
     case .replace(let old):
       changeIsUnderWay = false
       guard case .success = answer else { return }
@@ -125,18 +125,18 @@ extension Simulation {
 
   /// Deletes a machine's directory: it restarts empty, under a new incarnation, and asks to join.
   /// The oracle keeps the old log, because what it acknowledged still counts.
-  func wipe(_ place: Int) {
-    if nodes[place].isRunning { kill(place) }
-    report.note("\(nodes[place].id) is wiped", now)
-    oracle.archive(nodes[place])
-    nodes[place].lostDataAt = oracle.commit
-    nodes[place].disk = newDisk()
+  func wipe(_ index: Int) {
+    if nodes[index].isRunning { kill(index) }
+    report.note("\(nodes[index].id) is wiped", now)
+    oracle.archive(nodes[index])
+    nodes[index].lostDataAt = oracle.commit
+    nodes[index].disk = newDisk()
     if !options.mutations.disk.contains(.keepsIncarnation) {
-      nodes[place].incarnation = drawIncarnation()
-      nodes[place].id = NodeID(0)
-      nodes[place].isJoining = true
+      nodes[index].incarnation = drawIncarnation()
+      nodes[index].id = NodeID(0)
+      nodes[index].isJoining = true
     }
-    boot(place)
+    boot(index)
   }
 
   // MARK: Sound nodes
@@ -158,7 +158,7 @@ extension Simulation {
 
   /// Whether the cluster can lose this node's disk and recover by itself: without this node, the
   /// sound voters must still be a majority of the configuration.
-  func canLoseDisk(_ place: Int) -> Bool {
+  func canLoseDisk(_ index: Int) -> Bool {
     guard let configuration = stableConfiguration, configuration.learners.isEmpty, !changeIsUnderWay
     else {
       return false
@@ -166,7 +166,7 @@ extension Simulation {
     markRecovered(configuration)
     let sound = configuration.voters.count { voter in
       nodes.indices.contains {
-        $0 != place && nodes[$0].id == voter.id && nodes[$0].incarnation == voter.incarnation
+        $0 != index && nodes[$0].id == voter.id && nodes[$0].incarnation == voter.incarnation
           && nodes[$0].lostDataAt == nil
       }
     }
@@ -189,15 +189,15 @@ extension Simulation {
   /// Marks nodes as sound that are voters again and have everything that was committed when they
   /// lost data.
   private func markRecovered(_ configuration: Configuration) {
-    for place in nodes.indices {
-      guard let since = nodes[place].lostDataAt else { continue }
+    for index in nodes.indices {
+      guard let since = nodes[index].lostDataAt else { continue }
       let isVoter = configuration.voters.contains {
-        $0.id == nodes[place].id && $0.incarnation == nodes[place].incarnation
+        $0.id == nodes[index].id && $0.incarnation == nodes[index].incarnation
       }
-      if isVoter, nodes[place].disk.log.damaged.isEmpty,
-        nodes[place].disk.log.acknowledged.last.index >= since
+      if isVoter, nodes[index].disk.log.damaged.isEmpty,
+        nodes[index].disk.log.acknowledged.last.index >= since
       {
-        nodes[place].lostDataAt = nil
+        nodes[index].lostDataAt = nil
       }
     }
   }
@@ -207,10 +207,10 @@ extension Simulation {
   func removeMember() {
     guard !changeIsUnderWay, isSound, let leader, let configuration = stableConfiguration,
       configuration.voters.count > 3, let member = random.faults.pick(configuration.voters),
-      let place = place(of: member.id)
+      let index = place(of: member.id)
     else { return }
     changeIsUnderWay = true
-    let call = nextCallID(for: .remove(place: place), at: leader)
+    let call = nextCallID(for: .remove(place: index), at: leader)
     report.count(.removeMember)
     report.note("\(member.id) is to be taken out", now)
     step(leader, .changeMembers(call, .remove(member.id)))
@@ -225,17 +225,17 @@ extension Simulation {
   func replaceMember() {
     guard !changeIsUnderWay, isSound, nodes.count < Simulation.maxMachines, let leader,
       let configuration = stableConfiguration, configuration.voters.count >= 3,
-      let member = random.faults.pick(configuration.voters), let place = place(of: member.id),
-      place != leader
+      let member = random.faults.pick(configuration.voters), let index = place(of: member.id),
+      index != leader
     else { return }
     report.count(.replaceMember)
     report.note("\(member.id) is to be replaced by \(newcomerName)", now)
     changeIsUnderWay = true
-    if random.faults.happens(500), nodes[place].isRunning {
-      kill(place)
-      nodes[place].downUntil = now + .seconds(4)
+    if random.faults.happens(500), nodes[index].isRunning {
+      kill(index)
+      nodes[index].downUntil = now + .seconds(4)
     }
-    let call = nextCallID(for: .replace(place), at: leader)
+    let call = nextCallID(for: .replace(index), at: leader)
     step(
       leader,
       .changeMembers(
@@ -249,25 +249,25 @@ extension Simulation {
   }
 
   /// Stops the process; it starts again with the other build.
-  func changeBuild(_ place: Int) {
-    guard !nodes[place].isRetired else { return }
+  func changeBuild(_ index: Int) {
+    guard !nodes[index].isRetired else { return }
     report.count(.upgrade)
-    if nodes[place].isRunning { kill(place) }
-    let isNewest = nodes[place].build == SimulatedNode.newestBuild
-    nodes[place].isDowngraded = isNewest
-    nodes[place].build = SimulatedNode.newestBuild - (isNewest ? 1 : 0)
-    report.note("\(nodes[place].name) is started with the build of \(nodes[place].build)", now)
+    if nodes[index].isRunning { kill(index) }
+    let isNewest = nodes[index].build == SimulatedNode.newestBuild
+    nodes[index].isDowngraded = isNewest
+    nodes[index].build = SimulatedNode.newestBuild - (isNewest ? 1 : 0)
+    report.note("\(nodes[index].name) is started with the build of \(nodes[index].build)", now)
   }
 
   /// Shuts down nodes that are no longer in the configuration.
   func retire() {
     guard let configuration = stableConfiguration else { return }
-    for place in nodes.indices where !nodes[place].isJoining && !nodes[place].isRetired {
-      if configuration.member(nodes[place].id) == nil {
-        if nodes[place].isRunning { kill(place) }
-        nodes[place].isRetired = true
-        nodes[place].lostDataAt = nil
-        report.note("\(nodes[place].id) is retired", now)
+    for index in nodes.indices where !nodes[index].isJoining && !nodes[index].isRetired {
+      if configuration.member(nodes[index].id) == nil {
+        if nodes[index].isRunning { kill(index) }
+        nodes[index].isRetired = true
+        nodes[index].lostDataAt = nil
+        report.note("\(nodes[index].id) is retired", now)
       }
     }
   }

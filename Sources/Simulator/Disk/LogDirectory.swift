@@ -83,7 +83,7 @@ struct LogDirectory {
     case .create(let name, let inode): entries.append(Entry(name: name, inode: inode))
     case .rename(let from, let to):
       entries.removeAll { $0.name == to }
-      for place in entries.indices where entries[place].name == from { entries[place].name = to }
+      for index in entries.indices where entries[index].name == from { entries[index].name = to }
     case .remove(let name): entries.removeAll { $0.name == name }
     }
   }

@@ -14,8 +14,8 @@ struct LogImage: Equatable {
   /// The term at `index`; nil if there is no such entry.
   func term(at index: LogIndex) -> Term? {
     if index == base.index { return base.term }
-    let place = index.distance(from: base.index) - 1
-    return entries.indices.contains(place) ? entries[place].term : nil
+    let position = index.distance(from: base.index) - 1
+    return entries.indices.contains(position) ? entries[position].term : nil
   }
 
   func holds(_ position: LogPosition) -> Bool {

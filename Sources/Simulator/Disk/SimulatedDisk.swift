@@ -55,11 +55,11 @@ struct SimulatedDisk {
     if let from = persist.truncateFrom { configurations.truncate(from: from) }
     configurations.append(persist.configurations)
     batch.entries.reserveCapacity(payloads.count)
-    for (place, header) in persist.entries.enumerated() {
+    for (index, header) in persist.entries.enumerated() {
       batch.entries.append(
         JournalEntry(
           term: header.term, index: header.index, kind: header.kind.rawValue,
-          payload: payloads[place]))
+          payload: payloads[index]))
     }
     log.append(batch, .persist(persist.mark))
   }
@@ -127,7 +127,7 @@ struct SimulatedDisk {
       state.entries.append(
         EntryHeader(term: entry.term, index: entry.index, kind: kind, size: entry.size))
       guard kind == .configuration else { continue }
-      guard let place = log.replay.location(of: entry.index), let payload = log.payload(of: place),
+      guard let index = log.replay.location(of: entry.index), let payload = log.payload(of: index),
         let configuration = Configuration(decoding: payload)
       else { return nil }
       state.configurations.append(

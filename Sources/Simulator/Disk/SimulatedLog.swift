@@ -210,25 +210,25 @@ struct SimulatedLog {
   func read(
     from first: LogIndex, through last: LogIndex, maxBytes: Int
   ) throws(ReadFailure) -> [LoggedEntry]? {
-    guard first <= last, var place = replay.location(of: first) else { return nil }
+    guard first <= last, var position = replay.location(of: first) else { return nil }
     var entries: [LoggedEntry] = []
     var total = 0
     while true {
-      guard let kind = EntryKind(rawValue: place.header.kind), let payload = payload(of: place)
+      guard let kind = EntryKind(rawValue: position.header.kind), let payload = payload(of: position)
       else {
-        throw .damaged(place.header.index)
+        throw .damaged(position.header.index)
       }
       entries.append(
         LoggedEntry(
           header: EntryHeader(
-            term: place.header.term, index: place.header.index, kind: kind, size: place.header.size),
+            term: position.header.term, index: position.header.index, kind: kind, size: position.header.size),
           payload: payload))
-      total += Int(place.header.size)
-      let index = place.header.index.next()
+      total += Int(position.header.size)
+      let index = position.header.index.next()
       guard index <= last, let next = replay.location(of: index),
         total + Int(next.header.size) <= maxBytes
       else { return entries }
-      place = next
+      position = next
     }
   }
 

@@ -59,19 +59,19 @@ struct SimulatedStore {
   ) -> [Change] {
     var merged: [Change] = []
     merged.reserveCapacity(older.count + newer.count)
-    var place = 0
+    var index = 0
     func add(_ change: Change) {
       if change.value != nil || !dropsDeletes { merged.append(change) }
     }
     for change in newer {
-      while place < older.count, KeyOrder.isBefore(older[place].key, change.key) {
-        add(older[place])
-        place += 1
+      while index < older.count, KeyOrder.isBefore(older[index].key, change.key) {
+        add(older[index])
+        index += 1
       }
-      if place < older.count, older[place].key == change.key { place += 1 }
+      if index < older.count, older[index].key == change.key { index += 1 }
       add(change)
     }
-    for change in older[place...] { add(change) }
+    for change in older[index...] { add(change) }
     return merged
   }
 
@@ -89,8 +89,8 @@ struct SimulatedStore {
 
   private func get(_ key: Bytes) -> Bytes? {
     for run in runs.reversed() {
-      let place = SimulatedStore.first(notBefore: key, in: run)
-      if place < run.count, run[place].key == key { return run[place].value }
+      let index = SimulatedStore.first(notBefore: key, in: run)
+      if index < run.count, run[index].key == key { return run[index].value }
     }
     return nil
   }
@@ -141,8 +141,8 @@ struct SimulatedStore {
     }
     guard let best else { return nil }
     for (number, span) in spans.enumerated() where !span.isEmpty {
-      let place = reversed ? span.upperBound - 1 : span.lowerBound
-      guard runs[number][place].key == best.key else { continue }
+      let index = reversed ? span.upperBound - 1 : span.lowerBound
+      guard runs[number][index].key == best.key else { continue }
       spans[number] =
         reversed ? span.lowerBound..<span.upperBound - 1 : span.lowerBound + 1..<span.upperBound
     }

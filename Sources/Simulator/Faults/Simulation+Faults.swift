@@ -9,15 +9,15 @@ extension Simulation {
     guard !isHealed else { return }
     queue.add(.injectFaults, at: now + .milliseconds(Int64(random.faults.draw(20...120))))
     if now >= network.partitionEndsAt { network.endPartition() }
-    guard let place = target(), !nodes[place].isRetired else { return }
-    if !nodes[place].isRunning, now >= nodes[place].downUntil, random.faults.happens(400) {
-      boot(place)
+    guard let index = target(), !nodes[index].isRetired else { return }
+    if !nodes[index].isRunning, now >= nodes[index].downUntil, random.faults.happens(400) {
+      boot(index)
     }
-    injectProcessFaults(place)
-    injectNetworkFaults(place)
-    injectClockFaults(place)
-    injectDiskFaults(place)
-    injectClusterFaults(place)
+    injectProcessFaults(index)
+    injectNetworkFaults(index)
+    injectClockFaults(index)
+    injectDiskFaults(index)
+    injectClusterFaults(index)
   }
 
   /// The node that this injection affects.
@@ -53,72 +53,72 @@ extension Simulation {
 
   // MARK: Processes
 
-  private func injectProcessFaults(_ place: Int) {
+  private func injectProcessFaults(_ index: Int) {
     let down = nodes.count { !$0.isRunning && !$0.isRetired }
     // Sometimes more nodes go down, up to all of them.
-    if isDue(.kill), nodes[place].isRunning, down == 0 || random.faults.happens(300) {
+    if isDue(.kill), nodes[index].isRunning, down == 0 || random.faults.happens(300) {
       report.count(.kill)
-      kill(place)
-      stayDown(place)
+      kill(index)
+      stayDown(index)
     }
     if isDue(.powerLoss), down == 0 || random.faults.happens(300) {
       report.count(.powerLoss)
-      losePower(place)
-      stayDown(place)
+      losePower(index)
+      stayDown(index)
     }
     if injects(.blackout) {
       report.note("the lights go out", now)
-      for place in nodes.indices where !nodes[place].isRetired { losePower(place) }
+      for index in nodes.indices where !nodes[index].isRetired { losePower(index) }
     }
     if injects(.pause) {
-      nodes[place].pausedUntil = moment(10...1_500)
-      report.note("\(nodes[place].name) stands still", now)
+      nodes[index].pausedUntil = moment(10...1_500)
+      report.note("\(nodes[index].name) stands still", now)
     }
   }
 
-  private func stayDown(_ place: Int) {
-    if injects(.absence) { nodes[place].downUntil = moment(1_000...4_000) }
+  private func stayDown(_ index: Int) {
+    if injects(.absence) { nodes[index].downUntil = moment(1_000...4_000) }
   }
 
   // MARK: Network
 
-  private func injectNetworkFaults(_ place: Int) {
+  private func injectNetworkFaults(_ index: Int) {
     let places = Array(nodes.indices)
     if injects(.isolation) {
-      changeLinks { network in for other in places { network.cut(place, other) } }
+      changeLinks { network in for other in places { network.cut(index, other) } }
     }
     if injects(.oneWay) {
       // Only the leader's messages to this node are lost: the voters that the node then asks still
       // hear the leader.
-      if let leader, leader != place, random.faults.happens(mix.isSteady ? 600 : 100) {
-        return changeLinks { $0.block(leader, place) }
+      if let leader, leader != index, random.faults.happens(mix.isSteady ? 600 : 100) {
+        return changeLinks { $0.block(leader, index) }
       }
       for other in places where random.faults.happens(600) {
         if random.faults.happens(500) {
-          network.block(place, other)
+          network.block(index, other)
         } else {
-          network.block(other, place)
+          network.block(other, index)
         }
       }
       changeLinks { _ in }
     }
     if injects(.split) { split(around: nil) }
     // Only one node is connected to both halves.
-    if injects(.bridge) { split(around: place) }
+    if injects(.bridge) { split(around: index) }
     if injects(.chain) { connectInLine(closed: false) }
     if injects(.ring) { connectInLine(closed: true) }
     let other = Int(random.faults.below(UInt64(nodes.count)))
     if injects(.flapping) {
       network.flap(
-        place, other, until: moment(300...3_000),
+        index, other, until: moment(300...3_000),
         period: .milliseconds(Int64(random.faults.draw(20...400))))
     }
     if injects(.slowLink) {
       let end = moment(200...2_000)
-      network.slow(place, other, until: end)
-      if random.faults.happens(500) { network.slow(other, place, until: end) }
+      network.slow(index, other, until: end)
+      if random.faults.happens(500) { network.slow(other, index, until: end) }
     }
-    if injects(.falseSuspicion), other != place { breakConnection(place, other) }
+    if injects(.falseSuspicion), other != index { breakConnection(index, other) }
   }
 
   private func changeLinks(_ change: (inout Network) -> Void) {
@@ -141,8 +141,8 @@ extension Simulation {
   /// Each node hears only its neighbours.
   private func connectInLine(closed: Bool) {
     var order = Array(nodes.indices)
-    for place in order.indices.reversed() {
-      order.swapAt(place, Int(random.faults.below(UInt64(place + 1))))
+    for index in order.indices.reversed() {
+      order.swapAt(index, Int(random.faults.below(UInt64(index + 1))))
     }
     changeLinks { network in
       for one in order.indices {
@@ -156,94 +156,94 @@ extension Simulation {
 
   // MARK: Time
 
-  private func injectClockFaults(_ place: Int) {
+  private func injectClockFaults(_ index: Int) {
     guard injects(.clockJump) else { return }
-    let span = Int64(random.faults.draw(10...5_000))
-    nodes[place].clock.skew =
+    let duration = Int64(random.faults.draw(10...5_000))
+    nodes[index].clock.skew =
       random.faults.happens(100)
       ? .hours(random.faults.happens(500) ? 1 : -1)
-      : .milliseconds(random.faults.happens(500) ? span : -span)
-    report.note("\(nodes[place].name) has another clock: \(nodes[place].clock.skew)", now)
+      : .milliseconds(random.faults.happens(500) ? duration : -duration)
+    report.note("\(nodes[index].name) has another clock: \(nodes[index].clock.skew)", now)
   }
 
   // MARK: Disk
 
-  private func injectDiskFaults(_ place: Int) {
-    if injects(.slowSync) { nodes[place].slowUntil = moment(100...2_000) }
+  private func injectDiskFaults(_ index: Int) {
+    if injects(.slowSync) { nodes[index].slowUntil = moment(100...2_000) }
     if injects(.stall) {
-      nodes[place].stalledUntil = moment(50...Simulation.maxStall)
+      nodes[index].stalledUntil = moment(50...Simulation.maxStall)
       // The leader then reaches only the stalled node. A new leader overwrites the entries that
       // this node is still syncing.
-      if let leader, leader != place, !mix.isSteady, random.faults.happens(300) {
+      if let leader, leader != index, !mix.isSteady, random.faults.happens(300) {
         changeLinks { network in
-          for other in nodes.indices where other != place { network.block(leader, other) }
+          for other in nodes.indices where other != index { network.block(leader, other) }
         }
       }
     }
-    if nodes[place].isRunning, injects(.syncError) { nodes[place].syncFails = true }
-    injectFullDisks(place)
-    if nodes[place].replicaBox != nil, injects(.readError) { kill(place) }
-    if injects(.earlyFlush) { nodes[place].disk.store.flush() }
-    if isDue(.flippedBody), !nodes[place].isJoining, canLoseDisk(place),
-      nodes[place].disk.log.flipBody(&random.faults, upTo: oracle.commit)
+    if nodes[index].isRunning, injects(.syncError) { nodes[index].syncFails = true }
+    injectFullDisks(index)
+    if nodes[index].replicaBox != nil, injects(.readError) { kill(index) }
+    if injects(.earlyFlush) { nodes[index].disk.store.flush() }
+    if isDue(.flippedBody), !nodes[index].isJoining, canLoseDisk(index),
+      nodes[index].disk.log.flipBody(&random.faults, upTo: oracle.commit)
     {
-      recordDamage(.flippedBody, place)
+      recordDamage(.flippedBody, index)
     }
-    if isDue(.flippedHeader), !nodes[place].isJoining, canLoseDisk(place),
-      nodes[place].disk.log.flipHeader(&random.faults)
+    if isDue(.flippedHeader), !nodes[index].isJoining, canLoseDisk(index),
+      nodes[index].disk.log.flipHeader(&random.faults)
     {
-      recordDamage(.flippedHeader, place)
+      recordDamage(.flippedHeader, index)
     }
   }
 
   /// Fills disks and frees them again. Usually a node notices in time by its disk level; if
   /// something else takes all the space at once, a write fails and the process ends.
-  private func injectFullDisks(_ place: Int) {
+  private func injectFullDisks(_ index: Int) {
     for other in nodes.indices where now >= nodes[other].fullUntil { setDisk(other, .normal) }
-    guard nodes[place].isRunning, isDue(.fullDisk) else { return }
+    guard nodes[index].isRunning, isDue(.fullDisk) else { return }
     if random.faults.happens(300) {
-      guard !nodes[place].disk.log.isIdle else { return }
+      guard !nodes[index].disk.log.isIdle else { return }
       report.count(.fullDisk)
-      report.note("\(nodes[place].id) has no room left", now)
-      kill(place)
-      nodes[place].downUntil = moment(300...2_000)
+      report.note("\(nodes[index].id) has no room left", now)
+      kill(index)
+      nodes[index].downUntil = moment(300...2_000)
       return
     }
     report.count(.fullDisk)
     let level = random.faults.happens(500) ? DiskLevel.low : .critical
     // Similar machines fill up at the same time.
     let all = random.faults.happens(300)
-    for other in nodes.indices where other == place || all {
+    for other in nodes.indices where other == index || all {
       nodes[other].fullUntil = moment(200...1_500)
       setDisk(other, level)
     }
   }
 
-  func setDisk(_ place: Int, _ level: DiskLevel) {
-    guard level != nodes[place].diskLevel else { return }
-    nodes[place].diskLevel = level
-    report.note("the disk of \(nodes[place].id) is \(level)", now)
-    step(place, .disk(level))
+  func setDisk(_ index: Int, _ level: DiskLevel) {
+    guard level != nodes[index].diskLevel else { return }
+    nodes[index].diskLevel = level
+    report.note("the disk of \(nodes[index].id) is \(level)", now)
+    step(index, .disk(level))
   }
 
-  private func recordDamage(_ kind: FaultKind, _ place: Int) {
+  private func recordDamage(_ kind: FaultKind, _ index: Int) {
     report.count(kind)
-    nodes[place].lostDataAt = oracle.commit
-    report.note("\(nodes[place].id): \(kind.name)", now)
+    nodes[index].lostDataAt = oracle.commit
+    report.note("\(nodes[index].id): \(kind.name)", now)
     // A restart reads the damaged data.
-    if nodes[place].isRunning, random.faults.happens(700) { kill(place) }
+    if nodes[index].isRunning, random.faults.happens(700) { kill(index) }
   }
 
   // MARK: Cluster
 
-  private func injectClusterFaults(_ place: Int) {
+  private func injectClusterFaults(_ index: Int) {
     if injects(.transfer), let leader {
-      let target = random.faults.happens(500) ? nodes[place].id : nil
+      let target = random.faults.happens(500) ? nodes[index].id : nil
       step(leader, .transferLeadership(to: target == NodeID(0) ? nil : target))
     }
-    if isDue(.wipe), !nodes[place].isJoining, canLoseDisk(place) {
+    if isDue(.wipe), !nodes[index].isJoining, canLoseDisk(index) {
       report.count(.wipe)
-      wipe(place)
+      wipe(index)
     }
     if isDue(.addMember), nodes.count < Simulation.maxMachines, isSound {
       report.count(.addMember)
@@ -251,7 +251,7 @@ extension Simulation {
     }
     if isDue(.removeMember) { removeMember() }
     if isDue(.replaceMember) { replaceMember() }
-    if isDue(.upgrade) { changeBuild(place) }
+    if isDue(.upgrade) { changeBuild(index) }
     if random.faults.happens(100) { retire() }
   }
 
@@ -266,22 +266,22 @@ extension Simulation {
       nodes.compactMap { $0.replicaBox?.read { replica in replica.machine.time } }.max()
       ?? NodeClock.start
     let common = max(.zero, stamped - (NodeClock.start + (now - .zero)))
-    for place in nodes.indices {
-      nodes[place].pausedUntil = .zero
-      nodes[place].slowUntil = .zero
-      nodes[place].stalledUntil = .zero
-      nodes[place].syncFails = false
-      setDisk(place, .normal)
-      nodes[place].clock = NodeClock(at: now, showing: nodes[place].clock.monotonic(now))
-      nodes[place].clock.setWall(
+    for index in nodes.indices {
+      nodes[index].pausedUntil = .zero
+      nodes[index].slowUntil = .zero
+      nodes[index].stalledUntil = .zero
+      nodes[index].syncFails = false
+      setDisk(index, .normal)
+      nodes[index].clock = NodeClock(at: now, showing: nodes[index].clock.monotonic(now))
+      nodes[index].clock.setWall(
         NodeClock.start + (now - .zero) + common
           + .milliseconds(Int64(random.faults.draw(0...100))), at: now)
-      if hasMixedBuilds, nodes[place].build < SimulatedNode.newestBuild, !nodes[place].isRetired {
-        if nodes[place].isRunning { kill(place) }
-        nodes[place].build = SimulatedNode.newestBuild
-        nodes[place].isDowngraded = false
+      if hasMixedBuilds, nodes[index].build < SimulatedNode.newestBuild, !nodes[index].isRetired {
+        if nodes[index].isRunning { kill(index) }
+        nodes[index].build = SimulatedNode.newestBuild
+        nodes[index].isDowngraded = false
       }
-      if !nodes[place].isRunning, !nodes[place].isRetired { boot(place) }
+      if !nodes[index].isRunning, !nodes[index].isRetired { boot(index) }
     }
     healClients()
     queue.add(

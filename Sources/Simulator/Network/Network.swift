@@ -52,9 +52,9 @@ struct Network {
   mutating func heal() {
     endPartition()
     hasLinkFaults = false
-    for place in links.indices {
-      links[place].slowUntil = .zero
-      links[place].flapsUntil = .zero
+    for index in links.indices {
+      links[index].slowUntil = .zero
+      links[index].flapsUntil = .zero
     }
   }
 
@@ -76,9 +76,9 @@ struct Network {
   /// When a message that is sent at `now` with this delay arrives: not before earlier ones on the
   /// link.
   mutating func arrival(_ from: Int, _ to: Int, _ now: Monotonic, _ delay: UInt64) -> Monotonic {
-    let place = from * Network.maximum + to
-    let time = max(now + .microseconds(Int64(delay)), links[place].lastArrival)
-    links[place].lastArrival = time
+    let index = from * Network.maximum + to
+    let time = max(now + .microseconds(Int64(delay)), links[index].lastArrival)
+    links[index].lastArrival = time
     return time
   }
 }

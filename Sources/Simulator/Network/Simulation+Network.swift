@@ -6,45 +6,45 @@ import Units
 /// Delivers messages between nodes. A corrupted message is not delivered: it fails the transport's
 /// check and the connection breaks, which is what the receiver notices.
 extension Simulation {
-  func send(_ message: Message, _ payloads: [Bytes], from place: Int) {
-    oracle.checkSent(message, nodes[place])
-    guard let target = self.place(of: message.to), target != place else { return }
+  func send(_ message: Message, _ payloads: [Bytes], from index: Int) {
+    oracle.checkSent(message, nodes[index])
+    guard let target = self.place(of: message.to), target != index else { return }
     report.statistics.messages += 1
-    guard !network.isDead(place, target, at: now) else { return }
+    guard !network.isDead(index, target, at: now) else { return }
     if isHealed {
       let delay = random.network.draw(100...800)
-      return deliver(message, payloads, target, at: network.arrival(place, target, now, delay))
+      return deliver(message, payloads, target, at: network.arrival(index, target, now, delay))
     }
-    if isLost(from: place, to: target) { return }
+    if isLost(from: index, to: target) { return }
     var delay = random.network.draw(mix.delay)
-    if network.isSlow(place, target, at: now) { delay += random.network.draw(20_000...200_000) }
+    if network.isSlow(index, target, at: now) { delay += random.network.draw(20_000...200_000) }
     if injectsOnLink(.reordering) {
       deliver(message, payloads, target, at: now + .microseconds(Int64(delay * 3)))
     } else {
-      deliver(message, payloads, target, at: network.arrival(place, target, now, delay))
+      deliver(message, payloads, target, at: network.arrival(index, target, now, delay))
     }
     if injectsOnLink(.duplication) {
       delay += random.network.draw(0...20_000)
       deliver(message, payloads, target, at: now + .microseconds(Int64(delay)))
     }
     keepForReplay(message, payloads, target)
-    if mix.rate(.foreigner) > 0, let response = foreignResponse(to: message, place),
+    if mix.rate(.foreigner) > 0, let response = foreignResponse(to: message, index),
       injectsOnLink(.foreigner)
     {
-      deliver(response, [], place, at: now + .microseconds(Int64(delay)))
+      deliver(response, [], index, at: now + .microseconds(Int64(delay)))
     }
   }
 
   /// The response of a foreign process that answers in place of a member, as favourable as
   /// possible.
-  private func foreignResponse(to message: Message, _ place: Int) -> Message? {
+  private func foreignResponse(to message: Message, _ index: Int) -> Message? {
     let body: Message.Body
     switch message.body {
     case .preVoteRequest(let request):
       body = .preVoteResponse(PreVoteResponse(candidateTerm: request.candidateTerm, granted: true))
     case .voteRequest: body = .voteResponse(VoteResponse(granted: true))
     case .appendRequest:
-      guard let last = nodes[place].summary?.last else { return nil }
+      guard let last = nodes[index].summary?.last else { return nil }
       body = .appendResponse(AppendResponse(.accepted(persisted: last, matched: last)))
     default: return nil
     }
@@ -55,13 +55,13 @@ extension Simulation {
 
   /// Before its first message, a connection reports the machine version that the sender's build
   /// knows.
-  func reportBuild(of sender: NodeID, to place: Int) {
-    guard hasMixedBuilds || reportsBuilds, nodes[place].replicaBox != nil,
+  func reportBuild(of sender: NodeID, to index: Int) {
+    guard hasMixedBuilds || reportsBuilds, nodes[index].replicaBox != nil,
       let other = self.place(of: sender),
-      nodes[place].knownBuilds[other] != nodes[other].generation
+      nodes[index].knownBuilds[other] != nodes[other].generation
     else { return }
-    nodes[place].knownBuilds[other] = nodes[other].generation
-    step(place, .peerVersion(sender, nodes[other].build))
+    nodes[index].knownBuilds[other] = nodes[other].generation
+    step(index, .peerVersion(sender, nodes[other].build))
   }
 
   private func deliver(_ message: Message, _ payloads: [Bytes], _ target: Int, at time: Monotonic) {
@@ -78,9 +78,9 @@ extension Simulation {
     return true
   }
 
-  private func isLost(from place: Int, to target: Int) -> Bool {
+  private func isLost(from index: Int, to target: Int) -> Bool {
     if injectsOnLink(.corruption) {
-      breakConnection(place, target)
+      breakConnection(index, target)
       return true
     }
     guard injectsOnLink(.loss) else { return false }
@@ -88,7 +88,7 @@ extension Simulation {
     if random.network.happens(200) {
       queue.add(
         .input(
-          at: place, generation: nodes[place].generation, .peerUnreachable(nodes[target].id)),
+          at: index, generation: nodes[index].generation, .peerUnreachable(nodes[target].id)),
         at: now + .microseconds(Int64(random.network.draw(100...20_000))))
     }
     return true
@@ -127,39 +127,39 @@ extension Simulation {
   // MARK: Digests, bodies and snapshots
 
   /// Sends a message between replicas that does not belong to consensus.
-  func sendReplicaMessage(_ input: ReplicaInput, from place: Int, to peer: NodeID) {
-    guard let target = self.place(of: peer), target != place,
-      !network.isDead(place, target, at: now), isHealed || !isLost(from: place, to: target)
+  func sendReplicaMessage(_ input: ReplicaInput, from index: Int, to peer: NodeID) {
+    guard let target = self.place(of: peer), target != index,
+      !network.isDead(index, target, at: now), isHealed || !isLost(from: index, to: target)
     else { return }
     deliverLater(target, input, isHealed ? 100...800 : mix.delay)
   }
 
-  func sendDigest(_ index: LogIndex, _ digest: Hash128, from place: Int) {
+  func sendDigest(_ index: LogIndex, _ digest: Hash128, from position: Int) {
     for other in nodes.indices
-    where other != place && nodes[other].replicaBox != nil
-      && !network.isDead(place, other, at: now)
+    where other != position && nodes[other].replicaBox != nil
+      && !network.isDead(position, other, at: now)
     {
       deliverLater(
-        other, .peerDigest(from: nodes[place].id, index: index, digest: digest), 100...4_000)
+        other, .peerDigest(from: nodes[position].id, index: index, digest: digest), 100...4_000)
     }
   }
 
   /// Streams a snapshot. The stream completes, or is interrupted by a fault or the death of either
   /// end.
   func sendSnapshot(
-    _ id: CheckpointID, _ meta: SnapshotMeta, _ term: Term, from place: Int, to peer: NodeID
+    _ id: CheckpointID, _ meta: SnapshotMeta, _ term: Term, from index: Int, to peer: NodeID
   ) {
     guard let target = self.place(of: peer),
-      let store = nodes[place].disk.checkpoints[id.rawValue],
-      !network.isBlocked(place, target), nodes[target].replicaBox != nil
-    else { return deliverLater(place, .snapshotSent(to: peer, nil), 1_000...50_000) }
+      let store = nodes[index].disk.checkpoints[id.rawValue],
+      !network.isBlocked(index, target), nodes[target].replicaBox != nil
+    else { return deliverLater(index, .snapshotSent(to: peer, nil), 1_000...50_000) }
     if !isHealed, breaksSnapshots || injectsOnLink(.interruptedSnapshot) {
-      return deliverLater(place, .snapshotSent(to: peer, nil), 1_000...50_000)
+      return deliverLater(index, .snapshotSent(to: peer, nil), 1_000...50_000)
     }
     // A node rejects a snapshot that its build cannot read.
-    let version = nodes[place].replicaBox?.summary.version ?? StateMachine.firstVersion
+    let version = nodes[index].replicaBox?.summary.version ?? StateMachine.firstVersion
     guard version <= nodes[target].build else {
-      return deliverLater(place, .snapshotSent(to: peer, nil), 1_000...50_000)
+      return deliverLater(index, .snapshotSent(to: peer, nil), 1_000...50_000)
     }
     nextReceived += 1
     receivedSnapshots[nextReceived] = store
@@ -168,10 +168,10 @@ extension Simulation {
     queue.add(
       .input(
         at: target, generation: nodes[target].generation,
-        .snapshotReceived(number, meta, from: nodes[place].id, term: term)), at: time)
+        .snapshotReceived(number, meta, from: nodes[index].id, term: term)), at: time)
     queue.add(
       .input(
-        at: place, generation: nodes[place].generation, .snapshotSent(to: peer, meta.position)),
+        at: index, generation: nodes[index].generation, .snapshotSent(to: peer, meta.position)),
       at: time + .microseconds(100))
   }
 }

@@ -9,191 +9,191 @@ extension Simulation {
   // MARK: Log
 
   /// Makes the log's thread look for work, unless it is busy.
-  func wakeLog(_ place: Int) {
-    guard !nodes[place].logIsBusy else { return }
-    nodes[place].logIsBusy = true
-    pumpLog(place)
+  func wakeLog(_ index: Int) {
+    guard !nodes[index].logIsBusy else { return }
+    nodes[index].logIsBusy = true
+    pumpLog(index)
   }
 
-  private func pumpLog(_ place: Int) {
-    let generation = nodes[place].generation
-    while nodes[place].generation == generation {
-      if let mismatch = nodes[place].disk.log.mismatch {
-        return fail("\(nodes[place].id) writes what does not fit its log: \(mismatch)")
+  private func pumpLog(_ index: Int) {
+    let generation = nodes[index].generation
+    while nodes[index].generation == generation {
+      if let mismatch = nodes[index].disk.log.mismatch {
+        return fail("\(nodes[index].id) writes what does not fit its log: \(mismatch)")
       }
-      switch nodes[place].disk.log.proceed() {
+      switch nodes[index].disk.log.proceed() {
       case .syncing:
-        let end = endOfSync(place)
-        schedulePowerLoss(place, before: end)
-        return queue.add(.log(place, generation: generation), at: end)
-      case .done(let marks): reportCompleted(marks, at: place)
-      case .opened: start(place)
+        let end = endOfSync(index)
+        schedulePowerLoss(index, before: end)
+        return queue.add(.log(index, generation: generation), at: end)
+      case .done(let marks): reportCompleted(marks, at: index)
+      case .opened: start(index)
       case .idle:
-        nodes[place].logIsBusy = false
-        nodes[place].logCycles += 1
+        nodes[index].logIsBusy = false
+        nodes[index].logCycles += 1
         queue.add(
-          .settle(place, generation: generation, cycle: nodes[place].logCycles),
+          .settle(index, generation: generation, cycle: nodes[index].logCycles),
           at: now + .milliseconds(100))
         return
       }
     }
   }
 
-  private func endOfSync(_ place: Int) -> Monotonic {
-    var span = random.disk.draw(isHealed ? 50...500 : mix.sync)
-    if now < nodes[place].slowUntil { span *= 20 }
-    return max(now, nodes[place].stalledUntil) + .microseconds(Int64(span))
+  private func endOfSync(_ index: Int) -> Monotonic {
+    var duration = random.disk.draw(isHealed ? 50...500 : mix.sync)
+    if now < nodes[index].slowUntil { duration *= 20 }
+    return max(now, nodes[index].stalledUntil) + .microseconds(Int64(duration))
   }
 
   /// Sometimes cuts the power during a sync, because a power loss at a random time seldom hits
   /// half-written data.
-  private func schedulePowerLoss(_ place: Int, before end: Monotonic) {
+  private func schedulePowerLoss(_ index: Int, before end: Monotonic) {
     guard !isHealed, mix.rate(.powerLoss) > 0, random.disk.happens(3),
       !nodes.contains(where: { !$0.isRunning && !$0.isRetired }),
-      !mix.isSteady || steady?.victim == place
+      !mix.isSteady || steady?.victim == index
     else { return }
-    let span = min(end - now, .milliseconds(50))
+    let duration = min(end - now, .milliseconds(50))
     queue.add(
-      .powerLoss(place, generation: nodes[place].generation),
-      at: now + .microseconds(Int64(random.disk.draw(0...UInt64(span.microseconds)))))
+      .powerLoss(index, generation: nodes[index].generation),
+      at: now + .microseconds(Int64(random.disk.draw(0...UInt64(duration.microseconds)))))
   }
 
-  func synced(_ place: Int) {
-    if nodes[place].syncFails, options.mutations.disk.contains(.goesOnAfterError) {
-      nodes[place].syncFails = false
-      nodes[place].disk.log.failSync()
+  func synced(_ index: Int) {
+    if nodes[index].syncFails, options.mutations.disk.contains(.goesOnAfterError) {
+      nodes[index].syncFails = false
+      nodes[index].disk.log.failSync()
     }
-    if nodes[place].syncFails {
-      nodes[place].syncFails = false
-      report.note("\(nodes[place].id): a sync fails", now)
-      nodes[place].disk.log.failSync()
-      return kill(place)
+    if nodes[index].syncFails {
+      nodes[index].syncFails = false
+      report.note("\(nodes[index].id): a sync fails", now)
+      nodes[index].disk.log.failSync()
+      return kill(index)
     }
-    nodes[place].disk.log.completeSync()
-    pumpLog(place)
+    nodes[index].disk.log.completeSync()
+    pumpLog(index)
   }
 
-  func settle(_ place: Int, cycle: UInt64) {
-    guard nodes[place].logCycles == cycle, !nodes[place].logIsBusy else { return }
-    nodes[place].disk.log.settle()
-    if !nodes[place].disk.log.isIdle { wakeLog(place) }
+  func settle(_ index: Int, cycle: UInt64) {
+    guard nodes[index].logCycles == cycle, !nodes[index].logIsBusy else { return }
+    nodes[index].disk.log.settle()
+    if !nodes[index].disk.log.isIdle { wakeLog(index) }
   }
 
   /// Reports completed work as a real node does: compactions, repairs and resets in order, then the
   /// last `persist` mark, which covers the earlier ones.
-  private func reportCompleted(_ marks: [SimulatedLog.Mark], at place: Int) {
-    let generation = nodes[place].generation
+  private func reportCompleted(_ marks: [SimulatedLog.Mark], at offset: Int) {
+    let generation = nodes[offset].generation
     var last: PersistMark?
-    for mark in marks where nodes[place].generation == generation {
+    for mark in marks where nodes[offset].generation == generation {
       switch mark {
       case .persist(let persist): last = persist
       case .compact(let index):
-        nodes[place].damagedEntries.removeAll { $0 <= index }
-        step(place, .logCompactionDone(upTo: index))
+        nodes[offset].damagedEntries.removeAll { $0 <= index }
+        step(offset, .logCompactionDone(upTo: index))
       case .repair(let indexes):
-        nodes[place].damagedEntries.removeAll { indexes.contains($0) }
-        step(place, .repaired(indexes))
-      case .reset(let position): logReset(position, at: place)
+        nodes[offset].damagedEntries.removeAll { indexes.contains($0) }
+        step(offset, .repaired(indexes))
+      case .reset(let position): logReset(position, at: offset)
       }
     }
-    if let last, nodes[place].generation == generation { step(place, .persisted(last)) }
+    if let last, nodes[offset].generation == generation { step(offset, .persisted(last)) }
   }
 
   func readLog(
-    _ id: LogReadID, _ from: LogIndex, _ through: LogIndex, _ bytes: Int, at place: Int
+    _ id: LogReadID, _ from: LogIndex, _ through: LogIndex, _ bytes: Int, at index: Int
   ) {
     do throws(SimulatedLog.ReadFailure) {
-      let entries = try nodes[place].disk.log.read(from: from, through: through, maxBytes: bytes)
-      deliverLater(place, .logRead(id, entries), 20...1_500)
+      let entries = try nodes[index].disk.log.read(from: from, through: through, maxBytes: bytes)
+      deliverLater(index, .logRead(id, entries), 20...1_500)
     } catch {
       // The process ends, and recovery determines what can be trusted.
-      report.note("\(nodes[place].id) reads damage: \(error)", now)
-      queue.add(.death(place, generation: nodes[place].generation), at: now)
+      report.note("\(nodes[index].id) reads damage: \(error)", now)
+      queue.add(.death(index, generation: nodes[index].generation), at: now)
     }
   }
 
   // MARK: State
 
   /// Queues work for the state's thread, which runs it in order.
-  func enqueue(_ work: StateWork, at place: Int) {
-    nodes[place].stateFree =
-      max(now, nodes[place].stateFree) + .microseconds(Int64(random.disk.draw(mix.storeWork)))
-    queue.add(.state(place, generation: nodes[place].generation, work), at: nodes[place].stateFree)
+  func enqueue(_ work: StateWork, at index: Int) {
+    nodes[index].stateFree =
+      max(now, nodes[index].stateFree) + .microseconds(Int64(random.disk.draw(mix.storeWork)))
+    queue.add(.state(index, generation: nodes[index].generation, work), at: nodes[index].stateFree)
   }
 
-  func run(_ work: StateWork, at place: Int) {
+  func run(_ work: StateWork, at index: Int) {
     switch work {
     case .write(let number, let changes, let applied):
       if !zip(changes, changes.dropFirst()).allSatisfy({ KeyOrder.isBefore($0.key, $1.key) }) {
         fail("batch \(number) is not sorted")
       }
-      nodes[place].disk.write(changes, applied: applied)
-      deliverLater(place, .written(number), 1...100)
+      nodes[index].disk.write(changes, applied: applied)
+      deliverLater(index, .written(number), 1...100)
     case .flush(let number):
-      nodes[place].disk.store.flush()
-      deliverLater(place, .flushed(number), 1...100)
+      nodes[index].disk.store.flush()
+      deliverLater(index, .flushed(number), 1...100)
     case .checkpoint(let id):
-      nodes[place].disk.checkpoints[id.rawValue] = nodes[place].disk.store.checkpoint
-      deliverLater(place, .checkpointMade(id, isMade: true), 1...100)
+      nodes[index].disk.checkpoints[id.rawValue] = nodes[index].disk.store.checkpoint
+      deliverLater(index, .checkpointMade(id, isMade: true), 1...100)
     case .read(let id, let reads, let generation):
-      guard generation == nodes[place].storeGeneration else {
-        return step(place, .storeRead(id, nil))
+      guard generation == nodes[index].storeGeneration else {
+        return step(index, .storeRead(id, nil))
       }
-      step(place, .storeRead(id, reads.map { nodes[place].disk.store.read($0) }))
+      step(index, .storeRead(id, reads.map { nodes[index].disk.store.read($0) }))
     case .install(let id, let meta, let keepsLog):
-      install(id, meta, keepsLog: keepsLog, at: place)
+      install(id, meta, keepsLog: keepsLog, at: index)
     }
   }
 
   /// Replaces the store by one swap, then resets the log. A crash between the two leaves a store
   /// ahead of its log (`RecoveredLog.fit`).
   private func install(
-    _ id: ReceivedSnapshotID, _ meta: SnapshotMeta, keepsLog: Bool, at place: Int
+    _ id: ReceivedSnapshotID, _ meta: SnapshotMeta, keepsLog: Bool, at index: Int
   ) {
     guard let store = receivedSnapshots.removeValue(forKey: id.rawValue) else {
       return fail("snapshot \(id.rawValue) is not here")
     }
     do {
-      let machine = try store.load(knows: nodes[place].build)
+      let machine = try store.load(knows: nodes[index].build)
       // A crash may follow any step between here and the end.
       if !isHealed, mix.rate(.kill) > 0, random.disk.happens(150) {
         report.count(.kill)
         queue.add(
-          .death(place, generation: nodes[place].generation),
+          .death(index, generation: nodes[index].generation),
           at: now + .microseconds(Int64(random.disk.draw(0...mix.sync.upperBound))))
       }
       if options.mutations.disk.contains(.resetsLogFirst) {
-        nodes[place].installing = (meta.position, machine)
-        nodes[place].lateStore = store
-        return reset(place, meta, keepsLog: keepsLog)
+        nodes[index].installing = (meta.position, machine)
+        nodes[index].lateStore = store
+        return reset(index, meta, keepsLog: keepsLog)
       }
-      nodes[place].disk.store = store
-      nodes[place].storeGeneration += 1
-      nodes[place].installing = (meta.position, machine)
+      nodes[index].disk.store = store
+      nodes[index].storeGeneration += 1
+      nodes[index].installing = (meta.position, machine)
     } catch {
       return fail("a snapshot cannot be loaded: \(error)")
     }
     queue.add(
-      .reset(place, generation: nodes[place].generation, meta, keepsLog: keepsLog),
+      .reset(index, generation: nodes[index].generation, meta, keepsLog: keepsLog),
       at: now + .microseconds(Int64(random.disk.draw(mix.storeWork))))
   }
 
-  func reset(_ place: Int, _ meta: SnapshotMeta, keepsLog: Bool) {
-    nodes[place].disk.reset(to: meta, keepsLog: keepsLog)
-    wakeLog(place)
+  func reset(_ index: Int, _ meta: SnapshotMeta, keepsLog: Bool) {
+    nodes[index].disk.reset(to: meta, keepsLog: keepsLog)
+    wakeLog(index)
   }
 
-  private func logReset(_ position: LogPosition, at place: Int) {
-    guard let (installed, machine) = nodes[place].installing, installed == position else { return }
-    nodes[place].installing = nil
-    nodes[place].damagedEntries.removeAll { $0 <= position.index }
-    if let store = nodes[place].lateStore {
-      nodes[place].lateStore = nil
-      nodes[place].disk.store = store
-      nodes[place].storeGeneration += 1
+  private func logReset(_ position: LogPosition, at index: Int) {
+    guard let (installed, machine) = nodes[index].installing, installed == position else { return }
+    nodes[index].installing = nil
+    nodes[index].damagedEntries.removeAll { $0 <= position.index }
+    if let store = nodes[index].lateStore {
+      nodes[index].lateStore = nil
+      nodes[index].disk.store = store
+      nodes[index].storeGeneration += 1
     }
     report.statistics.snapshots += 1
-    report.note("\(nodes[place].id) has the snapshot at \(position) in force", now)
-    step(place, .snapshotInstalled(position, machine))
+    report.note("\(nodes[index].id) has the snapshot at \(position) in force", now)
+    step(index, .snapshotInstalled(position, machine))
   }
 }

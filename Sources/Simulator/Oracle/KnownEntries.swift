@@ -14,19 +14,19 @@ struct KnownEntries {
   private var others: [LogPosition: Known] = [:]
 
   func find(_ header: EntryHeader) -> Known? {
-    let place = Int(header.index.rawValue) - 1
-    guard place < first.count, let known = first[place] else { return nil }
+    let index = Int(header.index.rawValue) - 1
+    guard index < first.count, let known = first[index] else { return nil }
     if known.header.term == header.term { return known }
     return others.isEmpty
       ? nil : others[LogPosition(term: header.term, index: header.index)]
   }
 
   mutating func add(_ header: EntryHeader, after previous: Term) {
-    let place = Int(header.index.rawValue) - 1
-    while first.count <= place { first.append(nil) }
+    let index = Int(header.index.rawValue) - 1
+    while first.count <= index { first.append(nil) }
     let known = Known(header: header, previous: previous)
-    if first[place] == nil {
-      first[place] = known
+    if first[index] == nil {
+      first[index] = known
     } else {
       others[LogPosition(term: header.term, index: header.index)] = known
     }

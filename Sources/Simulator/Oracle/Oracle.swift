@@ -59,8 +59,8 @@ struct Oracle {
 
   /// Checks Election Safety, Leader Completeness, and that a majority of votes is on disk, under
   /// the incarnations that the leader's configuration names.
-  mutating func checkElection(_ term: Term, _ place: Int, _ nodes: [SimulatedNode]) {
-    nodes[place].replicaBox?.read { checkElection(term, &$0, nodes) }
+  mutating func checkElection(_ term: Term, _ index: Int, _ nodes: [SimulatedNode]) {
+    nodes[index].replicaBox?.read { checkElection(term, &$0, nodes) }
   }
 
   /// - Parameter leader: inout only to avoid a copy.
@@ -307,13 +307,13 @@ struct Oracle {
 
   /// State Machine Safety: equal digests at equal indexes.
   mutating func checkState(_ digest: Hash128, at index: LogIndex, _ node: NodeID) {
-    let place = Int(index.rawValue)
+    let position = Int(index.rawValue)
     highestApplied = max(highestApplied, index.rawValue)
-    while digests.count <= place { digests.append(nil) }
-    if let known = digests[place] {
+    while digests.count <= position { digests.append(nil) }
+    if let known = digests[position] {
       if known != digest { fail("\(node) differs at \(index)") }
     } else {
-      digests[place] = digest
+      digests[position] = digest
     }
   }
 

@@ -19,8 +19,8 @@ extension Simulation {
   }
 
   /// Called after every turn of a node.
-  func checkTurn(_ place: Int) {
-    let node = nodes[place]
+  func checkTurn(_ index: Int) {
+    let node = nodes[index]
     guard !expectsStops, let replicaBox = node.replicaBox, let summary = node.summary,
       summary.state != node.lastCompared
     else { return }
@@ -51,13 +51,13 @@ extension Simulation {
   }
 
   /// Checks that the state machine's memory equals the one rebuilt from store and overlay.
-  func checkMemory(_ place: Int) {
+  func checkMemory(_ index: Int) {
     // A build stops before an entry that it does not know, and then its memory does not matter.
-    guard var replica = nodes[place].replicaBox?.read({ $0 }), nodes[place].installing == nil,
+    guard var replica = nodes[index].replicaBox?.read({ $0 }), nodes[index].installing == nil,
       !replica.hasUnknownEntry
     else { return }
-    let store = nodes[place].disk.store
-    var loader = StateMachine.Loader(knows: nodes[place].build)
+    let store = nodes[index].disk.store
+    var loader = StateMachine.Loader(knows: nodes[index].build)
     do {
       let records = replica.records(Keys.decisions, reading: { store.read($0) })
       try loader.add(Keys.meta, replica.machine.metaRecord())
@@ -69,10 +69,10 @@ extension Simulation {
       let lines = zip(replica.machine.memoryLines, rebuilt.memoryLines)
         .filter { $0 != $1 }.prefix(4).map { "\($0) | \($1)" }
       fail(
-        "\(nodes[place].id) would remember \(replica.machine.index) otherwise after a restart: "
+        "\(nodes[index].id) would remember \(replica.machine.index) otherwise after a restart: "
           + lines.joined(separator: "; "))
     } catch {
-      fail("\(nodes[place].id) could not load what it has: \(error)")
+      fail("\(nodes[index].id) could not load what it has: \(error)")
     }
   }
 }

@@ -22,13 +22,13 @@ struct Report {
 
   mutating func count(_ kind: FaultKind, times: Int = 1) { coverage[kind.rawValue] += times }
 
-  mutating func record(_ input: ReplicaInput, at place: Int, _ now: Monotonic) {
-    trace.mix(now.nanoseconds << 4 ^ UInt64(place))
+  mutating func record(_ input: ReplicaInput, at index: Int, _ now: Monotonic) {
+    trace.mix(now.nanoseconds << 4 ^ UInt64(index))
     trace.mix(input)
     guard keepsHistory else { return }
     // Every turn ends, so this line would say nothing; what follows from it has its own lines.
     if case .endOfTurn = input { return }
-    add("n\(place + 1) < \(input)", now)
+    add("n\(index + 1) < \(input)", now)
   }
 
   mutating func record(_ effect: ReplicaEffect) { trace.mix(effect) }

@@ -12,7 +12,7 @@ public struct Summary: Sendable {
   public mutating func add(_ outcome: Outcome) {
     seeds += 1
     statistics += outcome.statistics
-    for place in coverage.indices { coverage[place] += outcome.coverage[place] }
+    for index in coverage.indices { coverage[index] += outcome.coverage[index] }
   }
 
   /// Kinds that never happened.

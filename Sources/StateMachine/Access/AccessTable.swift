@@ -78,8 +78,8 @@ public struct AccessTable: Sendable {
   }
 
   func token(_ id: RecordID) -> TokenRecord? {
-    let place = tokens.lowerBound(where: { $0.id < id })
-    return place < tokens.count && tokens[place].id == id ? tokens[place] : nil
+    let index = tokens.lowerBound(where: { $0.id < id })
+    return index < tokens.count && tokens[index].id == id ? tokens[index] : nil
   }
 
   func binding(named name: String) -> BindingRecord? { bindings.first { $0.grant.binding == name } }
@@ -110,11 +110,11 @@ public struct AccessTable: Sendable {
   /// - Precondition: a binding keeps its principal.
   mutating func put(_ binding: BindingRecord) {
     func put(into sorted: inout [BindingRecord]) {
-      let place = sorted.lowerBound(where: { $0.id < binding.id })
-      if place < sorted.count, sorted[place].id == binding.id {
-        sorted[place] = binding
+      let index = sorted.lowerBound(where: { $0.id < binding.id })
+      if index < sorted.count, sorted[index].id == binding.id {
+        sorted[index] = binding
       } else {
-        sorted.insert(binding, at: place)
+        sorted.insert(binding, at: index)
       }
     }
     put(into: &bindings)

@@ -27,8 +27,8 @@ enum AccessValidation {
   }
 
   /// Nil for the default.
-  static func lifetime(_ span: TimeSpan?) throws(Refusal) -> TimeSpan? {
-    try Bounds.check(span: span == .zero ? nil : span, "lifetime", maxLifetime)
+  static func lifetime(_ duration: TimeSpan?) throws(Refusal) -> TimeSpan? {
+    try Bounds.check(span: duration == .zero ? nil : duration, "lifetime", maxLifetime)
   }
 
   static func token(_ request: CreateTokenRequest, at time: Instant) throws(Refusal) -> TokenRecord
@@ -74,8 +74,8 @@ enum AccessValidation {
         throw .publisherScope(field)
       }
     }
-    for (place, pattern) in message.names.enumerated() where !isPattern(pattern) {
-      throw .badName("binding.names[\(place)]", kind: .glob, name: pattern)
+    for (index, pattern) in message.names.enumerated() where !isPattern(pattern) {
+      throw .badName("binding.names[\(index)]", kind: .glob, name: pattern)
     }
     let grant = AccessGrant(
       binding: name, role: message.role, modules: message.modules, queues: message.queues,

@@ -158,11 +158,11 @@ extension StateMachine {
     _ message: Binding, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> BindingRecord {
     var binding = try AccessValidation.binding(message, at: version)
-    for (place, name) in message.modules.enumerated() where modules.place(ofName: name) == nil {
-      throw .unknownReference("binding.modules[\(place)]", kind: .module, name: name)
+    for (index, name) in message.modules.enumerated() where modules.place(ofName: name) == nil {
+      throw .unknownReference("binding.modules[\(index)]", kind: .module, name: name)
     }
-    for (place, name) in message.queues.enumerated() where queues.slot(named: name) == nil {
-      throw .unknownReference("binding.queues[\(place)]", kind: .queue, name: name)
+    for (index, name) in message.queues.enumerated() where queues.slot(named: name) == nil {
+      throw .unknownReference("binding.queues[\(index)]", kind: .queue, name: name)
     }
     let known = access.binding(named: binding.grant.binding)
     if let known, known.principal == binding.principal {

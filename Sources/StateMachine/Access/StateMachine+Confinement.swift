@@ -77,9 +77,9 @@ extension StateMachine {
   func checkEmitted(_ events: [NewEvent], by execution: LiveExecution, in session: RecordID)
     throws(Refusal)
   {
-    guard confinesRoles, !events.isEmpty, let place = sessions.place(of: session) else { return }
+    guard confinesRoles, !events.isEmpty, let position = sessions.place(of: session) else { return }
     let name = jobs[version: execution.version].definition.module
-    let (module, rights) = (storedModule(name), access.rights(of: sessions[place].principal))
+    let (module, rights) = (storedModule(name), access.rights(of: sessions[position].principal))
     for (index, event) in events.enumerated() {
       let isAllowed =
         name.isEmpty

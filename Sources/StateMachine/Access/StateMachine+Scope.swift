@@ -285,15 +285,15 @@ extension StateMachine {
   }
 
   private func scope(schedule text: String, movedTo queue: String = "") -> CommandScope {
-    let place = try? scheduleIndex(text)
-    let target = jobs.directory.target(of: place.map { schedules[$0].job } ?? .none)
+    let index = try? scheduleIndex(text)
+    let target = jobs.directory.target(of: index.map { schedules[$0].job } ?? .none)
     // A schedule's own queue takes the same right as an enqueue into it.
     let named =
-      place.map { [schedules[$0].options.queue, version >= .v9 ? queue : ""] } ?? []
+      index.map { [schedules[$0].options.queue, version >= .v9 ? queue : ""] } ?? []
     return CommandScope(
       [Item(kind: .schedule, name: text, target: target)]
         + named.flatMap { running(target.name, in: $0).dropFirst() },
-      subject: place.map { "\(target.name)/\(schedules[$0].name)" })
+      subject: index.map { "\(target.name)/\(schedules[$0].name)" })
   }
 
   private func scope(module text: String, and others: [Item] = []) -> CommandScope {
@@ -303,8 +303,8 @@ extension StateMachine {
   /// Jobs that a module has registered and an update has moved to another. They are still suspended
   /// and deleted with the first one.
   private func movedJobs(of text: String) -> [Item] {
-    guard let place = modules.place(nameOrID: text) else { return [] }
-    let (id, name) = (modules.modules[place].id, modules.modules[place].name)
+    guard let index = modules.place(nameOrID: text) else { return [] }
+    let (id, name) = (modules.modules[index].id, modules.modules[index].name)
     return jobs.order.filter { jobs[job: $0].module == id }
       .map { jobs.directory.target(of: jobs[job: $0].id) }.filter { $0.module != name }
       .map { Item(kind: .job, name: "", target: $0, isLookedUp: false) }
@@ -332,10 +332,10 @@ extension StateMachine {
   /// `scope=queues for=7200s`.
   private func subject(_ request: FreezeRequest) -> String {
     let scope = request.scope == .queues ? "queues" : request.scope == .schedules ? "schedules" : ""
-    let span = request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""
+    let duration = request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""
     let other = request.scope == .modules && version >= .v9 ? "modules" : "everything"
     let filter = request.filter.isEmpty ? "" : " \(request.filter.prefix(bytes: 256))"
-    return "scope=\(scope.isEmpty ? other : scope)\(span)\(filter)"
+    return "scope=\(scope.isEmpty ? other : scope)\(duration)\(filter)"
   }
 
   /// `night-shift role=operator modules=datacenter`.

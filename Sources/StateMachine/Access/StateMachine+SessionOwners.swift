@@ -14,19 +14,19 @@ public enum SessionStanding: Hashable, Sendable {
 extension StateMachine {
   /// A session that does not exist is `permitted`, because there is nothing to do in it.
   public func standing(of principal: String, in session: RecordID) -> SessionStanding {
-    guard version >= .v5, let place = sessions.place(of: session),
-      sessions[place].principal != principal
+    guard version >= .v5, let index = sessions.place(of: session),
+      sessions[index].principal != principal
     else { return .permitted }
-    if sessions[place].principal == BuiltInPrincipal.anonymous, mayHoldLeases(principal, place) {
+    if sessions[index].principal == BuiltInPrincipal.anonymous, mayHoldLeases(principal, index) {
       return .claimable
     }
     return access.isOn ? .foreign : .permitted
   }
 
-  private func mayHoldLeases(_ principal: String, _ place: Int) -> Bool {
+  private func mayHoldLeases(_ principal: String, _ index: Int) -> Bool {
     let rights = access.grantedRights(of: principal)
     return rights.has(.worker)
-      && sessions[place].leases.allSatisfy { id in
+      && sessions[index].leases.allSatisfy { id in
         executions.slot(of: id).map { Admission.permits(rights, $0, in: self) } ?? true
       }
   }
@@ -39,9 +39,9 @@ extension StateMachine {
     case .permitted: break
     case .foreign: throw .foreignSession
     case .claimable:
-      let place: Int = try session(id)
-      sessions[place].principal = command.principal
-      output.put(Keys.key(.session, id), sessions[place].encoded())
+      let index: Int = try session(id)
+      sessions[index].principal = command.principal
+      output.put(Keys.key(.session, id), sessions[index].encoded())
     }
     return .success([])
   }

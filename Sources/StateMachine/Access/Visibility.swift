@@ -101,7 +101,7 @@ public struct Visibility: Sendable {
   func view(of trace: TraceEventResponse) -> TraceEventResponse {
     var trace = trace
     var seen: Set<String> = []
-    for (place, node) in trace.nodes.enumerated() {
+    for (index, node) in trace.nodes.enumerated() {
       switch node.kind {
       case .execution(let run)?
       where shows(jobs.target(named: run.job, in: RecordID(text: node.id) ?? .none)):
@@ -109,7 +109,7 @@ public struct Visibility: Sendable {
       case .event(let event)?
       where seen.contains(node.parent) || shows(AccessTarget(name: event.name)):
         break
-      default: trace.nodes[place].kind = nil
+      default: trace.nodes[index].kind = nil
       }
     }
     return trace
@@ -119,9 +119,9 @@ public struct Visibility: Sendable {
 
   func view(of execution: Execution) -> Execution {
     var execution = execution
-    for place in execution.attempts.indices where !showsSessions {
-      execution.attempts[place].session = ""
-      execution.attempts[place].token = 0
+    for index in execution.attempts.indices where !showsSessions {
+      execution.attempts[index].session = ""
+      execution.attempts[index].token = 0
     }
     return execution
   }

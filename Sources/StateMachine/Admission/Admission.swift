@@ -86,15 +86,15 @@ enum Admission {
   }
 
   /// Whether an execution may start now on the worker whose session is at `place`.
-  static func allows(_ slot: Int32, at place: Int, in machine: StateMachine) -> Bool {
+  static func allows(_ slot: Int32, at index: Int, in machine: StateMachine) -> Bool {
     guard machine.executions[slot].phase == .waiting, machine.executions[slot].isReady,
-      machine.sessions[place].room > 0, waitReason(of: slot, in: machine) == nil
+      machine.sessions[index].room > 0, waitReason(of: slot, in: machine) == nil
     else { return false }
     if machine.hasGates(slot), machine.firstClosed(of: machine.allGates(of: slot)) != nil {
       return false
     }
     if machine.access.isOn,
-      !permits(machine.access.rights(of: machine.sessions[place].principal), slot, in: machine)
+      !permits(machine.access.rights(of: machine.sessions[index].principal), slot, in: machine)
     {
       return false
     }
@@ -102,13 +102,13 @@ enum Admission {
     if machine.jobs[version: version].requirements != nil
       || machine.executions[slot].placement != nil
     {
-      return canRun(kind(of: slot, in: machine), at: place, in: machine)
+      return canRun(kind(of: slot, in: machine), at: index, in: machine)
     }
     // Taking single fields avoids a copy of the session and one of the definition.
-    let queues = machine.sessions[place].queues
-    let handlers = machine.sessions[place].handlers
+    let queues = machine.sessions[index].queues
+    let handlers = machine.sessions[index].handlers
     if let runtime = machine.jobs[version: version].runtime,
-      !machine.sessions[place].calls(
+      !machine.sessions[index].calls(
         runtime, module: machine.jobs[version: version].definition.module,
         handler: machine.jobs[version: version].definition.handler)
     {
@@ -129,8 +129,8 @@ enum Admission {
       machine.executions[slot].placement)
   }
 
-  static func canRun(_ kind: ReadyIndex.KindName, at place: Int, in machine: StateMachine) -> Bool {
-    machine.sessions[place].canRun(kind, from: machine.queues[kind.queue].name, at: machine.version)
+  static func canRun(_ kind: ReadyIndex.KindName, at index: Int, in machine: StateMachine) -> Bool {
+    machine.sessions[index].canRun(kind, from: machine.queues[kind.queue].name, at: machine.version)
   }
 
   /// Whether a worker with these rights may get an execution.
@@ -162,10 +162,10 @@ enum Admission {
   /// Whether `workers` would find one that is free or busy. Adds to `work` what that cost.
   static func hasWorker(for slot: Int32, in machine: StateMachine, work: inout Int) -> Bool {
     let kind = kind(of: slot, in: machine)
-    return machine.sessions.candidates(for: kind.requirements).contains { place in
-      work += 1 + machine.sessions[place].handlers.count / 4
-      return machine.sessions[place].takesWork && canRun(kind, at: place, in: machine)
-        && permits(machine.access.rights(of: machine.sessions[place].principal), slot, in: machine)
+    return machine.sessions.candidates(for: kind.requirements).contains { index in
+      work += 1 + machine.sessions[index].handlers.count / 4
+      return machine.sessions[index].takesWork && canRun(kind, at: index, in: machine)
+        && permits(machine.access.rights(of: machine.sessions[index].principal), slot, in: machine)
     }
   }
 
@@ -174,8 +174,8 @@ enum Admission {
     let kind = kind(of: slot, in: machine)
     let queue = machine.queues[kind.queue].name
     var workers = Workers()
-    for place in machine.sessions.candidates(for: kind.requirements) {
-      let session = machine.sessions[place]
+    for index in machine.sessions.candidates(for: kind.requirements) {
+      let session = machine.sessions[index]
       guard session.silentSince == nil, session.runs(kind, from: queue),
         kind.requirements?.gap(of: session, at: machine.version) == nil
       else { continue }

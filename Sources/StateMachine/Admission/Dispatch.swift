@@ -77,10 +77,10 @@ private struct Dispatch {
     }
 
     mutating func next(among members: [FreeSessions.Member], _ planned: [Int: Int]) -> Int? {
-      while let place = nextUnvisited(among: members) ?? visited.popFirst() {
-        guard members[place].room > planned[place, default: 0] else { continue }
-        visited.append(place)
-        return place
+      while let index = nextUnvisited(among: members) ?? visited.popFirst() {
+        guard members[index].room > planned[index, default: 0] else { continue }
+        visited.append(index)
+        return index
       }
       return nil
     }
@@ -216,10 +216,10 @@ private struct Dispatch {
 
   private mutating func removeForbiddenMatches(_ machine: StateMachine) {
     let rights = sessionGroups.map(\.profile.rights)
-    for place in matches.indices {
-      let kind = machine.jobs.ready[kind: matches[place].kind].name
+    for index in matches.indices {
+      let kind = machine.jobs.ready[kind: matches[index].kind].name
       let queue = machine.queues[kind.queue].name
-      matches[place].sessionGroups.removeAll {
+      matches[index].sessionGroups.removeAll {
         rights[$0]?.serves(queue: queue, module: kind.module, handler: kind.handler) == false
       }
     }
@@ -267,8 +267,8 @@ private struct Dispatch {
     let level = Int(priority) - 1
     func next(_ match: Int) -> Candidate? {
       let sortKeys = machine.jobs.ready[kind: matches[match].kind].sortKeys[level]
-      let place = matches[match].nextKey
-      return place < sortKeys.count ? Candidate(sortKey: sortKeys[place], match: match) : nil
+      let index = matches[match].nextKey
+      return index < sortKeys.count ? Candidate(sortKey: sortKeys[index], match: match) : nil
     }
     for match in matches.indices { matches[match].nextKey = 0 }
     var heap = Heap(matches.indices.compactMap(next))
@@ -301,15 +301,15 @@ private struct Dispatch {
     guard ofJob == nil else { return .groupIsDone }
     let ofQueue = Admission.waitReason(
       ofQueue: queue, in: machine.queues, planned: plannedByQueue[queue] ?? 0)
-    guard ofQueue == nil, let place = place(for: candidate.match, machine) else {
+    guard ofQueue == nil, let index = place(for: candidate.match, machine) else {
       return .matchIsDone
     }
     if machine.hasGates(slot), !gates.pass(slot, machine) { return .groupIsDone }
-    plannedBySession[place, default: 0] += 1
+    plannedBySession[index, default: 0] += 1
     plannedByJob[job, default: 0] += 1
     plannedByQueue[queue, default: 0] += 1
     pairs.append(
-      GrantCommand.Pair(execution: machine.executions[slot].id, session: machine.sessions[place].id)
+      GrantCommand.Pair(execution: machine.executions[slot].id, session: machine.sessions[index].id)
     )
     return .started
   }
@@ -319,9 +319,9 @@ private struct Dispatch {
     if matches[match].isDemanding {
       let kind = matches[match].kind
       let (members, groups, planned) = (free.members, free.groups, plannedBySession)
-      return free.placements.next(for: kind) { place in
-        let member = members[place]
-        guard member.room > 0, member.room > planned[place, default: 0], let group = member.group
+      return free.placements.next(for: kind) { index in
+        let member = members[index]
+        guard member.room > 0, member.room > planned[index, default: 0], let group = member.group
         else { return false }
         guard let rights = groups[group].profile.rights else { return true }
         let name = machine.jobs.ready[kind: kind].name
@@ -334,9 +334,9 @@ private struct Dispatch {
         matches[match].position = 0
       }
       let sessionGroup = matches[match].sessionGroups[matches[match].position]
-      if let place = sessionGroups[sessionGroup].next(among: free.members, plannedBySession) {
+      if let index = sessionGroups[sessionGroup].next(among: free.members, plannedBySession) {
         matches[match].position += 1
-        return place
+        return index
       }
       matches[match].sessionGroups.remove(at: matches[match].position)
     }

@@ -212,8 +212,8 @@ struct ReadyIndex: Sendable {
     let kind = Int(groups[Int(group)].kind)
     let sortKey = groups[Int(group)].sortKey
     groups[Int(group)].listed |= 1 << UInt16(level)
-    let place = ReadyIndex.place(of: sortKey, in: kinds[kind].sortKeys[level])
-    kinds[kind].sortKeys[level].insert(sortKey, at: place)
+    let index = ReadyIndex.place(of: sortKey, in: kinds[kind].sortKeys[level])
+    kinds[kind].sortKeys[level].insert(sortKey, at: index)
     kinds[kind].listed += 1
     if kinds[kind].listed == 1 { addToQueue(kind) }
   }
@@ -222,10 +222,10 @@ struct ReadyIndex: Sendable {
     let kind = Int(groups[Int(group)].kind)
     let sortKey = groups[Int(group)].sortKey
     groups[Int(group)].listed &= ~(1 << UInt16(level))
-    let place = ReadyIndex.place(of: sortKey, in: kinds[kind].sortKeys[level])
+    let index = ReadyIndex.place(of: sortKey, in: kinds[kind].sortKeys[level])
     precondition(
-      kinds[kind].sortKeys[level][place] == sortKey, "group \(group) is listed elsewhere")
-    kinds[kind].sortKeys[level].remove(at: place)
+      kinds[kind].sortKeys[level][index] == sortKey, "group \(group) is listed elsewhere")
+    kinds[kind].sortKeys[level].remove(at: index)
     kinds[kind].listed -= 1
     if kinds[kind].listed == 0 { removeFromQueue(kind) }
   }
@@ -361,28 +361,28 @@ extension ReadyIndex {
     var result = Array(repeating: QueueTallies(), count: wanted.count)
     guard let highest = wanted.max() else { return result }
     var queueIndexes = Array(repeating: -1, count: Int(highest) + 1)
-    for (place, queue) in wanted.enumerated() { queueIndexes[Int(queue)] = place }
+    for (index, queue) in wanted.enumerated() { queueIndexes[Int(queue)] = index }
     var kindIndexes = [Int32](repeating: -1, count: min(kinds.count, limit))
     for group in 0..<min(groups.count, limit) where groups[group].items.count > 0 {
       let (queue, kind) = (groups[group].queue, Int(groups[group].kind))
       guard queue <= highest, queueIndexes[Int(queue)] >= 0 else { continue }
-      let place = queueIndexes[Int(queue)]
+      let index = queueIndexes[Int(queue)]
       let (count, oldest) = (groups[group].items.count, groups[group].items.oldest)
       let new = Tally(group: Int32(group), kind: Int32(kind), count: count, oldest: oldest)
       if let reason = groups[group].jobReason, reason != .gate {
-        let known = result[place].stopped.firstIndex { groups[Int($0.group)].jobReason == reason }
+        let known = result[index].stopped.firstIndex { groups[Int($0.group)].jobReason == reason }
         if let known {
-          result[place].stopped[known].add(count, oldest: oldest)
+          result[index].stopped[known].add(count, oldest: oldest)
         } else {
-          result[place].stopped.append(new)
+          result[index].stopped.append(new)
         }
       } else if hasGates(Int32(group)) {
-        result[place].gated.append(new)
+        result[index].gated.append(new)
       } else if kind < kindIndexes.count, kindIndexes[kind] >= 0 {
-        result[place].startable[Int(kindIndexes[kind])].add(count, oldest: oldest)
+        result[index].startable[Int(kindIndexes[kind])].add(count, oldest: oldest)
       } else {
-        if kind < kindIndexes.count { kindIndexes[kind] = Int32(result[place].startable.count) }
-        result[place].startable.append(new)
+        if kind < kindIndexes.count { kindIndexes[kind] = Int32(result[index].startable.count) }
+        result[index].startable.append(new)
       }
     }
     return result

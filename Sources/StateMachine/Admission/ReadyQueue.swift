@@ -49,9 +49,9 @@ struct ReadyQueue: Sendable {
       stored += 1
       return
     }
-    let place = levels[level].lowerBound(where: { $0 < item })
-    if place < levels[level].count && levels[level][place] == item { return }
-    levels[level].insert(item, at: place)
+    let index = levels[level].lowerBound(where: { $0 < item })
+    if index < levels[level].count && levels[level][index] == item { return }
+    levels[level].insert(item, at: index)
     stored += 1
   }
 
@@ -94,14 +94,14 @@ struct ReadyQueue: Sendable {
   /// How many items lie before `item`, stale ones included. O(log n).
   func itemsBefore(_ item: Item, priority: UInt8) -> Int {
     let level = Int(priority) - 1
-    let place = levels[level].lowerBound(where: { $0 < item })
-    return place + (0..<level).reduce(0) { $0 + levels[$1].count }
+    let index = levels[level].lowerBound(where: { $0 < item })
+    return index + (0..<level).reduce(0) { $0 + levels[$1].count }
   }
 
   /// How many items an insertion has to move.
   func displaced(by item: Item, priority: UInt8) -> Int {
-    let place = levels[Int(priority) - 1].lowerBound(where: { $0 < item })
-    return min(place, levels[Int(priority) - 1].count - place)
+    let index = levels[Int(priority) - 1].lowerBound(where: { $0 < item })
+    return min(index, levels[Int(priority) - 1].count - index)
   }
 
   /// The next ready item of a priority at or after `offset`, which moves behind it.

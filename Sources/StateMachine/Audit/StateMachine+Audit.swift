@@ -48,12 +48,12 @@ extension StateMachine {
   }
 
   func writeAudit(_ output: inout ApplyOutput) {
-    for (place, (var record, count)) in entry.audit.counts.enumerated() {
+    for (index, (var record, count)) in entry.audit.counts.enumerated() {
       record.time = time
       record.count = count
       var writer = RecordWriter()
       record.write(to: &writer)
-      let id = RecordID(index: entry.index, position: UInt16(place))
+      let id = RecordID(index: entry.index, position: UInt16(index))
       output.insert(Keys.key(.audit, id), writer.bytes)
     }
   }

@@ -62,8 +62,8 @@ extension StateMachine {
     // Nobody can change a suspended schedule, so one that its manifest has dropped must not hold
     // the calendar for ever.
     let name = calendars[index].name
-    let user = places(naming: name).first { place in
-      jobs.slot(of: schedules[place].job).map { jobs[job: $0].deletion != .omitted } ?? false
+    let user = places(naming: name).first { position in
+      jobs.slot(of: schedules[position].job).map { jobs[job: $0].deletion != .omitted } ?? false
     }
     if let user { throw .calendar(CalendarRefusal(.inUse, scheduleKey(user), field: "calendar")) }
     if !request.validateOnly {
@@ -110,15 +110,15 @@ extension StateMachine {
 
   /// The new version of each schedule voids what the leader has computed with the old calendar.
   private mutating func relink(_ name: String, changesTimes: Bool, _ output: inout ApplyOutput) {
-    for (count, place) in places(naming: name).enumerated() {
+    for (count, index) in places(naming: name).enumerated() {
       if count % 1_024 == 1_023 { output.onProgress?() }
-      let linked = calendars(of: schedules[place])
-      schedules[place].calendars = linked
+      let linked = calendars(of: schedules[index])
+      schedules[index].calendars = linked
       guard changesTimes else { continue }
-      schedules[place].number += 1
-      if schedules[place].isActive { schedules[place].next = nil }
-      schedules.refresh(place)
-      putSchedule(place, &output)
+      schedules[index].number += 1
+      if schedules[index].isActive { schedules[index].next = nil }
+      schedules.refresh(index)
+      putSchedule(index, &output)
     }
   }
 }

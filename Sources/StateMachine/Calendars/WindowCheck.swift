@@ -9,7 +9,7 @@ public enum WindowCheck {
 
   static let manifestKeys = [
     ManifestKey("cron", .text(maximum: ScheduleValidation.maxExpressionBytes), "", "when it begins"),
-    ManifestKey("span", .span(maximum: maxDuration), "", "how long it lasts"),
+    ManifestKey("span", .duration(maximum: maxDuration), "", "how long it lasts"),
     ManifestKey("timezone", .text(maximum: 255), "the schedule's", "in which `cron` is read"),
     ManifestKey("note", .text(maximum: maxNoteBytes), "none", "for people"),
   ]
@@ -37,7 +37,7 @@ extension ManifestValue<[ExclusionWindow]> {
     Self(kind: .list(.window)) { object, key throws(Refusal) in
       try object.objects(key).map { item throws(Refusal) in
         ExclusionWindow(
-          cron: try item.text("cron") ?? "", span: try item.span("span", min: .zero),
+          cron: try item.text("cron") ?? "", span: try item.duration("span", min: .zero),
           zone: try item.text("timezone") ?? "", note: try item.text("note") ?? "")
       }
     }

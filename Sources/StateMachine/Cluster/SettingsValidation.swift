@@ -123,7 +123,7 @@ enum SettingsValidation {
     path == name || name.hasPrefix(path + ".")
   }
 
-  private static func milliseconds(_ span: TimeSpan?) -> UInt64 {
-    UInt64(max(0, span?.milliseconds ?? 0))
+  private static func milliseconds(_ duration: TimeSpan?) -> UInt64 {
+    UInt64(max(0, duration?.milliseconds ?? 0))
   }
 }

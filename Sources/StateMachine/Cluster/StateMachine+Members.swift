@@ -23,8 +23,8 @@ extension StateMachine {
       if let known {
         members[known] = member
       } else {
-        let place = members.firstIndex { member.node < $0.node } ?? members.endIndex
-        members.insert(member, at: place)
+        let index = members.firstIndex { member.node < $0.node } ?? members.endIndex
+        members.insert(member, at: index)
       }
       output.put(Keys.key(.member, member.node.rawValue), member.encoded())
     }

@@ -37,7 +37,7 @@ extension StateMachine {
 
 extension Rendering {
   static func settings(_ own: MachineSettings, at version: UInt32) -> Settings {
-    func span(_ value: UInt64) -> TimeSpan { .milliseconds(Int64(clamping: value)) }
+    func duration(_ value: UInt64) -> TimeSpan { .milliseconds(Int64(clamping: value)) }
     var settings = Settings(version: own.number)
     settings.updateTime = time(own.updated)
     settings.author = own.author
@@ -50,17 +50,17 @@ extension Rendering {
     settings.schedules = UInt32(clamping: own.schedules)
     settings.jobs = UInt32(clamping: own.jobs)
     settings.idempotencyKeys = own.idempotencyKeys
-    settings.idempotencyAge = span(own.idempotencyWindow)
-    settings.sessionTtl = span(own.sessionTTL)
-    settings.killGrace = span(own.killGrace)
-    settings.lateness = span(own.lateness)
-    settings.catchUpWindow = span(own.catchUpWindow)
+    settings.idempotencyAge = duration(own.idempotencyWindow)
+    settings.sessionTtl = duration(own.sessionTTL)
+    settings.killGrace = duration(own.killGrace)
+    settings.lateness = duration(own.lateness)
+    settings.catchUpWindow = duration(own.catchUpWindow)
     settings.chainDepth = UInt32(clamping: own.chainDepth)
     settings.chainBudget = UInt32(clamping: own.chainBudget)
     // What follows another setting is left out, or a client that sends it back would fix its value.
     func rule(_ age: UInt64, _ bound: Volume) -> Retention.Rule? {
       guard age > 0 || !bound.isZero else { return nil }
-      return Retention.Rule(age: age > 0 ? span(age) : nil, count: bound.count, bytes: bound.bytes)
+      return Retention.Rule(age: age > 0 ? duration(age) : nil, count: bound.count, bytes: bound.bytes)
     }
     settings.retention = Retention(
       completed: rule(own.keepCompleted, own.completedBound),
@@ -68,7 +68,7 @@ extension Rendering {
       cancelled: rule(own.keepCancelled, own.cancelledBound), keepLast: own.keepLast)
     settings.eventRetention = rule(own.keepEvents, own.eventBound)
     // A client that sends back what it has read must not be refused.
-    if version >= .v5 { settings.auditAge = span(own.keepAudit) }
+    if version >= .v5 { settings.auditAge = duration(own.keepAudit) }
     if version >= .v9 {
       settings.consumers = UInt32(clamping: own.consumers)
       settings.flowDepth = UInt32(clamping: own.flowDepth)

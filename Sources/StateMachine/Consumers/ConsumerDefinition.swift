@@ -48,11 +48,11 @@ struct ConsumerDefinition: Sendable {
     ] where value > max {
       throw .outOfRange("consumer.\(field)", value: Int64(value), minimum: 0, maximum: Int64(max))
     }
-    for (field, span) in [
+    for (field, duration) in [
       ("acknowledge_timeout", given.acknowledgeTimeout), ("backoff.delay", given.backoff?.delay),
       ("backoff.max_delay", given.backoff?.maxDelay),
     ] {
-      _ = try Bounds.check(span: span, "consumer.\(field)", ConsumerDefinition.maxDuration)
+      _ = try Bounds.check(span: duration, "consumer.\(field)", ConsumerDefinition.maxDuration)
     }
     _ = try Bounds.check(
       span: given.laggingAfter, "consumer.lagging_after", ConsumerDefinition.maxLaggingAfter)

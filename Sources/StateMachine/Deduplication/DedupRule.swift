@@ -19,9 +19,9 @@ extension Deduplication {
   }
 
   func checkWindow(_ field: String) throws(Refusal) {
-    let span = try Bounds.check(span: window, field, Self.maxWindow)
-    if hasWindow, span == nil { throw .required(field) }
-    if !hasWindow, span != nil { throw .meaningless(field) }
+    let duration = try Bounds.check(span: window, field, Self.maxWindow)
+    if hasWindow, duration == nil { throw .required(field) }
+    if !hasWindow, duration != nil { throw .meaningless(field) }
   }
 }
 

@@ -27,16 +27,16 @@ extension FieldTable<Job> {
 
   private static let timeLimits: [JobField] = [
     row(
-      "timeouts.total", \.timeouts.orEmpty.total, "totalTimeout", .span(max: AttemptCheck.maxTotal),
+      "timeouts.total", \.timeouts.orEmpty.total, "totalTimeout", .duration(max: AttemptCheck.maxTotal),
       "none", "how long an execution [may take](retries.md#timeouts), with waits and retries",
       check: durationCheck(max: AttemptCheck.maxTotal)),
     row(
-      "timeouts.progress", \.timeouts.orEmpty.progress, "progressTimeout", .span(max: maxDuration),
+      "timeouts.progress", \.timeouts.orEmpty.progress, "progressTimeout", .duration(max: maxDuration),
       "none", "how long an attempt may show neither output nor progress",
       check: durationCheck(max: maxDuration)),
     row(
       "timeouts.finish_within", \.timeouts.orEmpty.finishWithin, "finishWithin",
-      .span(max: AttemptCheck.maxTotal), "none",
+      .duration(max: AttemptCheck.maxTotal), "none",
       "an execution that takes longer is reported as late",
       check: durationCheck(max: AttemptCheck.maxTotal)),
     row(
@@ -61,6 +61,6 @@ extension FieldTable<Job> {
   private static func durationCheck(max: TimeSpan)
     -> @Sendable (TimeSpan?, String) throws(Refusal) -> Void
   {
-    { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, max) }
+    { duration, field throws(Refusal) in _ = try Bounds.check(span: duration, field, max) }
   }
 }

@@ -79,16 +79,16 @@ extension FieldTable<Job> {
     JobField(
       "timeouts.attempt", \.timeouts.orEmpty.attempt, since: .v6,
       manifest: .init(
-        "timeout", .span(max: maxDuration), "300s; a command: none", "how long an attempt may run")),
+        "timeout", .duration(max: maxDuration), "300s; a command: none", "how long an attempt may run")),
     JobField(
       "timeouts.start_within", \.timeouts.orEmpty.startWithin, since: .v9,
       manifest: .init(
-        "startWithin", .span(max: .hours(24 * 366)), "no limit",
+        "startWithin", .duration(max: .hours(24 * 366)), "no limit",
         "an execution that has not started this long after it was due expires", since: .v9)),
     JobField(
       "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, since: .v9,
       manifest: .init(
-        "withoutContact", .span(max: maxDuration), "none",
+        "withoutContact", .duration(max: maxDuration), "none",
         "how much longer an attempt [goes on](workers.md#long-jobs) without the cluster",
         since: .v9),
       check: { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxDuration) }),
@@ -129,7 +129,7 @@ extension FieldTable<Job> {
     JobField(
       "resources.cpu_time", \.resources.orEmpty.cpuTime, since: .v9,
       manifest: .init(
-        "resources/cpuMilliseconds", .span(max: maxDuration), "no limit", "CPU time of each process")),
+        "resources/cpuMilliseconds", .duration(max: maxDuration), "no limit", "CPU time of each process")),
     JobField(
       "resources.processes", \.resources.orEmpty.processes, since: .v9,
       manifest: .init(
@@ -206,7 +206,7 @@ extension FieldTable<Job> {
       JobField(
         "\(path).age", \.[rule: rule].age, since: .v9,
         manifest: .init(
-          "\(key)/age", .span(max: .hours(24 * 3_660)), "the cluster's", "since the end")),
+          "\(key)/age", .duration(max: .hours(24 * 3_660)), "the cluster's", "since the end")),
       JobField(
         "\(path).count", \.[rule: rule].count, since: .v9,
         manifest: .init(

@@ -115,19 +115,19 @@ extension FieldTable<Job> {
       "all but `output`", "which notifications are sent"),
     row(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify/longerThan",
-      .span(max: NotifyCheck.maxLimit),
+      .duration(max: NotifyCheck.maxLimit),
       "from its recent runs", "for `ran-too-long`: how long an attempt may run"),
     row(
       "notify.start_within", \.notify.orEmpty.startWithin, "notify/startWithin",
-      .span(max: NotifyCheck.maxLimit),
+      .duration(max: NotifyCheck.maxLimit),
       "15m", "for `did-not-start`: how long an execution may wait"),
     row(
       "notify.success_within", \.notify.orEmpty.successWithin, "notify/successWithin",
-      .span(max: NotifyCheck.maxLimit), "never", "for `no-success`: how old the last success may be"
+      .duration(max: NotifyCheck.maxLimit), "never", "for `no-success`: how old the last success may be"
     ),
     row(
       "notify.remind_every", \.notify.orEmpty.remindEvery, "notify/remindEvery",
-      .span(max: NotifyCheck.maxLimit), "never",
+      .duration(max: NotifyCheck.maxLimit), "never",
       "how often a notification is repeated while the job stays unhealthy", since: .v10),
   ]
 

@@ -51,7 +51,7 @@ extension FieldTable<Job> {
       "rate.permits", \.rate.orEmpty.permits, "rate/permits", .number(1...maxLimit), "",
       "starts in each period, evenly spaced"),
     row(
-      "rate.period", \.rate.orEmpty.period, "rate/period", .span(max: LimitCheck.maxPeriod), "1s",
+      "rate.period", \.rate.orEmpty.period, "rate/period", .duration(max: LimitCheck.maxPeriod), "1s",
       "the period"),
     row(
       "rate.burst", \.rate.orEmpty.burst, "rate/burst", .number(0...maxLimit),

@@ -24,7 +24,7 @@ extension FieldTable<Job> {
   private static var dedupWindow: JobField {
     var field = row(
       "deduplication.window", \.deduplication.orEmpty.window, "deduplication/window",
-      .span(max: Deduplication.maxWindow), "none", "`throttle` and `debounce` need it")
+      .duration(max: Deduplication.maxWindow), "none", "`throttle` and `debounce` need it")
     field.check = { job, field throws(Refusal) in try job.deduplication?.checkWindow(field) }
     return field
   }
@@ -46,7 +46,7 @@ extension FieldTable<Job> {
       "who asked for an execution cannot approve it"),
     row(
       "approval.expires_after", \.approval.orEmpty.expiresAfter, "approval/expiresAfter",
-      .span(max: maxApprovalWait), "never",
+      .duration(max: maxApprovalWait), "never",
       "how long after its due time it expires without a decision"
     ) { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxApprovalWait) },
   ]

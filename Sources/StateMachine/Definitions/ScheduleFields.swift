@@ -35,11 +35,11 @@ extension FieldTable<Schedule> {
       manifest: .init("maxRuns", .number(0...(1 << 50)), "0", "the most runs; 0 is no limit")),
     ScheduleField(
       "jitter", \.jitter,
-      manifest: .init("jitter", .span(max: day), "none", "each run is later by up to this")),
+      manifest: .init("jitter", .duration(max: day), "none", "each run is later by up to this")),
     ScheduleField(
       "spread", \.spread,
       manifest: .init(
-        "spread", .span(max: day), "none", "all due times are later by the same part of this")),
+        "spread", .duration(max: day), "none", "all due times are later by the same part of this")),
   ]
 
   private static let policies: [ScheduleField] = [

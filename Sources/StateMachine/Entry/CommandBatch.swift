@@ -79,11 +79,11 @@ public struct CommandBatch: Sendable {
     replace(at: 2, with: UInt64(bitPattern: time.microseconds))
     replace(at: 10, with: seed)
     let number = UInt32(count)
-    for place in 0..<4 { bytes[18 + place] = UInt8(truncatingIfNeeded: number >> (8 * place)) }
+    for index in 0..<4 { bytes[18 + index] = UInt8(truncatingIfNeeded: number >> (8 * index)) }
   }
 
   private mutating func replace(at offset: Int, with value: UInt64) {
-    for place in 0..<8 { bytes[offset + place] = UInt8(truncatingIfNeeded: value >> (8 * place)) }
+    for index in 0..<8 { bytes[offset + index] = UInt8(truncatingIfNeeded: value >> (8 * index)) }
   }
 
   private mutating func appendShort(_ text: String) {

@@ -163,7 +163,7 @@ enum StoredAnswer {
       failure.metadata.append(Failure.Entry(record.text(), record.text()))
     }
     let hasRetry = record.flag()
-    let retry = record.span()
+    let retry = record.duration()
     failure.retryAfter = hasRetry ? retry : nil
     return record.isDamaged ? nil : .failure(failure)
   }

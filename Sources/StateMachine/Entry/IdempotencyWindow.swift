@@ -23,8 +23,8 @@ struct KeyLane: Hashable, Sendable {
 extension KeyLane {
   /// The first lane that keeps a key for at least so many seconds; 0 asks for the cluster's setting.
   init(ttl: UInt16) {
-    let place = ttl == 0 ? nil : KeyLane.shortLifetimes.firstIndex { ttl <= $0 }
-    self.init(number: place.map { 2 * UInt8($0 + 1) } ?? 0)
+    let index = ttl == 0 ? nil : KeyLane.shortLifetimes.firstIndex { ttl <= $0 }
+    self.init(number: index.map { 2 * UInt8($0 + 1) } ?? 0)
   }
 }
 
@@ -73,13 +73,13 @@ struct IdempotencyWindow: Sendable {
 
   /// Removes the keys of a lane's oldest record if they came before `time`, and returns its id.
   mutating func popFirst(before time: Instant, in lane: KeyLane = KeyLane()) -> RecordID? {
-    let place = Int(lane.number)
-    guard let oldest = ages[place].first, oldest.time < time else { return nil }
-    while let key = ages[place].first, key.record == oldest.record {
-      ages[place].removeFirst()
+    let index = Int(lane.number)
+    guard let oldest = ages[index].first, oldest.time < time else { return nil }
+    while let key = ages[index].first, key.record == oldest.record {
+      ages[index].removeFirst()
       known[key.scope] = nil
     }
-    if ages[place].isEmpty { used &= ~(1 << lane.number) }
+    if ages[index].isEmpty { used &= ~(1 << lane.number) }
     return oldest.record
   }
 

@@ -27,7 +27,7 @@ struct EmitterDeclaration: Sendable, Hashable {
     owner = try item.text("owner") ?? ""
     guard let given = try item.object("retention") else { return }
     let rule = Retention.Rule(
-      age: try given.span("age", min: .milliseconds(1)),
+      age: try given.duration("age", min: .milliseconds(1)),
       count: UInt64(try given.number("count") ?? 0), bytes: UInt64(try given.number("bytes") ?? 0))
     if rule != Retention.Rule() { retention = rule }
   }

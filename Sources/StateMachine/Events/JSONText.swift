@@ -48,8 +48,8 @@ struct JSONText {
   mutating func list(_ name: String, _ values: [String]) {
     self.name(name)
     bytes.append(UInt8(ascii: "["))
-    for (place, value) in values.enumerated() {
-      if place > 0 { bytes.append(UInt8(ascii: ",")) }
+    for (index, value) in values.enumerated() {
+      if index > 0 { bytes.append(UInt8(ascii: ",")) }
       JSONText.quote(value, into: &bytes)
     }
     bytes.append(UInt8(ascii: "]"))

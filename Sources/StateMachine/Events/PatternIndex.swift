@@ -66,7 +66,7 @@ public struct PatternIndex<Item: Hashable & Sendable>: Sendable {
   /// Searches from the front, because the subscribers of a closed connection are removed in the
   /// order in which they arrived.
   private static func remove(_ item: Item, from items: inout [Item]) {
-    if let place = items.firstIndex(of: item) { items.remove(at: place) }
+    if let index = items.firstIndex(of: item) { items.remove(at: index) }
   }
 
   private func find(_ name: ArraySlice<String>, _ found: inout [Item]) {

@@ -44,8 +44,8 @@ extension StateMachine {
     }
     var newEvents: [NewEvent] = []
     newEvents.reserveCapacity(drafts.count)
-    for place in drafts.indices {
-      let draft = drafts[place]
+    for index in drafts.indices {
+      let draft = drafts[index]
       var new = NewEvent()
       new.name = draft.name
       new.source = draft.source
@@ -53,20 +53,20 @@ extension StateMachine {
       new.payload = draft.payload
       new.contentType = draft.contentType
       new.headers = draft.headers
-      try Bounds.check(text: draft.source, "\(path)[\(place)].source", 256)
-      try Bounds.check(text: draft.key, "\(path)[\(place)].key", ReportRules.maxEventKeyBytes)
-      try Bounds.check(text: draft.contentType, "\(path)[\(place)].content_type", 255)
-      try Bounds.check(labels: draft.headers, "\(path)[\(place)].headers")
+      try Bounds.check(text: draft.source, "\(path)[\(index)].source", 256)
+      try Bounds.check(text: draft.key, "\(path)[\(index)].key", ReportRules.maxEventKeyBytes)
+      try Bounds.check(text: draft.contentType, "\(path)[\(index)].content_type", 255)
+      try Bounds.check(labels: draft.headers, "\(path)[\(index)].headers")
       if !draft.causation.isEmpty {
-        new.cause = try id(draft.causation, "\(path)[\(place)].causation")
+        new.cause = try id(draft.causation, "\(path)[\(index)].causation")
       }
       if !draft.correlation.isEmpty {
-        new.root = try id(draft.correlation, "\(path)[\(place)].correlation")
+        new.root = try id(draft.correlation, "\(path)[\(index)].correlation")
       }
       if version >= .v9, let notBefore = draft.notBeforeTime, notBefore > time {
         let latest = time + DelayedEvents.maxDelay
         guard notBefore <= latest else {
-          throw .timeOutOfRange("\(path)[\(place)].not_before_time", after: time, latest: latest)
+          throw .timeOutOfRange("\(path)[\(index)].not_before_time", after: time, latest: latest)
         }
         new.notBefore = notBefore
       }

@@ -36,19 +36,19 @@ extension StateMachine {
   ) -> Refusal? {
     let (chain, root) = (origin.chain, origin.root)
     var needs = Needs()
-    for place in newEvents.indices {
-      if let refusal = refuse(newEvents[place], origin, at: path(place), &needs) { return refusal }
+    for index in newEvents.indices {
+      if let refusal = refuse(newEvents[index], origin, at: path(index), &needs) { return refusal }
     }
-    for (place, followUp) in followUps.enumerated() {
+    for (index, followUp) in followUps.enumerated() {
       guard let job = jobs.slot(nameOrID: followUp.job) else {
-        return .unknownReference("follow_ups[\(place)].job", kind: .job, name: followUp.job)
+        return .unknownReference("follow_ups[\(index)].job", kind: .job, name: followUp.job)
       }
       guard !jobs[job: job].isDeleting else {
-        return .unknownReference("follow_ups[\(place)].job", kind: .job, name: followUp.job)
+        return .unknownReference("follow_ups[\(index)].job", kind: .job, name: followUp.job)
       }
       if UInt64(followUp.payload.count) > settings.payloadLimit {
         return .tooLarge(
-          "follow_ups[\(place)].payload", bytes: UInt64(followUp.payload.count),
+          "follow_ups[\(index)].payload", bytes: UInt64(followUp.payload.count),
           maximum: settings.payloadLimit)
       }
       let queue = followUp.draft.flatMap { queues.slot(named: $0.queue) }

@@ -103,8 +103,8 @@ struct TraceRead: Sendable {
       response.nodes.append(node)
     }
     return .read(
-      places.flatMap { place -> [StoreRead] in
-        guard let id = RecordID(text: response.nodes[place].id) else { return [] }
+      places.flatMap { index -> [StoreRead] in
+        guard let id = RecordID(text: response.nodes[index].id) else { return [] }
         return [.get(Keys.key(.finished, id)), .get(Keys.key(.live, id))]
       },
       QueryRun { [self] found in
@@ -116,26 +116,26 @@ struct TraceRead: Sendable {
   /// Adds the states of the executions.
   private mutating func addStates(_ found: QueryRun.Found) -> QueryStep {
     var rootJob: RecordID?
-    for (number, place) in places.enumerated() {
-      guard let id = RecordID(text: response.nodes[place].id), found.count > 2 * number + 1 else {
+    for (number, index) in places.enumerated() {
+      guard let id = RecordID(text: response.nodes[index].id), found.count > 2 * number + 1 else {
         continue
       }
       var traced = TraceEventResponse.TracedExecution()
-      if case .execution(let known)? = response.nodes[place].kind { traced = known }
+      if case .execution(let known)? = response.nodes[index].kind { traced = known }
       if let ended = found[2 * number].first.flatMap({ FinishedExecution($0.value) }) {
         traced.state = ended.state.name
         if ended.last.number > 0 { traced.duration = ended.last.ended - ended.last.started }
         traced.error = String(ended.last.error.prefix(TraceRead.maxErrorBytes))
-        if place == 0 { rootJob = ended.job }
+        if index == 0 { rootJob = ended.job }
       } else if let live = found[2 * number + 1].first.flatMap({
         LiveExecution.decode(id, $0.value)
       }) {
         traced.state = live.execution.phase == .running ? "RUNNING" : "PENDING"
-        if place == 0 { rootJob = live.job }
+        if index == 0 { rootJob = live.job }
       } else {
         continue
       }
-      response.nodes[place].kind = .execution(traced)
+      response.nodes[index].kind = .execution(traced)
     }
     var reads = descendantReads
     if let rootJob { reads.append(.get(Keys.key(.creation, rootJob.rawValue, root.rawValue))) }

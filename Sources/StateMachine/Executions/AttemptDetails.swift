@@ -52,14 +52,14 @@ struct AttemptDetails: Hashable, Sendable {
     record.number(UInt64(signal) | marks | (host.isEmpty ? 0 : AttemptDetails.hostMark))
     record.text(reason)
     record.text(handlerVersion)
-    record.span(duration)
-    record.span(cpuTime)
+    record.duration(duration)
+    record.duration(cpuTime)
     record.number(peakMemory)
     record.texts(unenforced)
     record.number(logBytes)
     record.number(logDroppedBytes)
     if !host.isEmpty { record.text(host) }
-    if delayMark != 0 { record.span(retryDelay) }
+    if delayMark != 0 { record.duration(retryDelay) }
   }
 
   init(from record: inout RecordReader) {
@@ -68,14 +68,14 @@ struct AttemptDetails: Hashable, Sendable {
     hasNoOutput = first & AttemptDetails.noOutputMark != 0
     reason = record.text()
     handlerVersion = record.text()
-    duration = record.span()
-    cpuTime = record.span()
+    duration = record.duration()
+    cpuTime = record.duration()
     peakMemory = record.number()
     unenforced = record.texts()
     logBytes = record.number()
     logDroppedBytes = record.number()
     if first & AttemptDetails.hostMark != 0 { host = record.text() }
-    if first & AttemptDetails.delayMark != 0 { retryDelay = record.span() }
+    if first & AttemptDetails.delayMark != 0 { retryDelay = record.duration() }
   }
 
   func fill(_ attempt: inout Attempt) {

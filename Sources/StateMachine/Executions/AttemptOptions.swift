@@ -41,7 +41,7 @@ struct AttemptOptions: Sendable, Hashable {
     if record.flag() { retry = try? RetryPolicy(decoding: record.blob()) }
     if record.flag() { timeouts = try? Timeouts(decoding: record.blob()) }
     (finishBy, endBy, handled) = (record.time(), record.time(), record.time())
-    if record.flag() { cancelGrace = record.span() }
+    if record.flag() { cancelGrace = record.duration() }
   }
 
   func write(to record: inout RecordWriter) {
@@ -51,7 +51,7 @@ struct AttemptOptions: Sendable, Hashable {
     }
     for time in [finishBy, endBy, handled] { record.time(time) }
     record.flag(cancelGrace != nil)
-    if let cancelGrace { record.span(cancelGrace) }
+    if let cancelGrace { record.duration(cancelGrace) }
   }
 
   func fill(_ execution: inout Execution) {

@@ -46,7 +46,7 @@ public struct AttemptRecord: Hashable, Sendable {
     session = record.id()
     worker = record.text()
     started = record.time()
-    ended = started + record.span()
+    ended = started + record.duration()
     let end = record.byte()
     outcome = AttemptOutcome(rawValue: end & 0xF) ?? .none
     self.end = AttemptEnd(rawValue: end >> 4 & 3) ?? .unknown

@@ -21,7 +21,7 @@ struct BatchAnswer {
     let start = bytes.count
     bytes += BatchAnswer.item
     var item = bytes.mutableSpan
-    for (place, letter) in id.text.utf8.enumerated() { item[start + 4 + place] = letter }
+    for (index, letter) in id.text.utf8.enumerated() { item[start + 4 + index] = letter }
     item[start + 18] = UInt8(disposition.rawValue)
     item[start + 20] = UInt8(state.rawValue)
   }

@@ -110,7 +110,7 @@ public struct EnqueueItemsCommand: Sendable {
       if mask.contains(.dedupKey) { item.dedupKey = record.text() }
       item.refusesDuplicate = mask.contains(.refusesDuplicate)
       if mask.contains(.notBefore) { item.notBefore = record.time() }
-      if mask.contains(.delay) { item.delay = record.span() }
+      if mask.contains(.delay) { item.delay = record.duration() }
       if mask.contains(.startBy) { item.startBy = record.time() }
       if mask.contains(.chain) {
         item.cause = record.id()
@@ -237,7 +237,7 @@ public struct EnqueueItemsCommand: Sendable {
       items.byte(mask.rawValue)
       if mask.contains(.dedupKey) { items.text(draft.dedupKey) }
       if let time = draft.notBefore { items.time(time) }
-      if let delay = draft.delay { items.span(delay) }
+      if let delay = draft.delay { items.duration(delay) }
       if mask.contains(.startBy) { items.time(draft.startBy) }
       if mask.contains(.chain) {
         items.id(draft.cause)

@@ -18,8 +18,8 @@ struct ExecutionCause: Hashable, Sendable {
 extension ExecutionCause {
   func write(to record: inout RecordWriter) {
     record.time(due)
-    record.span(jittered - due)
-    record.span(fired - due)
+    record.duration(jittered - due)
+    record.duration(fired - due)
     record.id(schedule)
     record.text(scheduleName)
     record.number(standsFor)
@@ -29,8 +29,8 @@ extension ExecutionCause {
 
   init(from record: inout RecordReader) {
     due = record.time()
-    jittered = due + record.span()
-    fired = due + record.span()
+    jittered = due + record.duration()
+    fired = due + record.duration()
     schedule = record.id()
     scheduleName = record.text()
     standsFor = record.number()

@@ -35,13 +35,13 @@ struct ExecutionTable: Sendable {
     }
     // Every change of an execution passes here, so its brief is never out of date.
     @inline(__always) _modify {
-      let (chunk, place) = (Int(slot) >> ExecutionTable.bits, Int(slot) & (ExecutionTable.size - 1))
-      let before = chunks[chunk].slots[place].briefState
+      let (chunk, index) = (Int(slot) >> ExecutionTable.bits, Int(slot) & (ExecutionTable.size - 1))
+      let before = chunks[chunk].slots[index].briefState
       defer {
-        let after = chunks[chunk].slots[place].briefState
-        if after != before { chunks[chunk].summary.setState(after, at: place) }
+        let after = chunks[chunk].slots[index].briefState
+        if after != before { chunks[chunk].summary.setState(after, at: index) }
       }
-      yield &chunks[chunk].slots[place]
+      yield &chunks[chunk].slots[index]
     }
   }
 
@@ -54,19 +54,19 @@ struct ExecutionTable: Sendable {
   mutating func insert(_ execution: LiveExecution) -> Int32 {
     while open < chunks.count, chunks[open].used == ExecutionTable.size { open += 1 }
     if open == chunks.count { chunks.append(Chunk()) }
-    let place: Int
+    let index: Int
     if let reused = chunks[open].free.popLast() {
-      place = Int(reused)
-      chunks[open].slots[place] = execution
+      index = Int(reused)
+      chunks[open].slots[index] = execution
     } else {
-      place = chunks[open].slots.count
-      if place == 0 { chunks[open].slots.reserveCapacity(ExecutionTable.size) }
+      index = chunks[open].slots.count
+      if index == 0 { chunks[open].slots.reserveCapacity(ExecutionTable.size) }
       chunks[open].slots.append(execution)
     }
     chunks[open].used += 1
     let isOnly = chunks[open].used == 1
-    chunks[open].summary.insert(execution, at: place, isOnly: isOnly)
-    let slot = ExecutionTable.slot(chunk: open, place: place)
+    chunks[open].summary.insert(execution, at: index, isOnly: isOnly)
+    let slot = ExecutionTable.slot(chunk: open, place: index)
     places.set(execution.id, to: slot)
     if let rule = execution.placement { self[slot].placement = placements.add(rule) }
     link(slot)
@@ -79,8 +79,8 @@ struct ExecutionTable: Sendable {
   }
 
   mutating func refreshLabels(of slot: Int32) {
-    let (hashes, place) = (self[slot].labelHashes, Int(slot) & (ExecutionTable.size - 1))
-    chunks[Int(slot) >> ExecutionTable.bits].summary.setLabels(hashes, at: place)
+    let (hashes, index) = (self[slot].labelHashes, Int(slot) & (ExecutionTable.size - 1))
+    chunks[Int(slot) >> ExecutionTable.bits].summary.setLabels(hashes, at: index)
   }
 
   mutating func remove(_ slot: Int32) {
@@ -169,8 +169,8 @@ extension ExecutionTable {
   /// Whether a slot still holds the execution with this id.
   @inline(__always)
   private func holds(_ slot: Int32, _ id: RecordID) -> Bool {
-    let (chunk, place) = (Int(slot) >> ExecutionTable.bits, Int(slot) & (ExecutionTable.size - 1))
-    return place < chunks[chunk].slots.count && chunks[chunk].slots[place].id == id
+    let (chunk, index) = (Int(slot) >> ExecutionTable.bits, Int(slot) & (ExecutionTable.size - 1))
+    return index < chunks[chunk].slots.count && chunks[chunk].slots[index].id == id
   }
 
   /// Whether an item of a ready queue still refers to a waiting execution.

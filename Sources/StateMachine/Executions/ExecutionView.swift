@@ -20,8 +20,8 @@ extension Rendering {
     execution.handler = definition.handler
     execution.module = definition.module
     execution.bundle = definition.bundle == .zero ? "" : definition.bundle.description
-    if let place = machine.sessions.place(of: live.session) {
-      execution.worker = machine.sessions[place].name
+    if let index = machine.sessions.place(of: live.session) {
+      execution.worker = machine.sessions[index].name
     }
     if live.phase == .running {
       execution.attempts = [running(live, worker: execution.worker)]

@@ -94,7 +94,7 @@ public struct FinishedExecution: Hashable, Sendable {
     self.state = state
     reason = record.text()
     created = record.time()
-    ended = created + record.span()
+    ended = created + record.duration()
     root = record.id()
     used = UInt16(truncatingIfNeeded: record.number())
     if record.number() > 0 { last = AttemptRecord(from: &record) }

@@ -235,8 +235,8 @@ struct LiveExecution: Sendable, Hashable {
     live.role = role
     live.priority = record.byte()
     live.created = record.time()
-    live.due = live.created + record.span()
-    live.notBefore = live.due + record.span()
+    live.due = live.created + record.duration()
+    live.notBefore = live.due + record.duration()
     live.attempt = UInt16(truncatingIfNeeded: record.number())
     live.used = UInt16(truncatingIfNeeded: record.number())
     live.lost = record.byte()
@@ -247,8 +247,8 @@ struct LiveExecution: Sendable, Hashable {
     if mask & 2 != 0 {
       live.token = record.id()
       live.session = record.id()
-      live.granted = live.created + record.span()
-      live.deadline = live.granted + record.span()
+      live.granted = live.created + record.duration()
+      live.deadline = live.granted + record.duration()
       let cancelling = record.byte()
       live.cancelling = CancelReason(rawValue: cancelling & 0x7F)
       if cancelling & 0x80 != 0 { live.cancelNote = record.text() }

@@ -52,7 +52,7 @@ struct LogPage: Sendable {
         hasMore = true
         break
       }
-      for place in lines.indices { lines[place].attempt = UInt32(attempt) }
+      for index in lines.indices { lines[index].attempt = UInt32(attempt) }
       response.droppedBytes += chunk.dropped
       if request.tail { lines.reverse() }
       response.lines += lines
@@ -93,10 +93,10 @@ struct LogPage: Sendable {
     // A worker need not give offsets. The lines share those of their chunk, whose size may be less
     // than their texts have.
     var next = offset
-    for place in lines.indices {
-      let rest = UInt64(lines.count - place)
-      lines[place].offset = min(next, offset + chunk.size - min(rest, chunk.size))
-      next += UInt64(lines[place].text.utf8.count) + 1
+    for index in lines.indices {
+      let rest = UInt64(lines.count - index)
+      lines[index].offset = min(next, offset + chunk.size - min(rest, chunk.size))
+      next += UInt64(lines[index].text.utf8.count) + 1
     }
     return lines
   }

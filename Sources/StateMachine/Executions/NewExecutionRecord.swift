@@ -84,8 +84,8 @@ public struct NewExecutionRecord: Hashable, Sendable {
     priority = record.byte()
     origin = ExecutionOrigin(rawValue: record.byte()) ?? .enqueue
     created = record.time()
-    due = created + record.span()
-    notBefore = due + record.span()
+    due = created + record.duration()
+    notBefore = due + record.duration()
     principal = record.text()
     contentType = record.text()
     root = id

@@ -32,7 +32,7 @@ struct PendingBatch: Sendable {
   /// At the next item.
   var cursor: EnqueueItemsCommand.Cursor
 
-  func id(at place: Int) -> RecordID { RecordID(first.rawValue + UInt64(place)) }
+  func id(at index: Int) -> RecordID { RecordID(first.rawValue + UInt64(index)) }
 
   /// Whether an id belongs to this batch, even if its execution does not exist yet.
   func contains(_ id: RecordID) -> Bool {
@@ -52,19 +52,19 @@ struct PendingBatch: Sendable {
     let end = cursor.place + limit
     var size = 0
     while cursor.place < end, size < bytes, let item = cursor.next() {
-      let place = cursor.place - 1
+      let index = cursor.place - 1
       size += command.shapes[item.shape].labels.count
-      if duplicates.isEmpty || !duplicates.contains(place) {
-        body(execution(item, at: place), targets[item.shape])
+      if duplicates.isEmpty || !duplicates.contains(index) {
+        body(execution(item, at: index), targets[item.shape])
       }
     }
   }
 
-  private func execution(_ item: EnqueueItemsCommand.Item, at place: Int) -> NewExecution {
+  private func execution(_ item: EnqueueItemsCommand.Item, at index: Int) -> NewExecution {
     var new = command.execution(item, of: targets[item.shape].job, at: time)
-    new.id = id(at: place)
+    new.id = id(at: index)
     new.queue = targets[item.shape].queue
-    if !keys.isEmpty, let key = keys[place] { (new.dedupKey, new.notBefore) = (key.text, key.due) }
+    if !keys.isEmpty, let key = keys[index] { (new.dedupKey, new.notBefore) = (key.text, key.due) }
     new.principal = principal
     new.trace = trace
     return new
@@ -88,10 +88,10 @@ struct PendingBatch: Sendable {
       record.text(queue)
     }
     record.number(duplicates.count)
-    for place in duplicates.sorted() { record.number(place) }
+    for index in duplicates.sorted() { record.number(index) }
     record.blob(body)
-    for (place, key) in keys.sorted(by: { $0.key < $1.key }) {
-      record.number(place)
+    for (index, key) in keys.sorted(by: { $0.key < $1.key }) {
+      record.number(index)
       record.text(key.text)
       record.time(key.due)
     }
@@ -118,8 +118,8 @@ struct PendingBatch: Sendable {
     self.duplicates = duplicates
     let body = record.slice(record.count())
     while !record.isDamaged, !record.isAtEnd {
-      let place = record.count()
-      keys[place] = Key(text: record.text(), due: record.time())
+      let index = record.count()
+      keys[index] = Key(text: record.text(), due: record.time())
     }
     guard !record.isDamaged, let command = EnqueueItemsCommand(body),
       command.shapes.count == targets.count

@@ -59,10 +59,10 @@ extension StateMachine {
   /// Removes the lease from its session and from the counters; the execution must be running.
   mutating func releaseLease(_ execution: LiveExecution) {
     precondition(execution.phase == .running, "\(execution.id) holds no lease to release")
-    if let place = sessions.place(of: execution.session),
-      let lease = sessions[place].leases.firstIndex(of: execution.id)
+    if let index = sessions.place(of: execution.session),
+      let lease = sessions[index].leases.firstIndex(of: execution.id)
     {
-      sessions[place].leases.remove(at: lease)
+      sessions[index].leases.remove(at: lease)
     }
     queues[execution.queue].running -= 1
     counts.running -= 1
@@ -100,7 +100,7 @@ extension StateMachine {
     attempt.number = execution.attempt
     attempt.token = execution.token
     attempt.session = execution.session
-    if let place = sessions.place(of: execution.session) { attempt.worker = sessions[place].name }
+    if let index = sessions.place(of: execution.session) { attempt.worker = sessions[index].name }
     attempt.started = execution.granted
     attempt.ended = time
     attempt.outcome = outcome

@@ -35,37 +35,37 @@ extension StateMachine {
       duplicates: Set(items.indices.filter { !items[$0].creates }), command: command)
     // The last of a line of replacements is the execution of them all.
     var creators = Array(items.indices)
-    for place in items.indices.reversed() {
-      if let later = items[place].standIn, later > place { creators[place] = creators[later] }
+    for index in items.indices.reversed() {
+      if let later = items[index].standIn, later > index { creators[index] = creators[later] }
     }
     var ids: [RecordID] = []
-    for (place, item) in items.enumerated() {
-      if place % ApplyOutput.progressInterval == 0 { output.onProgress?() }
-      if let other = item.standIn { creators[place] = creators[other] }
+    for (index, item) in items.enumerated() {
+      if index % ApplyOutput.progressInterval == 0 { output.onProgress?() }
+      if let other = item.standIn { creators[index] = creators[other] }
       let isForeign = item.decision.other != .none
-      ids.append(isForeign ? item.decision.other : batch.id(at: creators[place]))
+      ids.append(isForeign ? item.decision.other : batch.id(at: creators[index]))
       if isForeign, item.decision.replaces {
         replacePayload(as: item.decision, by: item.new, &output)
       }
       if item.creates, !item.new.dedupKey.isEmpty {
-        batch.keys[place] = PendingBatch.Key(
+        batch.keys[index] = PendingBatch.Key(
           text: item.new.dedupKey, due: item.new.notBefore ?? time)
       }
       if item.decision.window > .zero {
         let key = dedupHash(item.new.job, item.new.dedupKey)
-        throttles.open(key, by: ids[place], until: time + item.decision.window, &output)
+        throttles.open(key, by: ids[index], until: time + item.decision.window, &output)
       }
     }
     accept(batch, invocation.item.body, counts: nil, &output)
 
     var answers = EnqueueBatchResponse()
-    for (place, item) in items.enumerated() {
+    for (index, item) in items.enumerated() {
       let children =
-        item.creates && item.new.hasChildren ? createChildren(of: ids[place], &output) : []
+        item.creates && item.new.hasChildren ? createChildren(of: ids[index], &output) : []
       guard output.wantsAnswers else { continue }
-      var response = response(naming: ids[place], item.decision.disposition)
-      if item.decision.other == .none, executions.slot(of: ids[place]) == nil {
-        response.state = expectedState(of: items[creators[place]])
+      var response = response(naming: ids[index], item.decision.disposition)
+      if item.decision.other == .none, executions.slot(of: ids[index]) == nil {
+        response.state = expectedState(of: items[creators[index]])
       }
       response.children = children
       answers.responses.append(response)
@@ -86,15 +86,15 @@ extension StateMachine {
     let (principal, trace) = (invocation.principal, invocation.trace)
     var cursor = command.cursor
     while let read = cursor.next() {
-      let place = items.count
-      if place % ApplyOutput.progressInterval == 0 { output.onProgress?() }
+      let index = items.count
+      if index % ApplyOutput.progressInterval == 0 { output.onProgress?() }
       var item = PlannedItem(new: command.execution(read, of: shapeJobs[read.shape], at: time))
       defer { items.append(item) }
       (item.new.queue, item.new.principal, item.new.trace) = (
         shapeQueues[read.shape], principal, trace
       )
       if item.new.options.deduplication != nil {
-        try checkDedupRule(of: item.new, "requests[\(place)].")
+        try checkDedupRule(of: item.new, "requests[\(index)].")
       }
       if read.refusesDuplicate { item.new.options.deduplication.orEmpty.conflict = .refuse }
       guard let rule = resolveDedupKey(of: &item.new) else { continue }
@@ -108,7 +108,7 @@ extension StateMachine {
           disposition: rule.conflict == .throttle && throttled.contains(key)
             ? .throttled : DedupDecision.disposition(of: item.new, rule.conflict, meeting: stage))
         if item.decision.replaces {
-          (items[earlier].standIn, item.isSuccessor) = (place, items[earlier].isSuccessor)
+          (items[earlier].standIn, item.isSuccessor) = (index, items[earlier].isSuccessor)
         } else if !item.decision.creates {
           item.standIn = earlier
         }
@@ -117,7 +117,7 @@ extension StateMachine {
         (item.isSuccessor, item.decision.other) = (true, .none)
       }
       if item.decision.window > .zero { throttled.insert(key) }
-      if item.creates { newest[key] = place }
+      if item.creates { newest[key] = index }
     }
     return items
   }

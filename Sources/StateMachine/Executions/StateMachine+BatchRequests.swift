@@ -24,9 +24,9 @@ extension StateMachine {
     var own: [Hash128: (id: RecordID, state: Execution.State)] = [:]
     var cursor = command.cursor
     while output.wantsAnswers || tally.hasKeys, let item = cursor.next() {
-      let place = cursor.place - 1
+      let index = cursor.place - 1
       var answer = (
-        id: RecordID(first.rawValue + UInt64(place)),
+        id: RecordID(first.rawValue + UInt64(index)),
         state: Rendering.state(item.due(from: time) > time ? .delayed : .pending)
       )
       var disposition = EnqueueResponse.Disposition.created
@@ -34,7 +34,7 @@ extension StateMachine {
         let hash = dedupHash(jobs[item.shape], item.dedupKey)
         if let holder = dedup[hash].map({ ($0, self.keptResponse($0).state) }) ?? own[hash] {
           (answer, disposition) = (holder, .kept)
-          duplicates.insert(place)
+          duplicates.insert(index)
         } else {
           own[hash] = answer
         }
@@ -77,8 +77,8 @@ extension StateMachine {
     var tally = BatchTally(counts: [Int](repeating: 0, count: command.shapes.count))
     var cursor = command.cursor
     while let item = cursor.next() {
-      let place = cursor.place - 1
-      if place % ApplyOutput.progressInterval == 0 { output.onProgress?() }
+      let index = cursor.place - 1
+      if index % ApplyOutput.progressInterval == 0 { output.onProgress?() }
       tally.counts[item.shape] += 1
       if !item.options.isEmpty { tally.hasOptions = true }
       let job: Int32
@@ -86,7 +86,7 @@ extension StateMachine {
         job = known
       } else {
         let shape = command.shapes[item.shape]
-        job = try self.job(shape.job, "requests[\(place)].job")
+        job = try self.job(shape.job, "requests[\(index)].job")
         let queue = shape.queue.isEmpty ? nil : queues.slot(named: shape.queue)
         // The whole batch counts against the queue's depth, also the part that goes to other
         // queues.
@@ -95,7 +95,7 @@ extension StateMachine {
       }
       guard UInt64(item.payload.count) <= settings.payloadLimit else {
         throw .tooLarge(
-          "requests[\(place)].payload", bytes: UInt64(item.payload.count),
+          "requests[\(index)].payload", bytes: UInt64(item.payload.count),
           maximum: settings.payloadLimit)
       }
       guard !item.dedupKey.isEmpty else { continue }
@@ -128,9 +128,9 @@ extension StateMachine {
     // Queues that do not exist yet. They are created once nothing can be refused any more.
     var queues: [String] = []
     queues.reserveCapacity(count)
-    for (place, bytes) in items.enumerated() {
-      if place % ApplyOutput.progressInterval == 0 { output.onProgress?() }
-      let path = "requests[\(place)]."
+    for (index, bytes) in items.enumerated() {
+      if index % ApplyOutput.progressInterval == 0 { output.onProgress?() }
+      let path = "requests[\(index)]."
       let item: EnqueueRequest = try command.request(bytes, path)
       let new = try plan(item, command, path: path)
       guard !item.validateOnly else {
@@ -144,13 +144,13 @@ extension StateMachine {
     }
     try checkLimits(queues: queues)
     var response = EnqueueBatchResponse()
-    for (place, new) in plans.enumerated() {
+    for (index, new) in plans.enumerated() {
       // The key is looked up again, because an earlier item may have taken it.
       if let holder = holder(of: new) {
         if output.wantsAnswers { response.responses.append(keptResponse(holder)) }
         continue
       }
-      let id = createExecution(resolveQueue(of: new, named: queues[place], &output), &output)
+      let id = createExecution(resolveQueue(of: new, named: queues[index], &output), &output)
       if output.wantsAnswers { response.responses.append(createdResponse(id)) }
     }
     return answer(output) { response.encoded() }

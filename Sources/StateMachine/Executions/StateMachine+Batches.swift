@@ -81,17 +81,17 @@ extension StateMachine {
     var counts = [Int](repeating: 0, count: batch.targets.count)
     var cursor = batch.cursor
     while let item = cursor.next() {
-      let place = cursor.place - 1
-      guard batch.duplicates.isEmpty || !batch.duplicates.contains(place) else { continue }
+      let index = cursor.place - 1
+      guard batch.duplicates.isEmpty || !batch.duplicates.contains(index) else { continue }
       counts[item.shape] += 1
       let target = batch.targets[item.shape]
       if !item.options.isEmpty || jobs[job: target.job].limits != nil {
         let new = batch.command.execution(item, of: target.job, at: batch.time)
         countUncreated(new, in: target.queue, 1)
       }
-      let key = batch.keys[place]?.text ?? item.dedupKey
+      let key = batch.keys[index]?.text ?? item.dedupKey
       if !key.isEmpty {
-        claim(key: dedupHash(target.job, key), for: batch.id(at: place))
+        claim(key: dedupHash(target.job, key), for: batch.id(at: index))
       }
     }
     return counts

@@ -174,15 +174,15 @@ extension StateMachine {
     if execution.root != execution.id {
       roots[execution.root, default: RootTable.Root()].live += 1
     }
-    if execution.schedule != .none, let place = schedules.place(of: execution.schedule) {
-      schedules[place].live.append(execution.id)
+    if execution.schedule != .none, let index = schedules.place(of: execution.schedule) {
+      schedules[index].live.append(execution.id)
     }
     if execution.phase == .running {
       jobs[job: execution.job].running += 1
       queues[execution.queue].running += 1
       counts.running += 1
-      if let place = sessions.place(of: execution.session) {
-        sessions[place].leases.append(execution.id)
+      if let index = sessions.place(of: execution.session) {
+        sessions[index].leases.append(execution.id)
       }
       if !execution.options.isEmpty { countRunning(execution, 1) }
       setEndTimer(slot)

@@ -182,8 +182,8 @@ extension StateMachine {
         maximum: Int64(RequeueCommand.maximum))
     }
     var found: [RecordID] = []
-    for (place, text) in selection.ids.enumerated() {
-      let id = try id(text, "selection.ids[\(place)]")
+    for (index, text) in selection.ids.enumerated() {
+      let id = try id(text, "selection.ids[\(index)]")
       guard deadLetters.job(of: id) != nil else { throw .notFound(.deadLetter, name: text) }
       found.append(id)
     }
@@ -202,13 +202,13 @@ extension StateMachine {
     let created = try requeue(command, principal: invocation.principal, &output)
     var response = RequeueExecutionsResponse()
     let options = command.options
-    for (place, source) in command.sources.enumerated() {
+    for (index, source) in command.sources.enumerated() {
       var item = RequeueExecutionsResponse.Item(execution: source.execution.text)
-      if created.indices.contains(place) { item.requeuedAs = created[place].text }
+      if created.indices.contains(index) { item.requeuedAs = created[index].text }
       item.newJobVersion = jobs.slot(of: source.job).map { jobs[job: $0].number } ?? 0
-      if let options, options.origins.indices.contains(place) {
-        item.oldJobVersion = options.origins[place].jobVersion
-        item.requeuedBefore = Rendering.text(options.origins[place].before)
+      if let options, options.origins.indices.contains(index) {
+        item.oldJobVersion = options.origins[index].jobVersion
+        item.requeuedBefore = Rendering.text(options.origins[index].before)
       }
       response.items.append(item)
     }

@@ -14,7 +14,7 @@ extension StateMachine {
         "selection", value: Int64(asked), minimum: 1, maximum: Int64(RequeueCommand.maximum))
     }
     var planned: [NewExecution] = []
-    for (place, source) in command.sources.enumerated() {
+    for (index, source) in command.sources.enumerated() {
       if let slot = executions.slot(of: source.execution) {
         throw .executionLive(source.execution, state: executions[slot].state(at: time))
       }
@@ -26,9 +26,9 @@ extension StateMachine {
       }
       guard !jobs[job: job].isDeleting else { throw .jobOfExecutionDeleted(source.execution) }
       if let options = command.options, options.keepsDefinition,
-        options.origins.indices.contains(place)
+        options.origins.indices.contains(index)
       {
-        let (version, newest) = (options.origins[place].jobVersion, jobs[job: job].number)
+        let (version, newest) = (options.origins[index].jobVersion, jobs[job: job].number)
         guard (jobs[job: job].definedAt ?? newest) <= version, version <= newest else {
           throw .definitionGone(source.execution, version: version, newest: newest)
         }
@@ -49,8 +49,8 @@ extension StateMachine {
     try executions.placements.checkRoom(for: command.sources.compactMap(\.placement))
     if command.options?.isDryRun == true { return [] }
     var created: [RecordID] = []
-    for (place, source) in command.sources.enumerated() {
-      var new = planned[place]
+    for (index, source) in command.sources.enumerated() {
+      var new = planned[index]
       new.origin = .requeue
       new.contentType = source.contentType
       new.priority = source.priority

@@ -19,8 +19,8 @@ extension StateMachine {
       if let asked = given?.finishBy, asked != .epoch, new.requeuedFrom == .none {
         own.finishBy = asked
       }
-      if let span = own.timeouts?.startWithin, new.startBy == .epoch {
-        live.startBy = span > .zero ? live.due + span : .epoch
+      if let duration = own.timeouts?.startWithin, new.startBy == .epoch {
+        live.startBy = duration > .zero ? live.due + duration : .epoch
       }
     }
     if own != given ?? AttemptOptions() {

@@ -72,20 +72,20 @@ struct FilterParser {
     if readsShortNames, let meant = FilterParser.shortNames[name] {
       name = fields.first { meant.contains($0.name) }?.name ?? name
     }
-    let place = fields.firstIndex { comparesBytes ? $0.coversBytes(of: name) : $0.covers(name) }
-    guard let place else {
+    let index = fields.firstIndex { comparesBytes ? $0.coversBytes(of: name) : $0.covers(name) }
+    guard let index else {
       position = start
       if fields == [.anyLabel] { throw refuse("the name of a label is expected") }
       let all = fields.map(\.label)
       throw refuse("'\(name)' cannot be filtered by; \(all.joined(separator: ", ")) can")
     }
-    let field = fields[place]
+    let field = fields[index]
     if field.kind == .json {
       position = start + field.name.utf8.count
       let payload = try payloadTerm(bit: 1 << UInt64(payloadTerms.count))
       payloadTerms.append(payload)
       let term = Filter.Term(
-        field: field.name, place: place, op: payload.op, text: "", isNegated: isNegated,
+        field: field.name, place: index, op: payload.op, text: "", isNegated: isNegated,
         payloadBit: payload.bit)
       try add(term)
       return term
@@ -100,7 +100,7 @@ struct FilterParser {
       throw refuse(refusal)
     }
     let term = Filter.Term(
-      field: name, place: place, op: op, text: text, isNegated: isNegated,
+      field: name, place: index, op: op, text: text, isNegated: isNegated,
       time: field.kind == .time ? Instant(rfc3339: text) : nil,
       search: field.kind == .prose && op == .has && text != "*" ? TextSearch(text) : nil,
       exactSearch: op == .has && (comparesBytes || TextSearch.isSimple(text))

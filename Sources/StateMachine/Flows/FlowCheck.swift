@@ -31,8 +31,8 @@ enum FlowCheck {
   }
 
   /// The path of a step's key, in a request or a manifest.
-  static func field(_ steps: String, _ place: Int, _ key: String) -> String {
-    separator(in: steps) == "/" ? "\(steps)/\(place)/\(key)" : "\(steps)[\(place)].\(key)"
+  static func field(_ steps: String, _ index: Int, _ key: String) -> String {
+    separator(in: steps) == "/" ? "\(steps)/\(index)/\(key)" : "\(steps)[\(index)].\(key)"
   }
 
   static func steps(of job: Job, _ path: String) throws(Refusal) {
@@ -44,27 +44,27 @@ enum FlowCheck {
     if job.atBoot { throw .exclusive(path, other: "at_boot") }
     guard steps.count <= maxSteps else { throw .tooMany(path, count: steps.count, maximum: maxSteps) }
     var names: Set<Bytes> = []
-    for (place, step) in steps.enumerated() {
-      if let refusal = Names.refuse(step.name, field(path, place, "name")) { throw refusal }
-      if let refusal = Names.refuse(step.jobName, field(path, place, "job")) { throw refusal }
+    for (index, step) in steps.enumerated() {
+      if let refusal = Names.refuse(step.name, field(path, index, "name")) { throw refusal }
+      if let refusal = Names.refuse(step.jobName, field(path, index, "job")) { throw refusal }
       guard names.insert(Bytes(step.name.utf8)).inserted else {
-        throw .givenTwice(field(path, place, "name"), name: step.name)
+        throw .givenTwice(field(path, index, "name"), name: step.name)
       }
       guard step.payload.count <= maxStepPayloadBytes else {
         throw .tooLarge(
-          field(path, place, "payload"), bytes: UInt64(step.payload.count),
+          field(path, index, "payload"), bytes: UInt64(step.payload.count),
           maximum: UInt64(maxStepPayloadBytes))
       }
     }
-    for (place, step) in steps.enumerated() {
+    for (index, step) in steps.enumerated() {
       var seen: Set<String> = []
       for need in step.needs {
         guard names.contains(Bytes(need.utf8)) else {
           let names = [need.prefix(bytes: 255)] + steps.map(\.name)
-          throw .flow(FlowRefusal(.unknownStep, field(path, place, "needs"), names: names))
+          throw .flow(FlowRefusal(.unknownStep, field(path, index, "needs"), names: names))
         }
         guard seen.insert(need).inserted else {
-          throw .givenTwice(field(path, place, "needs"), name: need)
+          throw .givenTwice(field(path, index, "needs"), name: need)
         }
       }
     }

@@ -46,8 +46,8 @@ extension Target {
   var hostWait: TimeSpan { Self.bounded(waitForHost ?? .minutes(5)) }
   var hostAge: TimeSpan { Self.bounded(seenWithin ?? .hours(24)) }
 
-  private static func bounded(_ span: TimeSpan) -> TimeSpan {
-    min(max(span, .zero), FlowCheck.maxDuration)
+  private static func bounded(_ duration: TimeSpan) -> TimeSpan {
+    min(max(duration, .zero), FlowCheck.maxDuration)
   }
 
   /// A request's target replaces the job's if it has a mode. Otherwise it changes the values that it has.

@@ -61,22 +61,22 @@ struct FlowTable: Sendable {
   }
 
   mutating func append(_ member: FlowMember, to id: RecordID, _ output: inout ApplyOutput) {
-    guard let place = all[id]?.members.count else { return }
+    guard let index = all[id]?.members.count else { return }
     all[id]?.members.append(member)
     bytes += Self.cost([member].size)
-    write(member, place, of: id, &output)
+    write(member, index, of: id, &output)
   }
 
   mutating func update(
-    member place: Int, of id: RecordID, _ output: inout ApplyOutput,
+    member index: Int, of id: RecordID, _ output: inout ApplyOutput,
     _ change: (inout FlowMember) -> Void
   ) {
-    guard var member = all[id]?.members[place] else { return }
+    guard var member = all[id]?.members[index] else { return }
     bytes -= Self.cost([member].size)
     change(&member)
     bytes += Self.cost([member].size)
-    all[id]?.members[place] = member
-    write(member, place, of: id, &output)
+    all[id]?.members[index] = member
+    write(member, index, of: id, &output)
   }
 
   mutating func remove(_ id: RecordID, _ output: inout ApplyOutput) {
@@ -85,18 +85,18 @@ struct FlowTable: Sendable {
     bytes -= Self.cost(flow.source) + Self.cost(flow.members.size)
     output.delete(Keys.key(.flow, id))
     output.delete(Keys.key(.flowProgress, id))
-    for place in flow.members.indices {
-      output.delete(Keys.key(.flowMember, id.rawValue, UInt64(place)))
+    for index in flow.members.indices {
+      output.delete(Keys.key(.flowMember, id.rawValue, UInt64(index)))
     }
   }
 
   private func write(
-    _ member: FlowMember, _ place: Int, of id: RecordID, _ output: inout ApplyOutput
+    _ member: FlowMember, _ index: Int, of id: RecordID, _ output: inout ApplyOutput
   ) {
     var record = RecordWriter()
     record.byte(1)
     record.member(member)
-    output.put(Keys.key(.flowMember, id.rawValue, UInt64(place)), record.bytes)
+    output.put(Keys.key(.flowMember, id.rawValue, UInt64(index)), record.bytes)
   }
 
   private mutating func set(_ source: Flow.Source, of id: RecordID) {

@@ -69,11 +69,11 @@ extension StateMachine {
     else { return nil }
     var page = ResultPage(store: store, first: first)
     var options = executions[slot].options.flow
-    while let place = options?.place, let flow = flows[options?.parent ?? .none],
+    while let index = options?.place, let flow = flows[options?.parent ?? .none],
       flow.source.kind != .children
     {
-      for need in flow.members[place].needs { page.add(flow.members[need]) }
-      options = flow.members[place].needs.isEmpty ? flow.source.options : nil
+      for need in flow.members[index].needs { page.add(flow.members[need]) }
+      options = flow.members[index].needs.isEmpty ? flow.source.options : nil
     }
     if let flow = flows[id] {
       for member in flow.members where member.hasCompleted || flow.source.policy != .ignore {

@@ -148,8 +148,8 @@ extension StateMachine {
     guard options.plan.count <= settings.flowWidth else {
       throw .tooMany("\(path)children", count: options.plan.count, maximum: Int(settings.flowWidth))
     }
-    for (place, member) in options.plan.enumerated() {
-      let path = "\(path)children[\(place)]."
+    for (index, member) in options.plan.enumerated() {
+      let path = "\(path)children[\(index)]."
       let (child, queue) = try plan(child: member, path)
       try checkFlow(of: child, depth: depth + 1, path, &demand)
       demand.children.append(child)

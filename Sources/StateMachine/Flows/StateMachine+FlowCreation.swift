@@ -146,9 +146,9 @@ extension StateMachine {
       beginFlow(id, &output)
     }
     var responses: [EnqueueResponse] = []
-    for place in 0..<(flows[id]?.members.count ?? 0) where entry.room > 2 * StateMachine.margin {
-      _ = createMember(place, of: id, needsRoom: false, &output)
-      let child = flows[id]?.members[place].execution ?? .none
+    for index in 0..<(flows[id]?.members.count ?? 0) where entry.room > 2 * StateMachine.margin {
+      _ = createMember(index, of: id, needsRoom: false, &output)
+      let child = flows[id]?.members[index].execution ?? .none
       var response = createdResponse(child)
       response.children = createChildren(of: child, &output)
       responses.append(response)
@@ -159,20 +159,20 @@ extension StateMachine {
   /// Gives a planned member its execution, or fails it if it cannot have one.
   /// - Returns: the bytes of its payload; nil if it has to wait for room.
   mutating func createMember(
-    _ place: Int, of id: RecordID, needsRoom: Bool, _ output: inout ApplyOutput
+    _ index: Int, of id: RecordID, needsRoom: Bool, _ output: inout ApplyOutput
   ) -> Int? {
-    guard let source = flows[id]?.source, let member = flows[id]?.members[place],
+    guard let source = flows[id]?.source, let member = flows[id]?.members[index],
       let slot = executions.slot(of: id)
     else { return nil }
     let parent = executions[slot]
     guard case (var new, let queue)? = try? plan(member, source, parent) else {
-      flows.update(member: place, of: id, &output) {
+      flows.update(member: index, of: id, &output) {
         ($0.status, $0.state, $0.reason) = (.ended, .failed, FlowReason.jobUnavailable)
       }
       return 0
     }
     var options = new.options.flow ?? FlowOptions()
-    (options.parent, options.place, options.depth) = (id, place, source.options.depth + 1)
+    (options.parent, options.place, options.depth) = (id, index, source.options.depth + 1)
     options.plan = member.inner
     new.options.flow = options
     (new.origin, new.inherited) = (.child, source.cause)
@@ -184,7 +184,7 @@ extension StateMachine {
     let (bytes, job) = (new.payload.count, jobs[job: new.job].name)
     let child = createExecution(resolveQueue(of: new, named: queue, &output), &output)
     let isAway = member.kind == .hosts && isHostAway(of: child)
-    flows.update(member: place, of: id, &output) { [time] in
+    flows.update(member: index, of: id, &output) { [time] in
       ($0.status, $0.execution, $0.job, $0.inner) = (isHeld ? .held : .open, child, job, [])
       $0.awaySince = isAway ? time : .epoch
     }

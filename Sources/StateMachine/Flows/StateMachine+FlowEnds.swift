@@ -22,7 +22,7 @@ extension StateMachine {
         if $0.stage == .queued { $0.stage = .waiting }
       }
     }
-    guard let options = live.options.flow, let place = options.place,
+    guard let options = live.options.flow, let index = options.place,
       let source = flows[options.parent]?.source
     else { return }
     let copy = ChildResult(
@@ -33,7 +33,7 @@ extension StateMachine {
     let isRead = !copy.isEmpty && (source.kind != .hosts || source.top != options.parent)
     let number = isRead ? flows.results.add(copy, for: source.top, &output) : 0
     let isParent = ended.flow != nil
-    flows.update(member: place, of: options.parent, &output) {
+    flows.update(member: index, of: options.parent, &output) {
       ($0.status, $0.state, $0.reason) = (isParent ? .open : .ended, state, reason)
       ($0.result, $0.resultBytes, $0.awaySince) = (number, copy.count, .epoch)
     }
@@ -75,14 +75,14 @@ extension StateMachine {
   mutating func closeFlow(_ id: RecordID, _ output: inout ApplyOutput) {
     guard let flow = flows[id] else { return }
     var members = flow.progress.hasMembers ? flow.members : flow.source.options.plan
-    for place in members.indices where !members[place].isOver { members[place].status = .skipped }
+    for index in members.indices where !members[index].isOver { members[index].status = .skipped }
     flows.remove(id, &output)
     if !flow.progress.isDeleted {
       output.put(Keys.key(.flowArchive, id), FlowArchive.encode(members))
     }
     let options = flow.source.options
-    if let place = options.place {
-      flows.update(member: place, of: options.parent, &output) {
+    if let index = options.place {
+      flows.update(member: index, of: options.parent, &output) {
         ($0.status, $0.inner) = (.ended, members)
       }
       flows.wake(options.parent, at: time, &output)

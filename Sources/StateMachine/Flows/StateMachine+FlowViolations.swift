@@ -16,8 +16,8 @@ extension StateMachine {
         {
           found.append("\(live.id) is blocked without children to wait for")
         }
-        guard let options = live.options.flow, let place = options.place else { continue }
-        let member = flows[options.parent]?.members[place]
+        guard let options = live.options.flow, let index = options.place else { continue }
+        let member = flows[options.parent]?.members[index]
         if member?.execution != live.id
           || member?.status != (live.blocks.contains(.needs) ? .held : .open)
         {

@@ -219,13 +219,13 @@ extension StateMachine {
     of id: RecordID, _ policy: Execution.ChildPolicy, _ output: inout ApplyOutput
   ) -> [Int] {
     var ready: [Int] = []
-    for place in places(in: id, where: { $0.status == .planned || $0.status == .held }) {
-      let needs = flows[id].map { flow in flow.members[place].needs.map { flow.members[$0] } } ?? []
+    for index in places(in: id, where: { $0.status == .planned || $0.status == .held }) {
+      let needs = flows[id].map { flow in flow.members[index].needs.map { flow.members[$0] } } ?? []
       if policy != .ignore, needs.contains(where: { $0.isOver && !$0.hasCompleted }) {
-        flows.update(member: place, of: id, &output) { $0.status = .skipped }
+        flows.update(member: index, of: id, &output) { $0.status = .skipped }
         flows.wake(id, at: time, &output)
       } else if needs.allSatisfy(\.isOver) {
-        ready.append(place)
+        ready.append(index)
         if ready.count > StateMachine.flowWorkPerEntry { break }
       }
     }
@@ -242,17 +242,17 @@ extension StateMachine {
   ) {
     // One member at a time goes into a full queue: it may be full of parents that wait for theirs.
     var needsRoom = flows[id]?.members.contains { $0.status == .open } == true
-    for place in places {
-      guard mayWork(budget), let member = flows[id]?.members[place] else { return }
+    for index in places {
+      guard mayWork(budget), let member = flows[id]?.members[index] else { return }
       budget -= 1
       if let slot = executions.slot(of: member.execution) {
-        flows.update(member: place, of: id, &output) { $0.status = .open }
+        flows.update(member: index, of: id, &output) { $0.status = .open }
         unblock(slot, from: .needs, &output)
       } else {
-        guard let bytes = createMember(place, of: id, needsRoom: needsRoom, &output) else { return }
+        guard let bytes = createMember(index, of: id, needsRoom: needsRoom, &output) else { return }
         budget -= bytes / 4_096
       }
-      if flows[id]?.members[place].status == .open {
+      if flows[id]?.members[index].status == .open {
         needsRoom = true
       } else {
         flows.wake(id, at: time, &output)
@@ -266,8 +266,8 @@ extension StateMachine {
     of id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput
   ) -> Bool {
     let open = places(in: id) { $0.status == .open || $0.status == .held }
-    for place in open where mayWork(budget) {
-      guard let child = flows[id]?.members[place].execution, let slot = executions.slot(of: child)
+    for index in open where mayWork(budget) {
+      guard let child = flows[id]?.members[index].execution, let slot = executions.slot(of: child)
       else { continue }
       let live = executions[slot]
       if live.phase == .waiting {

@@ -41,10 +41,10 @@ extension StateMachine {
     hosts.sort { $0.isAway == $1.isAway ? $0.name.lexicographicallyPrecedes($1.name) : $1.isAway }
     let job = jobs[job: executions[slot].job].name
     return kept
-      + hosts.enumerated().map { place, host in
+      + hosts.enumerated().map { index, host in
         FlowMember(
           kind: .hosts, name: String(decoding: host.name, as: UTF8.self), job: job,
-          wave: target.wave == 0 ? 1 : place / Int(target.wave) + 1,
+          wave: target.wave == 0 ? 1 : index / Int(target.wave) + 1,
           awaySince: host.isAway ? time : .epoch, inner: before[host.name]?.inner ?? [])
       }
   }
@@ -67,8 +67,8 @@ extension StateMachine {
       host.leases += session.leases.count
       hosts[name] = host
     }
-    for place in sessions.candidates(for: kind.requirements) {
-      add(sessions[place], isAway: !sessions[place].takesWork)
+    for index in sessions.candidates(for: kind.requirements) {
+      add(sessions[index], isAway: !sessions[index].takesWork)
     }
     for session in flows.departed.sessions(leftAfter: time - target.hostAge) {
       add(session, isAway: true)
@@ -113,8 +113,8 @@ extension StateMachine {
   private mutating func checkHosts(
     of id: RecordID, wait: TimeSpan, _ budget: inout Int, _ output: inout ApplyOutput
   ) {
-    for place in places(in: id, where: { $0.status == .open }) where mayWork(budget) {
-      guard let member = flows[id]?.members[place], let slot = executions.slot(of: member.execution)
+    for index in places(in: id, where: { $0.status == .open }) where mayWork(budget) {
+      guard let member = flows[id]?.members[index], let slot = executions.slot(of: member.execution)
       else { continue }
       let since =
         !isHostAway(of: member.execution)
@@ -123,7 +123,7 @@ extension StateMachine {
         finish(slot, .expired, reason: FlowReason.hostAway, &output)
         budget -= 1
       } else if since != member.awaySince {
-        flows.update(member: place, of: id, &output) { $0.awaySince = since }
+        flows.update(member: index, of: id, &output) { $0.awaySince = since }
         budget -= 1
       }
     }

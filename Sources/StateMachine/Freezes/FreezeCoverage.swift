@@ -31,13 +31,13 @@ extension FreezeRequest {
 /// What a freeze stops. A schedule is compared with the filters at each due time. Jobs and queues have
 /// the verdict as a flag, so that a grant compares nothing.
 extension StateMachine {
-  func covers(_ freeze: FreezeState, schedule place: Int) -> Bool {
+  func covers(_ freeze: FreezeState, schedule index: Int) -> Bool {
     guard freeze.stopsSchedules, freeze.isPartial else { return freeze.stopsSchedules }
-    guard let job = jobs.slot(of: schedules[place].job) else { return false }
+    guard let job = jobs.slot(of: schedules[index].job) else { return false }
     guard freeze.scope == .schedules else { return covers(freeze, job: job) }
-    let queue = ownQueue(ofSchedule: place).map { queues[$0].name }
-    return freeze.filter.matches(job: job, in: jobs, name: schedules[place].name, queue: queue) {
-      (try? Schedule(decoding: schedules[place].resource))?.labels ?? []
+    let queue = ownQueue(ofSchedule: index).map { queues[$0].name }
+    return freeze.filter.matches(job: job, in: jobs, name: schedules[index].name, queue: queue) {
+      (try? Schedule(decoding: schedules[index].resource))?.labels ?? []
     }
   }
 
@@ -87,17 +87,17 @@ extension StateMachine {
 
   /// The oldest freeze that leaves a due time out.
   @inline(__always)
-  func freeze(leavingOut due: Instant, of place: Int) -> RecordID? {
+  func freeze(leavingOut due: Instant, of index: Int) -> RecordID? {
     guard due < freezes.schedulesEnd else { return nil }
-    return freezes.all.first { $0.leavesOut(due) && covers($0, schedule: place) }?.id
+    return freezes.all.first { $0.leavesOut(due) && covers($0, schedule: index) }?.id
   }
 
   /// The first time after `due` at which a freeze of the schedule begins or ends; `distantFuture` if
   /// there is none. A `FireCommand` whose range reaches it is void.
   public func freezeEdge(after due: Instant, of schedule: RecordID) -> Instant {
     var edge = Instant.distantFuture
-    guard due < freezes.schedulesEnd, let place = schedules.place(of: schedule) else { return edge }
-    for freeze in freezes.all where due < freeze.end && covers(freeze, schedule: place) {
+    guard due < freezes.schedulesEnd, let index = schedules.place(of: schedule) else { return edge }
+    for freeze in freezes.all where due < freeze.end && covers(freeze, schedule: index) {
       edge = min(edge, due < freeze.start ? freeze.start : freeze.end)
     }
     return edge

@@ -43,9 +43,9 @@ extension StateMachine {
 
   private func countStopped(by freeze: FreezeState, onProgress: (() -> Void)?) -> Int {
     func count(_ places: Range<Int>, _ isStopped: (Int) -> Bool) -> Int {
-      places.count { place in
-        if place % 1_024 == 1_023 { onProgress?() }
-        return isStopped(place)
+      places.count { index in
+        if index % 1_024 == 1_023 { onProgress?() }
+        return isStopped(index)
       }
     }
     let due = count(schedules.schedules.indices) {

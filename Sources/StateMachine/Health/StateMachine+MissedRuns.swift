@@ -8,22 +8,22 @@ extension StateMachine {
 
   /// - Parameter isMadeUp: one late run stands for them.
   mutating func noteMissedRuns(
-    _ count: UInt64, _ cause: MissedRuns.Cause, isMadeUp: Bool = false, of place: Int,
+    _ count: UInt64, _ cause: MissedRuns.Cause, isMadeUp: Bool = false, of position: Int,
     _ output: inout ApplyOutput
   ) {
     if mutations.contains(.ignoresSkips), cause == .overlap { return }
-    guard version >= .v10, count > 0, let job = jobs.slot(of: schedules[place].job) else {
+    guard version >= .v10, count > 0, let job = jobs.slot(of: schedules[position].job) else {
       return
     }
-    let other = occupant(of: place).flatMap { executions.slot(of: $0.id) }
+    let other = occupant(of: position).flatMap { executions.slot(of: $0.id) }
     let queue = other.map { executions[$0].queue } ?? jobs[version: jobs[job: job].current].queue
     // A run that hangs is in the way whether or not its queue is open.
     let isRunning = other.map { executions[$0].phase == .running } ?? false
     guard !isStopped(job, in: queue), isRunning || !queues[queue].isInWindow else { return }
 
-    var watch = noticeState.watches[schedules[place].job]
+    var watch = noticeState.watches[schedules[position].job]
     watch.misses.removeAll { schedules.place(of: $0.schedule) == nil }
-    let id = schedules[place].id
+    let id = schedules[position].id
     if !watch.misses.contains(where: { $0.schedule == id }),
       watch.misses.count < StateMachine.maxSchedulesWithMisses
     {
@@ -44,7 +44,7 @@ extension StateMachine {
     {
       watch.lapse(.didNotStart)
     }
-    noticeState.watches.set(watch, of: schedules[place].job, &output)
+    noticeState.watches.set(watch, of: schedules[position].job, &output)
     guard watch.misses[index].isOverdue, let policy = notifyPolicy(of: job) else { return }
     checkHealth(of: job, policy, &output)
   }
@@ -55,37 +55,37 @@ extension StateMachine {
 
   /// Why the schedule's previous run counts as missed if another one is due now; nil if it does not
   /// count. Call it before the overlap policy acts.
-  func causeOfDelay(at place: Int) -> MissedRuns.Cause? {
+  func causeOfDelay(at index: Int) -> MissedRuns.Cause? {
     guard version >= .v10 else { return nil }
-    switch schedules[place].overlap {
+    switch schedules[index].overlap {
     case .allow:
-      guard let slot = executions.slot(of: schedules[place].lastExecution) else { return nil }
+      guard let slot = executions.slot(of: schedules[index].lastExecution) else { return nil }
       return hasStarted(slot) || executions[slot].notBefore > time ? nil : .waiting
-    case .cancelOther, .terminateOther: return occupant(of: place) == nil ? nil : .replaced
+    case .cancelOther, .terminateOther: return occupant(of: index) == nil ? nil : .replaced
     case .skip, .bufferOne, .bufferAll:
-      return occupant(of: place) == nil && schedules[place].buffered.isEmpty ? nil : .waiting
+      return occupant(of: index) == nil && schedules[index].buffered.isEmpty ? nil : .waiting
     }
   }
 
   /// A scheduled run was not skipped.
   mutating func noteScheduledRun(
-    of place: Int, delayedBy cause: MissedRuns.Cause?, _ output: inout ApplyOutput
+    of position: Int, delayedBy cause: MissedRuns.Cause?, _ output: inout ApplyOutput
   ) {
-    if let cause { return noteMissedRuns(1, cause, of: place, &output) }
-    var watch = noticeState.watches[schedules[place].job]
-    guard let index = watch.misses.firstIndex(where: { $0.schedule == schedules[place].id })
+    if let cause { return noteMissedRuns(1, cause, of: position, &output) }
+    var watch = noticeState.watches[schedules[position].job]
+    guard let index = watch.misses.firstIndex(where: { $0.schedule == schedules[position].id })
     else { return }
     (watch.misses[index].recentCount, watch.misses[index].isRecentlyOverdue) = (0, false)
-    noticeState.watches.set(watch, of: schedules[place].job, &output)
+    noticeState.watches.set(watch, of: schedules[position].job, &output)
   }
 
   /// Forgets the missed runs for which a run that has completed or failed makes up.
   func forgetMissedRuns(after ended: LiveExecution, in watch: inout JobWatch) {
     watch.misses = watch.misses.compactMap { misses in
-      guard let place = schedules.place(of: misses.schedule) else { return nil }
+      guard let index = schedules.place(of: misses.schedule) else { return nil }
       guard misses.schedule == ended.schedule else {
         // A run by hand does not help a schedule whose own run still hangs.
-        return occupant(of: place) == nil ? nil : misses
+        return occupant(of: index) == nil ? nil : misses
       }
       var misses = misses
       (misses.count, misses.isOverdue) = (misses.recentCount, misses.isRecentlyOverdue)

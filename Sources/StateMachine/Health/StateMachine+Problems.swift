@@ -50,10 +50,10 @@ extension StateMachine {
           host: watch.failure?.host ?? ""))
     }
     for misses in watch.misses where misses.isOverdue && isInService(job) {
-      guard let place = schedules.place(of: misses.schedule), schedules[place].isActive else {
+      guard let index = schedules.place(of: misses.schedule), schedules[index].isActive else {
         continue
       }
-      let blocking = misses.isRecentlyOverdue ? occupant(of: place)?.id : nil
+      let blocking = misses.isRecentlyOverdue ? occupant(of: index)?.id : nil
       let session = blocking.flatMap(executions.slot(of:)).map { executions[$0].session }
       found.append(
         JobProblem(
@@ -170,9 +170,9 @@ extension StateMachine {
     work += parts.count
     guard running < jobs[job: job].running else { return parts }
     // Some attempts run behind a long line of delayed executions.
-    for place in sessions.sessions.indices {
-      work += 1 + sessions[place].leases.count / 4
-      for id in sessions[place].leases {
+    for position in sessions.sessions.indices {
+      work += 1 + sessions[position].leases.count / 4
+      for id in sessions[position].leases {
         guard let slot = executions.slot(of: id), executions[slot].job == job else { continue }
         parts.append((slot, ""))
       }

@@ -34,8 +34,8 @@ struct ChunkedDeque<Element: Sendable>: RandomAccessCollection, MutableCollectio
 
   /// Where in `rest` a place behind `head` is.
   @inline(__always)
-  private func locate(_ place: Int) -> (chunk: Int, offset: Int) {
-    ((place - head.count) >> Self.bits, (place - head.count) & (Self.chunkSize - 1))
+  private func locate(_ index: Int) -> (chunk: Int, offset: Int) {
+    ((index - head.count) >> Self.bits, (index - head.count) & (Self.chunkSize - 1))
   }
 
   mutating func append(_ element: Element) {
@@ -46,17 +46,17 @@ struct ChunkedDeque<Element: Sendable>: RandomAccessCollection, MutableCollectio
   }
 
   /// Moves at most one chunk's elements, and one element of each later chunk.
-  mutating func insert(_ element: Element, at place: Int) {
-    guard place < endIndex else { return append(element) }
-    guard place > head.count else {
-      head.insert(element, at: place)
+  mutating func insert(_ element: Element, at index: Int) {
+    guard index < endIndex else { return append(element) }
+    guard index > head.count else {
+      head.insert(element, at: index)
       endIndex += 1
       guard head.count == 2 * Self.chunkSize else { return }
       rest.prepend(Deque(head.suffix(Self.chunkSize)))
       head.removeLast(Self.chunkSize)
       return
     }
-    let (first, offset) = locate(place)
+    let (first, offset) = locate(index)
     // Each chunk gives its last element to the next one before it takes one, so that none grows.
     var carried = rest[first].removeLast()
     rest[first].insert(element, at: offset)

@@ -30,9 +30,9 @@ struct IndexTable: Sendable {
   func place(of id: RecordID) -> Int32? { partitions[IndexTable.partition(of: id)].place(of: id) }
 
   /// - Precondition: `id` is not `RecordID.none`.
-  mutating func set(_ id: RecordID, to place: Int32) {
+  mutating func set(_ id: RecordID, to index: Int32) {
     precondition(id != .none, "no record has the id none")
-    if partitions[IndexTable.partition(of: id)].set(id, to: place) { count += 1 }
+    if partitions[IndexTable.partition(of: id)].set(id, to: index) { count += 1 }
   }
 
   mutating func remove(_ id: RecordID) {
@@ -64,12 +64,12 @@ private struct Partition: Sendable {
   }
 
   /// Returns whether it is new.
-  mutating func set(_ id: RecordID, to place: Int32) -> Bool {
+  mutating func set(_ id: RecordID, to index: Int32) -> Bool {
     if 896 * (count + 1) > maxLoad * cells.count { resize(to: max(16, cells.count * 2)) }
     let found = find(id)
     let isNew = cells[found].id == .none
     if isNew { count += 1 }
-    cells[found] = Cell(id: id, place: place)
+    cells[found] = Cell(id: id, place: index)
     return isNew
   }
 
@@ -107,9 +107,9 @@ private struct Partition: Sendable {
   @inline(__always)
   private func find(_ id: RecordID) -> Int {
     let mask = cells.count - 1
-    var place = start(of: id)
-    while cells[place].id != id, cells[place].id != .none { place = (place + 1) & mask }
-    return place
+    var index = start(of: id)
+    while cells[index].id != id, cells[index].id != .none { index = (index + 1) & mask }
+    return index
   }
 
   private mutating func resize(to size: Int) {

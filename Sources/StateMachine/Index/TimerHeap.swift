@@ -41,30 +41,30 @@ struct TimerHeap: Sendable {
     siftDown(from: 0)
   }
 
-  private mutating func siftUp(from place: Int) {
-    var place = place
-    let item = items[place]
-    while place > 0 {
-      let parent = (place - 1) / 2
+  private mutating func siftUp(from index: Int) {
+    var index = index
+    let item = items[index]
+    while index > 0 {
+      let parent = (index - 1) / 2
       guard item < items[parent] else { break }
-      items[place] = items[parent]
-      place = parent
+      items[index] = items[parent]
+      index = parent
     }
-    items[place] = item
+    items[index] = item
   }
 
-  private mutating func siftDown(from place: Int) {
-    var place = place
-    let item = items[place]
+  private mutating func siftDown(from index: Int) {
+    var index = index
+    let item = items[index]
     while true {
-      var child = 2 * place + 1
+      var child = 2 * index + 1
       guard child < items.count else { break }
       if child + 1 < items.count && items[child + 1] < items[child] { child += 1 }
       guard items[child] < item else { break }
-      items[place] = items[child]
-      place = child
+      items[index] = items[child]
+      index = child
     }
-    items[place] = item
+    items[index] = item
   }
 
   /// Visits the items that are due at `time`, soonest first, until `body` returns false. O(log k)
@@ -72,17 +72,17 @@ struct TimerHeap: Sendable {
   func walk(to time: Instant, _ body: (Item) -> Bool) {
     // Places whose parents were visited; `slot` is the place.
     var open = TimerHeap()
-    func add(_ place: Int) {
-      guard place < items.count, items[place].when <= time else { return }
-      open.insert(items[place].when, items[place].id, Int32(place))
+    func add(_ index: Int) {
+      guard index < items.count, items[index].when <= time else { return }
+      open.insert(items[index].when, items[index].id, Int32(index))
     }
     add(0)
     while let next = open.first {
       open.removeFirst()
-      let place = Int(next.slot)
-      guard body(items[place]) else { return }
-      add(2 * place + 1)
-      add(2 * place + 2)
+      let index = Int(next.slot)
+      guard body(items[index]) else { return }
+      add(2 * index + 1)
+      add(2 * index + 2)
     }
   }
 

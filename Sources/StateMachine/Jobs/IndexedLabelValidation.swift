@@ -12,15 +12,15 @@ enum IndexedLabelValidation {
     _ labels: [IndexedLabel], _ field: String, member: (Int, String) -> String
   ) throws(Refusal) {
     guard labels.count <= maximum else { throw .tooMany(field, count: labels.count, maximum: maximum) }
-    for (place, label) in labels.enumerated() {
+    for (index, label) in labels.enumerated() {
       guard (1...Bounds.labelKey).contains(label.key.utf8.count) else {
-        throw .badLabelKey(member(place, "key"), key: label.key)
+        throw .badLabelKey(member(index, "key"), key: label.key)
       }
       // By bytes, because which texts Swift takes as equal depends on its version of Unicode.
-      guard !labels[..<place].contains(where: { $0.key.utf8.elementsEqual(label.key.utf8) }) else {
-        throw .givenTwice(member(place, "key"), name: label.key)
+      guard !labels[..<index].contains(where: { $0.key.utf8.elementsEqual(label.key.utf8) }) else {
+        throw .givenTwice(member(index, "key"), name: label.key)
       }
-      try check(pointer: label.pointer, member(place, "pointer"))
+      try check(pointer: label.pointer, member(index, "pointer"))
     }
   }
 

@@ -19,7 +19,7 @@ public enum JobCheck {
         case .badName(_, _, let name): "'\(name)' is no name of small letters, digits and '._-'"
         case .textTooLong(_, let bytes, let max): "it has \(bytes) bytes, and may have \(max)"
         case .tooMany(_, let count, let max): "it has \(count) items, and may have \(max)"
-        case .durationOutOfRange(_, let span, let max): "\(span) is more than \(max)"
+        case .durationOutOfRange(_, let duration, let max): "\(duration) is more than \(max)"
         default: "it is not valid (\(error.reason.rawValue))"
         }
       return error.failure(reason).message

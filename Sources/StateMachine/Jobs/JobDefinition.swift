@@ -26,9 +26,9 @@ public struct Backoff: Hashable, Sendable {
     if kind == .exponential && used > 1 { wait = grown(times: used - 1) }
     wait = max(.zero, min(wait, cap))
     guard jitterPercent > 0, wait > .zero else { return wait }
-    let span = min(wait, .hours(24 * 365)).microseconds / 100 * Int64(min(jitterPercent, 100))
-    guard span > 0 else { return wait }
-    let moved = Int64(generator.below(UInt64(2 * span + 1))) - span
+    let duration = min(wait, .hours(24 * 365)).microseconds / 100 * Int64(min(jitterPercent, 100))
+    guard duration > 0 else { return wait }
+    let moved = Int64(generator.below(UInt64(2 * duration + 1))) - duration
     return wait + TimeSpan(microseconds: moved)
   }
 
@@ -90,12 +90,12 @@ public struct JobDefinition: Hashable, Sendable {
     record.flag(isEnabled)
     record.text(queue)
     record.byte(priority)
-    record.span(timeout)
-    record.span(startWithin)
+    record.duration(timeout)
+    record.duration(startWithin)
     record.number(UInt64(attempts))
     record.byte(backoff.kind.rawValue)
-    record.span(backoff.initial)
-    record.span(backoff.cap)
+    record.duration(backoff.initial)
+    record.duration(backoff.cap)
     record.number(UInt64(backoff.jitterPercent))
     record.number(UInt64(concurrency))
     record.number(limits.memory)
@@ -115,12 +115,12 @@ public struct JobDefinition: Hashable, Sendable {
     isEnabled = record.flag()
     queue = record.text()
     priority = record.byte()
-    timeout = record.span()
-    startWithin = record.span()
+    timeout = record.duration()
+    startWithin = record.duration()
     attempts = UInt32(truncatingIfNeeded: record.number())
     backoff.kind = Backoff.Kind(rawValue: record.byte()) ?? .fixed
-    backoff.initial = record.span()
-    backoff.cap = record.span()
+    backoff.initial = record.duration()
+    backoff.cap = record.duration()
     backoff.jitterPercent = UInt32(truncatingIfNeeded: record.number())
     concurrency = UInt32(truncatingIfNeeded: record.number())
     limits.memory = record.number()

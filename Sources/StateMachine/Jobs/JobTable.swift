@@ -215,8 +215,8 @@ struct JobTable: Sendable {
     if job.isHidden { hiddenCount -= 1 }
     directory.remove(job.id)
     setLimits(nil, of: slot)
-    let place = order.lowerBound(where: { jobs[Int($0)].id < job.id })
-    if place < order.count && order[place] == slot { order.remove(at: place) }
+    let index = order.lowerBound(where: { jobs[Int($0)].id < job.id })
+    if index < order.count && order[index] == slot { order.remove(at: index) }
     for version in job.versions { free(version: version) }
     jobs[Int(slot)] = JobState()
     freeJobs.append(slot)

@@ -14,9 +14,9 @@ extension Rendering {
     if machine.version >= .v9, job.resources == nil, definition.limits != AttemptLimits() {
       job.resources = definition.resourceLimits
     }
-    if let place = machine.scheduleIndex(of: slot, "default") {
-      job.schedule = machine.schedules[place].expression
-      let zone = machine.schedules[place].zone
+    if let index = machine.scheduleIndex(of: slot, "default") {
+      job.schedule = machine.schedules[index].expression
+      let zone = machine.schedules[index].zone
       job.zone = zone == "UTC" ? "" : zone
     }
     return job
@@ -47,8 +47,8 @@ extension Rendering {
     }
     // The due times of a disabled job are skipped.
     let isDue = definition.isEnabled || machine.version < .v9
-    for place in state.schedules.compactMap(machine.schedules.place(of:)) where isDue {
-      let schedule = machine.schedules[place]
+    for index in state.schedules.compactMap(machine.schedules.place(of:)) where isDue {
+      let schedule = machine.schedules[index]
       guard schedule.isActive, let next = schedule.nextRun, next != .distantFuture,
         next <= job.nextRunTime ?? .distantFuture
       else { continue }
@@ -92,11 +92,11 @@ extension Rendering {
 
   /// For a job of an earlier release that is out of step with its module.
   private static func warning(ofUnattached job: JobDefinition, _ machine: StateMachine) -> String? {
-    guard let place = machine.modules.place(ofName: job.module) else {
+    guard let index = machine.modules.place(ofName: job.module) else {
       return
         "its module is deleted, and it runs the files that it had: move it to another, or delete it"
     }
-    let module = machine.modules.modules[place]
+    let module = machine.modules.modules[index]
     guard module.bundle != job.bundle || !module.isEnabled else { return nil }
     let what = module.isEnabled ? "old files of its module" : "although its module is disabled"
     return "it runs \(what): it follows the module from the next apply, or from its own next update"

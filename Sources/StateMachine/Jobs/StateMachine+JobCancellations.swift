@@ -26,14 +26,14 @@ extension StateMachine {
     let maximum = version > Version2.last ? JobCancellation.maximum : .max
     let isWaitingOnly = jobs[job: job].deletion == .deletedWithModule
     var left: [RecordID] = []
-    var place = executions.first(ofJob: job)
-    while let slot = place, left.count < maximum {
+    var index = executions.first(ofJob: job)
+    while let slot = index, left.count < maximum {
       if executions[slot].cancelling == nil, !isWaitingOnly || executions[slot].phase == .waiting {
         left.append(executions[slot].id)
       }
-      place = executions.next(after: slot)
+      index = executions.next(after: slot)
     }
-    return JobCancellation(job: jobs[job: job].id, left: left[...], isComplete: place == nil)
+    return JobCancellation(job: jobs[job: job].id, left: left[...], isComplete: index == nil)
   }
 
   /// Adds an execution that waits again, or is new, although its job is deleted. It is cancelled
@@ -41,18 +41,18 @@ extension StateMachine {
   mutating func sweep(_ execution: Int32) {
     let id = executions[execution].id
     let job = jobs[job: executions[execution].job].id
-    let place = cancellationIndex(of: job)
-    guard place < jobCancellations.count, jobCancellations[place].job == job else {
+    let position = cancellationIndex(of: job)
+    guard position < jobCancellations.count, jobCancellations[position].job == job else {
       return insert(JobCancellation(job: job, left: [id]))
     }
-    if let last = jobCancellations[place].left.last, id < last {
-      let index = jobCancellations[place].left.firstIndex { id < $0 }
-      jobCancellations[place].left.insert(id, at: index ?? jobCancellations[place].left.endIndex)
-    } else if jobCancellations[place].left.count >= JobCancellation.maximum {
-      jobCancellations[place].isComplete = false
-    } else if jobCancellations[place].isComplete {
+    if let last = jobCancellations[position].left.last, id < last {
+      let index = jobCancellations[position].left.firstIndex { id < $0 }
+      jobCancellations[position].left.insert(id, at: index ?? jobCancellations[position].left.endIndex)
+    } else if jobCancellations[position].left.count >= JobCancellation.maximum {
+      jobCancellations[position].isComplete = false
+    } else if jobCancellations[position].isComplete {
       // Otherwise executions behind the last one are looked up later.
-      jobCancellations[place].left.append(id)
+      jobCancellations[position].left.append(id)
     }
   }
 
@@ -62,8 +62,8 @@ extension StateMachine {
   }
 
   mutating func removeJobCancellation(of job: RecordID) {
-    let place = cancellationIndex(of: job)
-    if place < jobCancellations.count, jobCancellations[place].job == job { jobCancellations.remove(at: place) }
+    let index = cancellationIndex(of: job)
+    if index < jobCancellations.count, jobCancellations[index].job == job { jobCancellations.remove(at: index) }
   }
 
   /// The index of the job's sweep, or the index at which to insert it.
@@ -77,13 +77,13 @@ extension StateMachine {
   }
 
   /// Looks up more executions if a sweep has handled all that it knew.
-  private mutating func refill(_ place: Int) {
-    guard jobCancellations[place].left.isEmpty, !jobCancellations[place].isComplete else { return }
-    guard let job = jobs.slot(of: jobCancellations[place].job) else {
-      jobCancellations[place].isComplete = true
+  private mutating func refill(_ index: Int) {
+    guard jobCancellations[index].left.isEmpty, !jobCancellations[index].isComplete else { return }
+    guard let job = jobs.slot(of: jobCancellations[index].job) else {
+      jobCancellations[index].isComplete = true
       return
     }
-    jobCancellations[place] = sweep(of: job)
+    jobCancellations[index] = sweep(of: job)
   }
 
   /// Continues to cancel the executions of deleted jobs. Those that have ended meanwhile do not
@@ -115,14 +115,14 @@ extension StateMachine {
   mutating func removeFinishedJobCancellations() {
     guard !entry.sweptJobs.isEmpty else { return }
     for job in entry.sweptJobs {
-      let place = cancellationIndex(of: job)
-      guard place < jobCancellations.count, jobCancellations[place].job == job else { continue }
-      while let id = jobCancellations[place].left.first {
+      let index = cancellationIndex(of: job)
+      guard index < jobCancellations.count, jobCancellations[index].job == job else { continue }
+      while let id = jobCancellations[index].left.first {
         if let slot = executions.slot(of: id), executions[slot].cancelling == nil { break }
-        jobCancellations[place].left.removeFirst()
-        refill(place)
+        jobCancellations[index].left.removeFirst()
+        refill(index)
       }
-      if jobCancellations[place].left.isEmpty { jobCancellations.remove(at: place) }
+      if jobCancellations[index].left.isEmpty { jobCancellations.remove(at: index) }
     }
     entry.sweptJobs = []
   }

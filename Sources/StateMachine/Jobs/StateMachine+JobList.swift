@@ -39,8 +39,8 @@ extension StateMachine {
     // By a module's name: its id, if the filter has that.
     var spellings: [String: String] = [:]
     for term in page.filter.terms where term.field == "module" {
-      guard let place = modules.place(nameOrID: term.text) else { continue }
-      spellings[modules.modules[place].name] = term.text
+      guard let index = modules.place(nameOrID: term.text) else { continue }
+      spellings[modules.modules[index].name] = term.text
     }
     func isShown(_ slot: Int32) -> Bool { isListed(slot, in: module, visibility) }
     var reader = HealthReader(at: now)

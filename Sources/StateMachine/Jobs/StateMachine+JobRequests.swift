@@ -23,9 +23,9 @@ extension StateMachine {
 
   /// The job with its module's name, if it has the module's id.
   func namingModule(_ job: Job) -> Job {
-    guard version >= .v9, let place = modules.place(nameOrID: job.module) else { return job }
+    guard version >= .v9, let index = modules.place(nameOrID: job.module) else { return job }
     var job = job
-    job.module = modules.modules[place].name
+    job.module = modules.modules[index].name
     return job
   }
 
@@ -35,15 +35,15 @@ extension StateMachine {
       if version >= .v9 { definition.useFiles(of: nil) }
       return
     }
-    guard let place = modules.place(nameOrID: definition.module) else {
+    guard let index = modules.place(nameOrID: definition.module) else {
       throw .unknownReference(field, kind: .module, name: definition.module)
     }
     // Workers list the handlers that they run under the module's name.
-    definition.module = modules.modules[place].name
+    definition.module = modules.modules[index].name
     if version >= .v9 {
-      definition.useFiles(of: modules.modules[place])
+      definition.useFiles(of: modules.modules[index])
     } else if definition.bundle == .zero {
-      definition.bundle = modules.modules[place].bundle
+      definition.bundle = modules.modules[index].bundle
     }
   }
 

@@ -17,9 +17,9 @@ extension StateMachine {
     }
     var plans: [JobPlan] = []
     var named: [String: Int] = [:]
-    for (place, job) in request.jobs.enumerated() {
-      let path = "jobs[\(place)]"
-      guard named.updateValue(place, forKey: job.name) == nil else {
+    for (index, job) in request.jobs.enumerated() {
+      let path = "jobs[\(index)]"
+      guard named.updateValue(index, forKey: job.name) == nil else {
         throw .givenTwice("\(path).name", name: job.name)
       }
       plans.append(try plan(JobValidation.normalized(namingModule(job), at: version), path))
@@ -35,9 +35,9 @@ extension StateMachine {
     // A schedule may move from one job of the set to another.
     added -= plans.count { plan in
       guard plan.schedule == nil, let slot = plan.slot,
-        let place = scheduleIndex(of: slot, "default")
+        let index = scheduleIndex(of: slot, "default")
       else { return false }
-      return !self.schedules[place].expression.isEmpty
+      return !self.schedules[index].expression.isEmpty
     }
     try checkLimits(queues: plans.map(\.definition.queue), schedules: added - schedules)
     try checkSteps(of: plans.map(\.definition), without: pruned.map { jobs[job: $0].name })

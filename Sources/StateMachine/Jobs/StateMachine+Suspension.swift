@@ -17,9 +17,9 @@ extension StateMachine {
     jobs[job: slot].updated = time
     put(job: slot, &output)
     for id in jobs[job: slot].schedules {
-      guard let place = schedules.place(of: id) else { continue }
-      schedules.setSuspended(true, at: place)
-      schedules.refresh(place)
+      guard let index = schedules.place(of: id) else { continue }
+      schedules.setSuspended(true, at: index)
+      schedules.refresh(index)
     }
   }
 
@@ -30,13 +30,13 @@ extension StateMachine {
     jobs[job: slot].updated = time
     put(job: slot, &output)
     for id in jobs[job: slot].schedules {
-      guard let place = schedules.place(of: id) else { continue }
-      schedules.setSuspended(false, at: place)
-      schedules[place].number += 1
-      schedules[place].decided = max(schedules[place].decided, time)
-      schedules[place].next = nil
-      schedules.refresh(place)
-      putSchedule(place, &output)
+      guard let index = schedules.place(of: id) else { continue }
+      schedules.setSuspended(false, at: index)
+      schedules[index].number += 1
+      schedules[index].decided = max(schedules[index].decided, time)
+      schedules[index].next = nil
+      schedules.refresh(index)
+      putSchedule(index, &output)
     }
   }
 

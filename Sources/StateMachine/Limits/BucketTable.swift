@@ -32,7 +32,7 @@ struct Bucket: Sendable, Hashable {
     var record = RecordWriter()
     record.byte(1)
     record.text(owner)
-    record.span(rate.interval)
+    record.duration(rate.interval)
     record.signed(rate.burst)
     record.time(refilled)
     hold?.value.write(to: &record)
@@ -122,7 +122,7 @@ struct BucketTable: Sendable {
     guard let (owner, number) = key.numbers(), record.byte() == 1 else { return false }
     let gate = GateID(owner: owner, key: number)
     var bucket = Bucket(owner: record.text())
-    bucket.rate = Rate(interval: record.span(), burst: record.signed())
+    bucket.rate = Rate(interval: record.duration(), burst: record.signed())
     bucket.refilled = record.time()
     if !record.isAtEnd { bucket.hold = Boxed(ActiveHold(gate, from: &record)) }
     put(bucket, gate, at: time)

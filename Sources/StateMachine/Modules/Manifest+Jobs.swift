@@ -56,9 +56,9 @@ extension Manifest {
     for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules
       + FieldTable.requestRules
     {
-      guard let place = field.manifest else { continue }
+      guard let index = field.manifest else { continue }
       try field.check(
-        job, item.field((place.objects + [place.key.name]).joined(separator: "/")), at: item.version
+        job, item.field((index.objects + [index.key.name]).joined(separator: "/")), at: item.version
       )
     }
     return job

@@ -11,21 +11,21 @@ extension Manifest {
     func isFree(_ name: String) -> Bool {
       !taken.contains(name) && Names.refuse(name, "") == nil
     }
-    func assign(_ name: String, _ place: Int) {
+    func assign(_ name: String, _ index: Int) {
       taken.insert(name)
-      subscriptions[place].definition.rename(to: name)
+      subscriptions[index].definition.rename(to: name)
     }
     let unnamed = subscriptions.indices.filter { subscriptions[$0].definition.name.isEmpty }
-    for place in unnamed {
-      let listener = subscriptions[place]
+    for index in unnamed {
+      let listener = subscriptions[index]
       let known = old.first {
         $0.pattern == listener.pattern && $0.definition.handler == listener.definition.handler
           && isFree($0.definition.name)
       }
-      if let known { assign(known.definition.name, place) }
+      if let known { assign(known.definition.name, index) }
     }
-    for place in unnamed where subscriptions[place].definition.name.isEmpty {
-      let listener = subscriptions[place]
+    for index in unnamed where subscriptions[index].definition.name.isEmpty {
+      let listener = subscriptions[index]
       let handler = listener.definition.handler
       let base = Manifest.baseName(handler)
       let names = [base, "\(base)-\(Manifest.words(of: listener.pattern))"]
@@ -33,7 +33,7 @@ extension Manifest {
       // `refuseDuplicateNames` refuses it.
       assign(
         names.first(where: isFree)
-          ?? Manifest.listenerName(module: name, pattern: listener.pattern, handler: handler), place
+          ?? Manifest.listenerName(module: name, pattern: listener.pattern, handler: handler), index
       )
     }
   }

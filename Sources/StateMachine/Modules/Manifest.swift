@@ -107,15 +107,15 @@ struct Manifest {
 
   private func refuseDuplicateNames() throws(Refusal) {
     var names: Set<String> = []
-    for (place, handler) in handlers.enumerated()
+    for (index, handler) in handlers.enumerated()
     where !names.insert(handler.definition.name).inserted {
       throw .givenTwice(
-        "manifest/capabilities/jobs/handlers/\(place)/name", name: handler.definition.name)
+        "manifest/capabilities/jobs/handlers/\(index)/name", name: handler.definition.name)
     }
-    for (place, listener) in subscriptions.enumerated()
+    for (index, listener) in subscriptions.enumerated()
     where !names.insert(listener.definition.name).inserted {
       throw .givenTwice(
-        "manifest/capabilities/events/listeners/\(place)", name: listener.definition.name)
+        "manifest/capabilities/events/listeners/\(index)", name: listener.definition.name)
     }
   }
 }

@@ -71,13 +71,13 @@ public struct ManifestCheck: Sendable {
     guard let key = path.first else { return nil }
     switch tree {
     case .array(var items):
-      guard let place = Int(key), items.indices.contains(place) else { return nil }
+      guard let index = Int(key), items.indices.contains(index) else { return nil }
       if ["writablePaths", "rules", "to", "on"].contains(list) { return .array([]) }
       let needed =
         list == "routes"
         ? ["name", "event"] : ["key", "name", "handler", "command", "event", "cron", "every", "at"]
       let isWhole = path.count == 1 || path.count == 2 && needed.contains(path.last ?? "")
-      let item = isWhole ? nil : without(path.dropFirst(), in: items[place], number)
+      let item = isWhole ? nil : without(path.dropFirst(), in: items[index], number)
       var right = [
         JSON.Member("name", .string("mended-\(number)")), JSON.Member("handler", .string("x")),
       ]
@@ -87,22 +87,22 @@ public struct ManifestCheck: Sendable {
       if list == "secrets" { right.removeLast() }
       if list == "emitters" { right = [JSON.Member("event", .string("x"))] }
       if list == "indexedLabels" { right = [JSON.Member("key", .string("mended-\(number)"))] }
-      items[place] = item ?? (list == "by" ? .string("") : .object(right))
+      items[index] = item ?? (list == "by" ? .string("") : .object(right))
       return .array(items)
     case .object(var members):
-      guard let place = members.firstIndex(where: { $0.key == key }) else {
+      guard let index = members.firstIndex(where: { $0.key == key }) else {
         return path.count == 1 && key == "name"
           ? .object(members + [JSON.Member(key, .string("mended"))]) : nil
       }
       if path.count > 1 {
         guard
-          let inner = without(path.dropFirst(), in: members[place].value, number, list: key)
+          let inner = without(path.dropFirst(), in: members[index].value, number, list: key)
         else { return nil }
-        members[place].value = inner
+        members[index].value = inner
       } else if key == "name" {
-        members[place].value = .string("mended")
+        members[index].value = .string("mended")
       } else {
-        members.remove(at: place)
+        members.remove(at: index)
       }
       return .object(members)
     default: return nil

@@ -7,7 +7,7 @@ public struct ManifestKey: Sendable {
     case text(maximum: Int)
     case number(ClosedRange<Int64>)
     /// A text with a unit, or whole milliseconds.
-    case span(maximum: TimeSpan)
+    case duration(maximum: TimeSpan)
     /// A number of bytes, or a text with a unit.
     case size
     case flag

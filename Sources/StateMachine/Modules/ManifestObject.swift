@@ -101,8 +101,8 @@ struct ManifestObject {
   func texts(_ name: String) throws(Refusal) -> [String]? {
     guard let value = value(name) else { return nil }
     guard case .array(let items) = value else { throw .wrongType(field(name), expected: .list) }
-    if let place = items.firstIndex(where: { $0.text == nil }) {
-      throw .wrongType("\(field(name))/\(place)", expected: .string)
+    if let index = items.firstIndex(where: { $0.text == nil }) {
+      throw .wrongType("\(field(name))/\(index)", expected: .string)
     }
     return items.compactMap(\.text)
   }
@@ -112,8 +112,8 @@ struct ManifestObject {
     guard case .array(let items) = value else { throw .wrongType(field(name), expected: .list) }
     guard items.count <= max else { throw .tooMany(field(name), count: items.count, maximum: max) }
     var pointers: [String] = []
-    for (place, item) in items.enumerated() {
-      let path = "\(field(name))/\(place)"
+    for (index, item) in items.enumerated() {
+      let path = "\(field(name))/\(index)"
       guard let text = item.text else { throw .wrongType(path, expected: .string) }
       try IndexedLabelValidation.check(pointer: text, path)
       pointers.append(text)
@@ -144,9 +144,9 @@ struct ManifestObject {
       return nil
     }
     guard case .array(let items) = value else { throw .wrongType(field(name), expected: .list) }
-    if let place = items.firstIndex(where: { $0.integer.map { range.contains($0) } != true }) {
+    if let index = items.firstIndex(where: { $0.integer.map { range.contains($0) } != true }) {
       throw .numberExpected(
-        "\(field(name))/\(place)", minimum: range.lowerBound, maximum: range.upperBound)
+        "\(field(name))/\(index)", minimum: range.lowerBound, maximum: range.upperBound)
     }
     return items.compactMap(\.integer)
   }
@@ -166,12 +166,12 @@ struct ManifestObject {
   }
 
   /// A whole number of milliseconds, or a text with its unit: `60s`.
-  func span(_ name: String, min: TimeSpan) throws(Refusal) -> TimeSpan? {
-    guard case .span(let maximum) = part.value(of: name), let value = value(name) else { return nil }
-    let span = value.integer.map { .milliseconds($0) } ?? value.text.flatMap { TimeSpan(text: $0) }
-    guard let span, span >= min else { throw .wrongType(field(name), expected: .span) }
-    guard span <= maximum else { throw .durationOutOfRange(field(name), value: span, maximum: maximum) }
-    return span
+  func duration(_ name: String, min: TimeSpan) throws(Refusal) -> TimeSpan? {
+    guard case .duration(let maximum) = part.value(of: name), let value = value(name) else { return nil }
+    let duration = value.integer.map { .milliseconds($0) } ?? value.text.flatMap { TimeSpan(text: $0) }
+    guard let duration, duration >= min else { throw .wrongType(field(name), expected: .duration) }
+    guard duration <= maximum else { throw .durationOutOfRange(field(name), value: duration, maximum: maximum) }
+    return duration
   }
 
   func json(_ name: String) throws(Refusal) -> Bytes {
@@ -212,8 +212,8 @@ struct ManifestObject {
       throw .tooMany(field(name), count: items.count, maximum: Manifest.maximum)
     }
     var objects: [ManifestObject] = []
-    for (place, item) in items.enumerated() {
-      objects.append(try ManifestObject(item, "\(path)/\(name)/\(place)", part, version))
+    for (index, item) in items.enumerated() {
+      objects.append(try ManifestObject(item, "\(path)/\(name)/\(index)", part, version))
     }
     return objects
   }

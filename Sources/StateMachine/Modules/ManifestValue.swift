@@ -145,14 +145,14 @@ extension ManifestValue<[SecretReference]> {
 }
 
 extension ManifestValue<TimeSpan?> {
-  static func span(max: TimeSpan) -> Self { span(min: .milliseconds(1), max: max) }
+  static func duration(max: TimeSpan) -> Self { duration(min: .milliseconds(1), max: max) }
 
-  static func durationOrZero(max: TimeSpan) -> Self { span(min: .zero, max: max) }
+  static func durationOrZero(max: TimeSpan) -> Self { duration(min: .zero, max: max) }
 
-  private static func span(min: TimeSpan, max: TimeSpan) -> Self {
+  private static func duration(min: TimeSpan, max: TimeSpan) -> Self {
     .optional(
-      ManifestValue<TimeSpan>(kind: .span(maximum: max)) { object, key throws(Refusal) in
-        try object.span(key, min: min)
+      ManifestValue<TimeSpan>(kind: .duration(maximum: max)) { object, key throws(Refusal) in
+        try object.duration(key, min: min)
       })
   }
 }

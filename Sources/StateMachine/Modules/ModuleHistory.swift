@@ -82,14 +82,14 @@ extension StateMachine {
 
   /// Removes every past version that uses the bundle of `unused`, and the bundle itself.
   mutating func deleteVersions(withBundleOf unused: PastModule, _ output: inout ApplyOutput) {
-    for place in modules.modules.indices {
-      let module = modules.modules[place]
+    for index in modules.modules.indices {
+      let module = modules.modules[index]
       guard module.history.contains(where: { $0.bundle == unused.bundle }) else { continue }
       for past in module.history where past.bundle == unused.bundle {
         output.delete(Keys.key(.moduleVersion, module.id.rawValue, past.number))
       }
-      modules.modules[place].history.removeAll { $0.bundle == unused.bundle }
-      output.put(Keys.key(.module, module.id), modules.modules[place].encoded())
+      modules.modules[index].history.removeAll { $0.bundle == unused.bundle }
+      output.put(Keys.key(.module, module.id), modules.modules[index].encoded())
     }
     dropBundle(unused.bundle, &output)
   }
@@ -97,9 +97,9 @@ extension StateMachine {
   /// Finds the request that applies an earlier version of a module again.
   func rollback(_ request: RollbackModuleRequest) -> QueryStep {
     do throws(Refusal) {
-      let place = try moduleIndex(request.module)
-      try expect(request.expectedVersion, ofModule: place)
-      let module = modules.modules[place]
+      let index = try moduleIndex(request.module)
+      try expect(request.expectedVersion, ofModule: index)
+      let module = modules.modules[index]
       let wanted = request.moduleVersion
       guard let past = module.history.first(where: { wanted.isEmpty || $0.release == wanted })
       else {

@@ -38,7 +38,7 @@ struct ModuleRoute: Sendable, Hashable {
   ]
   static let dedupKeys = [
     ManifestKey("by", .pointers(max: 8), "the whole body", "the values that a repeat has too"),
-    ManifestKey("window", .span(maximum: .hours(24)), "5m", "for how long after the first call"),
+    ManifestKey("window", .duration(maximum: .hours(24)), "5m", "for how long after the first call"),
   ]
 
   init(_ item: ManifestObject) throws(Refusal) {
@@ -58,7 +58,7 @@ struct ModuleRoute: Sendable, Hashable {
     try readSignature(item)
     guard let dedup = try item.object("dedup") else { return }
     dedupPointers = try dedup.pointers("by")
-    dedupWindow = try dedup.span("window", min: .milliseconds(1)) ?? .seconds(300)
+    dedupWindow = try dedup.duration("window", min: .milliseconds(1)) ?? .seconds(300)
   }
 
   private mutating func readSignature(_ item: ManifestObject) throws(Refusal) {
@@ -79,7 +79,7 @@ struct ModuleRoute: Sendable, Hashable {
     for text in [name, event, description, keyPointer] { record.text(text) }
     record.number(UInt64(role.rawValue) | (secret.isEmpty ? 0 : ModuleRoute.signedBit))
     record.texts(dedupPointers)
-    record.span(dedupWindow)
+    record.duration(dedupWindow)
     for text in [secret, signatureHeader] where !secret.isEmpty { record.text(text) }
   }
 
@@ -91,7 +91,7 @@ struct ModuleRoute: Sendable, Hashable {
     let number = record.number()
     role = Access.Role(rawValue: Int32(truncatingIfNeeded: number & ~ModuleRoute.signedBit))
     dedupPointers = record.texts()
-    dedupWindow = record.span()
+    dedupWindow = record.duration()
     if number & ModuleRoute.signedBit != 0 {
       (secret, signatureHeader) = (record.text(), record.text())
     }

@@ -204,10 +204,10 @@ public struct ModuleState: Sendable, Hashable {
   }
 
   private mutating func readEventParts(from record: inout RecordReader) {
-    for place in subscriptions.indices {
-      subscriptions[place].options = ListenerOptions(from: &record)
+    for index in subscriptions.indices {
+      subscriptions[index].options = ListenerOptions(from: &record)
     }
-    for place in listeners.indices { listeners[place].options = ListenerOptions(from: &record) }
+    for index in listeners.indices { listeners[index].options = ListenerOptions(from: &record) }
     for _ in 0..<record.items() { routes.append(ModuleRoute(from: &record)) }
     for _ in 0..<record.items() { declarations.append(EmitterDeclaration(from: &record)) }
   }
@@ -237,8 +237,8 @@ struct ModuleTable: Sendable {
   func bundle(_ hash: ContentHash) -> Int? { bundles.firstIndex { $0.hash == hash } }
 
   mutating func put(_ bundle: BundleState) {
-    if let place = self.bundle(bundle.hash) {
-      bundles[place] = bundle
+    if let index = self.bundle(bundle.hash) {
+      bundles[index] = bundle
     } else {
       bundles.insert(bundle, at: bundles.firstIndex { bundle.hash < $0.hash } ?? bundles.endIndex)
     }

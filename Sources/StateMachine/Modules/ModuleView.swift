@@ -33,8 +33,8 @@ extension Rendering {
     module.emitters = state.emitters.map {
       Module.Emitter(event: $0.key, description: $0.value.withoutNUL)
     }
-    for (place, declaration) in zip(module.emitters.indices, state.declarations) {
-      module.emitters[place].schema = declaration.schema
+    for (index, declaration) in zip(module.emitters.indices, state.declarations) {
+      module.emitters[index].schema = declaration.schema
     }
     module.routes = state.routes.map(\.message)
     module.disabled = state.disableRecord?.message

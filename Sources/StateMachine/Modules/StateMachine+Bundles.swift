@@ -8,9 +8,9 @@ extension StateMachine {
   mutating func putBundleChunk(
     _ command: BundleChunkCommand, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = modules.bundle(command.bundle)
-    var bundle = place.map { modules.bundles[$0] } ?? BundleState(hash: command.bundle)
-    let isFull = place == nil && modules.bundles.count >= StateMachine.maxBundles
+    let index = modules.bundle(command.bundle)
+    var bundle = index.map { modules.bundles[$0] } ?? BundleState(hash: command.bundle)
+    let isFull = index == nil && modules.bundles.count >= StateMachine.maxBundles
     let abandoned = isFull ? abandonedBundle : nil
     let unused = isFull && abandoned == nil ? unusedVersion : nil
     guard !isFull || abandoned != nil || unused != nil else {
@@ -36,7 +36,7 @@ extension StateMachine {
     if command.isLast {
       let whole = hash.finish()
       guard whole == command.bundle else {
-        if let place { dropBundle(at: place, &output) }
+        if let index { dropBundle(at: index, &output) }
         throw .bundleCorrupt(found: whole, named: command.bundle)
       }
       bundle.isComplete = true
@@ -45,7 +45,7 @@ extension StateMachine {
     }
     if let abandoned { dropBundle(abandoned, &output) }
     if let unused { deleteVersions(withBundleOf: unused, &output) }
-    if place == nil { bundle.created = time }
+    if index == nil { bundle.created = time }
     bundle.chunks += 1
     bundle.size += UInt64(command.bytes.count)
     output.insert(Keys.bundleChunk(command.bundle, command.chunk), command.bytes)
@@ -66,19 +66,19 @@ extension StateMachine {
       ? nil : unnamed.min { ($0.created, $0.hash) < ($1.created, $1.hash) }?.hash
   }
 
-  private mutating func dropBundle(at place: Int, _ output: inout ApplyOutput) {
-    let bundle = modules.bundles.remove(at: place)
+  private mutating func dropBundle(at index: Int, _ output: inout ApplyOutput) {
+    let bundle = modules.bundles.remove(at: index)
     output.delete(Keys.key(.bundle, bundle.hash))
     for chunk in 0..<bundle.chunks { output.delete(Keys.bundleChunk(bundle.hash, chunk)) }
   }
 
   /// Drops a bundle unless a module or the definition of a live execution uses it.
   mutating func dropBundle(_ hash: ContentHash, _ output: inout ApplyOutput) {
-    guard hash != .zero, let place = modules.bundle(hash),
+    guard hash != .zero, let index = modules.bundle(hash),
       !modules.modules.contains(where: { $0.bundles.contains(hash) }),
       !jobs.versions.contains(where: { $0.job >= 0 && $0.definition.bundle == hash })
     else { return }
-    dropBundle(at: place, &output)
+    dropBundle(at: index, &output)
   }
 
   /// Body: the bundle's hash (32 bytes) and the number of a chunk (big-endian u32). Answers the
@@ -91,15 +91,15 @@ extension StateMachine {
     else {
       throw Failure(.invalidArgument, .messageMalformed, "a hash and a number are expected")
     }
-    guard let place = modules.bundle(hash), modules.bundles[place].isComplete || body.count == 37
+    guard let index = modules.bundle(hash), modules.bundles[index].isComplete || body.count == 37
     else {
       throw Failure(.notFound, .bundleUnknown, "there is no complete bundle \(hash)")
     }
-    guard number < modules.bundles[place].chunks else {
+    guard number < modules.bundles[index].chunks else {
       throw Failure(
-        .outOfRange, .fieldInvalid, "the bundle has \(modules.bundles[place].chunks) chunks")
+        .outOfRange, .fieldInvalid, "the bundle has \(modules.bundles[index].chunks) chunks")
     }
-    let size = modules.bundles[place].size
+    let size = modules.bundles[index].size
     return .read(
       [.get(Keys.bundleChunk(hash, number))],
       QueryRun { found in

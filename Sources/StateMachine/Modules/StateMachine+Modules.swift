@@ -9,8 +9,8 @@ extension StateMachine {
     return place
   }
 
-  func expect(_ version: UInt64, ofModule place: Int) throws(Refusal) {
-    let module = modules.modules[place]
+  func expect(_ version: UInt64, ofModule index: Int) throws(Refusal) {
+    let module = modules.modules[index]
     guard version == 0 || version == module.number else {
       throw .versionMismatch(.module, name: module.name, has: module.number, expected: version)
     }
@@ -130,11 +130,11 @@ extension StateMachine {
       throw .badHash("bundle")
     }
     if isDryRun { return hash }
-    guard let place = modules.bundle(hash) else {
+    guard let index = modules.bundle(hash) else {
       throw .bundleUnknown(hash)
     }
-    guard modules.bundles[place].isComplete else {
-      throw .bundleIncomplete(hash, received: modules.bundles[place].size)
+    guard modules.bundles[index].isComplete else {
+      throw .bundleIncomplete(hash, received: modules.bundles[index].size)
     }
     return hash
   }
@@ -182,9 +182,9 @@ extension StateMachine {
     _ name: String, _ expected: UInt64, _ disableRecord: DisableRecord?, _ command: Invocation,
     _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try moduleIndex(name)
-    try expect(expected, ofModule: place)
-    var module = modules.modules[place]
+    let index = try moduleIndex(name)
+    try expect(expected, ofModule: index)
+    var module = modules.modules[index]
     var changes: [ApplyModuleResponse.Change] = []
     let isEnabled = disableRecord == nil
     if module.isEnabled != isEnabled {
@@ -217,15 +217,15 @@ extension StateMachine {
   mutating func deleteModule(
     _ request: DeleteModuleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try moduleIndex(request.module)
-    try expect(request.expectedVersion, ofModule: place)
-    let module = modules.modules[place]
+    let index = try moduleIndex(request.module)
+    try expect(request.expectedVersion, ofModule: index)
+    let module = modules.modules[index]
     guard !module.isEnabled else {
       throw .moduleEnabled(module.name)
     }
     if !request.validateOnly {
       try deleteJobs(of: module, principal: command.principal, &output)
-      modules.modules.remove(at: place)
+      modules.modules.remove(at: index)
       output.delete(Keys.key(.module, module.id))
       declareEventTypes(of: ModuleState(), since: module, &output)
       announceModule("module.deleted", module, command.principal, &output)
@@ -238,8 +238,8 @@ extension StateMachine {
   }
 
   private mutating func put(_ module: ModuleState, _ output: inout ApplyOutput) {
-    if let place = modules.modules.firstIndex(where: { $0.id == module.id }) {
-      modules.modules[place] = module
+    if let index = modules.modules.firstIndex(where: { $0.id == module.id }) {
+      modules.modules[index] = module
     }
     output.put(Keys.key(.module, module.id), module.encoded())
     events.rebuild(from: modules.modules)

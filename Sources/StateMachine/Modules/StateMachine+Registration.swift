@@ -65,11 +65,11 @@ extension StateMachine {
         wanted.expression = expression
         wanted.zone = zone
         setDefaultSchedule(slot, wanted, principal: principal, &output)
-      case (.set(let schedule), let place?):
-        updateSchedule(at: place, to: schedule, principal: principal, &output)
+      case (.set(let schedule), let index?):
+        updateSchedule(at: index, to: schedule, principal: principal, &output)
       case (.set(let schedule), nil):
         createSchedule(schedule, job: slot, principal: principal, &output)
-      case (.remove, let place?): removeSchedule(at: place, principal: principal, &output)
+      case (.remove, let index?): removeSchedule(at: index, principal: principal, &output)
       case (.remove, nil): break
       }
     }

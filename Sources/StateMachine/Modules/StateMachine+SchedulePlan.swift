@@ -14,8 +14,8 @@ extension StateMachine {
     if !names.contains("default") { planPlainSchedule(handler, since: before, &item, &changes) }
     for name in names {
       var change = ModulePlan.Change(kind: "schedule", name: "\(item.definition.name)/\(name)")
-      let place = item.slot.flatMap { scheduleIndex(of: $0, name) }
-      if let step = plan(handler.schedule(name), since: before?.schedule(name), place, &change) {
+      let index = item.slot.flatMap { scheduleIndex(of: $0, name) }
+      if let step = plan(handler.schedule(name), since: before?.schedule(name), index, &change) {
         item.schedules.append(step)
       }
       if !change.change.isEmpty { changes.append(change) }
@@ -23,22 +23,22 @@ extension StateMachine {
   }
 
   private func plan(
-    _ declared: Schedule?, since before: Schedule?, _ place: Int?, _ change: inout ModulePlan.Change
+    _ declared: Schedule?, since before: Schedule?, _ index: Int?, _ change: inout ModulePlan.Change
   ) -> ModulePlan.ScheduleChange? {
-    guard let place else {
+    guard let index else {
       guard let declared else { return nil }
       // An operator has deleted it, and the manifest says nothing new.
       let isAbsent = declared == before
       change.change = isAbsent ? "absent" : "created"
       return isAbsent ? nil : .set(definition(of: declared))
     }
-    change.disabled = pause(of: place)
+    change.disabled = pause(of: index)
     guard let declared else {
       change.change = "deleted"
-      return .remove(name: schedules[place].name)
+      return .remove(name: schedules[index].name)
     }
     let table = FieldTable.schedule
-    let current = Rendering.definition(of: schedules[place])
+    let current = Rendering.definition(of: schedules[index])
     var merged = table.deploy(
       declared, over: current, since: before ?? Schedule(zone: current.zone))
     // The manifest's end may lie before an operator's start.
@@ -66,8 +66,8 @@ extension StateMachine {
     return schedule
   }
 
-  private func pause(of place: Int) -> Pause? {
-    let schedule = schedules[place]
+  private func pause(of index: Int) -> Pause? {
+    let schedule = schedules[index]
     guard schedule.isPaused else { return nil }
     return Pause(
       note: schedule.note, author: schedule.pausedBy,
@@ -88,7 +88,7 @@ extension StateMachine {
     let isSame =
       declared?.schedule == handler.schedule
       && (declared?.zone == handler.zone || version >= .v9 && handler.schedule.isEmpty)
-    guard let slot = item.slot, let place = scheduleIndex(of: slot, "default") else {
+    guard let slot = item.slot, let index = scheduleIndex(of: slot, "default") else {
       guard !handler.schedule.isEmpty else { return }
       guard item.slot != nil else {
         // The schedule is created together with its job, whose change reports it.
@@ -103,8 +103,8 @@ extension StateMachine {
       }
       return changes.append(change)
     }
-    let schedule = schedules[place]
-    change.disabled = pause(of: place)
+    let schedule = schedules[index]
+    change.disabled = pause(of: index)
     var differing: [String] = []
     if schedule.expression != handler.schedule { differing.append("cron") }
     if schedule.zone != handler.zone { differing.append("zone") }

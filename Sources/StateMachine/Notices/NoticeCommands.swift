@@ -126,7 +126,7 @@ public struct SettleNoticesCommand: Hashable, Sendable {
     record.text(recipient)
     record.text(messageID)
     record.number(UInt64(tries))
-    record.span(retryAfter)
+    record.duration(retryAfter)
     record.flag(error != nil)
     if let error { record.text(error.prefix(bytes: 512)) }
     if isRejected { record.flag(true) }
@@ -139,7 +139,7 @@ public struct SettleNoticesCommand: Hashable, Sendable {
     recipient = record.text()
     messageID = record.text()
     tries = UInt32(clamping: record.number())
-    retryAfter = record.span()
+    retryAfter = record.duration()
     if record.flag() { error = record.text() }
     if !record.isAtEnd { isRejected = record.flag() }
     if record.isDamaged { return nil }

@@ -65,15 +65,15 @@ extension StateMachine {
   ///
   /// - Parameter count: how many; zero for a trigger.
   mutating func noteSkip(
-    _ reason: SkipReason, count: UInt64, of place: Int, _ output: inout ApplyOutput
+    _ reason: SkipReason, count: UInt64, of index: Int, _ output: inout ApplyOutput
   ) {
     switch reason {
-    case .overlap, .bufferFull: noteMissedRuns(count, .overlap, of: place, &output)
-    case .missed: noteMissedRuns(count, .missed, of: place, &output)
-    case .queueFull: noteMissedRuns(count, .queueFull, of: place, &output)
+    case .overlap, .bufferFull: noteMissedRuns(count, .overlap, of: index, &output)
+    case .missed: noteMissedRuns(count, .missed, of: index, &output)
+    case .queueFull: noteMissedRuns(count, .queueFull, of: index, &output)
     case .requested, .disabled, .frozen, .paused, .excluded: break
     }
-    let id = schedules[place].job
+    let id = schedules[index].job
     guard let job = jobs.slot(of: id), notifyPolicy(of: job) != nil else { return }
     if reason == .frozen || reason == .requested || reason == .excluded {
       expectSuccessAnew(ofJob: id, &output)

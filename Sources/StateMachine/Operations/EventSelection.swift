@@ -48,7 +48,7 @@ struct EventSelection: Hashable, Sendable {
     record.number(last)
     record.time(start)
     record.time(end)
-    record.span(spacing)
+    record.duration(spacing)
     record.texts(named)
     record.numbers(offsets)
   }
@@ -57,7 +57,7 @@ struct EventSelection: Hashable, Sendable {
     target = Target(isJob: record.flag(), id: record.id())
     filter = record.blob()
     (first, last) = (record.number(), record.number())
-    (start, end, spacing) = (record.time(), record.time(), record.span())
+    (start, end, spacing) = (record.time(), record.time(), record.duration())
     (named, offsets) = (record.texts(), record.numbers())
   }
 }

@@ -107,13 +107,13 @@ public struct OperationSpec: Hashable, Sendable {
     record.text(reason)
     record.byte(priority)
     record.byte((failedOnly ? 1 : 0) | (grace == nil ? 0 : 2))
-    if let grace { record.span(grace) }
+    if let grace { record.duration(grace) }
     record.flag(keepsDefinition)
     record.id(backfill.schedule)
     record.time(backfill.start)
     record.time(backfill.end)
     record.byte(backfill.overlap.rawValue | (backfill.runsExcluded ? Backfill.excludedMark : 0))
-    record.span(backfill.spacing)
+    record.duration(backfill.spacing)
     events?.write(to: &record)
   }
 
@@ -126,7 +126,7 @@ public struct OperationSpec: Hashable, Sendable {
     priority = record.byte()
     let marks = record.byte()
     failedOnly = marks & 1 != 0
-    if marks & 2 != 0 { grace = record.span() }
+    if marks & 2 != 0 { grace = record.duration() }
     keepsDefinition = record.flag()
     backfill.schedule = record.id()
     backfill.start = record.time()
@@ -138,7 +138,7 @@ public struct OperationSpec: Hashable, Sendable {
     } else {
       record.fail()
     }
-    backfill.spacing = record.span()
+    backfill.spacing = record.duration()
     if kind.isAboutEvents { events = EventSelection(from: &record) }
   }
 }

@@ -17,18 +17,18 @@ public struct OperationTable: Sendable {
   private func place(of id: RecordID) -> Int { all.lowerBound(where: { $0.id < id }) }
 
   public subscript(id: RecordID) -> OperationRecord? {
-    let place = place(of: id)
-    return place < all.count && all[place].id == id ? all[place] : nil
+    let index = place(of: id)
+    return index < all.count && all[index].id == id ? all[index] : nil
   }
 
   /// - Precondition: a new operation has the highest id.
   mutating func put(_ operation: OperationRecord) {
-    let place = place(of: operation.id)
-    if place == all.count {
+    let index = place(of: operation.id)
+    if index == all.count {
       all.append(operation)
       if operation.state == .running { running.append(operation.id) }
     } else {
-      all[place] = operation
+      all[index] = operation
       if operation.state != .running { running.removeAll { $0 == operation.id } }
     }
   }

@@ -42,15 +42,15 @@ extension StateMachine {
   }
 
   private func backfillWork(_ backfill: OperationSpec.Backfill) -> OperationWork? {
-    guard let place = schedules.place(of: backfill.schedule), !schedules[place].isSuspended else {
+    guard let index = schedules.place(of: backfill.schedule), !schedules[index].isSuspended else {
       return .dueTimes(nil, maximum: 0)
     }
     var maximum = min(
       StateMachine.maxPerStep,
-      1 + StateMachine.bytesPerStep / max(1, schedules[place].payload.count))
+      1 + StateMachine.bytesPerStep / max(1, schedules[index].payload.count))
     maximum = min(maximum, StateMachine.maxPerStep(spacedBy: backfill.spacing))
-    if backfill.overlap != .skip { maximum = min(maximum, room(for: backfill, place)) }
-    return maximum == 0 ? nil : .dueTimes(schedules[place], maximum: maximum)
+    if backfill.overlap != .skip { maximum = min(maximum, room(for: backfill, index)) }
+    return maximum == 0 ? nil : .dueTimes(schedules[index], maximum: maximum)
   }
 
   /// What a rate allows in 20 ms, since steps cannot follow each other much faster.
@@ -170,13 +170,13 @@ extension StateMachine {
       large.map { .get(Keys.key(.payload, step.requeues[$0].source.execution)) },
       QueryRun { [step, large] found in
         var step = step
-        for (place, records) in zip(large, found).reversed() {
+        for (index, records) in zip(large, found).reversed() {
           // Without its payload the execution has been deleted meanwhile.
           guard let payload = records.first?.value else {
-            step.requeues.remove(at: place)
+            step.requeues.remove(at: index)
             continue
           }
-          step.requeues[place].source.payload = payload
+          step.requeues[index].source.payload = payload
         }
         return addingArchives(to: step)
       })
@@ -187,15 +187,15 @@ extension StateMachine {
     let reads = step.requeues.map { StoreRead.get(Keys.key(.flowArchive, $0.source.execution)) }
     return .read(reads[...], perRound: 250) { found in
       var (step, bytes) = (step, 0)
-      for (place, records) in found.enumerated() {
+      for (index, records) in found.enumerated() {
         guard let archive = records.first?.value else { continue }
         bytes += archive.count
-        if place > 0, bytes > bytesPerStep {
-          step.requeues.removeSubrange(place...)
-          (step.last, step.isFinal) = (step.requeues[place - 1].source.execution, false)
+        if index > 0, bytes > bytesPerStep {
+          step.requeues.removeSubrange(index...)
+          (step.last, step.isFinal) = (step.requeues[index - 1].source.execution, false)
           break
         }
-        step.requeues[place].source.archive = archive
+        step.requeues[index].source.archive = archive
       }
       return .answer(step.encoded())
     }

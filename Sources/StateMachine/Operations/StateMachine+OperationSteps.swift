@@ -151,16 +151,16 @@ extension StateMachine {
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
     let backfill = operation.spec.backfill
-    guard let place = schedules.place(of: backfill.schedule),
-      schedules[place].number == step.scheduleVersion, let job = jobs.slot(of: schedules[place].job)
+    guard let index = schedules.place(of: backfill.schedule),
+      schedules[index].number == step.scheduleVersion, let job = jobs.slot(of: schedules[index].job)
     else { return false }
     operation.notBefore = time
     for due in step.dueTimes where operation.lastDue < due && due < backfill.end {
-      if room(for: backfill, place) > 0 {
-        if let refusal = checkCapacity(job, queue: ownQueue(ofSchedule: place)) {
+      if room(for: backfill, index) > 0 {
+        if let refusal = checkCapacity(job, queue: ownQueue(ofSchedule: index)) {
           return wait(&operation, because: refusal)
         }
-        makeUp(due, of: place, job, for: operation, &output)
+        makeUp(due, of: index, job, for: operation, &output)
         operation.done += 1
       } else if backfill.overlap == .skip {
         operation.skipped += 1
@@ -178,29 +178,29 @@ extension StateMachine {
   private static let maxBackfilled = 1_000
 
   /// How many executions the overlap policy lets a backfill start at present.
-  func room(for backfill: OperationSpec.Backfill, _ place: Int) -> Int {
-    let busy = schedules[place].live.count + schedules[place].buffered.count
+  func room(for backfill: OperationSpec.Backfill, _ index: Int) -> Int {
+    let busy = schedules[index].live.count + schedules[index].buffered.count
     return max(0, (backfill.overlap == .allow ? StateMachine.maxBackfilled : 1) - busy)
   }
 
   /// The schedule's own counts stay, since this is none of its runs.
   private mutating func makeUp(
-    _ due: Instant, of place: Int, _ job: Int32, for operation: OperationRecord,
+    _ due: Instant, of index: Int, _ job: Int32, for operation: OperationRecord,
     _ output: inout ApplyOutput
   ) {
     var new = NewExecution(job: job)
-    (new.queue, new.priority) = (ownQueue(ofSchedule: place), ownPriority(ofSchedule: place))
+    (new.queue, new.priority) = (ownQueue(ofSchedule: index), ownPriority(ofSchedule: index))
     new.origin = .backfill
     new.backfill = operation.id
     if version >= .v9 {
       new.role = operation.spec.backfill.overlap == .allow ? .parallelBackfill : .backfill
     }
     new.principal = operation.creator
-    new.payload = schedules[place].payload
-    new.contentType = schedules[place].contentType
+    new.payload = schedules[index].payload
+    new.contentType = schedules[index].contentType
     new.due = due
-    new.schedule = schedules[place].id
-    new.scheduleName = schedules[place].name
+    new.schedule = schedules[index].id
+    new.scheduleName = schedules[index].name
     new.standsFor = 1
     // Counted from its due time, it would expire at once.
     let startWithin = jobs[version: jobs[job: job].current].definition.startWithin

@@ -10,9 +10,9 @@ public struct PlacementCache: Sendable {
 
     mutating func next(where isFree: (Int) -> Bool) -> Int? {
       for _ in places.indices {
-        let place = places[position]
+        let index = places[position]
         position = position + 1 == places.count ? 0 : position + 1
-        if isFree(place) { return place }
+        if isFree(index) { return index }
       }
       return nil
     }
@@ -40,12 +40,12 @@ public struct PlacementCache: Sendable {
     if entries[Int(kind)].serial != serial {
       let name = machine.jobs.ready[kind: kind].name
       var entry = Entry(serial: serial)
-      for place in machine.sessions.candidates(for: name.requirements)
-      where Admission.canRun(name, at: place, in: machine) {
-        if name.requirements?.preferred?.matches(machine.sessions[place]) == true {
-          entry.preferred.places.append(place)
+      for index in machine.sessions.candidates(for: name.requirements)
+      where Admission.canRun(name, at: index, in: machine) {
+        if name.requirements?.preferred?.matches(machine.sessions[index]) == true {
+          entry.preferred.places.append(index)
         } else {
-          entry.others.places.append(place)
+          entry.others.places.append(index)
         }
       }
       entries[Int(kind)] = entry
@@ -55,7 +55,7 @@ public struct PlacementCache: Sendable {
 
   /// The place of the next session for a prepared kind.
   mutating func next(for kind: Int32, where isFree: (Int) -> Bool) -> Int? {
-    if let place = entries[Int(kind)].preferred.next(where: isFree) { return place }
+    if let index = entries[Int(kind)].preferred.next(where: isFree) { return index }
     return entries[Int(kind)].others.next(where: isFree)
   }
 }

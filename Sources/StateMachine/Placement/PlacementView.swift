@@ -8,21 +8,21 @@ extension Rendering {
     let queue = machine.queues[kind.queue].name
     var unable: (place: Int, gap: Requirements.Gap)?
     var uninterested: Int?
-    for place in machine.sessions.candidates(for: requirements) {
-      let gap = requirements.gap(of: machine.sessions[place], at: machine.version)
-      guard gap != .labels, machine.sessions[place].silentSince == nil else { continue }
-      if !machine.sessions[place].runs(kind, from: queue) {
-        uninterested = uninterested ?? place
+    for index in machine.sessions.candidates(for: requirements) {
+      let gap = requirements.gap(of: machine.sessions[index], at: machine.version)
+      guard gap != .labels, machine.sessions[index].silentSince == nil else { continue }
+      if !machine.sessions[index].runs(kind, from: queue) {
+        uninterested = uninterested ?? index
       } else if let gap {
-        unable = unable ?? (place, gap)
+        unable = unable ?? (index, gap)
       } else {
         return nil
       }
     }
     let selectors = requirements.selectors.map { "'\($0.text)'" }.joined(separator: " and ")
     let nobody = selectors.isEmpty ? "no worker" : "no worker with \(selectors)"
-    if let (place, gap) = unable {
-      let session = machine.sessions[place]
+    if let (index, gap) = unable {
+      let session = machine.sessions[index]
       return "\(nobody) can run it: '\(session.name)' \(words(for: gap, of: session))"
     }
     if uninterested != nil {

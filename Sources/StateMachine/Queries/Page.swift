@@ -77,7 +77,7 @@ struct Page: Sendable {
     storedBytes: (Items.Element) -> Int = { _ in 0 },
     _ render: (Items.Element) -> Message, _ value: (Items.Element, String) -> Filter.Value
   ) -> (messages: [Message], token: String, note: ListNote?) where Items.Index == Int {
-    var place =
+    var index =
       isDescending
       ? items.lowerBound(where: { followsPreviousPage(key($0)) }) - 1
       : items.lowerBound(where: { !followsPreviousPage(key($0)) })
@@ -86,12 +86,12 @@ struct Page: Sendable {
     var work = 0
     var last: UInt64 = 0
     var bytes = 0
-    while items.startIndex <= place, place < items.endIndex {
+    while items.startIndex <= index, index < items.endIndex {
       if messages.count == size { return (messages, token(last), nil) }
       if examined == Page.maxExamined || work >= Filter.maxWork {
         return (messages, token(last), ListNote(stoppedEarly: true, scanned: examined))
       }
-      let item = items[place]
+      let item = items[index]
       var labelsRead = 0
       let isSelected =
         isShown(item)
@@ -108,7 +108,7 @@ struct Page: Sendable {
       }
       examined += 1
       last = key(item)
-      place += isDescending ? -1 : 1
+      index += isDescending ? -1 : 1
     }
     return (messages, "", nil)
   }

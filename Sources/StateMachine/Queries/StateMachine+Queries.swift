@@ -147,10 +147,10 @@ extension StateMachine {
     // Only who has the bundle, sees its module or got a lease with it knows its hash.
     case .getBundle:
       let request = try GetBundleRequest(decoding: query.body)
-      guard let hash = ContentHash(text: request.hash), let place = modules.bundle(hash) else {
+      guard let hash = ContentHash(text: request.hash), let index = modules.bundle(hash) else {
         throw Failure(.notFound, .bundleUnknown, "there is no bundle '\(request.hash)'")
       }
-      return .answer(Rendering.bundle(modules.bundles[place]).encoded())
+      return .answer(Rendering.bundle(modules.bundles[index]).encoded())
     case .bundleChunk: return try bundleChunk(query.body)
     case .listSettingsHistory:
       return try listSettingsHistory(ListSettingsHistoryRequest(decoding: query.body))

@@ -31,9 +31,9 @@ struct QueueDepths {
     to queues: [Queue], in machine: StateMachine, _ limits: Limits = Limits()
   ) -> [Queue] {
     var queues = queues
-    let waiting: [(place: Int, slot: Int32)] = queues.indices.compactMap { place in
-      guard queues[place].pending > 0 else { return nil }
-      return machine.queues.slot(named: queues[place].name).map { (place, $0) }
+    let waiting: [(place: Int, slot: Int32)] = queues.indices.compactMap { index in
+      guard queues[index].pending > 0 else { return nil }
+      return machine.queues.slot(named: queues[index].name).map { (index, $0) }
     }
     let gates = machine.gates
     let areAllOpen = gates.buckets.isEmpty && gates.pools.isEmpty && gates.lanes.isEmpty
@@ -44,21 +44,21 @@ struct QueueDepths {
           == true
     }
     var comparisons = limits.comparisons
-    for (number, (place, slot)) in waiting.enumerated() {
+    for (number, (index, slot)) in waiting.enumerated() {
       // One queue with many handlers must leave the others their share.
       let share = comparisons / (waiting.count - number)
       var depths = QueueDepths(comparisonsLeft: share)
       depths.classify(tallies[number], of: slot, in: machine)
-      depths.fill(&queues[place])
+      depths.fill(&queues[index])
       comparisons -= share - depths.comparisonsLeft
     }
-    for place in queues.indices where queues[place].delayed > 0 {
-      let delayed = Queue.Depth(reason: name(.notBefore), count: queues[place].delayed)
-      queues[place].depths.append(delayed)
+    for index in queues.indices where queues[index].delayed > 0 {
+      let delayed = Queue.Depth(reason: name(.notBefore), count: queues[index].delayed)
+      queues[index].depths.append(delayed)
     }
-    for place in queues.indices where queues[place].blocked > 0 {
-      guard let slot = machine.queues.slot(named: queues[place].name) else { continue }
-      queues[place].depths += blocked(in: [machine.queues[slot]])
+    for index in queues.indices where queues[index].blocked > 0 {
+      guard let slot = machine.queues.slot(named: queues[index].name) else { continue }
+      queues[index].depths += blocked(in: [machine.queues[slot]])
     }
     return queues
   }
@@ -190,11 +190,11 @@ struct QueueDepths {
   }
 
   private mutating func add(_ sum: Sum) {
-    guard let place = sums.firstIndex(where: { $0.reason == sum.reason }) else {
+    guard let index = sums.firstIndex(where: { $0.reason == sum.reason }) else {
       return sums.append(sum)
     }
-    sums[place].count += sum.count
-    sums[place].oldest = min(sums[place].oldest, sum.oldest)
+    sums[index].count += sum.count
+    sums[index].oldest = min(sums[index].oldest, sum.oldest)
   }
 
   /// The largest first.

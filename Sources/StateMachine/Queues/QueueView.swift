@@ -39,8 +39,8 @@ extension StateMachine {
     let slots = queues.sortedSlots().filter { visibility.shows(queue: queues[$0].name) }
     let selected = page.select(
       slots.indices, key: { UInt64($0) + 1 }, { Rendering.queue(self, slots[$0]) },
-      { place, field in
-        let queue = self.queues[slots[place]]
+      { index, field in
+        let queue = self.queues[slots[index]]
         switch field {
         case "name": return .text(queue.name)
         case "paused": return .flag(queue.isPaused)

@@ -224,8 +224,8 @@ public enum Keys {
 
   /// - Parameter place: counts from the most significant byte.
   @inline(__always)
-  private static func byte(_ place: UInt64, of number: UInt64) -> UInt8 {
-    UInt8(truncatingIfNeeded: number >> (56 - 8 * place))
+  private static func byte(_ index: UInt64, of number: UInt64) -> UInt8 {
+    UInt8(truncatingIfNeeded: number >> (56 - 8 * index))
   }
 
   static func key(_ kind: Kind, _ id: RecordID) -> Bytes { key(kind, id.rawValue) }

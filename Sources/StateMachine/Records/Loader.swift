@@ -103,8 +103,8 @@ extension StateMachine {
         guard let id = key.number(), var schedule = ScheduleState(RecordID(id), value) else {
           return false
         }
-        if let place = machine.removals.firstIndex(where: { $0.job == schedule.job }) {
-          machine.removals[place].left.append(ScheduleRemoval.Item(schedule))
+        if let index = machine.removals.firstIndex(where: { $0.job == schedule.job }) {
+          machine.removals[index].left.append(ScheduleRemoval.Item(schedule))
           return true
         }
         guard let job = machine.jobs.slot(of: schedule.job) else { return false }
@@ -163,10 +163,10 @@ extension StateMachine {
       case .batchProgress:
         var record = RecordReader(value)
         guard let id = key.number(),
-          let place = machine.batches.firstIndex(where: { $0.first == RecordID(id) })
+          let index = machine.batches.firstIndex(where: { $0.first == RecordID(id) })
         else { return false }
-        machine.batches[place].forEachNext(record.count(), bytes: .max) { _, _ in }
-        machine.batches[place].advanced = record.time()
+        machine.batches[index].forEachNext(record.count(), bytes: .max) { _, _ in }
+        machine.batches[index].advanced = record.time()
         return !record.isDamaged
       case .delayedEvent: return machine.loadDelayed(value)
       case .coalescedRun: return machine.loadCoalesced(key, value)
@@ -256,9 +256,9 @@ extension StateMachine {
     let loaded = batches
     batches = []
     for batch in loaded { append(batch) }
-    for place in sessions.sessions.indices {
-      let leases = sessions[place].leases
-      sessions[place].leases = leases.sorted { token(of: $0) < token(of: $1) }
+    for index in sessions.sessions.indices {
+      let leases = sessions[index].leases
+      sessions[index].leases = leases.sorted { token(of: $0) < token(of: $1) }
     }
     finishLoadingLimits()
     events.rebuild(from: modules.modules)

@@ -54,7 +54,7 @@ struct RecordReader {
   }
 
   mutating func time() -> Instant { Instant(microseconds: signed()) }
-  mutating func span() -> TimeSpan { TimeSpan(microseconds: signed()) }
+  mutating func duration() -> TimeSpan { TimeSpan(microseconds: signed()) }
 
   mutating func hash() -> Hash128 {
     var reader = ByteReader(slice(16))

@@ -43,7 +43,7 @@ struct RecordWriter {
   }
 
   @inline(__always) mutating func time(_ value: Instant) { signed(value.microseconds) }
-  @inline(__always) mutating func span(_ value: TimeSpan) { signed(value.microseconds) }
+  @inline(__always) mutating func duration(_ value: TimeSpan) { signed(value.microseconds) }
 
   mutating func hash(_ value: Hash128) {
     arena.append(littleEndian: value.high)

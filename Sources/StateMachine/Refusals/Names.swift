@@ -10,11 +10,11 @@ enum Names {
     guard name.utf8.count <= maximum else {
       return .badName(field, kind: .plain, name: name)
     }
-    for (place, byte) in name.utf8.enumerated() {
+    for (index, byte) in name.utf8.enumerated() {
       let isLetter = isLetterOrDigit(byte)
       let isMark =
         byte == UInt8(ascii: ".") || byte == UInt8(ascii: "_") || byte == UInt8(ascii: "-")
-      guard isLetter || place > 0 && isMark else {
+      guard isLetter || index > 0 && isMark else {
         return .badName(field, kind: .plain, name: name)
       }
     }
@@ -30,9 +30,9 @@ enum Names {
   static func refuse(pattern: String, _ field: String) -> Refusal? {
     let parts = pattern.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
     var plain: [String] = []
-    for (place, part) in parts.enumerated() {
+    for (index, part) in parts.enumerated() {
       let isOne = part.elementsEqual("*".utf8)
-      let isRest = part.elementsEqual("**".utf8) && place == parts.count - 1
+      let isRest = part.elementsEqual("**".utf8) && index == parts.count - 1
       plain.append(isOne || isRest ? "x" : String(part) ?? "?")
     }
     guard refuse(event: plain.joined(separator: "."), field) == nil else {

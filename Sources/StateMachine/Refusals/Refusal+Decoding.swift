@@ -13,7 +13,7 @@ extension Refusal {
     case 6:
       self = .outOfRange(
         record.text(), value: record.signed(), minimum: record.signed(), maximum: record.signed())
-    case 7: self = .durationOutOfRange(record.text(), value: record.span(), maximum: record.span())
+    case 7: self = .durationOutOfRange(record.text(), value: record.duration(), maximum: record.duration())
     case 8: self = .unknownValue(record.text(), value: record.int32())
     case 9: self = .badName(record.text(), kind: record.value(), name: record.text())
     case 10: self = .badID(record.text(), text: record.text())

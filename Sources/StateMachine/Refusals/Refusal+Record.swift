@@ -38,8 +38,8 @@ extension Refusal {
     case .durationOutOfRange(let field, let value, let maximum):
       record.number(7)
       record.shortText(field)
-      record.span(value)
-      record.span(maximum)
+      record.duration(value)
+      record.duration(maximum)
     case .unknownValue(let field, let value):
       record.number(8)
       record.shortText(field)

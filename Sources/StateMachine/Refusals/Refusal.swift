@@ -210,7 +210,7 @@ public enum Refusal: Error, Hashable, Sendable {
     case string = 3
     case flag = 4
     /// A number of milliseconds, or a text with a unit.
-    case span = 5
+    case duration = 5
     case time = 6
     case interval = 7
     /// An object that says when a schedule is due.

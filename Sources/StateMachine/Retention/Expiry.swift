@@ -17,7 +17,7 @@ struct Expiry: Sendable {
     var taken = 0
 
     /// The last entry that was read has to stay while more follow: it gives the next `oldest`.
-    func mayTake(_ place: Int) -> Bool { isComplete || place < entries.count - 1 }
+    func mayTake(_ index: Int) -> Bool { isComplete || index < entries.count - 1 }
 
     /// The places of the entries that are neither taken nor among the job's last runs.
     var unprotected: Range<Int> {
@@ -115,7 +115,7 @@ struct Expiry: Sendable {
       part.map { scans[$0].read(share) },
       QueryRun { found in
         var expiry = self
-        for (place, records) in zip(part, found) { expiry.scans[place].add(records, of: share) }
+        for (index, records) in zip(part, found) { expiry.scans[index].add(records, of: share) }
         return expiry.read(
           Array(places.dropFirst(part.count)), share: share, round: round, step, then: next)
       })
@@ -156,13 +156,13 @@ struct Expiry: Sendable {
   /// Takes what the rule of each series gives up. Returns the series of which too little was read.
   private mutating func takeByRules(_ left: inout Int, _ excess: inout [Volume]) -> [Int] {
     var short: [Int] = []
-    for place in scans.indices {
-      let scan = scans[place]
+    for index in scans.indices {
+      let scan = scans[index]
       var (kept, taken) = (scan.series.volume, 0)
       for entry in scan.entries {
         guard scan.rule.removes(oldestOf: kept, ended: entry.ended, at: now) else { break }
         guard scan.mayTake(taken), left > 0 else {
-          short.append(place)
+          short.append(index)
           break
         }
         kept.subtract(entry.volume)
@@ -170,7 +170,7 @@ struct Expiry: Sendable {
         taken += 1
         left -= 1
       }
-      scans[place].taken = taken
+      scans[index].taken = taken
     }
     return short
   }

@@ -63,11 +63,11 @@ struct Ledger: Sendable {
 
   mutating func add(_ entry: LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
     let id = SeriesID(job: job, group: OutcomeGroup(entry.state))
-    let place = places[id] ?? append(Series(id: id, oldest: entry.ended))
-    series[place].volume.add(entry.volume)
-    series[place].oldest = min(series[place].oldest, entry.ended)
+    let index = places[id] ?? append(Series(id: id, oldest: entry.ended))
+    series[index].volume.add(entry.volume)
+    series[index].oldest = min(series[index].oldest, entry.ended)
     totals[id.group.place].add(entry.volume)
-    touch(place)
+    touch(index)
     traffic.add(RetentionWork(executions: 1, bytes: entry.logBytes))
     output.write(
       .put, key: { LedgerEntry.writeKey(id, ended: entry.ended, entry.id, to: &$0) },
@@ -76,17 +76,17 @@ struct Ledger: Sendable {
 
   mutating func remove(_ entry: LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
     let id = SeriesID(job: job, group: OutcomeGroup(entry.state))
-    guard let place = places[id] else { return }
-    series[place].volume.subtract(entry.volume)
-    totals[series[place].id.group.place].subtract(entry.volume)
-    touch(place)
+    guard let index = places[id] else { return }
+    series[index].volume.subtract(entry.volume)
+    totals[series[index].id.group.place].subtract(entry.volume)
+    touch(index)
     output.write(.delete, key: { LedgerEntry.writeKey(id, ended: entry.ended, entry.id, to: &$0) })
   }
 
   mutating func setOldest(of id: SeriesID, to time: Instant) {
-    guard let place = places[id] else { return }
-    series[place].oldest = time
-    touch(place)
+    guard let index = places[id] else { return }
+    series[index].oldest = time
+    touch(index)
   }
 
   mutating func note(_ note: LedgerNote, _ output: inout ApplyOutput) {
@@ -113,10 +113,10 @@ struct Ledger: Sendable {
     return series.count - 1
   }
 
-  private mutating func touch(_ place: Int) {
-    guard !series[place].isTouched else { return }
-    series[place].isTouched = true
-    touched.append(series[place].id)
+  private mutating func touch(_ index: Int) {
+    guard !series[index].isTouched else { return }
+    series[index].isTouched = true
+    touched.append(series[index].id)
   }
 
   // MARK: Events
@@ -144,15 +144,15 @@ struct Ledger: Sendable {
     isTouched = false
     guard !touched.isEmpty else { return }
     for id in touched {
-      guard let place = places[id] else { continue }
-      series[place].isTouched = false
-      if series[place].volume.count > 0 {
-        output.put(id.key, series[place].encoded())
+      guard let index = places[id] else { continue }
+      series[index].isTouched = false
+      if series[index].volume.count > 0 {
+        output.put(id.key, series[index].encoded())
         continue
       }
       output.delete(id.key)
-      series.swapAt(place, series.count - 1)
-      places[series[place].id] = place
+      series.swapAt(index, series.count - 1)
+      places[series[index].id] = index
       places[series.removeLast().id] = nil
     }
     touched.removeAll(keepingCapacity: true)

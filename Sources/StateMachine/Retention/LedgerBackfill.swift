@@ -131,9 +131,9 @@ struct LedgerBackfill: Sendable {
       QueryRun { found in
         var census = self
         census.candidates = []
-        for (place, var candidate) in candidates.enumerated() where found[2 * place].isEmpty {
+        for (index, var candidate) in candidates.enumerated() where found[2 * index].isEmpty {
           // Without this record, a client has just deleted the execution.
-          guard let record = found[2 * place + 1].first else { continue }
+          guard let record = found[2 * index + 1].first else { continue }
           let payload = NewExecutionRecord(
             job: candidate.finished.job, id: candidate.id, record.value)?
             .payload

@@ -23,12 +23,12 @@ struct PartKeys: Sendable {
   init(_ removals: [CleanCommand.Removal]) {
     self.removals = removals
     for (number, removal) in removals.enumerated() {
-      for (place, entry) in removal.entries.enumerated() {
+      for (index, entry) in removal.entries.enumerated() {
         if entry.parts.contains(.attempts) {
-          wanted.append(Wanted(removal: number, place: place, kind: .attempt))
+          wanted.append(Wanted(removal: number, place: index, kind: .attempt))
         }
         if entry.parts.contains(.logChunks) {
-          wanted.append(Wanted(removal: number, place: place, kind: .log))
+          wanted.append(Wanted(removal: number, place: index, kind: .log))
         }
       }
     }

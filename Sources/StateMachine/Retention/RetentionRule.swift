@@ -20,7 +20,7 @@ package enum OutcomeGroup: UInt8, Sendable, CaseIterable {
     }
   }
 
-  var place: Int { Int(rawValue) }
+  var index: Int { Int(rawValue) }
 
   func rule(in retention: Retention?) -> Retention.Rule? {
     switch self {
@@ -97,13 +97,13 @@ extension MachineSettings {
   var keepLast: UInt32? { keepLastPlusOne == 0 ? nil : UInt32(clamping: keepLastPlusOne - 1) }
 
   func age(of group: OutcomeGroup) -> TimeSpan {
-    let span =
+    let duration =
       switch group {
       case .completed: keepCompleted
       case .failed: keepFailed
       case .cancelled: keepCancelled == 0 ? keepFailed : keepCancelled
       }
-    return .milliseconds(Int64(clamping: span))
+    return .milliseconds(Int64(clamping: duration))
   }
 
   /// The most that all jobs together keep.

@@ -17,8 +17,8 @@ enum ScheduleRole: UInt8, Hashable, Sendable {
 
 extension StateMachine {
   /// The oldest live execution that keeps a schedule from starting another; nil if it is free.
-  func occupant(of place: Int) -> (id: RecordID, role: ScheduleRole)? {
-    for id in schedules[place].live {
+  func occupant(of index: Int) -> (id: RecordID, role: ScheduleRole)? {
+    for id in schedules[index].live {
       let role = executions.slot(of: id).map { executions[$0].role } ?? .own
       if role != .parallelBackfill { return (id, role) }
     }
@@ -27,8 +27,8 @@ extension StateMachine {
 
   /// Whether the overlap policy would skip a due time of the schedule that came now.
   public func skipsForOverlap(schedule id: RecordID) -> Bool {
-    guard let place = schedules.place(of: id), let other = occupant(of: place) else { return false }
-    return schedules[place].overlap.behind(other.role) == .skip
+    guard let index = schedules.place(of: id), let other = occupant(of: index) else { return false }
+    return schedules[index].overlap.behind(other.role) == .skip
   }
 }
 

@@ -33,30 +33,30 @@ public struct ScheduleScan: Sendable {
     let start = machine.schedules.lowerBound(from)
     var found: [ScheduleState] = []
     var work = 0
-    for place in start..<machine.schedules.schedules.count {
-      guard place - start < ScheduleScan.maxExamined, found.count < ScheduleScan.maxCopied,
+    for index in start..<machine.schedules.schedules.count {
+      guard index - start < ScheduleScan.maxExamined, found.count < ScheduleScan.maxCopied,
         work < ScheduleScan.maxWork
       else {
-        next = machine.schedules[place].id
+        next = machine.schedules[index].id
         return found
       }
       // The pending due time is never later than the first one of the forecast.
-      if let due = machine.schedules[place].next, due > horizon { continue }
-      guard !machine.schedules[place].isSuspended,
-        includesInactive || machine.schedules[place].isActive
-          || machine.schedules[place].resumption != nil
+      if let due = machine.schedules[index].next, due > horizon { continue }
+      guard !machine.schedules[index].isSuspended,
+        includesInactive || machine.schedules[index].isActive
+          || machine.schedules[index].resumption != nil
       else { continue }
       if visibility.isLimited { work += 6 }
-      guard visibility.shows(job: machine.schedules[place].job) else { continue }
+      guard visibility.shows(job: machine.schedules[index].job) else { continue }
       var labelsRead = 0
       let matches = filter.matches(work: &work) { field in
         if field.hasPrefix("labels.") { labelsRead += 1 }
-        return machine.value(ofSchedule: place, field)
+        return machine.value(ofSchedule: index, field)
       }
       if labelsRead > 0 {
-        work += labelsRead * Filter.work(toDecode: machine.schedules[place].resource.count)
+        work += labelsRead * Filter.work(toDecode: machine.schedules[index].resource.count)
       }
-      if matches { found.append(machine.schedules[place]) }
+      if matches { found.append(machine.schedules[index]) }
     }
     next = nil
     return found
@@ -80,11 +80,11 @@ public struct JobOutlook: Hashable, Sendable {
 
 extension StateMachine {
   public func outlook(ofSchedule id: RecordID) -> JobOutlook? {
-    guard let place = schedules.place(of: id), let job = jobs.slot(of: schedules[place].job) else {
+    guard let index = schedules.place(of: id), let job = jobs.slot(of: schedules[index].job) else {
       return nil
     }
     let current = jobs[job: job].current
-    let slot = ownQueue(ofSchedule: place) ?? jobs[version: current].queue
+    let slot = ownQueue(ofSchedule: index) ?? jobs[version: current].queue
     let queue = queues[slot]
     return JobOutlook(
       name: jobs[job: job].name, isEnabled: jobs[version: current].definition.isEnabled,
@@ -92,10 +92,10 @@ extension StateMachine {
       queuePausedUntil: queue.isPaused
         ? Rendering.time(queue.pausedUntil) ?? .distantFuture : .epoch,
       queueWindows: queue.windows,
-      frozenUntil: freezes.inForce.filter { covers($0, schedule: place) }.map(\.end).max()
+      frozenUntil: freezes.inForce.filter { covers($0, schedule: index) }.map(\.end).max()
         ?? .epoch,
       runsFrozenUntil: freeze(stopping: job, in: slot)?.end ?? .epoch,
-      usualDuration: usualDuration(ofJob: schedules[place].job))
+      usualDuration: usualDuration(ofJob: schedules[index].job))
   }
 
   /// The schedule that a request names.

@@ -84,12 +84,12 @@ extension ScheduleState {
 
 extension StateMachine {
   /// The schedule's own queue; nil if it uses that of its job.
-  func ownQueue(ofSchedule place: Int) -> Int32? {
-    schedules[place].storedOptions.flatMap { queues.slot(named: $0.value.queue) }
+  func ownQueue(ofSchedule index: Int) -> Int32? {
+    schedules[index].storedOptions.flatMap { queues.slot(named: $0.value.queue) }
   }
 
-  func ownPriority(ofSchedule place: Int) -> UInt8? {
-    let priority = schedules[place].storedOptions?.value.priority ?? 0
+  func ownPriority(ofSchedule index: Int) -> UInt8? {
+    let priority = schedules[index].storedOptions?.value.priority ?? 0
     return priority == 0 ? nil : UInt8(clamping: priority)
   }
 

@@ -35,8 +35,8 @@ struct ScheduleStorage: RandomAccessCollection, Sendable {
   func lowerBound(_ id: RecordID) -> Int { entries.lowerBound(where: { $0.id < id }) }
 
   func place(of id: RecordID) -> Int? {
-    let place = lowerBound(id)
-    return place < entries.count && entries[place].id == id ? place : nil
+    let index = lowerBound(id)
+    return index < entries.count && entries[index].id == id ? index : nil
   }
 
   /// - Precondition: the schedule's id is above all others.
@@ -53,24 +53,24 @@ struct ScheduleStorage: RandomAccessCollection, Sendable {
     return last * Self.chunkSize + chunks[last].count - 1
   }
 
-  mutating func remove(at place: Int) -> ScheduleState {
-    let schedule = vacate(place)
-    entries.remove(at: place)
+  mutating func remove(at index: Int) -> ScheduleState {
+    let schedule = vacate(index)
+    entries.remove(at: index)
     if entries.isEmpty { self = ScheduleStorage() }
     return schedule
   }
 
   /// Removes the schedules of a job, and passes them to `body` in the order of their ids.
   mutating func removeAll(of job: RecordID, _ body: (ScheduleState) -> Void) {
-    for place in entries.indices where entries[place].job == job { body(vacate(place)) }
+    for index in entries.indices where entries[index].job == job { body(vacate(index)) }
     entries.removeAll { $0.job == job }
     if entries.isEmpty { self = ScheduleStorage() }
   }
 
-  private mutating func vacate(_ place: Int) -> ScheduleState {
-    freeSlots.append(entries[place].slot)
+  private mutating func vacate(_ index: Int) -> ScheduleState {
+    freeSlots.append(entries[index].slot)
     var schedule = ScheduleState()
-    swap(&schedule, &self[place])
+    swap(&schedule, &self[index])
     return schedule
   }
 

@@ -40,9 +40,9 @@ struct ScheduleTable: Sendable {
 
   /// Encodes a schedule. This changes nothing, but only mutating access reads it in place: a copy
   /// of a schedule counts a dozen references.
-  mutating func record(at place: Int) -> Bytes {
+  mutating func record(at index: Int) -> Bytes {
     func encode(_ schedule: inout ScheduleState) -> Bytes { schedule.encoded() }
-    return encode(&schedules[place])
+    return encode(&schedules[index])
   }
 
   /// - Precondition: the schedule's id is above all others.
@@ -54,8 +54,8 @@ struct ScheduleTable: Sendable {
     refresh(schedules.count - 1)
   }
 
-  mutating func remove(at place: Int) {
-    let schedule = schedules.remove(at: place)
+  mutating func remove(at index: Int) {
+    let schedule = schedules.remove(at: index)
     names[Name(job: schedule.job, name: schedule.name)] = nil
     if schedule.isSuspended { suspendedCount -= 1 }
     pauseEnds.remove(schedule.pausedUntil, schedule.id)
@@ -80,31 +80,31 @@ struct ScheduleTable: Sendable {
     return removed
   }
 
-  mutating func setPauseEnd(_ end: Instant, at place: Int) {
-    pauseEnds.remove(schedules[place].pausedUntil, schedules[place].id)
-    schedules[place].pausedUntil = end
-    if end != .epoch { pauseEnds.insert(end, schedules[place].id) }
+  mutating func setPauseEnd(_ end: Instant, at index: Int) {
+    pauseEnds.remove(schedules[index].pausedUntil, schedules[index].id)
+    schedules[index].pausedUntil = end
+    if end != .epoch { pauseEnds.insert(end, schedules[index].id) }
   }
 
   /// The caller refreshes the schedule.
-  mutating func setSuspended(_ isSuspended: Bool, at place: Int) {
-    guard schedules[place].isSuspended != isSuspended else { return }
-    schedules[place].isSuspended = isSuspended
+  mutating func setSuspended(_ isSuspended: Bool, at index: Int) {
+    guard schedules[index].isSuspended != isSuspended else { return }
+    schedules[index].isSuspended = isSuspended
     suspendedCount += isSuspended ? 1 : -1
   }
 
   /// Updates the indexes after a schedule changed.
-  mutating func refresh(_ place: Int) {
-    if isToCompute(place) {
-      if !schedules[place].isListed {
-        schedules[place].isListed = true
-        toCompute.append(schedules[place].id)
+  mutating func refresh(_ index: Int) {
+    if isToCompute(index) {
+      if !schedules[index].isListed {
+        schedules[index].isListed = true
+        toCompute.append(schedules[index].id)
       }
-    } else if schedules[place].isActive, let next = schedules[place].next, next != .distantFuture,
-      schedules[place].timer != next
+    } else if schedules[index].isActive, let next = schedules[index].next, next != .distantFuture,
+      schedules[index].timer != next
     {
-      schedules[place].timer = next
-      due.insert(next, schedules[place].id, 0)
+      schedules[index].timer = next
+      due.insert(next, schedules[index].id, 0)
       if due.needsRebuild(live: schedules.count) {
         rebuildTimers()
       }
@@ -114,16 +114,16 @@ struct ScheduleTable: Sendable {
 
   private mutating func rebuildTimers() {
     ScheduleTable.trim(&due, of: schedules)
-    for place in schedules.indices where !isTimed(place) { schedules[place].timer = .epoch }
+    for index in schedules.indices where !isTimed(index) { schedules[index].timer = .epoch }
   }
 
   /// Whether the timer that was set last is still valid.
-  private func isTimed(_ place: Int) -> Bool {
-    schedules[place].isActive && schedules[place].next == schedules[place].timer
+  private func isTimed(_ index: Int) -> Bool {
+    schedules[index].isActive && schedules[index].next == schedules[index].timer
   }
 
-  private func isToCompute(_ place: Int) -> Bool {
-    schedules[place].isActive && schedules[place].next == nil
+  private func isToCompute(_ index: Int) -> Bool {
+    schedules[index].isActive && schedules[index].next == nil
   }
 
   /// Removes stale items at the front of both indexes, so that their first items are valid.
@@ -131,17 +131,17 @@ struct ScheduleTable: Sendable {
     while let item = due.first, !isLive(item) {
       due.removeFirst()
       // The same due time may return after a pause or an edit, and then needs a new timer.
-      if let place = place(of: item.id), schedules[place].timer == item.when {
-        schedules[place].timer = .epoch
+      if let index = place(of: item.id), schedules[index].timer == item.when {
+        schedules[index].timer = .epoch
       }
     }
     while let id = toCompute.first {
-      guard let place = place(of: id) else {
+      guard let index = place(of: id) else {
         toCompute.removeFirst()
         continue
       }
-      if isToCompute(place) { break }
-      schedules[place].isListed = false
+      if isToCompute(index) { break }
+      schedules[index].isListed = false
       toCompute.removeFirst()
     }
   }
@@ -151,21 +151,21 @@ struct ScheduleTable: Sendable {
     var found: [Int] = []
     for id in toCompute {
       if found.count == limit { break }
-      if let place = place(of: id), isToCompute(place) { found.append(place) }
+      if let index = place(of: id), isToCompute(index) { found.append(index) }
     }
     return found
   }
 
   /// Whether a timer still matches its schedule's next due time.
   func isLive(_ item: TimerHeap.Item) -> Bool {
-    guard let place = place(of: item.id) else { return false }
-    return schedules[place].isActive && schedules[place].next == item.when
+    guard let index = place(of: item.id) else { return false }
+    return schedules[index].isActive && schedules[index].next == item.when
   }
 
   private static func trim(_ due: inout TimerHeap, of schedules: ScheduleStorage) {
     due.rebuild { item in
-      guard let place = schedules.place(of: item.id) else { return false }
-      return schedules[place].isActive && schedules[place].next == item.when
+      guard let index = schedules.place(of: item.id) else { return false }
+      return schedules[index].isActive && schedules[index].next == item.when
     }
   }
 }

@@ -90,8 +90,8 @@ extension Rendering {
     return schedule
   }
 
-  static func schedule(_ machine: StateMachine, _ place: Int) -> Schedule {
-    let state = machine.schedules[place]
+  static func schedule(_ machine: StateMachine, _ index: Int) -> Schedule {
+    let state = machine.schedules[index]
     var schedule = definition(of: state)
     schedule.id = state.id.text
     schedule.version = state.number

@@ -59,22 +59,22 @@ struct SkipRange: Hashable, Sendable {
 extension SkipRange {
   func write(to record: inout RecordWriter) {
     record.time(first)
-    record.span(last - first)
+    record.duration(last - first)
     record.number(count)
     record.byte(reason.rawValue)
     record.id(on)
     record.id(madeUpBy)
-    record.span(recorded - last)
+    record.duration(recorded - last)
   }
 
   init(from record: inout RecordReader) {
     first = record.time()
-    last = first + record.span()
+    last = first + record.duration()
     count = record.number()
     reason = record.value()
     on = record.id()
     madeUpBy = record.id()
-    recorded = last + record.span()
+    recorded = last + record.duration()
   }
 }
 
@@ -96,14 +96,14 @@ extension StateMachine {
   /// Adds due times to a schedule's history. The caller writes the schedule.
   mutating func recordSkip(
     _ times: DueTimes, _ reason: SkipReason, on: RecordID = .none, madeUpBy: RecordID = .none,
-    of place: Int, _ output: inout ApplyOutput
+    of index: Int, _ output: inout ApplyOutput
   ) {
     guard version >= .v7 else { return }
     var range = SkipRange(
       first: times.first, last: times.last, count: times.count, reason: reason, on: on,
       madeUpBy: madeUpBy, recorded: time)
-    guard var history = schedules[place].skips else {
-      schedules[place].skips = SkipHistory(newest: range)
+    guard var history = schedules[index].skips else {
+      schedules[index].skips = SkipHistory(newest: range)
       return
     }
     let before = history.newest
@@ -113,7 +113,7 @@ extension StateMachine {
       range.first = before.first
       range.count += before.count
     } else {
-      let id = schedules[place].id.rawValue
+      let id = schedules[index].id.rawValue
       var record = RecordWriter(capacity: 48)
       record.byte(1)
       before.write(to: &record)
@@ -124,7 +124,7 @@ extension StateMachine {
       history.number += 1
     }
     history.newest = range
-    schedules[place].skips = history
+    schedules[index].skips = history
   }
 
   func deleteSkips(_ numbers: Range<UInt64>?, of schedule: RecordID, _ output: inout ApplyOutput) {

@@ -7,66 +7,66 @@ extension StateMachine {
   /// Decides a due time or a missed range: `FireCommand`. The command is void if an input of its
   /// computation has changed, or if the entry's time is before the due time.
   mutating func fire(_ command: FireCommand, _ output: inout ApplyOutput) -> CommandOutcome {
-    guard heldSince == nil, let place = schedules.place(of: command.schedule),
-      isInForce(command, place)
+    guard heldSince == nil, let index = schedules.place(of: command.schedule),
+      isInForce(command, index)
     else { return .success([]) }
-    let oldest = max(time - schedules[place].lateness, restore.choiceEnd)
+    let oldest = max(time - schedules[index].lateness, restore.choiceEnd)
     let isMissed = command.due < oldest
     if isMissed {
       guard
         entry.room >= StateMachine.margin + 2 * command.madeUp.count * StateMachine.recordsPerEvent
       else { return .refused(.entryFull) }
-      guard command.through < oldest, isValidRange(command, place) else {
+      guard command.through < oldest, isValidRange(command, index) else {
         return .success([])
       }
     } else {
       guard command.through == command.due, command.count == 1 else { return .success([]) }
     }
-    let previous = schedules[place].decided
-    markDecided(command, place)
+    let previous = schedules[index].decided
+    markDecided(command, index)
     if let excluded = command.excluded {
       let times = DueTimes(
         first: excluded.times.lowerBound, last: excluded.times.upperBound, count: excluded.count,
         previous: excluded.others == nil ? previous : .epoch)
-      leaveOut(times, .excluded, on: excluded.calendar, place, &output)
+      leaveOut(times, .excluded, on: excluded.calendar, index, &output)
       if let others = excluded.others, excluded.count < command.count {
         var rest = command
         (rest.due, rest.through) = (others.lowerBound, others.upperBound)
         rest.count -= excluded.count
-        decide(rest, after: .epoch, isMissed: isMissed, place, &output)
+        decide(rest, after: .epoch, isMissed: isMissed, index, &output)
       }
     } else {
-      decide(command, after: previous, isMissed: isMissed, place, &output)
+      decide(command, after: previous, isMissed: isMissed, index, &output)
     }
-    schedules.refresh(place)
-    putSchedule(place, &output)
+    schedules.refresh(index)
+    putSchedule(index, &output)
     return .success([])
   }
 
   /// For due times of which none is excluded.
   private mutating func decide(
-    _ command: FireCommand, after previous: Instant, isMissed: Bool, _ place: Int,
+    _ command: FireCommand, after previous: Instant, isMissed: Bool, _ index: Int,
     _ output: inout ApplyOutput
   ) {
     var times = DueTimes(
       first: command.due, last: command.through, count: command.count, previous: previous)
-    if command.count == 1, useSkipRequest(for: command.due, place) {
-      skip(place, times, .requested, &output)
-    } else if let freeze = freeze(leavingOut: command.due, of: place) {
-      times.count -= skipRequested(in: command, place, &output)
+    if command.count == 1, useSkipRequest(for: command.due, index) {
+      skip(index, times, .requested, &output)
+    } else if let freeze = freeze(leavingOut: command.due, of: index) {
+      times.count -= skipRequested(in: command, index, &output)
       guard times.count > 0 else { return }
-      countFrozen(times.count, of: command, place)
-      leaveOut(times, .frozen, on: freeze, place, &output)
+      countFrozen(times.count, of: command, index)
+      leaveOut(times, .frozen, on: freeze, index, &output)
     } else if isMissed {
-      catchUp(times, of: command, place, &output)
+      catchUp(times, of: command, index, &output)
     } else {
-      let cause = causeOfDelay(at: place)
-      if decide(place, times, &output) { noteScheduledRun(of: place, delayedBy: cause, &output) }
+      let cause = causeOfDelay(at: index)
+      if decide(index, times, &output) { noteScheduledRun(of: index, delayedBy: cause, &output) }
     }
   }
 
-  private func isInForce(_ command: FireCommand, _ place: Int) -> Bool {
-    matches(command, place) && zones.hash == command.zones
+  private func isInForce(_ command: FireCommand, _ index: Int) -> Bool {
+    matches(command, index) && zones.hash == command.zones
       && command.due <= time && command.due <= command.through && command.through < command.next
       && command.count >= 1
       && command.through < freezeEdge(after: command.due, of: command.schedule)
@@ -76,8 +76,8 @@ extension StateMachine {
   /// and the due time. So each deliberate bug disables all checks that would catch its case, not
   /// only one.
   @inline(__always)
-  private func matches(_ command: FireCommand, _ place: Int) -> Bool {
-    let schedule = schedules[place]
+  private func matches(_ command: FireCommand, _ index: Int) -> Bool {
+    let schedule = schedules[index]
     if mutations.contains(.firesWhilePaused), !schedule.isActive { return true }
     if mutations.contains(.firesOldVersions), schedule.isActive, schedule.number != command.number {
       return true
@@ -87,14 +87,14 @@ extension StateMachine {
   }
 
   /// Whether the missed due times to run lie in the range, ascend and stay within the limits.
-  private func isValidRange(_ command: FireCommand, _ place: Int) -> Bool {
-    guard UInt64(command.madeUp.count) <= min(command.count, UInt64(schedules[place].catchUpLimit))
+  private func isValidRange(_ command: FireCommand, _ index: Int) -> Bool {
+    guard UInt64(command.madeUp.count) <= min(command.count, UInt64(schedules[index].catchUpLimit))
     else { return false }
     guard UInt64(command.requested?.times.count ?? 0) <= command.count else { return false }
     var last = command.due - .microseconds(1)
     for due in command.madeUp {
       guard last < due, due <= command.through,
-        time - due <= schedules[place].catchUpWindow
+        time - due <= schedules[index].catchUpWindow
       else { return false }
       last = due
     }
@@ -102,24 +102,24 @@ extension StateMachine {
   }
 
   /// Moves the schedule past the due times that are decided.
-  private mutating func markDecided(_ command: FireCommand, _ place: Int) {
-    schedules[place].decided = command.through
-    let end = schedules[place].end
-    let isOver = end != .epoch && command.next > end || schedules[place].expression.isEmpty
-    schedules[place].next = isOver ? .distantFuture : command.next
-    schedules[place].excludedUntil = command.excludedUntil
-    schedules[place].zoneHash = zones.hash
+  private mutating func markDecided(_ command: FireCommand, _ index: Int) {
+    schedules[index].decided = command.through
+    let end = schedules[index].end
+    let isOver = end != .epoch && command.next > end || schedules[index].expression.isEmpty
+    schedules[index].next = isOver ? .distantFuture : command.next
+    schedules[index].excludedUntil = command.excludedUntil
+    schedules[index].zoneHash = zones.hash
   }
 
   /// Records due times that are frozen or excluded, with one event. Catch-up never sees them.
   private mutating func leaveOut(
-    _ times: DueTimes, _ reason: SkipReason, on cause: RecordID, _ place: Int,
+    _ times: DueTimes, _ reason: SkipReason, on cause: RecordID, _ index: Int,
     _ output: inout ApplyOutput
   ) {
-    schedules[place].skipped += times.count
-    noteSkip(reason, count: times.count, of: place, &output)
-    recordSkip(times, reason, on: cause, of: place, &output)
-    var text = scheduleText(place, "")
+    schedules[index].skipped += times.count
+    noteSkip(reason, count: times.count, of: index, &output)
+    recordSkip(times, reason, on: cause, of: index, &output)
+    var text = scheduleText(index, "")
     text.member("due", times.last)
     text.member("reason", reason.name)
     if cause != .none { text.member("on", cause) }
@@ -127,48 +127,48 @@ extension StateMachine {
       text.member("first", times.first)
       text.member("count", times.count)
     }
-    announce("schedule.skipped", key: scheduleKey(place), text, &output)
+    announce("schedule.skipped", key: scheduleKey(index), text, &output)
   }
 
   private mutating func catchUp(
-    _ times: DueTimes, of command: FireCommand, _ place: Int, _ output: inout ApplyOutput
+    _ times: DueTimes, of command: FireCommand, _ index: Int, _ output: inout ApplyOutput
   ) {
     var times = times
-    var left = command.count - skipRequested(in: command, place, &output)
-    switch restore.catchUp(for: command.due) ?? schedules[place].catchUp {
+    var left = command.count - skipRequested(in: command, index, &output)
+    switch restore.catchUp(for: command.due) ?? schedules[index].catchUp {
     case .latest:
       let newest = command.requested?.newestOther ?? command.through
-      if left > 0, time - newest <= schedules[place].catchUpWindow {
+      if left > 0, time - newest <= schedules[index].catchUpWindow {
         (times.last, times.count) = (newest, left)
-        let (before, cause) = (schedules[place].lastExecution, causeOfDelay(at: place))
-        if decide(place, times, &output) {
-          noteMissedRuns(left - 1, .missed, isMadeUp: true, of: place, &output)
-          noteScheduledRun(of: place, delayedBy: cause, &output)
-          let id = schedules[place].lastExecution
-          recordSkip(times, .missed, madeUpBy: id == before ? .none : id, of: place, &output)
+        let (before, cause) = (schedules[index].lastExecution, causeOfDelay(at: index))
+        if decide(index, times, &output) {
+          noteMissedRuns(left - 1, .missed, isMadeUp: true, of: index, &output)
+          noteScheduledRun(of: index, delayedBy: cause, &output)
+          let id = schedules[index].lastExecution
+          recordSkip(times, .missed, madeUpBy: id == before ? .none : id, of: index, &output)
         }
         left = 0
       }
     case .all:
       var previous = command.madeUp.first == command.due ? times.previous : .epoch
-      for due in command.madeUp where schedules[place].isActive && left > 0 {
+      for due in command.madeUp where schedules[index].isActive && left > 0 {
         left -= 1
-        decide(place, DueTimes(due, after: previous), &output)
+        decide(index, DueTimes(due, after: previous), &output)
         previous = due
       }
     case .none: break
     }
     guard left > 0 else { return }
-    schedules[place].missed += left
-    noteSkip(.missed, count: left, of: place, &output)
+    schedules[index].missed += left
+    noteSkip(.missed, count: left, of: index, &output)
     times.count = left
-    recordSkip(times, .missed, of: place, &output)
-    var text = scheduleText(place, "")
+    recordSkip(times, .missed, of: index, &output)
+    var text = scheduleText(index, "")
     text.member("first", command.due)
     text.member("last", command.through)
     text.member("count", left)
     text.member("reason", SkipReason.missed.name)
-    announce("schedule.missed", key: scheduleKey(place), text, &output)
+    announce("schedule.missed", key: scheduleKey(index), text, &output)
   }
 
   // MARK: Overlap
@@ -177,25 +177,25 @@ extension StateMachine {
   /// - Returns: false if it is skipped.
   @discardableResult
   private mutating func decide(
-    _ place: Int, _ times: DueTimes, _ output: inout ApplyOutput
+    _ index: Int, _ times: DueTimes, _ output: inout ApplyOutput
   ) -> Bool {
     let waiting = ScheduleState.Buffered(due: times.last, standsFor: times.count)
-    let reason = startOrBuffer(place, waiting, schedules[place].overlap, &output)
-    if let reason { skip(place, times, reason, &output) }
+    let reason = startOrBuffer(index, waiting, schedules[index].overlap, &output)
+    if let reason { skip(index, times, reason, &output) }
     return reason == nil
   }
 
   /// Starts a due time or a trigger, or puts it in the buffer; else returns why it is skipped.
   mutating func startOrBuffer(
-    _ place: Int, _ waiting: ScheduleState.Buffered, _ overlap: OverlapPolicy,
+    _ index: Int, _ waiting: ScheduleState.Buffered, _ overlap: OverlapPolicy,
     _ output: inout ApplyOutput
   ) -> SkipReason? {
-    let other = overlap == .allow ? nil : occupant(of: place)
-    let isBusy = other != nil || !schedules[place].buffered.isEmpty
-    guard isBusy, overlap != .allow else { return start(place, waiting, &output) }
+    let other = overlap == .allow ? nil : occupant(of: index)
+    let isBusy = other != nil || !schedules[index].buffered.isEmpty
+    guard isBusy, overlap != .allow else { return start(index, waiting, &output) }
     // The buffer does not keep who asked, who could then approve the run.
     if waiting.standsFor == 0, overlap != .terminateOther,
-      let job = jobs.slot(of: schedules[place].job),
+      let job = jobs.slot(of: schedules[index].job),
       requestRules(of: job)?.approval?.notSelf == true
     {
       return .overlap
@@ -206,51 +206,51 @@ extension StateMachine {
     case .allow: return nil
     case .skip: return .overlap
     case .bufferOne:
-      guard schedules[place].buffered.isEmpty, mayWait(waiting, place) else {
+      guard schedules[index].buffered.isEmpty, mayWait(waiting, index) else {
         return .bufferFull
       }
-      schedules[place].buffered.append(waiting)
+      schedules[index].buffered.append(waiting)
     case .bufferAll:
-      let limit = min(Int(schedules[place].bufferLimit), ScheduleState.maxBuffered)
-      guard schedules[place].buffered.count < limit, mayWait(waiting, place) else {
+      let limit = min(Int(schedules[index].bufferLimit), ScheduleState.maxBuffered)
+      guard schedules[index].buffered.count < limit, mayWait(waiting, index) else {
         return .bufferFull
       }
-      schedules[place].buffered.append(waiting)
+      schedules[index].buffered.append(waiting)
     case .cancelOther:
       // The newest due time replaces those that waited for the other executions to end.
-      let older = schedules[place].buffered
-      schedules[place].buffered = [waiting]
-      for other in older { skip(place, other.dueTimes, .overlap, &output) }
-      endLive(place, .requested, &output)
+      let older = schedules[index].buffered
+      schedules[index].buffered = [waiting]
+      for other in older { skip(index, other.dueTimes, .overlap, &output) }
+      endLive(index, .requested, &output)
     case .terminateOther:
-      endLive(place, .terminatedByOverlap, &output)
-      return start(place, waiting, &output)
+      endLive(index, .terminatedByOverlap, &output)
+      return start(index, waiting, &output)
     }
     return nil
   }
 
   /// Whether `max_runs` has room for a due time beside those that wait in the buffer. The payloads of
   /// waiting triggers are bounded together, because each due time writes them again.
-  private func mayWait(_ waiting: ScheduleState.Buffered, _ place: Int) -> Bool {
+  private func mayWait(_ waiting: ScheduleState.Buffered, _ index: Int) -> Bool {
     if let payload = waiting.payload {
-      let held = schedules[place].buffered.reduce(0) { $0 + ($1.payload?.bytes.count ?? 0) }
+      let held = schedules[index].buffered.reduce(0) { $0 + ($1.payload?.bytes.count ?? 0) }
       return UInt64(held + payload.bytes.count) <= settings.payloadLimit
     }
-    guard version >= .v9, schedules[place].runs > 0, waiting.standsFor > 0 else {
+    guard version >= .v9, schedules[index].runs > 0, waiting.standsFor > 0 else {
       return true
     }
-    let promised = UInt64(schedules[place].buffered.count { $0.standsFor > 0 })
-    return schedules[place].fired + promised < schedules[place].runs
+    let promised = UInt64(schedules[index].buffered.count { $0.standsFor > 0 })
+    return schedules[index].fired + promised < schedules[index].runs
   }
 
   /// The most live executions of a schedule that one due time ends.
   private static let maxEnded = 200
 
   private mutating func endLive(
-    _ place: Int, _ reason: CancelReason, _ output: inout ApplyOutput
+    _ index: Int, _ reason: CancelReason, _ output: inout ApplyOutput
   ) {
     var left = StateMachine.maxEnded
-    for id in schedules[place].live {
+    for id in schedules[index].live {
       let slot = executions.slot(of: id)
       if let slot, executions[slot].role.isBackfill { continue }
       guard left > 0, entry.room > 1_024 else { return }
@@ -261,46 +261,46 @@ extension StateMachine {
 
   /// Creates the execution of a due time; else returns why it cannot.
   private mutating func start(
-    _ place: Int, _ waiting: ScheduleState.Buffered, as role: ScheduleRole = .own,
+    _ index: Int, _ waiting: ScheduleState.Buffered, as role: ScheduleRole = .own,
     _ output: inout ApplyOutput
   ) -> SkipReason? {
     // `isDeleting` would first copy the job, which has a dozen references.
-    guard let job = jobs.slot(of: schedules[place].job), jobs[job: job].deletion == .none,
+    guard let job = jobs.slot(of: schedules[index].job), jobs[job: job].deletion == .none,
       jobs[version: jobs[job: job].current].definition.isEnabled
     else { return .disabled }
-    let queue = ownQueue(ofSchedule: place)
+    let queue = ownQueue(ofSchedule: index)
     guard checkCapacity(job, queue: queue) == nil else { return .queueFull }
     var new = NewExecution(job: job)
-    (new.queue, new.priority) = (queue, ownPriority(ofSchedule: place))
+    (new.queue, new.priority) = (queue, ownPriority(ofSchedule: index))
     new.origin = waiting.standsFor == 0 ? .trigger : .schedule
-    new.payload = waiting.payload?.bytes ?? schedules[place].payload
-    new.contentType = waiting.payload?.contentType ?? schedules[place].contentType
+    new.payload = waiting.payload?.bytes ?? schedules[index].payload
+    new.contentType = waiting.payload?.contentType ?? schedules[index].contentType
     new.due = waiting.due
-    if schedules[place].jitter > .zero {
+    if schedules[index].jitter > .zero {
       var generator = entry.generator()
-      let span = UInt64(min(schedules[place].jitter, .hours(24)).microseconds)
-      new.notBefore = waiting.due + .microseconds(Int64(generator.below(span + 1)))
+      let duration = UInt64(min(schedules[index].jitter, .hours(24)).microseconds)
+      new.notBefore = waiting.due + .microseconds(Int64(generator.below(duration + 1)))
     }
-    if waiting.due <= schedules[place].madeUpThrough {
+    if waiting.due <= schedules[index].madeUpThrough {
       // Counted from its due time, it would expire at once.
       let startWithin = jobs[version: jobs[job: job].current].definition.startWithin
       if startWithin > .zero { new.startBy = time + startWithin }
     }
-    new.schedule = schedules[place].id
-    new.scheduleName = schedules[place].name
+    new.schedule = schedules[index].id
+    new.scheduleName = schedules[index].name
     new.standsFor = waiting.standsFor
     new.role = role
     if waiting.standsFor == 0, tracksRequester(of: job) { new.principal = entry.triggeredBy }
     let decision = deduplicate(&new)
     guard decision.creates else { return .overlap }
     let id = carryOut(decision, for: new, &output)
-    schedules[place].lastExecution = id
+    schedules[index].lastExecution = id
     if waiting.standsFor > 0 {
-      schedules[place].fired += 1
-      schedules[place].lastFired = time
+      schedules[index].fired += 1
+      schedules[index].lastFired = time
     }
-    let key = scheduleKey(place)
-    var text = StateMachine.scheduleText(key, schedules[place].id, schedules[place].number, "")
+    let key = scheduleKey(index)
+    var text = StateMachine.scheduleText(key, schedules[index].id, schedules[index].number, "")
     text.member("execution", id)
     text.member("due", waiting.due)
     text.member("stands_for", waiting.standsFor)
@@ -310,64 +310,64 @@ extension StateMachine {
 
   /// Records that a due time was skipped.
   private mutating func skip(
-    _ place: Int, _ times: DueTimes, _ reason: SkipReason, _ output: inout ApplyOutput
+    _ index: Int, _ times: DueTimes, _ reason: SkipReason, _ output: inout ApplyOutput
   ) {
-    schedules[place].skipped += 1
-    noteSkip(reason, count: times.count, of: place, &output)
-    let other = occupant(of: place)?.id
+    schedules[index].skipped += 1
+    noteSkip(reason, count: times.count, of: index, &output)
+    let other = occupant(of: index)?.id
     if times.count > 0 {
       let obstacle = reason == .overlap || reason == .bufferFull ? other : nil
-      recordSkip(times, reason, on: obstacle ?? .none, of: place, &output)
+      recordSkip(times, reason, on: obstacle ?? .none, of: index, &output)
     }
     guard entry.room >= StateMachine.recordsPerEvent else { return }
-    var text = scheduleText(place, "")
+    var text = scheduleText(index, "")
     text.member("due", times.last)
     text.member("reason", reason.name)
     if let other { text.member("on", other) }
-    announce("schedule.skipped", key: scheduleKey(place), text, &output)
+    announce("schedule.skipped", key: scheduleKey(index), text, &output)
   }
 
   /// Removes an ended execution from its schedule, and starts the next buffered due time.
   mutating func finishRun(
     _ ended: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
   ) {
-    guard let place = schedules.place(of: ended.schedule) else { return }
-    if let known = schedules[place].live.firstIndex(of: ended.id) {
-      schedules[place].live.remove(at: known)
+    guard let index = schedules.place(of: ended.schedule) else { return }
+    if let known = schedules[index].live.firstIndex(of: ended.id) {
+      schedules[index].live.remove(at: known)
     }
-    if state.isFailure, !ended.role.isBackfill, schedules[place].options.pausesOnFailure {
-      return pauseSchedule(at: place, after: ended.id, state, &output)
+    if state.isFailure, !ended.role.isBackfill, schedules[index].options.pausesOnFailure {
+      return pauseSchedule(at: index, after: ended.id, state, &output)
     }
-    guard !schedules[place].buffered.isEmpty, occupant(of: place) == nil else { return }
-    let waiting = schedules[place].buffered.removeFirst()
+    guard !schedules[index].buffered.isEmpty, occupant(of: index) == nil else { return }
+    let waiting = schedules[index].buffered.removeFirst()
     // Runs that outlast their period never catch up, so the schedule's own policy takes over again.
     let isCatchingUp = ended.role == .delayed && time - ended.created < waiting.due - ended.due
     let role: ScheduleRole = ended.role == .backfill || isCatchingUp ? .delayed : .own
-    if let reason = start(place, waiting, as: role, &output) {
-      skip(place, waiting.dueTimes, reason, &output)
-      if version >= .v9 { skipBuffered(place, reason, &output) }
-    } else if let range = schedules[place].skips?.newest, range.reason == .missed,
+    if let reason = start(index, waiting, as: role, &output) {
+      skip(index, waiting.dueTimes, reason, &output)
+      if version >= .v9 { skipBuffered(index, reason, &output) }
+    } else if let range = schedules[index].skips?.newest, range.reason == .missed,
       range.last == waiting.due, range.count == waiting.standsFor
     {
       // A run for missed due times has waited in the buffer.
-      let id = schedules[place].lastExecution
-      schedules[place].skips?.newest.madeUpBy = id
+      let id = schedules[index].lastExecution
+      schedules[index].skips?.newest.madeUpBy = id
     }
-    schedules.refresh(place)
-    putSchedule(place, &output)
+    schedules.refresh(index)
+    putSchedule(index, &output)
   }
 
   /// Empties the buffer after its first due time could not start. No execution is left whose end would
   /// start the others, and they would block the schedule for ever.
   mutating func skipBuffered(
-    _ place: Int, _ reason: SkipReason, _ output: inout ApplyOutput
+    _ index: Int, _ reason: SkipReason, _ output: inout ApplyOutput
   ) {
-    schedules[place].skipped += UInt64(schedules[place].buffered.count)
-    let dues = schedules[place].buffered.filter { $0.standsFor > 0 }.map(\.due)
-    schedules[place].buffered = []
+    schedules[index].skipped += UInt64(schedules[index].buffered.count)
+    let dues = schedules[index].buffered.filter { $0.standsFor > 0 }.map(\.due)
+    schedules[index].buffered = []
     guard let first = dues.first, let last = dues.last else { return }
     let times = DueTimes(first: first, last: last, count: UInt64(dues.count))
-    recordSkip(times, reason, of: place, &output)
+    recordSkip(times, reason, of: index, &output)
   }
 
   // MARK: By hand
@@ -375,23 +375,23 @@ extension StateMachine {
   /// Starts a schedule's job immediately, without changing or using up a due time.
   /// - Returns: the execution, or `none` if it waits in the buffer; or why it was skipped.
   mutating func trigger(
-    _ place: Int, overlap: OverlapPolicy?, payload: Bytes?, contentType: String,
+    _ index: Int, overlap: OverlapPolicy?, payload: Bytes?, contentType: String,
     _ output: inout ApplyOutput
   ) -> (execution: RecordID, reason: SkipReason?) {
-    let own = (schedules[place].payload, schedules[place].contentType)
+    let own = (schedules[index].payload, schedules[index].contentType)
     var waiting = ScheduleState.Buffered(due: time, standsFor: 0)
     if let payload, version >= .v9 {
       waiting.payload = ScheduleState.TriggerPayload(bytes: payload, contentType: contentType)
     } else if let payload {
       // Under earlier versions a trigger that has to wait loses its payload.
-      schedules[place].payload = payload
-      schedules[place].contentType = contentType
+      schedules[index].payload = payload
+      schedules[index].contentType = contentType
     }
-    let before = schedules[place].lastExecution
-    let reason = startOrBuffer(place, waiting, overlap ?? schedules[place].overlap, &output)
-    (schedules[place].payload, schedules[place].contentType) = own
-    putSchedule(place, &output)
-    let newest = schedules[place].lastExecution
+    let before = schedules[index].lastExecution
+    let reason = startOrBuffer(index, waiting, overlap ?? schedules[index].overlap, &output)
+    (schedules[index].payload, schedules[index].contentType) = own
+    putSchedule(index, &output)
+    let newest = schedules[index].lastExecution
     return (reason == nil && newest != before ? newest : .none, reason)
   }
 }

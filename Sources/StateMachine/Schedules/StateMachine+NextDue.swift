@@ -13,24 +13,24 @@ extension StateMachine {
 
   /// Stores a computed due time if all inputs of its computation are unchanged.
   private mutating func setNext(_ item: NextDue, _ output: inout ApplyOutput) {
-    guard let place = schedules.place(of: item.schedule), schedules[place].next == nil,
-      schedules[place].number == item.number, schedules[place].decided == item.decided,
+    guard let index = schedules.place(of: item.schedule), schedules[index].next == nil,
+      schedules[index].number == item.number, schedules[index].decided == item.decided,
       item.next > item.decided
     else { return }
-    let end = schedules[place].end
-    schedules[place].next = end != .epoch && item.next > end ? .distantFuture : item.next
-    schedules[place].excludedUntil = item.excludedUntil
-    schedules[place].zoneHash = zones.hash
-    if schedules[place].problem != item.problem {
-      schedules[place].problem = item.problem
+    let end = schedules[index].end
+    schedules[index].next = end != .epoch && item.next > end ? .distantFuture : item.next
+    schedules[index].excludedUntil = item.excludedUntil
+    schedules[index].zoneHash = zones.hash
+    if schedules[index].problem != item.problem {
+      schedules[index].problem = item.problem
       if !item.problem.isEmpty && entry.room >= StateMachine.recordsPerEvent {
-        var text = scheduleText(place, "")
+        var text = scheduleText(index, "")
         text.member("problem", item.problem)
-        announce("schedule.unreadable", key: scheduleKey(place), text, &output)
+        announce("schedule.unreadable", key: scheduleKey(index), text, &output)
       }
     }
-    schedules.refresh(place)
-    putSchedule(place, &output)
+    schedules.refresh(index)
+    putSchedule(index, &output)
   }
 
   /// Replaces the zone data, which invalidates every due time. Those in the command are stored, and
@@ -46,12 +46,12 @@ extension StateMachine {
     zones.bundle = command.bundle
     output.put(Keys.key(.zones), command.bundle)
     output.leaderEffects.append(.zonesChanged)
-    for place in schedules.schedules.indices {
+    for index in schedules.schedules.indices {
       // The due time of a one-shot schedule does not change; it is only confirmed.
-      guard schedules[place].next != nil else { continue }
-      schedules[place].next = nil
-      schedules.refresh(place)
-      putSchedule(place, &output)
+      guard schedules[index].next != nil else { continue }
+      schedules[index].next = nil
+      schedules.refresh(index)
+      putSchedule(index, &output)
     }
     dropWindowPlans(&output)
     // A move does not say what is excluded.

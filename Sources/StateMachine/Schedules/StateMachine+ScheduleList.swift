@@ -8,18 +8,18 @@ extension StateMachine {
     .init("create_time", .time), .init("next_run_time", .time), "module", "expression", "labels.",
   ]
 
-  func value(ofSchedule place: Int, _ field: String) -> Filter.Value {
+  func value(ofSchedule index: Int, _ field: String) -> Filter.Value {
     switch field {
-    case "name": .text(schedules[place].name)
-    case "job": .text(jobs.slot(of: schedules[place].job).map { jobs[job: $0].name } ?? "")
-    case "module": .text(jobs.directory.target(of: schedules[place].job).module)
-    case "enabled": .flag(schedules[place].isEnabled)
-    case "paused": .flag(schedules[place].isPaused)
-    case "expression": .text(schedules[place].expression)
-    case "zone": .text(schedules[place].zone)
-    case "create_time": .time(schedules[place].created)
-    case "next_run_time": schedules[place].nextRun.map { .time($0) } ?? .none
-    default: label(field, (try? Schedule(decoding: schedules[place].resource[...]))?.labels ?? [])
+    case "name": .text(schedules[index].name)
+    case "job": .text(jobs.slot(of: schedules[index].job).map { jobs[job: $0].name } ?? "")
+    case "module": .text(jobs.directory.target(of: schedules[index].job).module)
+    case "enabled": .flag(schedules[index].isEnabled)
+    case "paused": .flag(schedules[index].isPaused)
+    case "expression": .text(schedules[index].expression)
+    case "zone": .text(schedules[index].zone)
+    case "create_time": .time(schedules[index].created)
+    case "next_run_time": schedules[index].nextRun.map { .time($0) } ?? .none
+    default: label(field, (try? Schedule(decoding: schedules[index].resource[...]))?.labels ?? [])
     }
   }
 

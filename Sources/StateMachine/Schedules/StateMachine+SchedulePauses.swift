@@ -8,71 +8,71 @@ extension StateMachine {
 
   /// A second pause changes nothing, unless it has another end.
   mutating func pauseSchedule(
-    at place: Int, note: String, until: Instant = .epoch, principal: String,
+    at index: Int, note: String, until: Instant = .epoch, principal: String,
     _ output: inout ApplyOutput
   ) {
-    guard !schedules[place].isPaused || schedules[place].pausedUntil != until else { return }
-    if !schedules[place].isPaused { schedules[place].pausedSince = time }
-    schedules[place].isPaused = true
-    schedules.setPauseEnd(until, at: place)
-    if !note.isEmpty { schedules[place].note = note }
-    schedules[place].pausedBy = principal
-    schedules[place].number += 1
-    schedules[place].updated = time
-    schedules.refresh(place)
-    putSchedule(place, &output)
+    guard !schedules[index].isPaused || schedules[index].pausedUntil != until else { return }
+    if !schedules[index].isPaused { schedules[index].pausedSince = time }
+    schedules[index].isPaused = true
+    schedules.setPauseEnd(until, at: index)
+    if !note.isEmpty { schedules[index].note = note }
+    schedules[index].pausedBy = principal
+    schedules[index].number += 1
+    schedules[index].updated = time
+    schedules.refresh(index)
+    putSchedule(index, &output)
     guard entry.room >= StateMachine.recordsPerEvent else { return }
-    announceSchedule("schedule.paused", place, principal, &output)
+    announceSchedule("schedule.paused", index, principal, &output)
   }
 
   /// The pause has no end, even if one with an end was in force. What waits in the buffer is left out.
   mutating func pauseSchedule(
-    at place: Int, after failed: RecordID, _ state: ExecutionState, _ output: inout ApplyOutput
+    at index: Int, after failed: RecordID, _ state: ExecutionState, _ output: inout ApplyOutput
   ) {
-    skipBuffered(place, .paused, &output)
-    putSchedule(place, &output)
+    skipBuffered(index, .paused, &output)
+    putSchedule(index, &output)
     pauseSchedule(
-      at: place, note: "\(failed.text) \(state.name)", principal: "pause_on_failure", &output)
+      at: index, note: "\(failed.text) \(state.name)", principal: "pause_on_failure", &output)
   }
 
   /// Due times during the pause count as decided, and run only on demand. Those from its planned end
   /// on are decided as usual, also if the cluster was down then.
   mutating func resumeSchedule(
-    at place: Int, principal: String, _ output: inout ApplyOutput
+    at index: Int, principal: String, _ output: inout ApplyOutput
   ) {
-    guard schedules[place].isPaused else { return }
-    let (since, until) = (schedules[place].pausedSince, schedules[place].pausedUntil)
+    guard schedules[index].isPaused else { return }
+    let (since, until) = (schedules[index].pausedSince, schedules[index].pausedUntil)
     let isOver = until != .epoch && until <= time
     let last = isOver ? until - .microseconds(1) : time
     // Only the leader can count due times, so the range has no count.
-    let first = schedules[place].next ?? since
+    let first = schedules[index].next ?? since
     if first <= last {
-      recordSkip(DueTimes(first: first, last: last, count: 0), .paused, of: place, &output)
+      recordSkip(DueTimes(first: first, last: last, count: 0), .paused, of: index, &output)
     }
-    schedules[place].isPaused = false
-    schedules.setPauseEnd(.epoch, at: place)
-    expectSuccessAnew(ofJob: schedules[place].job, &output)
-    schedules[place].note = ""
-    schedules[place].pausedBy = ""
-    schedules[place].pausedSince = .epoch
-    schedules[place].number += 1
-    schedules[place].updated = time
-    schedules[place].decided = max(schedules[place].decided, last)
-    schedules[place].next = nil
-    schedules.refresh(place)
-    putSchedule(place, &output)
-    var text = scheduleText(place, principal)
+    schedules[index].isPaused = false
+    schedules.setPauseEnd(.epoch, at: index)
+    expectSuccessAnew(ofJob: schedules[index].job, &output)
+    schedules[index].note = ""
+    schedules[index].pausedBy = ""
+    schedules[index].pausedSince = .epoch
+    schedules[index].number += 1
+    schedules[index].updated = time
+    schedules[index].decided = max(schedules[index].decided, last)
+    schedules[index].next = nil
+    schedules.refresh(index)
+    putSchedule(index, &output)
+    var text = scheduleText(index, principal)
     text.member("paused_from", since)
     text.member("paused_until", isOver ? until : time)
-    announce("schedule.resumed", key: scheduleKey(place), text, principal: principal, &output)
+    announce("schedule.resumed", key: scheduleKey(index), text, principal: principal, &output)
   }
 
   mutating func endSchedulePauses(_ output: inout ApplyOutput) {
     for _ in 0..<StateMachine.maxResumedPerEntry {
       guard let end = schedules.pauseEnds.firstDue(at: time), entry.room > 1_024,
-        let place = schedules.place(of: end.key)
+        let index = schedules.place(of: end.key)
       else { return }
-      resumeSchedule(at: place, principal: "", &output)
+      resumeSchedule(at: index, principal: "", &output)
     }
   }
 }

@@ -38,21 +38,21 @@ extension StateMachine {
     guard let message = request.schedule else {
       throw .required("schedule")
     }
-    let place = try scheduleIndex(message.reference, "schedule")
-    try expect(request.expectedVersion, ofSchedule: place)
+    let index = try scheduleIndex(message.reference, "schedule")
+    try expect(request.expectedVersion, ofSchedule: index)
     var merged = try ScheduleValidation.merge(
-      Rendering.schedule(self, place), message, request.updateMask, at: version)
-    merged.name = schedules[place].name
+      Rendering.schedule(self, index), message, request.updateMask, at: version)
+    merged.name = schedules[index].name
     if version < .v9 { ScheduleState.Options().fill(&merged) }
     let definition = try ScheduleValidation.definition(merged, settings, "schedule")
     try checkReferences(of: definition)
     let isEnabledByOmission =
-      request.updateMask.isEmpty && message.enabled == nil && !schedules[place].isEnabled
+      request.updateMask.isEmpty && message.enabled == nil && !schedules[index].isEnabled
     if !request.validateOnly {
-      updateSchedule(at: place, to: definition, principal: command.principal, &output)
+      updateSchedule(at: index, to: definition, principal: command.principal, &output)
     }
     return answer(output) {
-      var schedule = request.validateOnly ? merged : Rendering.schedule(self, place)
+      var schedule = request.validateOnly ? merged : Rendering.schedule(self, index)
       if isEnabledByOmission { schedule.warnings.append(Rendering.enabledByOmission("schedule")) }
       return schedule.encoded()
     }
@@ -61,10 +61,10 @@ extension StateMachine {
   mutating func deleteSchedule(
     _ request: DeleteScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try scheduleIndex(request.schedule)
-    try expect(request.expectedVersion, ofSchedule: place)
+    let index = try scheduleIndex(request.schedule)
+    try expect(request.expectedVersion, ofSchedule: index)
     if !request.validateOnly {
-      removeSchedule(at: place, principal: command.principal, &output)
+      removeSchedule(at: index, principal: command.principal, &output)
     }
     return answer(output) { Empty().encoded() }
   }
@@ -73,25 +73,25 @@ extension StateMachine {
     _ request: PauseScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
-    let place = try scheduleIndex(request.schedule)
+    let index = try scheduleIndex(request.schedule)
     let until = version >= .v9 ? try checkedEnd(request.untilTime) : nil
     pauseSchedule(
-      at: place, note: request.note, until: until ?? .epoch, principal: command.principal, &output)
-    return answer(output) { Rendering.schedule(self, place).encoded() }
+      at: index, note: request.note, until: until ?? .epoch, principal: command.principal, &output)
+    return answer(output) { Rendering.schedule(self, index).encoded() }
   }
 
   mutating func resumeSchedule(
     _ request: ResumeScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try scheduleIndex(request.schedule)
-    resumeSchedule(at: place, principal: command.principal, &output)
-    return answer(output) { Rendering.schedule(self, place).encoded() }
+    let index = try scheduleIndex(request.schedule)
+    resumeSchedule(at: index, principal: command.principal, &output)
+    return answer(output) { Rendering.schedule(self, index).encoded() }
   }
 
   mutating func triggerSchedule(
     _ request: TriggerScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try scheduleIndex(request.schedule)
+    let index = try scheduleIndex(request.schedule)
     let overlap = try ScheduleValidation.overlap(request.overlap, "overlap")
     guard UInt64(request.payload.count) <= settings.payloadLimit else {
       throw .tooLarge("payload", bytes: UInt64(request.payload.count), maximum: settings.payloadLimit)
@@ -100,7 +100,7 @@ extension StateMachine {
     entry.triggeredBy = command.principal
     defer { entry.triggeredBy = "" }
     let result = trigger(
-      place, overlap: overlap, payload: request.payload.isEmpty ? nil : request.payload,
+      index, overlap: overlap, payload: request.payload.isEmpty ? nil : request.payload,
       contentType: request.contentType, &output)
     return answer(output) {
       TriggerScheduleResponse(

@@ -19,9 +19,9 @@ extension StateMachine {
       let owner = String(text[..<slash])
       let name = String(text[text.utf8.index(after: slash)...])
       if let job = jobs.slot(nameOrID: owner), !jobs[job: job].isSuspended,
-        let place = scheduleIndex(of: job, name)
+        let index = scheduleIndex(of: job, name)
       {
-        return place
+        return index
       }
       throw .notFound(.schedule, name: text)
     }
@@ -34,15 +34,15 @@ extension StateMachine {
     }
     // A job's own name stands for its schedule named `default`.
     if let job = jobs.slot(named: text), !jobs[job: job].isSuspended,
-      let place = scheduleIndex(of: job, "default")
+      let index = scheduleIndex(of: job, "default")
     {
-      return place
+      return index
     }
     if let byID { return byID }
     if let job = jobs.slot(nameOrID: text), !jobs[job: job].isSuspended,
-      let place = scheduleIndex(of: job, "default")
+      let index = scheduleIndex(of: job, "default")
     {
-      return place
+      return index
     }
     throw .notFound(.schedule, name: text)
   }
@@ -51,10 +51,10 @@ extension StateMachine {
     schedules.place(of: jobs[job: job].id, named: name)
   }
 
-  func expect(_ version: UInt64, ofSchedule place: Int) throws(Refusal) {
-    let number = schedules[place].number
+  func expect(_ version: UInt64, ofSchedule index: Int) throws(Refusal) {
+    let number = schedules[index].number
     guard version == 0 || version == number else {
-      throw .versionMismatch(.schedule, name: schedules[place].name, has: number, expected: version)
+      throw .versionMismatch(.schedule, name: schedules[index].name, has: number, expected: version)
     }
   }
 
@@ -77,21 +77,21 @@ extension StateMachine {
     link(&schedule, &output)
     schedules.append(schedule)
     jobs[job: job].schedules.append(schedule.id)
-    let place = schedules.schedules.count - 1
-    output.insert(Keys.key(.schedule, schedule.id), schedules[place].encoded())
+    let index = schedules.schedules.count - 1
+    output.insert(Keys.key(.schedule, schedule.id), schedules[index].encoded())
     if schedule.name == "default" { defaultScheduleChanged(of: schedule.job, &output) }
-    announceSchedule("schedule.created", place, principal, &output)
-    return place
+    announceSchedule("schedule.created", index, principal, &output)
+    return index
   }
 
   /// Replaces the schedule's definition if it differs. The computed due time stays valid if the due
   /// times are the same. Otherwise this entry drops it, and it is computed again.
   @discardableResult
   mutating func updateSchedule(
-    at place: Int, to definition: ScheduleState, principal: String, _ output: inout ApplyOutput
+    at index: Int, to definition: ScheduleState, principal: String, _ output: inout ApplyOutput
   ) -> Bool {
-    guard schedules[place].definition != definition.definition else { return false }
-    let old = schedules[place]
+    guard schedules[index].definition != definition.definition else { return false }
+    let old = schedules[index]
     var new = definition
     new.copyState(from: old)
     new.number = old.number + 1
@@ -105,14 +105,14 @@ extension StateMachine {
       new.excludedUntil = .epoch
       if new.isActive { new.next = nil }
     }
-    schedules[place] = new
+    schedules[index] = new
     if new.isActive, !old.isActive { expectSuccessAnew(ofJob: new.job, &output) }
-    schedules.refresh(place)
-    putSchedule(place, &output)
+    schedules.refresh(index)
+    putSchedule(index, &output)
     if new.name == "default", new.expression != old.expression || new.zone != old.zone {
       defaultScheduleChanged(of: new.job, &output)
     }
-    announceSchedule("schedule.updated", place, principal, &output)
+    announceSchedule("schedule.updated", index, principal, &output)
     return true
   }
 
@@ -120,11 +120,11 @@ extension StateMachine {
   mutating func setDefaultSchedule(
     _ slot: Int32, _ schedule: ScheduleState?, principal: String, _ output: inout ApplyOutput
   ) {
-    let place = scheduleIndex(of: slot, "default")
-    switch (place, schedule) {
-    case (let place?, let schedule?):
+    let index = scheduleIndex(of: slot, "default")
+    switch (index, schedule) {
+    case (let index?, let schedule?):
       // Fields that a job cannot set stay as they are in the schedule.
-      var merged = schedules[place]
+      var merged = schedules[index]
       merged.zone = schedule.zone
       if merged.expression != schedule.expression {
         merged.expression = schedule.expression
@@ -135,8 +135,8 @@ extension StateMachine {
           merged.resource = message.encoded()
         }
       }
-      updateSchedule(at: place, to: merged, principal: principal, &output)
-    case (let place?, nil): removeSchedule(at: place, principal: principal, &output)
+      updateSchedule(at: index, to: merged, principal: principal, &output)
+    case (let index?, nil): removeSchedule(at: index, principal: principal, &output)
     case (nil, var schedule?):
       schedule.lateness = .milliseconds(Int64(settings.lateness))
       schedule.catchUpWindow = .milliseconds(Int64(settings.catchUpWindow))
@@ -146,13 +146,13 @@ extension StateMachine {
   }
 
   mutating func removeSchedule(
-    at place: Int, principal: String, _ output: inout ApplyOutput
+    at index: Int, principal: String, _ output: inout ApplyOutput
   ) {
-    announceSchedule("schedule.deleted", place, principal, &output)
-    let schedule = schedules[place]
+    announceSchedule("schedule.deleted", index, principal, &output)
+    let schedule = schedules[index]
     output.delete(Keys.key(.schedule, schedule.id))
     deleteSkips(schedule.skips?.stored, of: schedule.id, &output)
-    schedules.remove(at: place)
+    schedules.remove(at: index)
     if let job = jobs.slot(of: schedule.job) {
       jobs[job: job].schedules.removeAll { $0 == schedule.id }
     }
@@ -161,18 +161,18 @@ extension StateMachine {
 
   // MARK: Records and events
 
-  mutating func putSchedule(_ place: Int, _ output: inout ApplyOutput) {
-    output.put(Keys.key(.schedule, schedules[place].id), schedules.record(at: place))
+  mutating func putSchedule(_ index: Int, _ output: inout ApplyOutput) {
+    output.put(Keys.key(.schedule, schedules[index].id), schedules.record(at: index))
   }
 
-  func scheduleKey(_ place: Int) -> String {
-    let job = jobs.slot(of: schedules[place].job).map { jobs[job: $0].name } ?? ""
-    return "\(job)/\(schedules[place].name)"
+  func scheduleKey(_ index: Int) -> String {
+    let job = jobs.slot(of: schedules[index].job).map { jobs[job: $0].name } ?? ""
+    return "\(job)/\(schedules[index].name)"
   }
 
-  func scheduleText(_ place: Int, _ principal: String) -> JSONText {
+  func scheduleText(_ index: Int, _ principal: String) -> JSONText {
     StateMachine.scheduleText(
-      scheduleKey(place), schedules[place].id, schedules[place].number, principal)
+      scheduleKey(index), schedules[index].id, schedules[index].number, principal)
   }
 
   static func scheduleText(
@@ -187,10 +187,10 @@ extension StateMachine {
   }
 
   mutating func announceSchedule(
-    _ event: String, _ place: Int, _ principal: String, _ output: inout ApplyOutput
+    _ event: String, _ index: Int, _ principal: String, _ output: inout ApplyOutput
   ) {
     announce(
-      event, key: scheduleKey(place), scheduleText(place, principal), principal: principal, &output)
+      event, key: scheduleKey(index), scheduleText(index, principal), principal: principal, &output)
   }
 }
 

@@ -9,16 +9,16 @@ extension StateMachine {
     guard shows(schedule: request.schedule, to: visibility) else {
       return .refused(.notFound(.schedule, name: request.schedule))
     }
-    let place: Int
-    do throws(Refusal) { place = try scheduleIndex(request.schedule) } catch {
+    let position: Int
+    do throws(Refusal) { position = try scheduleIndex(request.schedule) } catch {
       return .refused(error)
     }
-    let (id, name) = (schedules[place].id, scheduleKey(place))
+    let (id, name) = (schedules[position].id, scheduleKey(position))
     let reasons = SkipReason.allCases.map(\.name)
     let page = try Page(
       of: "skips", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [.init("reason", .oneOf(reasons))], path: id.text)
-    guard let history = schedules[place].skips else {
+    guard let history = schedules[position].skips else {
       return .answer(ListSkipsResponse().encoded())
     }
     let backfills = operations.all.filter {

@@ -10,7 +10,7 @@ extension StateMachine {
   mutating func skipDueTimes(
     _ request: SkipDueTimesRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try scheduleIndex(request.schedule)
+    let index = try scheduleIndex(request.schedule)
     let maximum = StateMachine.maxSkipped
     guard request.count == 0 || request.dueTimes.isEmpty else {
       throw .exclusive("count", other: "due_times")
@@ -23,15 +23,15 @@ extension StateMachine {
     }
     let isBare = request.count == 0 && request.dueTimes.isEmpty
     if isBare && !request.undo { throw .required("count") }
-    let decided = schedules[place].decided
+    let decided = schedules[index].decided
     // No due time is decided during a pause, so `decided` may be long ago.
-    let past = schedules[place].isActive ? decided : max(decided, time)
+    let past = schedules[index].isActive ? decided : max(decided, time)
     if let late = request.dueTimes.first(where: { $0 <= past }) {
       throw .dueTimeDecided(late)
     }
 
-    var times = schedules[place].skipTimes.filter { $0 > past }
-    var count = schedules[place].skipNext
+    var times = schedules[index].skipTimes.filter { $0 > past }
+    var count = schedules[index].skipNext
     if request.undo {
       let wanted = Set(request.dueTimes)
       times.removeAll { isBare || wanted.contains($0) }
@@ -43,53 +43,53 @@ extension StateMachine {
       times = Set(times + request.dueTimes).sorted()
       guard times.count <= maximum else { throw .tooMany("due_times", count: times.count, maximum: maximum) }
     }
-    if times != schedules[place].skipTimes || count != schedules[place].skipNext {
-      schedules[place].skipTimes = times
-      schedules[place].skipNext = count
+    if times != schedules[index].skipTimes || count != schedules[index].skipNext {
+      schedules[index].skipTimes = times
+      schedules[index].skipNext = count
       // A `FireCommand` that was computed before this request is void.
-      schedules[place].number += 1
-      schedules[place].updated = time
-      schedules.refresh(place)
-      putSchedule(place, &output)
-      announceSchedule("schedule.updated", place, command.principal, &output)
+      schedules[index].number += 1
+      schedules[index].updated = time
+      schedules.refresh(index)
+      putSchedule(index, &output)
+      announceSchedule("schedule.updated", index, command.principal, &output)
     }
-    return answer(output) { Rendering.schedule(self, place).encoded() }
+    return answer(output) { Rendering.schedule(self, index).encoded() }
   }
 
   /// Whether this due time is to be skipped on request. Uses up that request. A due time that is
   /// named does not use up the count.
-  mutating func useSkipRequest(for due: Instant, _ place: Int) -> Bool {
-    if !schedules[place].skipTimes.isEmpty {
-      let isNamed = schedules[place].skipTimes.contains(due)
-      schedules[place].skipTimes.removeAll { $0 <= due }
+  mutating func useSkipRequest(for due: Instant, _ index: Int) -> Bool {
+    if !schedules[index].skipTimes.isEmpty {
+      let isNamed = schedules[index].skipTimes.contains(due)
+      schedules[index].skipTimes.removeAll { $0 <= due }
       if isNamed { return true }
     }
-    guard schedules[place].skipNext > 0 else { return false }
-    schedules[place].skipNext -= 1
+    guard schedules[index].skipNext > 0 else { return false }
+    schedules[index].skipNext -= 1
     return true
   }
 
   /// Records the due times of a missed range that are skipped on request, with one event, and
   /// returns how many they are. Named times that are no due times since an edit count as nothing.
   mutating func skipRequested(
-    in command: FireCommand, _ place: Int, _ output: inout ApplyOutput
+    in command: FireCommand, _ index: Int, _ output: inout ApplyOutput
   ) -> UInt64 {
-    let named = Set(schedules[place].skipTimes)
-    schedules[place].skipTimes.removeAll { $0 <= command.through }
+    let named = Set(schedules[index].skipTimes)
+    schedules[index].skipTimes.removeAll { $0 <= command.through }
     guard let times = command.requested?.times, let first = times.first, let last = times.last
     else { return 0 }
     let counted = UInt32(clamping: times.count { !named.contains($0) })
-    schedules[place].skipNext -= min(counted, schedules[place].skipNext)
-    schedules[place].skipped += UInt64(times.count)
+    schedules[index].skipNext -= min(counted, schedules[index].skipNext)
+    schedules[index].skipped += UInt64(times.count)
     recordSkip(
-      DueTimes(first: first, last: last, count: UInt64(times.count)), .requested, of: place, &output
+      DueTimes(first: first, last: last, count: UInt64(times.count)), .requested, of: index, &output
     )
-    var text = scheduleText(place, "")
+    var text = scheduleText(index, "")
     text.member("due", last)
     text.member("reason", SkipReason.requested.name)
     text.member("first", first)
     text.member("count", UInt64(times.count))
-    announce("schedule.skipped", key: scheduleKey(place), text, &output)
+    announce("schedule.skipped", key: scheduleKey(index), text, &output)
     return UInt64(times.count)
   }
 }

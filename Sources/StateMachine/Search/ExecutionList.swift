@@ -96,7 +96,7 @@ struct ExecutionList: Sendable {
     let results = values(1, 3)
     var messages: [Execution] = []
     var bytes = bytes
-    for (place, one) in found.enumerated() {
+    for (index, one) in found.enumerated() {
       var message = one.message
       var isWhole = true
       if one.hasLargePayload {
@@ -109,8 +109,8 @@ struct ExecutionList: Sendable {
         message.result = results[one.id] ?? []
       }
       let more = message.payload.count + message.result.count
-      if place > 0, !isWhole || bytes + more > Page.maxBytes {
-        return answer(messages, next: found[place - 1].id.rawValue)
+      if index > 0, !isWhole || bytes + more > Page.maxBytes {
+        return answer(messages, next: found[index - 1].id.rawValue)
       }
       if one.hasLargePayload || one.hasLargeResult { bytes += more }
       messages.append(message)

@@ -122,8 +122,8 @@ struct ExecutionSearch: Sendable {
       guard let id else { return }
       // Several sources may name an execution. Memory knows most about it, and for that instant.
       var candidate = live.first?.id == id ? live.removeFirst() : nil
-      for place in sources.indices where sources[place].candidates.first?.id == id {
-        let other = sources[place].candidates.removeFirst()
+      for index in sources.indices where sources[index].candidates.first?.id == id {
+        let other = sources[index].candidates.removeFirst()
         if candidate == nil { candidate = other }
       }
       taken = id
@@ -153,8 +153,8 @@ struct ExecutionSearch: Sendable {
     let limit = max(16, batchSize / max(1, places.count / 2))
     return round(places.map { sources[$0].read(limit: limit, isDescending: isDescending) }) {
       search, found in
-      for (place, records) in zip(places, found) {
-        search.sources[place].add(records, limit: limit, isDescending: isDescending, at: time)
+      for (index, records) in zip(places, found) {
+        search.sources[index].add(records, limit: limit, isDescending: isDescending, at: time)
       }
     }
   }
@@ -167,10 +167,10 @@ struct ExecutionSearch: Sendable {
     }
     return round(reads.flatMap(\.self)) { search, found in
       var rest = found[...]
-      for place in wanted.indices {
-        search.open[place].add(
-          rest.prefix(reads[place].count).joined(), for: wanted[place], at: time)
-        rest = rest.dropFirst(reads[place].count)
+      for index in wanted.indices {
+        search.open[index].add(
+          rest.prefix(reads[index].count).joined(), for: wanted[index], at: time)
+        rest = rest.dropFirst(reads[index].count)
       }
     }
   }

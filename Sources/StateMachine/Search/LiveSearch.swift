@@ -31,13 +31,13 @@ struct LiveSearch {
       let briefs = table.summary(of: chunk.number).briefs
       for step in briefs.indices {
         // Ids mostly grow with the place, so the first hits are the best.
-        let place = isDescending ? briefs.count - 1 - step : step
-        let brief = briefs[place]
+        let index = isDescending ? briefs.count - 1 - step : step
+        let brief = briefs[index]
         guard brief.state & states != 0,
           brief.id < labelsSince || sieve.passes(labels: brief.labels),
           ids.contains(brief.id.rawValue), sieve.passes(job: brief.job, queue: brief.queue)
         else { continue }
-        let slot = ExecutionTable.slot(chunk: chunk.number, place: place)
+        let slot = ExecutionTable.slot(chunk: chunk.number, place: index)
         guard matches(table[slot]) else { continue }
         hits.append((brief.id, slot))
         if hits.count == 2 * maximum + 1 { isComplete = keepBest(maximum, of: &hits) && isComplete }

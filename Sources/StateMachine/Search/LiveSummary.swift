@@ -51,7 +51,7 @@ struct LiveSummary: Sendable {
 
   static func bit(ofSlot slot: Int32) -> UInt64 { 1 << UInt64(slot & 63) }
 
-  mutating func insert(_ execution: borrowing LiveExecution, at place: Int, isOnly: Bool) {
+  mutating func insert(_ execution: borrowing LiveExecution, at index: Int, isOnly: Bool) {
     if isOnly {
       ids = (execution.id, execution.id)
       created = (execution.created, execution.created)
@@ -61,21 +61,21 @@ struct LiveSummary: Sendable {
     created = (min(created.minimum, execution.created), max(created.maximum, execution.created))
     jobs |= LiveSummary.bit(ofSlot: execution.job)
     queues |= LiveSummary.bit(ofSlot: execution.queue)
-    if place == briefs.count { briefs.append(LiveBrief()) }
-    briefs[place] = LiveBrief(execution)
-    setState(execution.briefState, at: place)
+    if index == briefs.count { briefs.append(LiveBrief()) }
+    briefs[index] = LiveBrief(execution)
+    setState(execution.briefState, at: index)
   }
 
-  mutating func setLabels(_ hashes: [UInt64], at place: Int) {
-    briefs[place].labels = hashes.reduce(0) { $0 | LiveBrief.bits(ofLabel: $1) }
+  mutating func setLabels(_ hashes: [UInt64], at index: Int) {
+    briefs[index].labels = hashes.reduce(0) { $0 | LiveBrief.bits(ofLabel: $1) }
   }
 
   @inline(__always)
-  mutating func setState(_ state: UInt8, at place: Int) {
-    let before = briefs[place].state
+  mutating func setState(_ state: UInt8, at index: Int) {
+    let before = briefs[index].state
     if before != 0 { counts[Int(before)] -= 1 }
     if state != 0 { counts[Int(state)] += 1 }
-    briefs[place].state = state
+    briefs[index].state = state
   }
 }
 

@@ -49,8 +49,8 @@ struct SearchPlan: Sendable {
       return isRemoved ? first : min(first, indexedSince)
     }.max()
     filter.onlyNamedJobsSince = since
-    for place in choices.indices where choices[place].isByName {
-      choices[place].since = since ?? .none
+    for index in choices.indices where choices[index].isByName {
+      choices[index].since = since ?? .none
     }
   }
 

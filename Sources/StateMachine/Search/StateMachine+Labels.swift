@@ -68,7 +68,7 @@ extension NewExecution {
       encodedLabels = []
     }
     if labels.contains(where: { $0.key.utf8.elementsEqual(key.utf8) }) { return }
-    let place = labels.firstIndex { key.utf8.lexicographicallyPrecedes($0.key.utf8) }
-    labels.insert(Label(key, value), at: place ?? labels.count)
+    let index = labels.firstIndex { key.utf8.lexicographicallyPrecedes($0.key.utf8) }
+    labels.insert(Label(key, value), at: index ?? labels.count)
   }
 }

@@ -18,7 +18,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let execution = try Bounds.id(request.execution, "execution")
     let id = try sessionID(command, request.session)
-    let place: Int = try session(id)
+    let position: Int = try session(id)
     guard let slot = lease(execution, RecordID(request.token), id) else {
       throw .secret(SecretRefusal(.leaseNotHeld))
     }
@@ -33,7 +33,7 @@ extension StateMachine {
         subject: secret.name)
       audit.note =
         "version=\(secret.version) job=\(job.name) execution=\(execution.text) "
-        + "worker=\(sessions[place].name)"
+        + "worker=\(sessions[position].name)"
       entry.audit.add(audit)
       // The record has the value, which is too large to write at every use.
       if time - (secret.definition.resolveTime ?? .epoch) >= .seconds(60) {

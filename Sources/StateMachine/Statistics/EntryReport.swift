@@ -30,13 +30,13 @@ package struct EntryReport: Sendable {
     var reader = CommandBatchReader(batch)
     while let item = reader?.next() {
       guard item.kind == CommandKind.fire.rawValue, let command = FireCommand(item.body),
-        let place = machine.schedules.place(of: command.schedule),
+        let index = machine.schedules.place(of: command.schedule),
         // Otherwise the command was void.
-        machine.schedules[place].decided >= command.through
+        machine.schedules[index].decided >= command.through
       else { continue }
       let late = machine.time - command.due
       lateness.append(late)
-      if late > machine.schedules[place].lateness { missed += command.count }
+      if late > machine.schedules[index].lateness { missed += command.count }
     }
   }
 

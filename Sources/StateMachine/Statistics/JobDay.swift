@@ -52,9 +52,9 @@ struct JobDay: Sendable, Hashable {
     record.number(completed)
     record.number(failed)
     record.number(cancelled)
-    record.span(total)
-    record.span(shortest)
-    record.span(longest)
+    record.duration(total)
+    record.duration(shortest)
+    record.duration(longest)
   }
 
   init(from record: inout RecordReader) {
@@ -62,9 +62,9 @@ struct JobDay: Sendable, Hashable {
     completed = record.number()
     failed = record.number()
     cancelled = record.number()
-    total = record.span()
-    shortest = record.span()
-    longest = record.span()
+    total = record.duration()
+    shortest = record.duration()
+    longest = record.duration()
   }
 
   var message: ListJobDaysResponse.Day {

@@ -74,8 +74,8 @@ struct JobHistory: Sendable, Hashable {
     for run in runs {
       record.signed(Int64(bitPattern: run.execution.rawValue &- id))
       record.byte(run.state.rawValue)
-      record.span(run.ended - time)
-      record.span(run.duration)
+      record.duration(run.ended - time)
+      record.duration(run.duration)
       (id, time) = (run.execution.rawValue, run.ended)
     }
   }
@@ -89,8 +89,8 @@ struct JobHistory: Sendable, Hashable {
     for _ in 0..<record.items() {
       id &+= UInt64(bitPattern: record.signed())
       let state: ExecutionState = record.value()
-      time = time + record.span()
-      runs.append(Run(execution: RecordID(id), state: state, ended: time, duration: record.span()))
+      time = time + record.duration()
+      runs.append(Run(execution: RecordID(id), state: state, ended: time, duration: record.duration()))
     }
   }
 }

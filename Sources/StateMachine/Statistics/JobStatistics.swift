@@ -56,7 +56,7 @@ struct JobStatistics: Sendable, Hashable {
     record.time(lastFailure.time)
     minute.write(to: &record)
     record.number(durations.count)
-    for duration in durations { record.span(duration) }
+    for duration in durations { record.duration(duration) }
     if !history.runs.isEmpty { history.write(to: &record) }
   }
 
@@ -64,7 +64,7 @@ struct JobStatistics: Sendable, Hashable {
     lastSuccess = End(execution: record.id(), time: record.time())
     lastFailure = End(execution: record.id(), time: record.time())
     minute = OutcomeMinute(from: &record)
-    durations = (0..<record.items()).map { _ in record.span() }
+    durations = (0..<record.items()).map { _ in record.duration() }
     if !record.isAtEnd { history = JobHistory(from: &record) }
   }
 }

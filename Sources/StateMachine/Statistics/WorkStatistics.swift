@@ -73,14 +73,14 @@ extension StateMachine {
         waiting: usage.waiting)
     }
     if ledger.isOpen { statistics.retained = ledger.totals }
-    for place in sessions.sessions.indices {
-      if sessions[place].isDraining {
+    for index in sessions.sessions.indices {
+      if sessions[index].isDraining {
         statistics.workers.draining += 1
       } else {
         statistics.workers.active += 1
       }
-      statistics.slots.busy += sessions[place].leases.count
-      statistics.slots.free += max(0, sessions[place].room)
+      statistics.slots.busy += sessions[index].leases.count
+      statistics.slots.free += max(0, sessions[index].room)
     }
     return statistics
   }

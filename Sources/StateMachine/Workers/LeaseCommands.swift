@@ -135,7 +135,7 @@ public struct SessionLostCommand: Hashable, Sendable {
     record.byte(1)
     record.id(session)
     record.number(term.rawValue)
-    if overdue > .zero { record.span(overdue) }
+    if overdue > .zero { record.duration(overdue) }
     return record.bytes
   }
 
@@ -145,7 +145,7 @@ public struct SessionLostCommand: Hashable, Sendable {
     guard record.byte() == 1 else { return nil }
     session = record.id()
     term = Term(record.number())
-    overdue = record.isAtEnd ? .zero : record.span()
+    overdue = record.isAtEnd ? .zero : record.duration()
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

@@ -107,8 +107,8 @@ struct SessionTable: Sendable {
   init() {}
 
   func place(of id: RecordID) -> Int? {
-    let place = sessions.lowerBound(where: { $0.id < id })
-    return place < sessions.count && sessions[place].id == id ? place : nil
+    let index = sessions.lowerBound(where: { $0.id < id })
+    return index < sessions.count && sessions[index].id == id ? index : nil
   }
 
   subscript(place: Int) -> SessionState {
@@ -127,14 +127,14 @@ struct SessionTable: Sendable {
     revision += 1
   }
 
-  mutating func remove(at place: Int) {
-    changes.add(sessions[place].id)
-    byLabel.remove(sessions.remove(at: place))
+  mutating func remove(at index: Int) {
+    changes.add(sessions[index].id)
+    byLabel.remove(sessions.remove(at: index))
     revision += 1
   }
 
-  mutating func set(_ capabilities: Capabilities, at place: Int) {
-    self[place].capabilities = capabilities
+  mutating func set(_ capabilities: Capabilities, at index: Int) {
+    self[index].capabilities = capabilities
     revision += 1
   }
 

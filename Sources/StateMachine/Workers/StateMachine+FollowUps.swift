@@ -32,7 +32,7 @@ extension StateMachine {
     -> [NewExecution]
   {
     var (planned, created) = ([NewExecution](), [NewExecution]())
-    for (place, followUp) in followUps.enumerated() {
+    for (index, followUp) in followUps.enumerated() {
       guard let job = jobs.slot(nameOrID: followUp.job) else {
         throw .notFound(.job, name: followUp.job)
       }
@@ -42,7 +42,7 @@ extension StateMachine {
       if let draft = followUp.draft {
         new.apply(draft, at: time)
         new.queue = queues.slot(named: draft.queue)
-        try checkDedupRule(of: new, "complete.enqueues[\(place)].")
+        try checkDedupRule(of: new, "complete.enqueues[\(index)].")
       }
       (new.cause, new.root, new.chain) = (execution.id, execution.root, execution.chain)
       let decision = deduplicate(&new)

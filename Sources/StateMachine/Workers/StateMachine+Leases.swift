@@ -31,7 +31,7 @@ extension StateMachine {
     return (slot, place)
   }
 
-  private mutating func grant(_ slot: Int32, _ place: Int, _ output: inout ApplyOutput) {
+  private mutating func grant(_ slot: Int32, _ index: Int, _ output: inout ApplyOutput) {
     let before = executions[slot]
     let version = jobs.startingVersion(of: before.version)
     let token = entry.nextID()
@@ -41,7 +41,7 @@ extension StateMachine {
     if !mutations.contains(.reusesAttempts) || executions[slot].attempt == 0 {
       executions[slot].attempt &+= 1
     }
-    executions[slot].start(token, sessions[place].id, at: time, for: timeout)
+    executions[slot].start(token, sessions[index].id, at: time, for: timeout)
     if !before.options.isEmpty { chargeShare(of: before) }
     removeWaiting(before)
     if version != before.version {
@@ -49,7 +49,7 @@ extension StateMachine {
       jobs[version: version].live += 1
       releaseVersion(before.version, &output)
     }
-    sessions[place].leases.append(before.id)
+    sessions[index].leases.append(before.id)
     queues[before.queue].waiting -= 1
     queues[before.queue].running += 1
     counts.waiting -= 1
@@ -91,9 +91,9 @@ extension StateMachine {
   @inline(never)
   private func addDetails(of slot: Int32, version: Int32, to grant: inout Grant) {
     if executions[slot].schedule != .none, !executions[slot].role.isBackfill,
-      let place = schedules.place(of: executions[slot].schedule)
+      let index = schedules.place(of: executions[slot].schedule)
     {
-      grant.schedule = schedules[place].name
+      grant.schedule = schedules[index].name
     }
     if jobs[version: version].describesProcess {
       grant.resource = jobs[version: version].definition.resource

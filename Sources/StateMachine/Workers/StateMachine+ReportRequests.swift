@@ -81,12 +81,12 @@ extension StateMachine {
     let maximum = ReportRules.maxDelay
     switch message.next {
     case nil: break
-    case .retryAfter(let span):
-      report.retryAfter = try Bounds.check(span: span, "fail.retry_after", maximum)
+    case .retryAfter(let duration):
+      report.retryAfter = try Bounds.check(span: duration, "fail.retry_after", maximum)
     case .final(let isFinal): report.isFinal = isFinal
-    case .snooze(let span):
+    case .snooze(let duration):
       report.outcome = .snoozed
-      report.retryAfter = try Bounds.check(span: span, "fail.snooze", maximum)
+      report.retryAfter = try Bounds.check(span: duration, "fail.snooze", maximum)
     case .hold:
       guard version >= .v9 else { throw .meaningless("fail.hold") }
       // The hold keeps this execution back too, so that a release lets it start.
@@ -166,10 +166,10 @@ extension StateMachine {
       throw .required("extend")
     }
     let lease = try lease(extend.execution, extend.token, "extend")
-    guard let span = try Bounds.check(span: extend.by, "extend.by", StateMachine.maxExtension)
+    guard let duration = try Bounds.check(span: extend.by, "extend.by", StateMachine.maxExtension)
     else { throw .required("extend.by") }
     let session = try sessionID(command, request.session)
-    guard let deadline = extendLease(lease, by: span, session: session, &output) else {
+    guard let deadline = extendLease(lease, by: duration, session: session, &output) else {
       return .deferred(
         .ended(execution: lease.execution, token: lease.token, kind: command.kind))
     }

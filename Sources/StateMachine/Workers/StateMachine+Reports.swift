@@ -148,10 +148,10 @@ extension StateMachine {
   /// Moves an attempt's deadline to `span` from the entry's time, unless it is already later.
   /// - Returns: the deadline; nil if the lease has ended.
   mutating func extendLease(
-    _ lease: LeaseID, by span: TimeSpan, session: RecordID, _ output: inout ApplyOutput
+    _ lease: LeaseID, by duration: TimeSpan, session: RecordID, _ output: inout ApplyOutput
   ) -> Instant? {
     guard let slot = self.lease(lease.execution, lease.token, session) else { return nil }
-    let asked = time + min(max(span, .zero), StateMachine.maxExtension)
+    let asked = time + min(max(duration, .zero), StateMachine.maxExtension)
     let wanted = min(asked, totalEnd(of: slot) ?? asked)
     if executions[slot].cancelling == nil && wanted > executions[slot].deadline {
       executions[slot].deadline = wanted

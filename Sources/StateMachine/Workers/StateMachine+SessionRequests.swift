@@ -22,8 +22,8 @@ extension StateMachine {
     ] where count > maximum {
       throw .tooMany(field, count: count, maximum: maximum)
     }
-    for (place, queue) in hello.queues.enumerated() {
-      if let refusal = Names.refuse(queue, "hello.queues[\(place)]") { throw refusal }
+    for (index, queue) in hello.queues.enumerated() {
+      if let refusal = Names.refuse(queue, "hello.queues[\(index)]") { throw refusal }
     }
     try checkQueues(of: hello, command)
     session.name = hello.name
@@ -43,8 +43,8 @@ extension StateMachine {
       throw .required("hello.handlers")
     }
     if !hello.anyHandler {
-      for (place, handler) in hello.handlers.enumerated() {
-        let field = "hello.handlers[\(place)]"
+      for (index, handler) in hello.handlers.enumerated() {
+        let field = "hello.handlers[\(index)]"
         try Bounds.check(text: handler.name, "\(field).name", 1_024)
         try Bounds.check(text: handler.module, "\(field).module", 128)
         session.handlers.append(
@@ -68,12 +68,12 @@ extension StateMachine {
   mutating func setCapabilities(
     _ capabilities: Capabilities, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place: Int = try session(try sessionID(command, ""))
+    let index: Int = try session(try sessionID(command, ""))
     try capabilities.check("capabilities")
-    var session = sessions[place]
+    var session = sessions[index]
     session.capabilities = capabilities
     let boot = try planBoot(of: session)
-    sessions.set(capabilities, at: place)
+    sessions.set(capabilities, at: index)
     output.put(Keys.key(.session, session.id), session.encoded())
     if let boot { start(boot, &output) }
     return .success([])
@@ -87,11 +87,11 @@ extension StateMachine {
       throw .required("crash.evidence")
     }
     // A repeated close succeeds, because the first answer may have been lost.
-    if let place = sessions.place(of: try sessionID(command, request.session)) {
+    if let index = sessions.place(of: try sessionID(command, request.session)) {
       if let crash {
-        closeCrashedSession(at: place, crash, reason: request.reason, &output)
+        closeCrashedSession(at: index, crash, reason: request.reason, &output)
       } else {
-        closeSession(at: place, reason: version >= .v9 ? request.reason : "", &output)
+        closeSession(at: index, reason: version >= .v9 ? request.reason : "", &output)
       }
     }
     return answer(output) { Empty().encoded() }
@@ -111,12 +111,12 @@ extension StateMachine {
   mutating func drainWorker(
     _ request: DrainWorkerRequest, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let place = try workerIndex(request.worker)
-    let span = try Bounds.check(span: request.deadline, "deadline", .hours(24 * 30))
+    let index = try workerIndex(request.worker)
+    let duration = try Bounds.check(span: request.deadline, "deadline", .hours(24 * 30))
     try Bounds.check(text: request.note, "note")
-    let order = DrainOrder(deadline: span.map { time + $0 }, note: request.note)
-    drain(at: place, order, undo: request.undo, &output)
-    return answer(output) { Rendering.worker(self, place).encoded() }
+    let order = DrainOrder(deadline: duration.map { time + $0 }, note: request.note)
+    drain(at: index, order, undo: request.undo, &output)
+    return answer(output) { Rendering.worker(self, index).encoded() }
   }
 
   /// Finds a session by its id as printed, or by its worker's name if only one session has that

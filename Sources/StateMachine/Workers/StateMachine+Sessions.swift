@@ -22,19 +22,19 @@ extension StateMachine {
   }
 
   /// Closes a session. Its executions return to the queue, and their attempts do not count.
-  mutating func closeSession(at place: Int, reason: String, _ output: inout ApplyOutput) {
+  mutating func closeSession(at index: Int, reason: String, _ output: inout ApplyOutput) {
     let details = AttemptDetails(nil, reason: reason)
-    endSession(at: place, .interrupted, "worker.disconnected", details: details, &output)
+    endSession(at: index, .interrupted, "worker.disconnected", details: details, &output)
   }
 
   /// Ends the session of a worker whose successor has shown that none of its processes can still run.
   /// All its attempts are lost, including those with `without_contact`.
   mutating func closeCrashedSession(
-    at place: Int, _ crash: CrashReport, reason: String, _ output: inout ApplyOutput
+    at index: Int, _ crash: CrashReport, reason: String, _ output: inout ApplyOutput
   ) {
-    guard sessions[place].matches(crash) else { return }
+    guard sessions[index].matches(crash) else { return }
     let details = AttemptDetails(nil, reason: reason)
-    endSession(at: place, .lost, "worker.lost", details: details, &output)
+    endSession(at: index, .lost, "worker.lost", details: details, &output)
   }
 
   /// Ends a session that the leader declared lost. The command is void if its entry has another
@@ -43,12 +43,12 @@ extension StateMachine {
     _ command: SessionLostCommand, _ output: inout ApplyOutput
   ) -> CommandOutcome {
     guard command.term == term || mutations.contains(.takesDeposedLosses),
-      let place = sessions.place(of: command.session)
+      let index = sessions.place(of: command.session)
     else {
       return .success([])
     }
     let overdue = mutations.contains(.losesLongLeases) ? nil : command.overdue
-    endSession(at: place, .lost, overdue: overdue, "worker.lost", &output)
+    endSession(at: index, .lost, overdue: overdue, "worker.lost", &output)
     return .success([])
   }
 
@@ -57,15 +57,15 @@ extension StateMachine {
   /// - Parameter overdue: attempts that may go on for longer without contact stay, with the session.
   ///   Apply decides that, because the leader may not have known of the last grants.
   private mutating func endSession(
-    at place: Int, _ outcome: AttemptOutcome, overdue: TimeSpan? = nil, _ event: String,
+    at index: Int, _ outcome: AttemptOutcome, overdue: TimeSpan? = nil, _ event: String,
     details: AttemptDetails = AttemptDetails(), _ output: inout ApplyOutput
   ) {
-    let session = sessions[place]
+    let session = sessions[index]
     var isKept = false
     for id in session.leases where !mutations.contains(.keepsLostLeases) {
       guard entry.room > 2 * StateMachine.margin else {
-        sessions[place].isDraining = true
-        output.put(Keys.key(.session, session.id), sessions[place].encoded())
+        sessions[index].isDraining = true
+        output.put(Keys.key(.session, session.id), sessions[index].encoded())
         return
       }
       guard let slot = executions.slot(of: id), executions[slot].phase == .running else { continue }
@@ -85,9 +85,9 @@ extension StateMachine {
         returnToQueue(slot, notBefore: time, &output)
       }
     }
-    guard let place = sessions.place(of: session.id) else { return }
-    guard !isKept else { return markSilent(at: place, &output) }
-    sessions.remove(at: place)
+    guard let index = sessions.place(of: session.id) else { return }
+    guard !isKept else { return markSilent(at: index, &output) }
+    sessions.remove(at: index)
     noteDeparture(of: session, isLost: outcome == .lost, &output)
     output.delete(Keys.key(.session, session.id))
     output.leaderEffects.append(.sessionClosed(session.id))
@@ -96,18 +96,18 @@ extension StateMachine {
 
   /// Lets a worker finish its attempts without new ones, or undoes that. A second drain changes
   /// what it names of the first.
-  mutating func drain(at place: Int, _ order: DrainOrder, undo: Bool, _ output: inout ApplyOutput) {
-    let before = sessions[place].drain
+  mutating func drain(at index: Int, _ order: DrainOrder, undo: Bool, _ output: inout ApplyOutput) {
+    let before = sessions[index].drain
     var (deadline, note) = (order.deadline, "")
     if version >= .v9 {
       (deadline, note) = (deadline ?? before.deadline, order.note)
-      sessions[place].drain =
+      sessions[index].drain =
         undo
         ? DrainOrder() : DrainOrder(deadline: deadline, note: note.isEmpty ? before.note : note)
     }
-    guard sessions[place].isDraining == undo || sessions[place].drain != before else { return }
-    sessions[place].isDraining = !undo
-    let session = sessions[place]
+    guard sessions[index].isDraining == undo || sessions[index].drain != before else { return }
+    sessions[index].isDraining = !undo
+    let session = sessions[index]
     output.put(Keys.key(.session, session.id), session.encoded())
     output.leaderEffects.append(
       undo ? .sessionResumed(session.id) : .sessionDrained(session.id, deadline: deadline))

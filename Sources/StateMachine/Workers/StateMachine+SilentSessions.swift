@@ -7,22 +7,22 @@ extension StateMachine {
     sessions.place(of: id).map { sessions[$0].silentSince != nil } ?? false
   }
 
-  mutating func markSilent(at place: Int, _ output: inout ApplyOutput) {
-    guard version >= .v10, sessions[place].silentSince == nil else { return }
-    sessions[place].silentSince = time
-    output.put(Keys.key(.session, sessions[place].id), sessions[place].encoded())
-    for slot in sessions[place].leases.compactMap(executions.slot(of:)) {
+  mutating func markSilent(at index: Int, _ output: inout ApplyOutput) {
+    guard version >= .v10, sessions[index].silentSince == nil else { return }
+    sessions[index].silentSince = time
+    output.put(Keys.key(.session, sessions[index].id), sessions[index].encoded())
+    for slot in sessions[index].leases.compactMap(executions.slot(of:)) {
       checkSoon(executions[slot].job, &output)
     }
   }
 
   /// The leader has heard from the worker of a silent session again.
   mutating func endSilence(of id: RecordID, _ output: inout ApplyOutput) -> CommandOutcome {
-    guard let place = sessions.place(of: id), sessions[place].silentSince != nil else {
+    guard let index = sessions.place(of: id), sessions[index].silentSince != nil else {
       return .success([])
     }
-    sessions[place].silentSince = nil
-    output.put(Keys.key(.session, id), sessions[place].encoded())
+    sessions[index].silentSince = nil
+    output.put(Keys.key(.session, id), sessions[index].encoded())
     return .success([])
   }
 }

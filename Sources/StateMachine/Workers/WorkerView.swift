@@ -31,8 +31,8 @@ extension StateMachine {
   /// The leases that a session holds, in the order of their grants; empty if there is no such
   /// session.
   public func leases(of session: RecordID) -> [LeaseState] {
-    guard let place = sessions.place(of: session) else { return [] }
-    return sessions[place].leases.compactMap { id in
+    guard let index = sessions.place(of: session) else { return [] }
+    return sessions[index].leases.compactMap { id in
       executions.slot(of: id).map { slot in
         let execution = executions[slot]
         return LeaseState(
@@ -72,8 +72,8 @@ extension StateMachine {
 }
 
 extension Rendering {
-  static func worker(_ machine: StateMachine, _ place: Int) -> Worker {
-    let session = machine.sessions[place]
+  static func worker(_ machine: StateMachine, _ index: Int) -> Worker {
+    let session = machine.sessions[index]
     var worker = Worker(name: session.name, id: session.id.text)
     worker.version = 1
     worker.state =
@@ -114,8 +114,8 @@ extension StateMachine {
     let selected = page.select(
       sessions.sessions.indices, key: { self.sessions[$0].id.rawValue },
       { Rendering.worker(self, $0) },
-      { place, field in
-        let session = self.sessions[place]
+      { index, field in
+        let session = self.sessions[index]
         switch field {
         case "name": return .text(session.name)
         case "draining": return .flag(session.isDraining)

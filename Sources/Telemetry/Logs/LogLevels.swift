@@ -20,7 +20,7 @@ public enum DaemonPart: String, CaseIterable, Sendable {
     }
   }
 
-  fileprivate var place: Int {
+  fileprivate var index: Int {
     switch self {
     case .node: 0
     case .worker: 1
@@ -76,8 +76,8 @@ public final class LogLevels: Sendable {
     packed.store(LogLevels.pack { changes[$0]?.level ?? configured }, ordering: .relaxed)
   }
 
-  private func level(at place: Int) -> Logger.Level {
-    LogLevels.all[Int(packed.load(ordering: .relaxed) >> (8 * place) & 0xFF)]
+  private func level(at index: Int) -> Logger.Level {
+    LogLevels.all[Int(packed.load(ordering: .relaxed) >> (8 * index) & 0xFF)]
   }
 
   private static func pack(_ level: (DaemonPart) -> Logger.Level) -> UInt64 {

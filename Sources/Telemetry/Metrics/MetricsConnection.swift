@@ -53,8 +53,8 @@ final class MetricsConnection: ChannelInboundHandler {
   func channelActive(context: ChannelHandlerContext) {
     if shared.open.count >= shared.limits.connections {
       // Clients that connect and say nothing must not keep a probe out.
-      let place = shared.open.firstIndex { $0.phase == .reading } ?? 0
-      shared.open.remove(at: place).close()
+      let index = shared.open.firstIndex { $0.phase == .reading } ?? 0
+      shared.open.remove(at: index).close()
     }
     shared.open.append(self)
     after(shared.limits.connectionTime) { [self] in close() }

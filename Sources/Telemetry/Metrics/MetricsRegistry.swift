@@ -61,16 +61,16 @@ public final class MetricsRegistry: MetricsFactory {
   private func series<Series: MetricSeries>(
     _ name: String, _ dimensions: [(String, String)], make: (MetricFamily.Kind) -> Series?
   ) -> Series? {
-    guard let place = families.firstIndex(where: { $0.name == name }),
-      families[place].labels == dimensions.map(\.0), let new = make(families[place].kind)
+    guard let index = families.firstIndex(where: { $0.name == name }),
+      families[index].labels == dimensions.map(\.0), let new = make(families[index].kind)
     else { return nil }
     let labels = dimensions.map(\.1)
     return entries.withLock { entries in
-      if let known = entries[place].first(where: { $0.labels == labels }) {
+      if let known = entries[index].first(where: { $0.labels == labels }) {
         return known.series as? Series
       }
-      guard entries[place].count < seriesLimit else { return nil }
-      entries[place].append(Entry(labels: labels, series: new))
+      guard entries[index].count < seriesLimit else { return nil }
+      entries[index].append(Entry(labels: labels, series: new))
       return new
     }
   }
@@ -78,8 +78,8 @@ public final class MetricsRegistry: MetricsFactory {
   private func remove(_ handler: AnyObject) {
     let id = ObjectIdentifier(handler)
     entries.withLock { entries in
-      for place in entries.indices {
-        entries[place].removeAll { ObjectIdentifier($0.series) == id }
+      for index in entries.indices {
+        entries[index].removeAll { ObjectIdentifier($0.series) == id }
       }
     }
   }

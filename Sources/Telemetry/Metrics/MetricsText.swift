@@ -87,11 +87,11 @@ public struct MetricsText: Sendable {
 
   private mutating func appendLabels(_ names: [String], _ values: [String]) {
     precondition(names.count == values.count, "\(values.count) values for the labels \(names)")
-    for place in names.indices {
-      if place > 0 { append(",") }
-      append(names[place])
+    for index in names.indices {
+      if index > 0 { append(",") }
+      append(names[index])
       append("=\"")
-      appendEscaped(values[place], isQuoted: true)
+      appendEscaped(values[index], isQuoted: true)
       append("\"")
     }
   }

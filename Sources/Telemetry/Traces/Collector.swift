@@ -89,7 +89,7 @@ public struct Collector: Sendable, CustomStringConvertible {
     guard text.count <= Collector.maxHeaderBytes else {
       throw Problem(description: "it is larger than \(ByteCount(Collector.maxHeaderBytes))")
     }
-    for (place, raw) in text.split(separator: 0x0A, omittingEmptySubsequences: false).enumerated() {
+    for (index, raw) in text.split(separator: 0x0A, omittingEmptySubsequences: false).enumerated() {
       let line = Collector.trimmed(raw)
       if line.isEmpty || line.first == UInt8(ascii: "#") { continue }
       let name = line.prefix { $0 != UInt8(ascii: ":") }
@@ -97,11 +97,11 @@ public struct Collector: Sendable, CustomStringConvertible {
       guard !name.isEmpty, name.allSatisfy(Collector.isInName), !value.isEmpty,
         value.allSatisfy({ $0 >= 0x20 && $0 < 0x7F })
       else {
-        throw Problem(description: "line \(place + 1) is not 'Name: value' in printable ASCII")
+        throw Problem(description: "line \(index + 1) is not 'Name: value' in printable ASCII")
       }
       let key = String(decoding: name, as: UTF8.self)
       guard !Collector.ownHeaders.contains(key.lowercased()) else {
-        throw Problem(description: "line \(place + 1) sets \(key), which is the exporter's to set")
+        throw Problem(description: "line \(index + 1) sets \(key), which is the exporter's to set")
       }
       extraHeaders.add(name: key, value: String(decoding: value, as: UTF8.self))
     }

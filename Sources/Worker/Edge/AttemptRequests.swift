@@ -116,7 +116,7 @@ final class AttemptRequests {
     guard let waiting = pending[token] else { return }
     var options = CallOptions()
     options.timeout = .seconds(5)
-    let place = channel.preferred
+    let index = channel.preferred
     let call = channel.unary(waiting.path, waiting.request, options) { [weak self] result in
       guard let self, pending[token] != nil else { return }
       pending[token]?.call = nil
@@ -124,7 +124,7 @@ final class AttemptRequests {
       case .success(let reply):
         pending.removeValue(forKey: token)?.completion(.success(reply.message))
       case .failure(let error):
-        if !error.isFromServer { channel.avoid(place) }
+        if !error.isFromServer { channel.avoid(index) }
         refused(error, token)
       }
     }

@@ -96,7 +96,7 @@ final class BundleCache {
   }
 
   private func fetched(_ hash: String, _ input: WorkerInput) {
-    if let place = fetching.firstIndex(of: hash) { fetching.remove(at: place) }
+    if let index = fetching.firstIndex(of: hash) { fetching.remove(at: index) }
     ledger.noteUse(hash, now: BootClock.now)
     onFetch?(input)
   }

@@ -49,8 +49,8 @@ enum ResultFiles {
 
   private static func enclosed(_ items: [Bytes], _ open: String, _ close: String) -> Bytes {
     var text = Bytes(open.utf8)
-    for (place, item) in items.enumerated() {
-      if place > 0 { text.append(UInt8(ascii: ",")) }
+    for (index, item) in items.enumerated() {
+      if index > 0 { text.append(UInt8(ascii: ",")) }
       text += item
     }
     return text + close.utf8

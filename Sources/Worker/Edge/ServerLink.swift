@@ -33,7 +33,7 @@ final class ServerLink {
   func open() {
     close()
     let number = generation
-    let place = channel.preferred
+    let index = channel.preferred
     let handlers = ClientStreamHandlers(
       onMessage: { [weak self] bytes in
         guard let self, generation == number else { return }
@@ -47,17 +47,17 @@ final class ServerLink {
       },
       onEnd: { [weak self] reply in
         guard let self, generation == number else { return }
-        ended(reply, place)
+        ended(reply, index)
       })
-    call = channel.connection(place).stream(
+    call = channel.connection(index).stream(
       ServerLink.work, metadata: metadata, deadline: .distantFuture, handlers: handlers)
   }
 
-  private func ended(_ reply: Reply, _ place: Int) {
+  private func ended(_ reply: Reply, _ index: Int) {
     call = nil
     let leader = reply.trailers["carillon-leader"].flatMap { Address($0) }
-    if let leader, leader != channel.addresses[place] { channel.prefer(leader) }
-    if !reply.status.isOK { channel.avoid(place) }
+    if let leader, leader != channel.addresses[index] { channel.prefer(leader) }
+    if !reply.status.isOK { channel.avoid(index) }
     let failure = (try? Google.Status(decoding: reply.status.details)).map { Failure($0) }
     lastFailure = failure
     onEnd?(

@@ -50,9 +50,9 @@ extension EndReport {
       exitCode: failure.exitCode, signal: UInt32(clamping: failure.signal), result: result,
       events: drafts, report: report, reason: failure.reason)
     switch failure.retryRequest {
-    case .retryAfter(let span): fail.next = .retryAfter(span)
+    case .retryAfter(let duration): fail.next = .retryAfter(duration)
     case .final: fail.next = .final(true)
-    case .snooze(let span): fail.next = .snooze(span)
+    case .snooze(let duration): fail.next = .snooze(duration)
     case .hold(let hold): fail.next = .hold(hold.message)
     case nil: break
     }

@@ -107,7 +107,7 @@ public final class WorkerLoop {
   public func start() throws { try supervisor.start(options) }
 
   /// Takes no new work, and ends after `span` what still runs. Then calls `onFinish`.
-  public func drain(within span: TimeSpan) { feed(.drain(until: BootClock.now + span)) }
+  public func drain(within duration: TimeSpan) { feed(.drain(until: BootClock.now + duration)) }
 
   /// Ends everything at once: the supervisor kills what runs, and the cluster loses the session.
   public func close() {
@@ -251,13 +251,13 @@ public final class WorkerLoop {
     inputs.append(input)
     if isStepping { return }
     isStepping = true
-    var place = 0
-    while place < inputs.count {
+    var index = 0
+    while index < inputs.count {
       let actions = state.step(
-        inputs[place], now: BootClock.now, wall: HostFiles.wallClock())
+        inputs[index], now: BootClock.now, wall: HostFiles.wallClock())
       traces.update(state, leases)
       for action in actions { perform(action) }
-      place += 1
+      index += 1
     }
     inputs.removeAll(keepingCapacity: true)
     isStepping = false

@@ -64,7 +64,7 @@ package final class InProcessLoop {
   }
 
   /// Takes no new work, and cancels after `span` what still runs.
-  package func drain(within span: TimeSpan) { feed(.drain(until: BootClock.now + span)) }
+  package func drain(within duration: TimeSpan) { feed(.drain(until: BootClock.now + duration)) }
 
   // MARK: Inputs
 
@@ -111,8 +111,8 @@ package final class InProcessLoop {
     state.blockedSlots = supervisor.blockedSlots
     let (now, wall) = (BootClock.now, HostFiles.wallClock())
     let batch = exchange(&inputs, with: [])
-    for (place, input) in batch.enumerated() {
-      let actions = state.step(input, now: now, wall: wall, hasNext: place + 1 < batch.count)
+    for (index, input) in batch.enumerated() {
+      let actions = state.step(input, now: now, wall: wall, hasNext: index + 1 < batch.count)
       // Before the first credit, so that the cluster grants with them in mind.
       if state.link == .open, let known = knownCapabilities.take(), known != Self.capabilities {
         server.send(

@@ -33,7 +33,7 @@ extension EndReport {
   /// The message of the refusal, with the handler's line in place of the request's field.
   private func describe(_ refusal: WorkerInput.Refusal) -> String {
     guard let match = refusal.field.firstMatch(of: /events\[(\d+)\]\.?(.*)/),
-      let place = Int(match.1), events.indices.contains(place)
+      let index = Int(match.1), events.indices.contains(index)
     else { return refusal.message }
     var sentence = refusal.message
     // The message of a schema mismatch begins with the field without its JSON pointer.
@@ -42,6 +42,6 @@ extension EndReport {
       sentence.removeFirst(field.count + 2)
     }
     let member = match.2.isEmpty ? "" : "\(match.2): "
-    return "line \(events[place].line) on descriptor 4: \(member)\(sentence)"
+    return "line \(events[index].line) on descriptor 4: \(member)\(sentence)"
   }
 }

@@ -165,8 +165,8 @@ enum HandlerLine: Hashable, Sendable {
   /// Seconds, to the microsecond, or a text with a unit.
   private static func readDuration(_ value: JSON, _ name: String) throws(Problem) -> TimeSpan {
     let maximum = Double(ReportRules.maxDelay.microseconds / 1_000_000)
-    if let span = value.text.flatMap({ TimeSpan(text: $0) }), span <= ReportRules.maxDelay {
-      return span
+    if let duration = value.text.flatMap({ TimeSpan(text: $0) }), duration <= ReportRules.maxDelay {
+      return duration
     }
     guard let seconds = decimal(value), (0...maximum).contains(seconds) else {
       throw Problem(

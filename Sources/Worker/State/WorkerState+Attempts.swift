@@ -11,16 +11,16 @@ extension WorkerState {
     knownCredit = max(0, knownCredit - 1)
     let phase = Attempt.Phase.fetching(retryTime: .distantFuture)
     attempts.append(Attempt(grant: grant, phase: phase, now: now))
-    let place = attempts.count - 1
-    if drainUntil != nil { return interrupt(place, now, &actions) }
+    let index = attempts.count - 1
+    if drainUntil != nil { return interrupt(index, now, &actions) }
     guard unenforced != nil else {
       return conclude(
-        place, .notStarted("the supervisor is not ready"), now,
+        index, .notStarted("the supervisor is not ready"), now,
         &actions)
     }
     if grant.isStrict, let first = grant.limits.first(where: { !hostFeatures.contains($0) }) {
       return conclude(
-        place,
+        index,
         EndReport.Failure(
           outcome: .failed,
           error: "this host cannot enforce a limit that the job demands: \(first.rawValue)",
@@ -28,32 +28,32 @@ extension WorkerState {
         now, &actions)
     }
     if grant.bundle.isEmpty {
-      start(place, now, &actions)
+      start(index, now, &actions)
     } else if !attempts.dropLast().contains(where: { $0.isFetching(grant.bundle) }) {
       actions.append(.fetch(bundle: grant.bundle))
     }
   }
 
   private mutating func start(
-    _ place: Int, _ now: Monotonic, _ actions: inout [WorkerAction]
+    _ index: Int, _ now: Monotonic, _ actions: inout [WorkerAction]
   ) {
-    attempts[place].phase = .running
-    attempts[place].lastActivity = now
-    actions.append(.start(attempts[place].grant, deadline: attempts[place].deadline))
+    attempts[index].phase = .running
+    attempts[index].lastActivity = now
+    actions.append(.start(attempts[index].grant, deadline: attempts[index].deadline))
   }
 
   mutating func bundleReady(
     _ bundle: String, _ now: Monotonic, _ actions: inout [WorkerAction]
   ) {
-    for place in attempts.indices.reversed() where attempts[place].isFetching(bundle) {
+    for index in attempts.indices.reversed() where attempts[index].isFetching(bundle) {
       guard unenforced != nil else {
         conclude(
-          place, .notStarted("the supervisor is not ready"),
+          index, .notStarted("the supervisor is not ready"),
           now,
           &actions)
         continue
       }
-      start(place, now, &actions)
+      start(index, now, &actions)
     }
   }
 
@@ -61,17 +61,17 @@ extension WorkerState {
     _ bundle: String, _ message: String, _ isFinal: Bool, _ now: Monotonic,
     _ actions: inout [WorkerAction]
   ) {
-    for place in attempts.indices.reversed() where attempts[place].isFetching(bundle) {
-      if isFinal || now >= attempts[place].deadline {
+    for index in attempts.indices.reversed() where attempts[index].isFetching(bundle) {
+      if isFinal || now >= attempts[index].deadline {
         conclude(
-          place,
+          index,
           EndReport.Failure(
             outcome: .failed, error: "cannot fetch bundle \(bundle): \(message)",
             reason: isFinal ? "BUNDLE_CORRUPT" : "BUNDLE_UNREACHABLE"), now, &actions)
       } else {
         // All of them get the time: the first one that is still there then fetches the bundle for
         // all.
-        attempts[place].phase = .fetching(retryTime: now + settings.retryDelay)
+        attempts[index].phase = .fetching(retryTime: now + settings.retryDelay)
       }
     }
   }
@@ -82,10 +82,10 @@ extension WorkerState {
     _ token: UInt64, _ reason: String, _ grace: TimeSpan?, _ isVoid: Bool, _ now: Monotonic,
     _ actions: inout [WorkerAction]
   ) {
-    guard let place = place(token) else { return }
-    let attempt = attempts[place]
+    guard let index = place(token) else { return }
+    let attempt = attempts[index]
     if isVoid {
-      if attempt.phase != .ended { killVoid(place, &actions) }
+      if attempt.phase != .ended { killVoid(index, &actions) }
       return
     }
     switch attempt.phase {
@@ -96,27 +96,27 @@ extension WorkerState {
         ? "the handler never started: the timeout passed while the worker fetched and unpacked its module"
         : reason
       conclude(
-        place, EndReport.Failure(outcome: .cancelled, error: error, reason: "CANCELLED"), now,
+        index, EndReport.Failure(outcome: .cancelled, error: error, reason: "CANCELLED"), now,
         &actions)
-    case .running: end(place, .cancelled(reason), grace ?? attempt.grant.killGrace, &actions)
+    case .running: end(index, .cancelled(reason), grace ?? attempt.grant.killGrace, &actions)
     }
   }
 
   /// Sends SIGTERM, and SIGKILL after `grace`. Only the first cause is reported.
   mutating func end(
-    _ place: Int, _ stop: Attempt.Stop, _ grace: TimeSpan, _ actions: inout [WorkerAction]
+    _ index: Int, _ stop: Attempt.Stop, _ grace: TimeSpan, _ actions: inout [WorkerAction]
   ) {
-    if attempts[place].stop == nil { attempts[place].stop = stop }
-    actions.append(.command(.terminate(attempt: attempts[place].grant.token, grace: grace)))
+    if attempts[index].stop == nil { attempts[index].stop = stop }
+    actions.append(.command(.terminate(attempt: attempts[index].grant.token, grace: grace)))
   }
 
   /// Ends an attempt that this worker hands back at the end of a drain.
-  mutating func interrupt(_ place: Int, _ now: Monotonic, _ actions: inout [WorkerAction]) {
-    if attempts[place].phase == .running {
-      end(place, .drained, attempts[place].grant.killGrace, &actions)
+  mutating func interrupt(_ index: Int, _ now: Monotonic, _ actions: inout [WorkerAction]) {
+    if attempts[index].phase == .running {
+      end(index, .drained, attempts[index].grant.killGrace, &actions)
     } else {
       conclude(
-        place,
+        index,
         .notStarted("the worker drains"),
         now, &actions)
     }
@@ -124,14 +124,14 @@ extension WorkerState {
 
   /// Kills an attempt whose lease this worker has lost. One that never ran is removed at once,
   /// others when the supervisor reports their end.
-  mutating func killVoid(_ place: Int, _ actions: inout [WorkerAction]) {
-    let token = attempts[place].grant.token
+  mutating func killVoid(_ index: Int, _ actions: inout [WorkerAction]) {
+    let token = attempts[index].grant.token
     drop { $0.token == token }
-    if attempts[place].phase == .running {
-      attempts[place].stop = .void
+    if attempts[index].phase == .running {
+      attempts[index].stop = .void
       actions.append(.command(.terminate(attempt: token, grace: .zero)))
     } else {
-      attempts.remove(at: place)
+      attempts.remove(at: index)
     }
   }
 
@@ -146,36 +146,36 @@ extension WorkerState {
       hostFeatures = features
       supervisorReady(unenforced, now, &actions)
     case .started(let token, _):
-      guard let place = place(token) else { return }
-      attempts[place].lastActivity = now
+      guard let index = place(token) else { return }
+      attempts[index].lastActivity = now
     case .warning(let token, let message):
-      guard let place = place(token), attempts[place].phase == .running else { return }
-      attempts[place].log.addSystemLine("warning: \(message)", at: wall, now: now)
+      guard let index = place(token), attempts[index].phase == .running else { return }
+      attempts[index].log.addSystemLine("warning: \(message)", at: wall, now: now)
     case .refused(let token, let message):
-      guard let place = place(token), attempts[place].phase == .running else { return }
+      guard let index = place(token), attempts[index].phase == .running else { return }
       actions.append(.clear(token: token))
       // A grant may arrive after an outage, before the first renewal. That is not the job's failure.
-      let isLate = attempts[place].stop != nil || now >= leaseUntil
+      let isLate = attempts[index].stop != nil || now >= leaseUntil
       conclude(
-        place,
+        index,
         EndReport.Failure(
           outcome: isLate ? .interrupted : .failed, error: message, reason: "NOT_STARTED"), now,
         &actions)
     case .output(let token, let stream, _, let time, let bytes):
-      guard let place = place(token), attempts[place].phase == .running else { return }
-      attempts[place].receive(bytes, on: stream, at: time, now: now)
-      if stream == .events { sendProgress(place, &actions) }
+      guard let index = place(token), attempts[index].phase == .running else { return }
+      attempts[index].receive(bytes, on: stream, at: time, now: now)
+      if stream == .events { sendProgress(index, &actions) }
     case .skipped(let token, let stream, let bytes):
-      guard let place = place(token), attempts[place].phase == .running else { return }
-      attempts[place].skip(bytes, on: stream, now: now)
+      guard let index = place(token), attempts[index].phase == .running else { return }
+      attempts[index].skip(bytes, on: stream, now: now)
     case .waiting(let token, let processes):
-      guard let place = place(token), attempts[place].phase == .running else { return }
-      attempts[place].noteWaiting(for: processes, at: wall, now: now)
+      guard let index = place(token), attempts[index].phase == .running else { return }
+      attempts[index].noteWaiting(for: processes, at: wall, now: now)
     case .ended(let ended):
-      guard let place = place(ended.attempt), attempts[place].phase == .running else { return }
+      guard let index = place(ended.attempt), attempts[index].phase == .running else { return }
       actions.append(.clear(token: ended.attempt))
-      attempts[place].close(ended, at: wall, now: now)
-      conclude(place, attempts[place].failure(ended), now, &actions, ended)
+      attempts[index].close(ended, at: wall, now: now)
+      conclude(index, attempts[index].failure(ended), now, &actions, ended)
     }
   }
 
@@ -188,10 +188,10 @@ extension WorkerState {
     // This is a new supervisor. Nothing of the old one runs, and it starts attempts only under a
     // lease.
     actions.append(.command(.lease(until: leaseUntil)))
-    for place in attempts.indices.reversed() where attempts[place].phase == .running {
-      actions.append(.clear(token: attempts[place].grant.token))
+    for index in attempts.indices.reversed() where attempts[index].phase == .running {
+      actions.append(.clear(token: attempts[index].grant.token))
       conclude(
-        place,
+        index,
         EndReport.Failure(
           outcome: .lost, error: "the worker's supervisor was killed", reason: "SUPERVISOR"),
         now, &actions)
@@ -203,12 +203,12 @@ extension WorkerState {
   /// Ends an attempt of which nothing runs. `failure` is nil if it completed. `reportEnds` reports
   /// it.
   mutating func conclude(
-    _ place: Int, _ failure: EndReport.Failure?, _ now: Monotonic, _ actions: inout [WorkerAction],
+    _ index: Int, _ failure: EndReport.Failure?, _ now: Monotonic, _ actions: inout [WorkerAction],
     _ ended: HandlerExit? = nil
   ) {
-    let attempt = attempts[place]
+    let attempt = attempts[index]
     if attempt.stop == .void {
-      attempts.remove(at: place)
+      attempts.remove(at: index)
       return
     }
     var endReport = EndReport(
@@ -223,9 +223,9 @@ extension WorkerState {
       if failure == nil { endReport.exitCode = ended.exitCode }
       endReport.usage = AttemptUsage(ended, of: attempt.grant, unenforcedByHost: unenforced ?? [])
     }
-    attempts[place].log.finish(now: now)
-    attempts[place].phase = .closing
-    attempts[place].endReport = endReport
+    attempts[index].log.finish(now: now)
+    attempts[index].phase = .closing
+    attempts[index].endReport = endReport
   }
 }
 

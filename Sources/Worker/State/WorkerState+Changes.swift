@@ -11,18 +11,18 @@ extension WorkerState {
     if link == .open, !isSingleChangePending { send(changes.count - 1, &actions) }
   }
 
-  private mutating func send(_ place: Int, _ actions: inout [WorkerAction]) {
-    changes[place].isSent = true
+  private mutating func send(_ index: Int, _ actions: inout [WorkerAction]) {
+    changes[index].isSent = true
     actions.append(
-      .send(message(.change(changes[place].change), sequence: changes[place].sequence)))
+      .send(message(.change(changes[index].change), sequence: changes[index].sequence)))
   }
 
   /// Sends the changes that the open stream has not carried yet.
   mutating func sendChanges(_ now: Monotonic, _ actions: inout [WorkerAction]) {
     guard link == .open else { return }
-    for place in changes.indices where !changes[place].isSent && now >= changes[place].retryTime {
+    for index in changes.indices where !changes[index].isSent && now >= changes[index].retryTime {
       if isSingleChangePending { return }
-      send(place, &actions)
+      send(index, &actions)
     }
   }
 
@@ -49,20 +49,20 @@ extension WorkerState {
   mutating func handleResult(
     _ result: WorkerInput.ChangeResult, _ now: Monotonic, _ actions: inout [WorkerAction]
   ) {
-    guard let place = changes.firstIndex(where: { $0.sequence == result.sequence }) else { return }
+    guard let index = changes.firstIndex(where: { $0.sequence == result.sequence }) else { return }
     serverAnswered(&actions)
     guard let refusal = result.refusal else {
-      let change = changes[place].change
+      let change = changes[index].change
       removeAnswered(result.sequence, &actions)
       if case .log(let part) = change { pauseLog(part.token, now) }
       return
     }
-    if case .log(let part) = changes[place].change, !refusal.isOver {
-      return handleRefusedLog(part, at: place, refusal, now, &actions)
+    if case .log(let part) = changes[index].change, !refusal.isOver {
+      return handleRefusedLog(part, at: index, refusal, now, &actions)
     }
-    guard refusal.isTransient else { return refuse(changes[place], refusal, &actions) }
-    changes[place].isSent = false
-    changes[place].retryTime = now + (refusal.retryAfter ?? settings.retryDelay)
+    guard refusal.isTransient else { return refuse(changes[index], refusal, &actions) }
+    changes[index].isSent = false
+    changes[index].retryTime = now + (refusal.retryAfter ?? settings.retryDelay)
   }
 
   /// Removes a change that was refused for good, so that it is never sent again. Only its own
@@ -79,14 +79,14 @@ extension WorkerState {
       }
       return removeAnswered(pending.sequence, &actions)
     }
-    let place = self.place(pending.change.token)
+    let index = self.place(pending.change.token)
     switch pending.change {
     case .progress(let execution, _, let progress):
       actions.append(note("the progress of \(execution) was refused"))
-      if let place { attempts[place].handlerReport.refuse(refusal.message, line: progress.line) }
+      if let index { attempts[index].handlerReport.refuse(refusal.message, line: progress.line) }
     case .log(let part):
       actions.append(note("lines of \(part.execution) were refused"))
-      if let place { attempts[place].log.drop(part) }
+      if let index { attempts[index].log.drop(part) }
     case .end(let endReport):
       actions.append(note("the end of \(endReport.execution) was refused"))
       if let next = endReport.reduced(after: refusal) { submit(.end(next), &actions) }
@@ -98,22 +98,22 @@ extension WorkerState {
   mutating func removeAnswered(
     _ sequence: UInt64, isAccepted: Bool = true, _ actions: inout [WorkerAction]
   ) {
-    guard let place = changes.firstIndex(where: { $0.sequence == sequence }) else { return }
-    let change = changes.remove(at: place).change
+    guard let index = changes.firstIndex(where: { $0.sequence == sequence }) else { return }
+    let change = changes.remove(at: index).change
     switch change {
     case .log(let part):
       logBytesInFlight -= part.wireSize
-      if isAccepted, let place = self.place(part.token) {
-        attempts[place].logAccepted = part.offset + part.size
+      if isAccepted, let index = self.place(part.token) {
+        attempts[index].logAccepted = part.offset + part.size
       }
     case .progress(_, let token, _):
-      guard let place = self.place(token) else { return }
-      attempts[place].isProgressPending = false
-      sendProgress(place, &actions)
+      guard let index = self.place(token) else { return }
+      attempts[index].isProgressPending = false
+      sendProgress(index, &actions)
     case .end(let endReport):
       // The attempt stays if its end is reported again in another form.
       let isOver = !changes.contains { $0.change.isEnd && $0.change.token == endReport.token }
-      if isOver, let place = self.place(endReport.token) { attempts.remove(at: place) }
+      if isOver, let index = self.place(endReport.token) { attempts.remove(at: index) }
     }
   }
 
@@ -127,13 +127,13 @@ extension WorkerState {
 
   // MARK: Progress
 
-  mutating func sendProgress(_ place: Int, _ actions: inout [WorkerAction]) {
-    let attempt = attempts[place]
+  mutating func sendProgress(_ index: Int, _ actions: inout [WorkerAction]) {
+    let attempt = attempts[index]
     guard let progress = attempt.handlerReport.progress, !attempt.isProgressPending,
       attempt.phase == .running, attempt.stop != .void
     else { return }
-    attempts[place].handlerReport.progress = nil
-    attempts[place].isProgressPending = true
+    attempts[index].handlerReport.progress = nil
+    attempts[index].isProgressPending = true
     submit(
       .progress(execution: attempt.grant.execution, token: attempt.grant.token, progress),
       &actions)

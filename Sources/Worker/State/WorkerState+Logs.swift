@@ -9,13 +9,13 @@ extension WorkerState {
   /// Sends lines that have waited long enough or fill a part, within the budget, one part per
   /// attempt in turn.
   mutating func sendLogs(_ now: Monotonic, _ actions: inout [WorkerAction]) {
-    for place in attempts.indices where attempts[place].phase == .running {
-      attempts[place].log.showRedrawn(now: now)
-      attempts[place].log.announceTail(now: now)
-      let removed = attempts[place].log.takeRemovedBytes()
+    for index in attempts.indices where attempts[index].phase == .running {
+      attempts[index].log.showRedrawn(now: now)
+      attempts[index].log.announceTail(now: now)
+      let removed = attempts[index].log.takeRemovedBytes()
       if removed > 0 {
         actions.append(
-          .command(.outputConsumed(attempt: attempts[place].grant.token, bytes: removed)))
+          .command(.outputConsumed(attempt: attempts[index].grant.token, bytes: removed)))
       }
     }
     guard link == .open else { return }
@@ -34,44 +34,44 @@ extension WorkerState {
   }
 
   private mutating func sendPart(
-    _ place: Int, _ now: Monotonic, _ actions: inout [WorkerAction]
+    _ index: Int, _ now: Monotonic, _ actions: inout [WorkerAction]
   ) {
-    let grant = attempts[place].grant
-    let (offset, lines) = attempts[place].log.dequeue(limit: settings.logPart)
-    attempts[place].logSent = now
+    let grant = attempts[index].grant
+    let (offset, lines) = attempts[index].log.dequeue(limit: settings.logPart)
+    attempts[index].logSent = now
     var part = LogPart(grant, offset: offset, lines: lines)
-    if attempts[place].phase == .running {
+    if attempts[index].phase == .running {
       // A handler that was blocked by its log gets the full time to show activity.
-      attempts[place].lastActivity = now
+      attempts[index].lastActivity = now
       actions.append(.command(.outputConsumed(attempt: grant.token, bytes: part.size)))
     } else {
-      part.isLast = attempts[place].log.oldest == nil
+      part.isLast = attempts[index].log.oldest == nil
     }
     submit(.log(part), &actions)
   }
 
   /// Pauses a long log after the server has accepted a part.
   mutating func pauseLog(_ token: UInt64, _ now: Monotonic) {
-    guard let place = place(token), attempts[place].logAccepted >= settings.longLog else { return }
-    let span = min(now - attempts[place].logSent, settings.maxLogPause)
-    attempts[place].logPausedUntil = now + span
+    guard let index = place(token), attempts[index].logAccepted >= settings.longLog else { return }
+    let duration = min(now - attempts[index].logSent, settings.maxLogPause)
+    attempts[index].logPausedUntil = now + duration
   }
 
   // MARK: Ends
 
   /// Reports the ends of attempts whose log the server has, since it accepts no lines after an end.
   mutating func reportEnds(_ actions: inout [WorkerAction]) {
-    for place in attempts.indices where attempts[place].phase == .closing {
-      let log = attempts[place].log
-      guard log.oldest == nil, !hasOpenLog(attempts[place].grant.token, before: changes.count),
-        var endReport = attempts[place].endReport
+    for index in attempts.indices where attempts[index].phase == .closing {
+      let log = attempts[index].log
+      guard log.oldest == nil, !hasOpenLog(attempts[index].grant.token, before: changes.count),
+        var endReport = attempts[index].endReport
       else { continue }
-      attempts[place].phase = .ended
-      attempts[place].endReport = nil
+      attempts[index].phase = .ended
+      attempts[index].endReport = nil
       endReport.usage.logBytes = log.kept
       endReport.usage.logDropped = log.dropped
       // A cluster that is still at machine version 9 refuses this field, but grants no such attempt.
-      endReport.usage.hasNoOutput = attempts[place].grant.keepsBackground && !log.hasOutput
+      endReport.usage.hasNoOutput = attempts[index].grant.keepsBackground && !log.hasOutput
       submit(.end(endReport), &actions)
     }
   }
@@ -87,23 +87,23 @@ extension WorkerState {
   /// Sends a refused part again, in its order. If the server will never take it, its bytes are
   /// counted, and the next line names their number.
   mutating func handleRefusedLog(
-    _ part: LogPart, at place: Int, _ refusal: WorkerInput.Refusal, _ now: Monotonic,
+    _ part: LogPart, at index: Int, _ refusal: WorkerInput.Refusal, _ now: Monotonic,
     _ actions: inout [WorkerAction]
   ) {
-    let sequence = changes[place].sequence
+    let sequence = changes[index].sequence
     let isGap = refusal.reason == "LOG_GAP"
-    if isGap && !hasOpenLog(part.token, before: place), let attempt = self.place(part.token),
+    if isGap && !hasOpenLog(part.token, before: index), let attempt = self.place(part.token),
       part.offset != attempts[attempt].logAccepted
     {
       // An earlier part was given up, so this one moves up.
       var part = part
       part.offset = attempts[attempt].logAccepted
-      changes[place].change = .log(part)
+      changes[index].change = .log(part)
       actions.append(.send(message(.change(.log(part)), sequence: sequence)))
-    } else if isGap ? hasOpenLog(part.token, before: place) : refusal.isTransient && !refusal.isFull
+    } else if isGap ? hasOpenLog(part.token, before: index) : refusal.isTransient && !refusal.isFull
     {
-      changes[place].isSent = false
-      changes[place].retryTime = now + (refusal.retryAfter ?? settings.retryDelay)
+      changes[index].isSent = false
+      changes[index].retryTime = now + (refusal.retryAfter ?? settings.retryDelay)
     } else {
       if let attempt = self.place(part.token) { attempts[attempt].log.drop(part) }
       removeAnswered(sequence, isAccepted: false, &actions)

@@ -40,11 +40,11 @@ extension WorkerState {
       nextBeatTime = now
     }
 
-    for place in attempts.indices.reversed()
-    where attempts[place].phase != .ended
-      && !welcome.stillHeld.contains(attempts[place].grant.token)
+    for index in attempts.indices.reversed()
+    where attempts[index].phase != .ended
+      && !welcome.stillHeld.contains(attempts[index].grant.token)
     {
-      killVoid(place, &actions)
+      killVoid(index, &actions)
     }
     for pending in changes where pending.sequence <= welcome.lastAnswered {
       // It was answered, but the answer was lost with the stream.
@@ -53,7 +53,7 @@ extension WorkerState {
     let alive = Set(attempts.filter { $0.stop != .void }.map(\.grant.token))
     drop { !alive.contains($0.token) && !$0.isEnd }
     link = .open
-    for place in changes.indices { changes[place].retryTime = .zero }
+    for index in changes.indices { changes[index].retryTime = .zero }
     // Before any new change: the server takes a number below the last one for a repeat.
     sendChanges(now, &actions)
     // The drain was cancelled while no stream was open.
@@ -73,7 +73,7 @@ extension WorkerState {
     let sent = changes.filter(\.isSent)
     if isExpired {
       // The next `Hello` opens a new session, without the leases of the old one.
-      for place in running.reversed() { killVoid(place, &actions) }
+      for index in running.reversed() { killVoid(index, &actions) }
       drop { _ in true }
       attempts.removeAll { $0.isOver }
       session = ""
@@ -97,7 +97,7 @@ extension WorkerState {
 
   mutating func waitToReconnect(_ wait: TimeSpan, _ now: Monotonic) {
     link = .backingOff(until: now + wait)
-    for place in changes.indices { changes[place].isSent = false }
+    for index in changes.indices { changes[index].isSent = false }
     beats = []
     knownCredit = 0
   }
@@ -146,17 +146,17 @@ extension WorkerState {
       }
     case .open: checkOpenStream(now, &actions)
     }
-    for place in attempts.indices where attempts[place].phase == .running {
-      if let end = attempts[place].progressDeadline, now >= end {
-        self.end(place, .noProgress, attempts[place].grant.killGrace, &actions)
+    for index in attempts.indices where attempts[index].phase == .running {
+      if let end = attempts[index].progressDeadline, now >= end {
+        self.end(index, .noProgress, attempts[index].grant.killGrace, &actions)
       }
     }
     let isEnding = drainUntil.map { now >= $0 } ?? false
     if isEnding { isDrainOver = true }
     guard isEnding || now >= interruptAt else { return }
     interruptAt = .distantFuture
-    for place in running.reversed() where attempts[place].stop == nil {
-      interrupt(place, now, &actions)
+    for index in running.reversed() where attempts[index].stop == nil {
+      interrupt(index, now, &actions)
     }
   }
 
@@ -172,11 +172,11 @@ extension WorkerState {
       nextBeatNumber += 1
       nextBeatTime = now + TimeSpan(microseconds: ttl.microseconds / 3)
     }
-    for place in attempts.indices {
-      guard case .fetching(let retryTime) = attempts[place].phase, now >= retryTime else {
+    for index in attempts.indices {
+      guard case .fetching(let retryTime) = attempts[index].phase, now >= retryTime else {
         continue
       }
-      let bundle = attempts[place].grant.bundle
+      let bundle = attempts[index].grant.bundle
       for other in attempts.indices where attempts[other].isFetching(bundle) {
         attempts[other].phase = .fetching(retryTime: .distantFuture)
       }

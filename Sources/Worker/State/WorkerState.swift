@@ -198,13 +198,13 @@ struct WorkerState: Sendable {
       actions.append(.note("the supervisor is gone; another one is started"))
       actions.append(.restartSupervisor)
     case .warning(let token, let text):
-      if let place = place(token), attempts[place].phase == .running {
-        attempts[place].log.addSystemLine("warning: \(text)", at: wall, now: now)
+      if let index = place(token), attempts[index].phase == .running {
+        attempts[index].log.addSystemLine("warning: \(text)", at: wall, now: now)
       }
     case .masking(let token, let masker):
-      if let place = place(token) { attempts[place].mask(with: masker) }
+      if let index = place(token) { attempts[index].mask(with: masker) }
     case .surroundings(let token, let surroundings):
-      if let place = place(token) { attempts[place].surroundings = surroundings }
+      if let index = place(token) { attempts[index].surroundings = surroundings }
     case .bundleReady(let bundle): bundleReady(bundle, now, &actions)
     case .bundleFailed(let bundle, let message, let isFinal):
       bundleFailed(bundle, message, isFinal, now, &actions)

@@ -143,8 +143,8 @@ final class LeanCaller: Caller {
   }
 
   private static func append(_ number: Int, width: Int, to bytes: inout Bytes) {
-    for place in (0..<width).reversed() {
-      bytes.append(UInt8(truncatingIfNeeded: number >> (8 * place)))
+    for index in (0..<width).reversed() {
+      bytes.append(UInt8(truncatingIfNeeded: number >> (8 * index)))
     }
   }
 }

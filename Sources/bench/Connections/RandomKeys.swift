@@ -10,8 +10,8 @@ struct RandomKeys {
   mutating func append(to bytes: inout Bytes) {
     for _ in 0..<2 {
       let bits = random.next()
-      for place in 0..<Self.length / 2 {
-        bytes.append(UInt8(ascii: "A") + UInt8(bits >> (4 * place) & 15))
+      for index in 0..<Self.length / 2 {
+        bytes.append(UInt8(ascii: "A") + UInt8(bits >> (4 * index) & 15))
       }
     }
   }

@@ -105,10 +105,10 @@ final class NATSConnection {
   private func splitLine(_ input: Bytes, from start: Int) -> Int? {
     words.removeAll(keepingCapacity: true)
     var word = start
-    for place in start..<input.count where input[place] <= UInt8(ascii: " ") {
-      if input[place] == UInt8(ascii: "\n") { return place + 1 }
-      if place > word { words.append(word..<place) }
-      word = place + 1
+    for index in start..<input.count where input[index] <= UInt8(ascii: " ") {
+      if input[index] == UInt8(ascii: "\n") { return index + 1 }
+      if index > word { words.append(word..<index) }
+      word = index + 1
     }
     return nil
   }

@@ -58,7 +58,7 @@ extension Runner {
       setting, "STREAM.CREATE.\(name)",
       #"{"name":"\#(name)","storage":"file","num_replicas":3,"retention":"\#(retention)"}"#)
     guard let leader = try await ask(setting, "STREAM.INFO.\(name)").leader,
-      let place = setting.target.endpoints.indices.first(where: { leader == "j\($0)" })
+      let index = setting.target.endpoints.indices.first(where: { leader == "j\($0)" })
     else { throw BenchFailure("the stream \(name) is not current on the servers j0, j1 and j2") }
     if setting.work == .life {
       let path = "\(name).\(Self.consumer)"
@@ -76,7 +76,7 @@ extension Runner {
         throw BenchFailure("\(leader) does not lead the consumer \(path)")
       }
     }
-    return setting.target.endpoints[place]
+    return setting.target.endpoints[index]
   }
 
   @discardableResult

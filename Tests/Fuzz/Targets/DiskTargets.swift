@@ -14,8 +14,8 @@ extension FuzzTarget {
       case .unreadable(let damage): return .refused(damage.reason)
       case .readable(let restored):
         let log = restored.log
-        for (place, entry) in log.entries.enumerated() {
-          require(entry.index == log.base.index.advanced(by: place + 1), "entries have no gaps")
+        for (index, entry) in log.entries.enumerated() {
+          require(entry.index == log.base.index.advanced(by: index + 1), "entries have no gaps")
         }
         for entry in restored.replay.entries where !entry.isDamaged && entry.header.size > 0 {
           let found = files[Int(entry.segment) - 1].checksum(
@@ -106,14 +106,14 @@ private enum LogImage {
       image.put(chain, at: start + 112)
       image.put(image.checksum(from: start, count: 116), at: start + 116)
       let salted = image.checksum(from: start + 32, count: 16)
-      var place = start + headerSize
-      while place + 64 <= start + headerSize + recordBytes,
-        image.number(UInt32.self, at: place) != 0
+      var index = start + headerSize
+      while index + 64 <= start + headerSize + recordBytes,
+        image.number(UInt32.self, at: index) != 0
       {
-        chain = image.checksum(from: place + 4, count: 48, continuing: chain)
-        image.put(chain, at: place + 52)
-        image.put(image.checksum(from: place, count: 60, continuing: salted), at: place + 60)
-        place += 64 + (Int(image.number(UInt32.self, at: place + 12)) + 7) & ~7
+        chain = image.checksum(from: index + 4, count: 48, continuing: chain)
+        image.put(chain, at: index + 52)
+        image.put(image.checksum(from: index, count: 60, continuing: salted), at: index + 60)
+        index += 64 + (Int(image.number(UInt32.self, at: index + 12)) + 7) & ~7
       }
     }
     let log = image.checksum(from: 24, count: 8)

@@ -116,13 +116,13 @@ private enum ClientBytes {
 
   static func repair(_ input: inout Bytes) {
     guard input.starts(with: magic) else { return }
-    var (place, running) = (magic.count, UInt32(0))
-    while place < input.count {
-      let length = Int(input.number(UInt32.self, at: place))
-      running = input.checksum(from: place + 12, count: length, continuing: running)
-      input.put(running, at: place + 4)
-      input.put(input.checksum(from: place, count: 8), at: place + 8)
-      place += 12 + length
+    var (index, running) = (magic.count, UInt32(0))
+    while index < input.count {
+      let length = Int(input.number(UInt32.self, at: index))
+      running = input.checksum(from: index + 12, count: length, continuing: running)
+      input.put(running, at: index + 4)
+      input.put(input.checksum(from: index, count: 8), at: index + 8)
+      index += 12 + length
     }
   }
 

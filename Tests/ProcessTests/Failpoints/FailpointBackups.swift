@@ -15,15 +15,15 @@ extension FailpointCampaign {
       log: directory.path + "/log")
     defer { node.kill(SIGKILL) }
     // The backup lies on the disk that loses power; the cluster's data does not.
-    let place = disks.first.map { "\($0.mount)/backup" } ?? directory.path + "/b"
-    try? FileManager.default.removeItem(atPath: place)
-    try FileManager.default.createDirectory(atPath: place, withIntermediateDirectories: true)
-    let file = place + "/b.carillon"
+    let index = disks.first.map { "\($0.mount)/backup" } ?? directory.path + "/b"
+    try? FileManager.default.removeItem(atPath: index)
+    try FileManager.default.createDirectory(atPath: index, withIntermediateDirectories: true)
+    let file = index + "/b.carillon"
     let control = directory.path + "/control"
     try FileManager.default.createDirectory(atPath: control, withIntermediateDirectories: true)
     let save = ["snapshot", "save", file, "--endpoint", "\(address)"]
     let restore = [
-      "snapshot", "restore", file, "--data", place + "/r", "--name", "r1", "--address",
+      "snapshot", "restore", file, "--data", index + "/r", "--name", "r1", "--address",
       "\(address)",
     ]
     var (first, second) = (save, [String]())
@@ -43,14 +43,14 @@ extension FailpointCampaign {
     case .stall: #expect(armed.status == 0, "\(testCase): \(armed.output)")
     }
     // Nobody synced the entry of this directory, so a power cut may have removed it.
-    try FileManager.default.createDirectory(atPath: place, withIntermediateDirectories: true)
+    try FileManager.default.createDirectory(atPath: index, withIntermediateDirectories: true)
     if FileManager.default.fileExists(atPath: file) {
       // A file with the final name is complete: it is renamed only after all of it is synced.
       let whole = try await run.runToEnd(["snapshot", "inspect", file])
       #expect(whole.status == 0, "\(testCase): \(whole.output)")
     }
     if second.isEmpty {
-      let again = place + "/again.carillon"
+      let again = index + "/again.carillon"
       let done = try await run.runToEnd(
         ["snapshot", "save", again, "--endpoint", "\(address)"])
       #expect(done.status == 0, "\(testCase): \(done.output)")
@@ -60,12 +60,12 @@ extension FailpointCampaign {
       let done = try await run.runToEnd(second)
       #expect(done.status == 0 || done.output.contains("owns"), "\(testCase): \(done.output)")
       // The directory is complete and holds no staged files.
-      let files = try FileManager.default.contentsOfDirectory(atPath: place + "/r")
+      let files = try FileManager.default.contentsOfDirectory(atPath: index + "/r")
       #expect(
         Set(files).isSuperset(of: ["identity", "log", "origin", "state"]), "\(testCase): \(files)")
       #expect(!files.contains("staged"), "\(testCase)")
     }
-    try? FileManager.default.removeItem(atPath: place)
+    try? FileManager.default.removeItem(atPath: index)
     var coverage = FailpointCoverage()
     coverage.add(run.hits)
     return coverage

@@ -95,7 +95,7 @@ struct FailpointCampaign: Sendable {
       }
       let isDone = cluster.count(testCase, node) > before
       if isDone { try await cluster.check(testCase, at: node) } else { try cluster.disarm(node) }
-      for place in [node, other] where !cluster.isRunning(place) { try cluster.start(place) }
+      for index in [node, other] where !cluster.isRunning(index) { try cluster.start(index) }
       try await cluster.restartAndWait(node)
       if isDone { return }
       print("\(testCase): not reached in attempt \(attempt + 1)")

@@ -83,11 +83,11 @@ extension LiveCluster {
     let others = (0..<3).filter { testCase.isEverywhere && $0 != node && isRunning($0) }
     // Cuts the disks first: a killed process alone loses nothing, since the kernel still writes its
     // unsynced data.
-    for place in [node] + others { try disks[place].cut() }
-    for place in [node] + others { try await killAndWait(place) }
-    for place in [node] + others { try await disks[place].powerUp() }
+    for index in [node] + others { try disks[index].cut() }
+    for index in [node] + others { try await killAndWait(index) }
+    for index in [node] + others { try await disks[index].powerUp() }
     try note("power \(testCase.point) 1", at: node)
-    for place in others { try start(place) }
+    for index in others { try start(index) }
   }
 
   /// Adds a line to the node's file of hits, as if the node had written it.
@@ -113,9 +113,9 @@ extension LiveCluster {
       let file = try #require(FileHandle(forUpdatingAtPath: "\(folder)/\(name)"))
       defer { try? file.close() }
       let bytes = try #require(try file.readToEnd())
-      guard let place = bytes.range(of: Data(text.utf8), options: .backwards) else { continue }
-      try file.seek(toOffset: UInt64(place.lowerBound))
-      try file.write(contentsOf: [bytes[place.lowerBound] ^ 1])
+      guard let index = bytes.range(of: Data(text.utf8), options: .backwards) else { continue }
+      try file.seek(toOffset: UInt64(index.lowerBound))
+      try file.write(contentsOf: [bytes[index.lowerBound] ^ 1])
       return try file.synchronize()
     }
     Issue.record("\(text) is not in the log of n\(node + 1)")
@@ -126,8 +126,8 @@ extension LiveCluster {
     let path = "\(data[node])/\(file)"
     var bytes = try Data(contentsOf: URL(filePath: path))
     try #require(!bytes.isEmpty, "\(path) is empty")
-    for place in stride(from: min(20, bytes.count - 1), to: bytes.count, by: 4_096) {
-      bytes[place] ^= 1
+    for index in stride(from: min(20, bytes.count - 1), to: bytes.count, by: 4_096) {
+      bytes[index] ^= 1
     }
     try bytes.write(to: URL(filePath: path))
   }

@@ -209,8 +209,8 @@ enum FailpointPlan {
     _ items: [Item], _ random: inout SeededGenerator
   ) -> [Item] {
     var items = items
-    for place in items.indices.dropFirst().reversed() {
-      items.swapAt(place, Int(random.below(UInt64(place + 1))))
+    for index in items.indices.dropFirst().reversed() {
+      items.swapAt(index, Int(random.below(UInt64(index + 1))))
     }
     return items
   }

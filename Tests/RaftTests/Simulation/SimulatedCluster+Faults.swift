@@ -7,11 +7,11 @@ import Units
 extension SimulatedCluster {
   func sendClientRequest() {
     queue.add(.client, at: now + .microseconds(Int64(draw(2_000...25_000))))
-    let place = Int(generator.below(UInt64(nodes.count)))
+    let index = Int(generator.below(UInt64(nodes.count)))
     // Mostly asks a node that believes it leads.
     let leader = nodes.indices.filter { nodes[$0].raft?.role == .leader }.randomElement(
       using: &generator)
-    let target = happens(800) ? leader ?? place : place
+    let target = happens(800) ? leader ?? index : index
     if !isIdle, happens(600) {
       let proposals = (0...generator.below(4)).map { _ in
         nextID += 1
@@ -30,14 +30,14 @@ extension SimulatedCluster {
   func injectFaults() {
     guard !isHealed else { return }
     queue.add(.fault, at: now + .microseconds(Int64(draw(5_000...40_000))))
-    let place = Int(generator.below(UInt64(nodes.count)))
-    if nodes[place].raft == nil, happens(300) { start(place) }
-    if happens(faults.crashes) { crash(place) }
+    let index = Int(generator.below(UInt64(nodes.count)))
+    if nodes[index].raft == nil, happens(300) { start(index) }
+    if happens(faults.crashes) { crash(index) }
     if happens(faults.partitions) { partition() }
     if !blocked.isEmpty, happens(60) { blocked = [] }
     if happens(faults.suspicions) {
       let other = nodes[Int(generator.below(UInt64(nodes.count)))].id
-      step(place, .connectionLost(other))
+      step(index, .connectionLost(other))
     }
     if happens(faults.breaks) { isolateLeader() }
     if happens(faults.transfers) {
@@ -47,9 +47,9 @@ extension SimulatedCluster {
       }
     }
     if happens(faults.membership) { changeMembership() }
-    if happens(faults.compactions) { compact(place) }
+    if happens(faults.compactions) { compact(index) }
     if faults.wipe, happens(5), nodes.allSatisfy({ $0.incarnation.rawValue < 1_000 }) {
-      wipe(place)
+      wipe(index)
     }
   }
 
@@ -99,12 +99,12 @@ extension SimulatedCluster {
   }
 
   /// The node loses its directory and returns empty, under another incarnation.
-  private func wipe(_ place: Int) {
-    crash(place)
-    nodes[place].wiped[nodes[place].incarnation] = nodes[place].disk
-    nodes[place].incarnation = Incarnation(1_000 + nodes[place].incarnation.rawValue)
-    nodes[place].disk = SimulatedDisk(RestoredState())
-    start(place)
+  private func wipe(_ index: Int) {
+    crash(index)
+    nodes[index].wiped[nodes[index].incarnation] = nodes[index].disk
+    nodes[index].incarnation = Incarnation(1_000 + nodes[index].incarnation.rawValue)
+    nodes[index].disk = SimulatedDisk(RestoredState())
+    start(index)
   }
 
   private func changeMembership() {
@@ -137,7 +137,7 @@ extension SimulatedCluster {
   func heal() {
     isHealed = true
     blocked = []
-    for place in nodes.indices where nodes[place].raft == nil { start(place) }
+    for index in nodes.indices where nodes[index].raft == nil { start(index) }
   }
 
   /// After the faults there must be one leader, every read answered, and every member up to date.
@@ -151,7 +151,7 @@ extension SimulatedCluster {
     if !leader.isReady { checker.fail("the leader's first entry is not committed") }
     if leader.configuration.index > leader.commitIndex { checker.fail("a change is stuck") }
     for peer in leader.peers {
-      guard let place = place(of: peer.id), let raft = nodes[place].raft,
+      guard let index = place(of: peer.id), let raft = nodes[index].raft,
         configuration.admits(raft.id, raft.incarnation)
       else { continue }
       if raft.commitIndex.advanced(by: 64) < leader.commitIndex {

@@ -78,9 +78,9 @@ final class SimulatedCluster {
           id: NodeID(UInt64(number)), incarnation: Incarnation(UInt64(number)),
           disk: SimulatedDisk(isVoter ? founding : RestoredState())))
     }
-    for place in nodes.indices {
-      nodes[place].isSlow = happens(faults.slowDisks)
-      start(place)
+    for index in nodes.indices {
+      nodes[index].isSlow = happens(faults.slowDisks)
+      start(index)
     }
     queue.add(.client, at: now)
     queue.add(.fault, at: now + .milliseconds(500))
@@ -119,25 +119,25 @@ final class SimulatedCluster {
   private func handle(_ event: Event) {
     switch event {
     case .deliver(let message):
-      guard let place = place(of: message.to) else { return }
-      step(place, .message(message))
-    case .alarm(let place, let epoch):
-      guard nodes[place].epoch == epoch, let alarm = nodes[place].alarm, alarm <= now else {
+      guard let index = place(of: message.to) else { return }
+      step(index, .message(message))
+    case .alarm(let index, let epoch):
+      guard nodes[index].epoch == epoch, let alarm = nodes[index].alarm, alarm <= now else {
         return
       }
-      nodes[place].alarm = nil
-      step(place, .timerFired)
-    case .synced(let place, let epoch):
-      guard nodes[place].epoch == epoch else { return }
-      synced(place)
+      nodes[index].alarm = nil
+      step(index, .timerFired)
+    case .synced(let index, let epoch):
+      guard nodes[index].epoch == epoch else { return }
+      synced(index)
     case .snapshotArrives(let from, let to, let meta, let term):
       snapshotArrives(from: from, to: to, meta, term)
-    case .snapshotFailed(let place, let epoch, let peer):
-      guard nodes[place].epoch == epoch else { return }
-      step(place, .snapshotSent(to: peer, nil))
-    case .connectionLost(let place, let peer): step(place, .connectionLost(peer))
-    case .restart(let place, let epoch):
-      if nodes[place].epoch == epoch, nodes[place].raft == nil { start(place) }
+    case .snapshotFailed(let index, let epoch, let peer):
+      guard nodes[index].epoch == epoch else { return }
+      step(index, .snapshotSent(to: peer, nil))
+    case .connectionLost(let index, let peer): step(index, .connectionLost(peer))
+    case .restart(let index, let epoch):
+      if nodes[index].epoch == epoch, nodes[index].raft == nil { start(index) }
     case .client: sendClientRequest()
     case .fault: injectFaults()
     }
@@ -145,8 +145,8 @@ final class SimulatedCluster {
 
   /// Nodes are numbered from 1.
   func place(of id: NodeID) -> Int? {
-    let place = Int(id.rawValue) - 1
-    return nodes.indices.contains(place) ? place : nil
+    let index = Int(id.rawValue) - 1
+    return nodes.indices.contains(index) ? index : nil
   }
 
   func draw(_ range: ClosedRange<UInt64>) -> UInt64 {
@@ -156,20 +156,20 @@ final class SimulatedCluster {
   /// True with a probability of `parts` in 1,000.
   func happens(_ parts: UInt64) -> Bool { generator.below(1_000) < parts }
 
-  func step(_ place: Int, _ input: Input) {
-    guard nodes[place].raft != nil else { return }
-    if trace != nil { trace?.append("\(now.nanoseconds / 1_000) \(nodes[place].id) < \(input)") }
+  func step(_ index: Int, _ input: Input) {
+    guard nodes[index].raft != nil else { return }
+    if trace != nil { trace?.append("\(now.nanoseconds / 1_000) \(nodes[index].id) < \(input)") }
     var effects = Effects()
-    let before = nodes[place].raft.map(SafetyChecker.MonotonicValues.init)
-    nodes[place].raft?.step(input, now: now, into: &effects)
-    guard let before, let raft = nodes[place].raft else { return }
+    let before = nodes[index].raft.map(SafetyChecker.MonotonicValues.init)
+    nodes[index].raft?.step(input, now: now, into: &effects)
+    guard let before, let raft = nodes[index].raft else { return }
     checker.checkMonotonicity(raft, after: before)
-    if case .propose(let proposals) = input { checkAnswers(to: proposals, in: effects, at: place) }
-    for effect in effects.list { run(effect, of: raft, at: place) }
+    if case .propose(let proposals) = input { checkAnswers(to: proposals, in: effects, at: index) }
+    for effect in effects.list { run(effect, of: raft, at: index) }
   }
 
   /// Every proposal is answered in its step, in order.
-  private func checkAnswers(to proposals: [Proposal], in effects: Effects, at place: Int) {
+  private func checkAnswers(to proposals: [Proposal], in effects: Effects, at index: Int) {
     let answered = effects.list.compactMap { effect -> ProposalID? in
       switch effect {
       case .accepted(let id, _), .rejected(let id, _): id
@@ -177,27 +177,27 @@ final class SimulatedCluster {
       }
     }
     if answered != proposals.map(\.id) {
-      checker.fail("\(nodes[place].id) leaves a proposal without an answer")
+      checker.fail("\(nodes[index].id) leaves a proposal without an answer")
     }
   }
 
-  private func run(_ effect: Effect, of raft: Raft, at place: Int) {
+  private func run(_ effect: Effect, of raft: Raft, at offset: Int) {
     switch effect {
     case .accepted: accepted += 1
     case .rejected: break
     case .persist(let persist):
       checker.checkAppends(persist, at: raft)
-      write(.records(persist), at: place)
+      write(.records(persist), at: offset)
     case .send(let message): send(message)
-    case .commit(let position): committed(position, by: raft, at: place)
+    case .commit(let position): committed(position, by: raft, at: offset)
     case .alarm(let time):
-      nodes[place].alarm = time
-      queue.add(.alarm(place, epoch: nodes[place].epoch), at: time)
+      nodes[offset].alarm = time
+      queue.add(.alarm(offset, epoch: nodes[offset].epoch), at: time)
     case .readReady(let id, let index):
-      nodes[place].reads.remove(id)
+      nodes[offset].reads.remove(id)
       checker.checkAnswer(id, index)
     case .readFailed(let id):
-      nodes[place].reads.remove(id)
+      nodes[offset].reads.remove(id)
       checker.checkAnswer(id, nil)
     case .becameLeader(let term, _):
       elections += 1
@@ -208,14 +208,14 @@ final class SimulatedCluster {
         return ballot.term > term || (ballot.term == term && ballot.vote == raft.id)
       }
     case .becameFollower, .configurationChanged, .lostEntries: break
-    case .sendSnapshot(let peer, let minimum): sendSnapshot(from: place, to: peer, minimum)
+    case .sendSnapshot(let peer, let minimum): sendSnapshot(from: offset, to: peer, minimum)
     case .installSnapshot(let meta, let keepsLog):
-      write(.install(meta, keepsLog: keepsLog), at: place)
+      write(.install(meta, keepsLog: keepsLog), at: offset)
     }
   }
 
-  private func committed(_ position: LogPosition, by raft: Raft, at place: Int) {
-    checker.checkCommits(raft, from: nodes[place].commit.next(), through: position.index)
+  private func committed(_ position: LogPosition, by raft: Raft, at index: Int) {
+    checker.checkCommits(raft, from: nodes[index].commit.next(), through: position.index)
     if raft.role == .leader {
       checker.checkDurability(position, leader: raft) { member in
         guard let disk = disk(of: member) else { return false }
@@ -223,16 +223,16 @@ final class SimulatedCluster {
           || disk.term(at: position.index) == position.term
       }
     }
-    nodes[place].commit = position.index
-    step(place, .applied(position.index))
+    nodes[index].commit = position.index
+    step(index, .applied(position.index))
   }
 
   /// The disk that `member` joined with. A wiped disk counts with its old contents: its node's
   /// messages may still be under way, and the loss of a minority's disks undoes no commit.
   func disk(of member: Member) -> SimulatedDisk? {
-    guard let place = place(of: member.id) else { return nil }
-    return nodes[place].incarnation == member.incarnation
-      ? nodes[place].disk : nodes[place].wiped[member.incarnation]
+    guard let index = place(of: member.id) else { return nil }
+    return nodes[index].incarnation == member.incarnation
+      ? nodes[index].disk : nodes[index].wiped[member.incarnation]
   }
 
   func send(_ message: Message) {

@@ -42,12 +42,12 @@ import Units
     for _ in 0..<2_000 {
       var bytes = Bytes("00-\(SpanContextTests.ids)-01".utf8)
       for _ in 0...random.below(3) {
-        let place = Int(random.below(UInt64(bytes.count)))
+        let index = Int(random.below(UInt64(bytes.count)))
         let byte = alphabet[Int(random.below(UInt64(alphabet.count)))]
         switch random.below(6) {
-        case 0: bytes.remove(at: place)
-        case 1: bytes.insert(byte, at: place + 1)
-        default: bytes[place] = byte
+        case 0: bytes.remove(at: index)
+        case 1: bytes.insert(byte, at: index + 1)
+        default: bytes[index] = byte
         }
       }
       let text = String(decoding: bytes, as: UTF8.self)

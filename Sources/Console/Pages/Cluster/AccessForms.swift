@@ -64,7 +64,7 @@ enum AccessForms {
     form.command = CLICommand("access rotate", token.id).option("overlap", form["overlap"])
       .option("days", form["lifetime"])
     return form.submits("Rotate") { values in
-      let overlap = try values.span("overlap")
+      let overlap = try values.duration("overlap")
       let days: UInt16? = try values.number("lifetime")
       return try await issue(Methods.AccessService.rotateToken, to: token.principal, visit) {
         RotateTokenRequest(

@@ -32,7 +32,7 @@ enum ClusterPage {
           "<b>\(member.name)</b>", role(member), .code(member.address), remarks(member, status),
           hasStatistics ? .text(member.lag.grouped) : "",
           hasStatistics ? .text(ByteCount(member.freeBytes).description) : "",
-          .span(member.uptime),
+          .duration(member.uptime),
           .text(member.version),
           status.members.count > 1 ? actions(member, visit.overCluster) : "",
         ])

@@ -78,7 +78,7 @@ enum SettingsPages {
     let settings = try rows.read(values, into: Settings())
     for name in values.changed where !["retention.keep_last", "redaction_rules"].contains(name) {
       let isZero =
-        (try? values.size(name)) == 0 || (try? values.span(name)).map { $0.milliseconds } == 0
+        (try? values.size(name)) == 0 || (try? values.duration(name)).map { $0.milliseconds } == 0
       guard isZero else { continue }
       throw .field(name, .fieldInvalid, "zero would stand for the default: write more, or nothing")
     }
@@ -113,8 +113,8 @@ enum SettingsPages {
     rule("retention.cancelled", \.retention.orEmpty.cancelled, "cancelled executions"),
     [.count("retention.keep_last", \.retention.orEmpty.keepLast, "", "Always keep a job's newest")],
     rule("event_retention", \.eventRetention, "events"),
-    [.span("audit_age", \.auditAge, "", "Keep audit events for")],
-    [.span("idempotency_age", \.idempotencyAge, "", "Keep idempotency keys for")],
+    [.duration("audit_age", \.auditAge, "", "Keep audit events for")],
+    [.duration("idempotency_age", \.idempotencyAge, "", "Keep idempotency keys for")],
   ].flatMap { $0 }
 
   private static let limits: [Row] = [
@@ -135,10 +135,10 @@ enum SettingsPages {
   ]
 
   private static let times: [Row] = [
-    .span("session_ttl", \.sessionTtl, "", "A silent worker is lost after"),
-    .span("kill_grace", \.killGrace, "", "Between SIGTERM and SIGKILL"),
-    .span("lateness", \.lateness, "", "New schedules miss a due time after"),
-    .span("catch_up_window", \.catchUpWindow, "", "New schedules catch up as far back as"),
+    .duration("session_ttl", \.sessionTtl, "", "A silent worker is lost after"),
+    .duration("kill_grace", \.killGrace, "", "Between SIGTERM and SIGKILL"),
+    .duration("lateness", \.lateness, "", "New schedules miss a due time after"),
+    .duration("catch_up_window", \.catchUpWindow, "", "New schedules catch up as far back as"),
   ]
 
   private static let protection: [Row] = [
@@ -154,7 +154,7 @@ enum SettingsPages {
     -> [Row]
   {
     [
-      .span("\(path).age", \.[rule: rule].age, "", "Keep \(noun) for"),
+      .duration("\(path).age", \.[rule: rule].age, "", "Keep \(noun) for"),
       .number("\(path).count", \.[rule: rule].count, "", "Most \(noun)"),
       .size("\(path).bytes", \.[rule: rule].bytes, "", "Most space for \(noun)"),
     ]

@@ -66,15 +66,15 @@ extension Consumer: EditableResource {
     .number(
       "max_deliveries", \.maxDeliveries, "max-deliveries", "Most deliveries of an event",
       hint: "Then it is a dead letter. Empty is 10, or 1 with a job."),
-    .span(
+    .duration(
       "acknowledge_timeout", \.acknowledgeTimeout, "ack-timeout", "Acknowledge within",
       hint: "Then the event is delivered again. Empty is 30s."),
     .choice(
       "backoff.backoff", \.backoff.orEmpty.backoff, "backoff", "Waits after rejections",
       [.exponential: "Double each time", .fixed: "Stay the same"], usual: .exponential),
-    .span(
+    .duration(
       "backoff.delay", \.backoff.orEmpty.delay, "retry-delay", "First wait", hint: "Empty is 1s."),
-    .span(
+    .duration(
       "backoff.max_delay", \.backoff.orEmpty.maxDelay, "retry-max-delay", "Longest wait",
       hint: "Empty is 5m."),
     .number(
@@ -83,7 +83,7 @@ extension Consumer: EditableResource {
     .number(
       "backoff.jitter_percent", \.backoff.orEmpty.jitterPercent, "retry-jitter", "Jitter in percent"
     ),
-    .span(
+    .duration(
       "lagging_after", \.laggingAfter, "lagging-after", "Lagging after",
       hint: "The overview lists the consumer once a pending event is older. The default is 10m."),
     .flag("coalesce", \.coalesce, "coalesce", "Deliver only the newest waiting event of a key"),

@@ -35,7 +35,7 @@ enum ConsumerPages {
           .line(
             .selection(one.filter),
             one.pause.map { .muted("paused \(HTML.author(of: $0, bytes: 160))") }), lag(one),
-          .span(one.oldestPendingTime.map { visit.now - $0 }), .text(one.inFlight.grouped),
+          .duration(one.oldestPendingTime.map { visit.now - $0 }), .text(one.inFlight.grouped),
           .count(one.deadLetters, one.link), .count(one.lost, one.link), pauseButton(one, visit),
         ])
     }
@@ -55,7 +55,7 @@ enum ConsumerPages {
         "Replay…", Link.replay.with("consumer", consumer.name)),
     ]
     let statistics = HTML.facts([
-      ("Lag", lag(consumer)), ("Oldest", .span(consumer.oldestPendingTime.map { visit.now - $0 })),
+      ("Lag", lag(consumer)), ("Oldest", .duration(consumer.oldestPendingTime.map { visit.now - $0 })),
       (consumer.job.isEmpty ? "Last event fetched" : "Last run enqueued", lastDelivery(consumer)),
       ("In flight", .text(consumer.inFlight.grouped)),
       ("Acknowledged", .text(consumer.acknowledged.grouped)),
@@ -164,10 +164,10 @@ enum ConsumerPages {
   private static func details(_ consumer: Consumer) -> HTML {
     func limit(_ number: UInt32) -> HTML? { number == 0 ? nil : .text(number.grouped) }
     let backoff = consumer.backoff.orEmpty
-    let first = HTML.span(backoff.delay ?? .seconds(1))
+    let first = HTML.duration(backoff.delay ?? .seconds(1))
     let waits = HTML.line(
       backoff.backoff == .fixed
-        ? first : "\(first), doubled up to \(HTML.span(backoff.maxDelay ?? .minutes(5)))",
+        ? first : "\(first), doubled up to \(HTML.duration(backoff.maxDelay ?? .minutes(5)))",
       backoff.jitterPercent == 0 ? nil : "±\(backoff.jitterPercent) %")
     let order = HTML.line(
       Consumer.orders.first { $0.key == consumer.mode }.map { .text($0.value) },
@@ -181,9 +181,9 @@ enum ConsumerPages {
       ("Oldest kept until", .time(consumer.cutTime)),
       ("Most in flight", limit(consumer.maxInFlight)),
       ("Most deliveries", limit(consumer.maxDeliveries)),
-      ("Acknowledge within", consumer.job.isEmpty ? .span(consumer.acknowledgeTimeout) : nil),
+      ("Acknowledge within", consumer.job.isEmpty ? .duration(consumer.acknowledgeTimeout) : nil),
       ("After a rejection", waits), ("Returns of a chain", limit(consumer.reenter)),
-      ("Lagging after", .span(consumer.laggingAfter)), ("Labels", .labels(consumer.labels)),
+      ("Lagging after", .duration(consumer.laggingAfter)), ("Labels", .labels(consumer.labels)),
       ("Created", .author(of: Pause(author: consumer.creator, startTime: consumer.createTime))),
     ])
   }
@@ -200,7 +200,7 @@ enum ConsumerPages {
 
   private static func lagWarning(_ consumer: Consumer, _ visit: RequestContext) -> HTML {
     guard consumer.lagging else { return "" }
-    let age = HTML.span(consumer.oldestPendingTime.map { visit.now - $0 })
+    let age = HTML.duration(consumer.oldestPendingTime.map { visit.now - $0 })
     return .callout(
       .warning, "\(badge(consumer)) Its oldest event has not been handled for \(age).",
       actions: skipButton(consumer.name, visit))

@@ -25,7 +25,7 @@ extension EventType: EditableResource {
       .labels("labels", \.labels, "label", "Labels", hint: "KEY=VALUE, one a line."),
     ]
     let retention: [FormRow<EventType>] = [
-      .span(
+      .duration(
         "retention.age", \.retention.orEmpty.age, "keep", "Keep events for", hint: "Such as 7d."),
       .number("retention.count", \.retention.orEmpty.count, "keep-count", "Most events"),
       .number("retention.bytes", \.retention.orEmpty.bytes, "keep-size", "Most bytes"),

@@ -32,11 +32,11 @@ enum Trace {
   static func tree(_ nodes: [TraceEventResponse.Node], around id: String) -> HTML {
     var children: [String: HTML] = [:]
     var roots = HTML()
-    for (place, node) in nodes.enumerated().reversed() {
+    for (index, node) in nodes.enumerated().reversed() {
       let below = children.removeValue(forKey: node.id).map { "<ul>\($0)</ul>" as HTML }
       let mark: HTML = node.id == id ? #" aria-current="true""# : ""
       let item: HTML = "<li><div\(mark)>\(step(node))</div>\(below)</li>"
-      if !node.parent.isEmpty, nodes[..<place].contains(where: { $0.id == node.parent }) {
+      if !node.parent.isEmpty, nodes[..<index].contains(where: { $0.id == node.parent }) {
         children[node.parent] = item + (children[node.parent] ?? "")
       } else {
         roots = item + roots

@@ -106,17 +106,17 @@ extension RequestContext {
   /// stands for the others unless its reason is its own place in the line.
   func withReasons(_ executions: [Execution]) async throws -> [Execution] {
     var (executions, reasons) = (executions, [[String]: Waiting?]())
-    for place in executions.indices where executions[place].state == .pending {
-      let key = [executions[place].job, executions[place].queue]
+    for index in executions.indices where executions[index].state == .pending {
+      let key = [executions[index].job, executions[index].queue]
       if let known = reasons[key] {
-        executions[place].waiting =
+        executions[index].waiting =
           known?.reason == .behind
           ? Waiting(reason: .behind, detail: "others are before it") : known
       } else if reasons.count < 8 {
         let one: Execution? = try await readIfServed(
           Methods.ExecutionService.getExecution,
-          GetExecutionRequest(execution: executions[place].id, omitPayload: true))
-        executions[place].waiting = one?.waiting
+          GetExecutionRequest(execution: executions[index].id, omitPayload: true))
+        executions[index].waiting = one?.waiting
         reasons.updateValue(one?.waiting, forKey: key)
       }
     }

@@ -67,7 +67,7 @@ enum ExecutionForms {
     return form.submits("Cancel the execution", done: "It is being cancelled.") { values in
       try await visit.perform(
         Methods.ExecutionService.cancelExecution,
-        CancelExecutionRequest(execution: execution.id, grace: try values.span("grace")))
+        CancelExecutionRequest(execution: execution.id, grace: try values.duration("grace")))
     }
   }
 

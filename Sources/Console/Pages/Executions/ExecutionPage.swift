@@ -48,7 +48,7 @@ enum ExecutionPage {
   }
 
   static func verdict(_ execution: Execution, _ now: Instant) -> HTML {
-    let age = HTML.span(execution.age(at: now))
+    let age = HTML.duration(execution.age(at: now))
     let reason = execution.ending(bytes: 300)
     let tries =
       execution.attempt == 0 ? "before it started" : "after " + execution.attempt.of("attempt")
@@ -72,7 +72,7 @@ enum ExecutionPage {
   private static func story(_ execution: Execution) -> HTML {
     var due: HTML = "Due \(HTML.exactTime(execution.dueTime))"
     if let start = execution.attempts.first?.startTime, let time = execution.dueTime {
-      due += ", started \(HTML.span(start - time)) later"
+      due += ", started \(HTML.duration(start - time)) later"
     }
     let missed = execution.due?.standsFor ?? 0
     return .line(
@@ -92,7 +92,7 @@ enum ExecutionPage {
       let badge =
         attempt.outcome == .unspecified ? Badge.html(state: "RUNNING") : Badge.html(attempt.outcome)
       return (
-        "\(attempt.number) \(badge) \(HTML.muted(.span(attempt.duration)))",
+        "\(attempt.number) \(badge) \(HTML.muted(.duration(attempt.duration)))",
         base.with("attempt", String(attempt.number)), attempt.number == shown
       )
     }
@@ -112,8 +112,8 @@ enum ExecutionPage {
       ("Reason", .excerpt(attempt.reason)),
       ("Signal", attempt.signal == 0 ? nil : "\(attempt.signal)"),
       ("Version of the handler", .excerpt(attempt.handlerVersion)),
-      ("The handler ran", attempt.handlerDuration.map { .span($0) }),
-      ("CPU time", attempt.cpuTime.map { .span($0) }),
+      ("The handler ran", attempt.handlerDuration.map { .duration($0) }),
+      ("CPU time", attempt.cpuTime.map { .duration($0) }),
       ("Peak memory", size(attempt.peakMemoryBytes)), ("Log", size(attempt.logBytes)),
       ("Dropped from the log", size(attempt.logDroppedBytes)),
       ("Not enforced", HTML(attempt.unenforced.map { .text($0) }, separator: "; ")),

@@ -101,7 +101,7 @@ enum ExecutionsPage {
         execution.badge, .execution(execution.id),
         HTML([.line(execution.why, .muted(execution.indexInFlow)), labels, more], separator: " "),
         hasRetries ? "\(execution.attempt)" : "", .excerpt(execution.worker, bytes: 24),
-        .exactTime(execution.createTime), .span(execution.age(at: visit.now)),
+        .exactTime(execution.createTime), .duration(execution.age(at: visit.now)),
       ]
       if showsJob {
         let only: HTML = """

@@ -55,7 +55,7 @@ enum WaitRemedy {
     func running(_ term: String) async throws -> HTML {
       let front = try await visit.executions("state = RUNNING", term, maximum: 5, oldestFirst: true)
       let links = front.executions.map { one -> HTML in
-        "\(HTML.execution(one.id)) (\(HTML.span(one.age(at: visit.now))))"
+        "\(HTML.execution(one.id)) (\(HTML.duration(one.age(at: visit.now))))"
       }
       return links.isEmpty ? "" : "<p>In front: \(HTML(links, separator: ", "))</p>"
     }

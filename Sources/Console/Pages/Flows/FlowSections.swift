@@ -105,12 +105,12 @@ struct FlowSections {
     var table = Table(
       "members",
       ["State", "Name", .init("Needs", .named), .init("Why", .wide), .init("For", .number)])
-    for (place, node) in members.enumerated() {
+    for (index, node) in members.enumerated() {
       table.add(
-        String(place),
+        String(index),
         [
           node.badge, node.linkedTitle, Self.list(node.needs), node.why,
-          .span(node.execution?.age(at: visit.now)),
+          .duration(node.execution?.age(at: visit.now)),
         ])
     }
     return table.html

@@ -9,7 +9,7 @@ extension Job {
       ("Handler", "\(HTML.code(handler))\(if: !runtime.isEmpty, ", a \(runtime) function")"),
       ("Module", visit.link(module: module)),
       ("Queue", "\(visit.link(queue: queue)), priority \(priority)"),
-      ("Timeout of an attempt", timeouts?.attempt.map { .span($0) } ?? "none"),
+      ("Timeout of an attempt", timeouts?.attempt.map { .duration($0) } ?? "none"),
       ("Start within", Job.exact(timeouts?.startWithin)),
       ("Without contact", Job.exact(timeouts?.withoutContact).map { "it goes on for \($0)" }),
       ("Retries", "\(retry?.retries ?? 0)"), ("Waits between attempts", waits),
@@ -62,8 +62,8 @@ extension Job {
       size(all.scratchBytes, "in its directory"), all.strict ? "only where all are enforced" : nil)
   }
 
-  private static func exact(_ span: TimeSpan?) -> HTML? {
-    span.flatMap { $0 > .zero ? .text($0.exact) : nil }
+  private static func exact(_ duration: TimeSpan?) -> HTML? {
+    duration.flatMap { $0 > .zero ? .text($0.exact) : nil }
   }
 
   /// What its page says about its process, its place, its protection and its notices.
@@ -94,10 +94,10 @@ extension Job {
   private static func notices(_ policy: NotifyPolicy) -> HTML {
     .line(
       list(policy.to), .text(policy.on.map(\.typedWord).joined(separator: ", ")),
-      policy.longerThan.map { "may run \(HTML.span($0))" },
-      policy.startWithin.map { "may wait \(HTML.span($0))" },
-      policy.successWithin.map { "needs a success every \(HTML.span($0))" },
-      policy.remindEvery.map { "a reminder every \(HTML.span($0))" })
+      policy.longerThan.map { "may run \(HTML.duration($0))" },
+      policy.startWithin.map { "may wait \(HTML.duration($0))" },
+      policy.successWithin.map { "needs a success every \(HTML.duration($0))" },
+      policy.remindEvery.map { "a reminder every \(HTML.duration($0))" })
   }
 
   private static func block(_ text: String) -> HTML {

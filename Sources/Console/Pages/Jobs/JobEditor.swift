@@ -30,11 +30,11 @@ enum JobEditor {
     start.name += "-copy"
     var fields = try await JobLayout.fields(start, isNew: true, visit)
     let others = source.schedules.filter { $0.name != "default" }
-    if !others.isEmpty, let place = fields.firstIndex(where: { $0.name == "zone" }) {
+    if !others.isEmpty, let index = fields.firstIndex(where: { $0.name == "zone" }) {
       let box = Field(
         "named_schedules", "Copy its \(others.count.of("named schedule")) too", .checkbox, "true",
         hint: others.map(\.name).joined(separator: ", "))
-      fields.insert(box, at: place + 1)
+      fields.insert(box, at: index + 1)
     }
     var form = Form("Copy \(source.job.name)", fields, visit, back: source.job.link)
     form.about = "The copy has its own history. No manifest changes it, and no event starts it."

@@ -120,7 +120,7 @@ enum JobPages {
       ("Last success", ended(job.lastSuccess)),
       ("Last failure", ended(job.lastFailure)),
       ("Next run", .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped)),
-      ("Usually takes", .span(job.usualDuration)), ("Live", summary.liveCounts),
+      ("Usually takes", .duration(job.usualDuration)), ("Live", summary.liveCounts),
       ("Dead letters", summary.deadLetters == 0 ? nil : dead),
     ])
     return #"<div class="figures">\#(facts)</div>"#

@@ -4,16 +4,16 @@ import Units
 /// When a job's attempts are given up, and how much log they keep.
 extension FormRow<Job> {
   static let givingUp: [JobRow] = [
-    span(
+    duration(
       "timeouts.total", \.timeouts.orEmpty.total, "total-timeout", "Timeout of an execution",
       hint: "With its waits and retries."),
-    span(
+    duration(
       "timeouts.progress", \.timeouts.orEmpty.progress, "progress-timeout",
       "Timeout without progress", hint: "Output counts as progress."),
-    span(
+    duration(
       "timeouts.finish_within", \.timeouts.orEmpty.finishWithin, "finish-within", "Late after",
       hint: "A late execution is reported, and goes on."),
-    span(
+    duration(
       "timeouts.kill_grace", \.timeouts.orEmpty.killGrace, "kill-grace",
       "Between SIGTERM and SIGKILL", hint: "Empty is the cluster's setting."),
     lines(

@@ -10,14 +10,14 @@ extension FormRow<Job> {
     number(
       "target.wave", \.target.orEmpty.wave, "wave", "Hosts in a wave", hint: "Empty is all at once."
     ),
-    span("target.wave_pause", \.target.orEmpty.wavePause, "wave-pause", "Pause between waves"),
+    duration("target.wave_pause", \.target.orEmpty.wavePause, "wave-pause", "Pause between waves"),
     number(
       "target.stop_after", \.target.orEmpty.stopAfter, "stop-after", "Stop after failures",
       hint: "No wave begins after so many. Empty is no limit."),
-    span(
+    duration(
       "target.wait_for_host", \.target.orEmpty.waitForHost, "wait-for-host",
       "Wait for a host that is away", hint: "Empty is 5m."),
-    span(
+    duration(
       "target.seen_within", \.target.orEmpty.seenWithin, "seen-within", "Count hosts seen within",
       hint: "Empty is 24h; 0s counts only those that are here."),
   ]

@@ -66,17 +66,17 @@ extension FormRow<Job> {
       text: { $0.typedWord },
       parse: { NotifyPolicy.Kind(protoName: $0.trimmed.uppercased().replacing("-", with: "_")) }
     ).repeated(clearedBy: "no-notify-on"),
-    span(
+    duration(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify-longer-than",
       "If it runs longer than", hint: "By default, the limit follows from its recent runs."),
-    span(
+    duration(
       "notify.start_within", \.notify.orEmpty.startWithin, "notify-start-within",
       "If it waits longer than",
       hint: "Empty is 15m."),
-    span(
+    duration(
       "notify.success_within", \.notify.orEmpty.successWithin, "notify-success-within",
       "If it has no success for"),
-    span(
+    duration(
       "notify.remind_every", \.notify.orEmpty.remindEvery, "notify-remind-every", "Remind every",
       hint: "While the job stays unhealthy. By default there are no reminders."),
   ]

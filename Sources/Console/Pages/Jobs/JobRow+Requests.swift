@@ -9,7 +9,7 @@ extension FormRow<Job> {
     flag(
       "approval.not_self", \.approval.orEmpty.notSelf, "approval-not-self",
       "Who asked cannot approve", hint: "Without access control all callers are one."),
-    span(
+    duration(
       "approval.expires_after", \.approval.orEmpty.expiresAfter, "approval-expires-after",
       "Expires without a decision after", hint: "From its due time. Empty is never."),
     rule(
@@ -24,7 +24,7 @@ extension FormRow<Job> {
     text(
       "deduplication.key_pointer", \.deduplication.orEmpty.keyPointer, "dedup-pointer",
       "Key of duplicates", hint: "A place in the payload, as /host. Empty is one key for the job."),
-    span(
+    duration(
       "deduplication.window", \.deduplication.orEmpty.window, "dedup-window",
       "Window for duplicates",
       hint: "Only for throttle and debounce."),

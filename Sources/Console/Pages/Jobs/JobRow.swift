@@ -44,7 +44,7 @@ extension FormRow<Job> {
     JobRow("priority", "priority", { .priority($0.priority) }) { values, job throws(Failure) in
       job.priority = try values.number("priority") ?? 0
     },
-    span(
+    duration(
       "timeouts.attempt", \.timeouts.orEmpty.attempt, "attempt-timeout", "Timeout of an attempt",
       hint: "Empty is 5m for a handler, and none for a command."),
     count(
@@ -59,7 +59,7 @@ extension FormRow<Job> {
   private static let start: [JobRow] = [
     text("placement.preferred", \.placement.orEmpty.preferred, "prefer", "Preferably on"),
     flag("at_boot", \.atBoot, "at-boot", "Run on each host that has booted"),
-    span(
+    duration(
       "timeouts.start_within", \.timeouts.orEmpty.startWithin, "start-within", "Start within",
       hint: "An execution expires if it has not started this long after it was due."),
   ]
@@ -68,11 +68,11 @@ extension FormRow<Job> {
     choice(
       "retry.backoff", \.retry.orEmpty.backoff, "backoff", "Waits between attempts",
       [.exponential: "Double each time", .fixed: "Stay the same"], usual: .exponential),
-    span("retry.delay", \.retry.orEmpty.delay, "retry-delay", "First wait", hint: "Empty is 1s."),
+    duration("retry.delay", \.retry.orEmpty.delay, "retry-delay", "First wait", hint: "Empty is 1s."),
     number(
       "retry.multiplier_permille", \.retry.orEmpty.multiplierPermille, "retry-multiplier",
       "Factor in thousandths", hint: "Empty is 2000: each wait is twice the last."),
-    span(
+    duration(
       "retry.max_delay", \.retry.orEmpty.maxDelay, "retry-max-delay", "Longest wait",
       hint: "Empty is 5m."),
     number(
@@ -84,7 +84,7 @@ extension FormRow<Job> {
     number(
       "retry.lost_limit", \.retry.orEmpty.lostLimit, "lost-limit", "Most cut off in a row",
       hint: "Empty is 3."),
-    span(
+    duration(
       "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, "without-contact",
       "Go on without contact for", hint: "While its worker cannot reach the cluster, as in 6h."),
   ]
@@ -93,7 +93,7 @@ extension FormRow<Job> {
     size(
       "resources.memory_bytes", \.resources.orEmpty.memoryBytes, "memory", "Memory",
       hint: "Such as 512MiB."),
-    span("resources.cpu_time", \.resources.orEmpty.cpuTime, "cpu-time", "CPU time"),
+    duration("resources.cpu_time", \.resources.orEmpty.cpuTime, "cpu-time", "CPU time"),
     number(
       "resources.cpu_permille", \.resources.orEmpty.cpuPermille, "cpu-permille",
       "Thousandths of a core"),
@@ -131,7 +131,7 @@ extension FormRow<Job> {
   ) -> [JobRow] {
     let (path, flag) = ("retention.\(outcome)", "keep-\(outcome)")
     return [
-      span("\(path).age", \.[rule: rule].age, flag, "Keep \(outcome) executions for"),
+      duration("\(path).age", \.[rule: rule].age, flag, "Keep \(outcome) executions for"),
       number("\(path).count", \.[rule: rule].count, "\(flag)-count", "Most \(outcome) executions"),
       size(
         "\(path).bytes", \.[rule: rule].bytes, "\(flag)-size", "Most bytes of \(outcome) ones"),

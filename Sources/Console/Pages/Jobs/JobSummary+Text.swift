@@ -73,8 +73,8 @@ struct SummaryPager {
     func page(_ label: String, _ number: some BinaryInteger) -> HTML {
       .link(label, here.with("page", number == 1 ? "" : String(number)))
     }
-    let span = shown == 0 || shown == total ? "" : "\((skip + 1).grouped) to \(end.grouped) of "
-    var parts: [HTML] = total == 0 ? [] : [.muted(.text(span + total.of("job")))]
+    let duration = shown == 0 || shown == total ? "" : "\((skip + 1).grouped) to \(end.grouped) of "
+    var parts: [HTML] = total == 0 ? [] : [.muted(.text(duration + total.of("job")))]
     if number > 1 { parts.append(page("First page", 1)) }
     if number > 2, shown > 0 { parts.append(page("Previous page", number - 1)) }
     if end < total { parts.append(page("Next page", number + 1)) }

@@ -72,7 +72,7 @@ enum JobsPage {
         job.name,
         [
           try await title(job, visit), visit.module.isEmpty ? .text(job.module) : "", job.triggers,
-          RunBars.html(job.runs), .span(job.usualDuration),
+          RunBars.html(job.runs), .duration(job.usualDuration),
           .time(isOfFailing ? job.failingSince : job.lastRunTime),
           .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped),
           job.disabled

@@ -73,8 +73,8 @@ struct PortableJob: Sendable {
       Label($0.key, Passwords.hiding($0.value, named: $0.key))
     }
     let passwords = Passwords(schemas: [job.payloadSchema])
-    for place in schedules.indices {
-      schedules[place].payload = passwords.hiding(in: schedules[place].payload)
+    for index in schedules.indices {
+      schedules[index].payload = passwords.hiding(in: schedules[index].payload)
     }
     return PortableJob(job, schedules)
   }
@@ -111,8 +111,8 @@ extension JSON {
       return .array(items.map { $0.withTypedDurations() })
     case .string(let text) where JSON.durationKeys.contains(key):
       let parts: [String] = text.dropLast().split(separator: ".").map(String.init) + ["0", "0"]
-      let span = TimeSpan(text: "\(parts[0])s\((parts[1] + "00000").prefix(6))us")
-      return .string(span?.exact ?? text)
+      let duration = TimeSpan(text: "\(parts[0])s\((parts[1] + "00000").prefix(6))us")
+      return .string(duration?.exact ?? text)
     default: return self
     }
   }

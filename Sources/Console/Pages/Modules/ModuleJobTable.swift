@@ -162,10 +162,10 @@ extension Schedule {
       let units: [Interval.Unit: Int64] = [
         .second: 1, .minute: 60, .hour: 3_600, .day: 86_400, .week: 604_800,
       ]
-      guard let span = TimeSpan(text: text.replacing("@every ", with: "")) else {
+      guard let duration = TimeSpan(text: text.replacing("@every ", with: "")) else {
         return text.split(separator: " ").count < 5
       }
-      return units[own.unit].map { $0 * Int64(own.every) } == span.milliseconds / 1_000
+      return units[own.unit].map { $0 * Int64(own.every) } == duration.milliseconds / 1_000
     case .atTime(let own)?: return Instant(stamp: text).map { $0 == own } ?? text.contains(":")
     case nil: return false
     }

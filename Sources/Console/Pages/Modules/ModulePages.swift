@@ -62,11 +62,11 @@ enum ModulePages {
     let jobs = try await ModuleJobTable.html(module, whole)
     let visit = whole.over(module: module.name)
     var history = Table("history", ["Version", "Applied", .init("By", .wide), .actions])
-    for (place, version) in module.history.enumerated() {
-      let isNewest = !module.history[..<place].contains { $0.version == version.version }
+    for (index, version) in module.history.enumerated() {
+      let isNewest = !module.history[..<index].contains { $0.version == version.version }
       let back = (module.link / "rollback").with("module_version", version.version)
       history.add(
-        String(place),
+        String(index),
         [
           .excerpt(version.version), .time(version.applyTime), .excerpt(version.author),
           isNewest ? visit.button("Roll back…", back) : "",
@@ -111,7 +111,7 @@ enum ModulePages {
       let about = HTML.line(
         .excerpt(route.description),
         route.keyPointer.isEmpty ? nil : "key from \(HTML.code(route.keyPointer))",
-        route.dedupWindow.map { "one event in \(HTML.span($0)) for equal \(HTML.excerpt(equal))" })
+        route.dedupWindow.map { "one event in \(HTML.duration($0)) for equal \(HTML.excerpt(equal))" })
       table.add(
         route.route,
         [

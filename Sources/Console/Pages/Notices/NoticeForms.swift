@@ -25,10 +25,10 @@ enum NoticeForms {
         hint: "For links. Empty is the leader's address."),
     ]
     let rare: [FormRow<NoticeSettings>] = [
-      .span(
+      .duration(
         "digest_window", \.digestWindow, "digest-window", "In a storm, one message every",
         hint: "Empty is 1m."),
-      .span("timeout", \.timeout, "send-timeout", "One try may take", hint: "Empty is 30s."),
+      .duration("timeout", \.timeout, "send-timeout", "One try may take", hint: "Empty is 30s."),
       .flag("allow_plaintext", \.allowPlaintext, "smtp-plaintext", "Send mail without TLS"),
       .text("proxy", \.proxy, "proxy", "Proxy for webhooks", hint: "http://HOST:PORT"),
       .text(
@@ -44,7 +44,7 @@ enum NoticeForms {
       .text(
         "heartbeat_url_secret", \.heartbeatUrlSecret, "heartbeat-url-secret",
         "Or the secret that has the heartbeat URL"),
-      .span(
+      .duration(
         "heartbeat_interval", \.heartbeatInterval, "heartbeat-interval", "Heartbeat interval",
         hint: "The default is 1m."),
     ]

@@ -82,7 +82,7 @@ enum FreezePages {
     let wait = end.map { $0 - visit.now }
     form.preview =
       wait.map {
-        $0 > .zero ? "<p>That is in \(HTML.span($0)).</p>" : "<p>That time has passed.</p>"
+        $0 > .zero ? "<p>That is in \(HTML.duration($0)).</p>" : "<p>That time has passed.</p>"
       } ?? ""
     form.command = CLICommand("freeze").option("until", end?.stamp ?? "").option("note", form["note"])
       .option("scope", form["scope"] == "EVERYTHING" ? "" : form["scope"].lowercased())

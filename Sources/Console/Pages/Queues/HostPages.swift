@@ -138,7 +138,7 @@ enum HostPages {
         execution.id,
         [
           execution.badge, .link(execution.job, .job(execution.job)), .execution(execution.id),
-          .span(execution.age(at: visit.now)), AbandonForm.button(execution, visit),
+          .duration(execution.age(at: visit.now)), AbandonForm.button(execution, visit),
         ])
     }
     return table.html(ifEmpty: "")

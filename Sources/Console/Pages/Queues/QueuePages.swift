@@ -30,7 +30,7 @@ enum QueuePages {
         [
           .link(queue.name, .queue(queue.name)), running(queue), waiting(queue),
           .line(paused(queue), HTML(reasons, separator: ", ")),
-          .span(queue.oldestPendingTime.map { visit.now - $0 }),
+          .duration(queue.oldestPendingTime.map { visit.now - $0 }),
           .count(queue.workers, .workers), pauseButton(queue, visit),
         ])
     }

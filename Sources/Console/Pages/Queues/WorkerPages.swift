@@ -44,7 +44,7 @@ enum WorkerPages {
         "Worker", "State", "Slots", .init("Serves", .wide), .init("Runs", .named),
         .init("Host", .minor), .actions,
       ])
-    for (place, worker) in workers.sorted(by: { $0.name < $1.name }).enumerated() {
+    for (index, worker) in workers.sorted(by: { $0.name < $1.name }).enumerated() {
       // Viewers are not shown the ids of sessions.
       let link = Link.workers / (worker.id.isEmpty ? worker.name : worker.id)
       let idle: HTML? = worker.seenTime.map {
@@ -56,7 +56,7 @@ enum WorkerPages {
         """
       let leases = HTML(worker.leases.prefix(3).map { .execution($0.execution) }, separator: " ")
       table.add(
-        worker.id.isEmpty ? "\(worker.name) \(place)" : worker.id,
+        worker.id.isEmpty ? "\(worker.name) \(index)" : worker.id,
         [
           .excerpt(worker.name),
           worker.isAway(among: hosts) ? Badge.html("AWAY", .warning) : Badge.html(worker.state),

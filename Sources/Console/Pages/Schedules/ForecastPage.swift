@@ -115,7 +115,7 @@ enum ForecastPage {
         "\(item.schedule) \(item.due.stamp)",
         [
           time(item.due), HTML(remarks, separator: " "), .text(job?.module ?? ""),
-          .span(item.usualDuration), item.skipButton(visit.over(job: item.job, job)),
+          .duration(item.usualDuration), item.skipButton(visit.over(job: item.job, job)),
         ])
     }
     let later = rest.dropFirst(shown.count).first.map {

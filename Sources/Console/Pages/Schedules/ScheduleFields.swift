@@ -21,17 +21,17 @@ struct ScheduleFields: Sendable {
     "overlap", \.overlap, "overlap", "If it is still running", overlaps, usual: .skip)
   private static let limits: [Row] = [
     .number("max_runs", \.maxRuns, "max-runs", "Runs at most"),
-    .span(
+    .duration(
       "jitter", \.jitter, "jitter", "Jitter", hint: "Each run is later by a random part of this."),
-    .span(
+    .duration(
       "spread", \.spread, "spread", "Spread", hint: "All runs are later by the same part of this."),
   ]
   private static let policies: [Row] = [
     .choice(
       "catch_up", \.catchUp, "catch-up", "If a due time was missed", catchUps, usual: .latest),
-    .span(
+    .duration(
       "lateness", \.lateness, "lateness", "Missed after", hint: "Empty is the cluster's setting."),
-    .span(
+    .duration(
       "catch_up_window", \.catchUpWindow, "catch-up-window", "Made up within",
       hint: "Older due times never run. Empty is the cluster's setting."),
     .number(
@@ -167,9 +167,9 @@ struct ScheduleFields: Sendable {
     guard let anchor, text.hasPrefix("@every") || anchor != base.anchorTime else {
       return .cron(text)
     }
-    let span = text.trimmingPrefix("@every ")
-    guard let count = UInt32(span.prefix(while: \.isNumber)),
-      let unit = ScheduleWords.units.first(where: { $0.value == span.drop(while: \.isNumber) })?.key
+    let duration = text.trimmingPrefix("@every ")
+    guard let count = UInt32(duration.prefix(while: \.isNumber)),
+      let unit = ScheduleWords.units.first(where: { $0.value == duration.drop(while: \.isNumber) })?.key
     else {
       throw .field(
         Self.anchor, .fieldInvalid, "it needs an interval with one unit, such as @every 90m")

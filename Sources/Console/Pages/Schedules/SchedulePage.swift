@@ -127,7 +127,7 @@ enum SchedulePage {
 
   static func decision(_ execution: Execution) -> Decision {
     let due = execution.due?.dueTime ?? execution.dueTime ?? .epoch
-    var how: HTML? = execution.due?.fireTime.map { "\(HTML.span($0 - due)) late" }
+    var how: HTML? = execution.due?.fireTime.map { "\(HTML.duration($0 - due)) late" }
     if execution.origin == .manual { how = "triggered by \(HTML.excerpt(execution.creator))" }
     if let backfill = execution.due?.backfill, !backfill.isEmpty {
       how = "made up by the backfill \(HTML.id(backfill, .operation(backfill)))"
@@ -135,7 +135,7 @@ enum SchedulePage {
     if execution.origin == .requeue { how = execution.source }
     let missed = execution.due?.standsFor ?? 0
     let story = HTML.line(
-      .execution(execution.id), execution.duration.map { "ran \(HTML.span($0))" }, how,
+      .execution(execution.id), execution.duration.map { "ran \(HTML.duration($0))" }, how,
       missed > 1 ? "stands for \(missed.of("due time"))" : nil, execution.why)
     return Decision(key: execution.id, time: due, badge: execution.badge, story: story)
   }
@@ -184,7 +184,7 @@ enum SchedulePage {
   }
 
   private static func definition(_ schedule: Schedule) -> HTML {
-    func exact(_ span: TimeSpan?) -> HTML? { span.map { .text($0.exact) } }
+    func exact(_ duration: TimeSpan?) -> HTML? { duration.map { .text($0.exact) } }
     return .facts([
       ("Expression", .code(schedule.expression)), ("Once at", .time(schedule.onceTime)),
       ("Time zone", .text(schedule.zone)), ("Counted from", .time(schedule.anchorTime)),

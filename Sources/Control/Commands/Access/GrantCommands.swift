@@ -129,13 +129,13 @@ struct AccessRotate: ClusterCommand {
     Int?
 
   func run(on cluster: Cluster) async throws {
-    guard let span = overlap == "0" ? .zero : DurationText.parse(overlap) else {
+    guard let duration = overlap == "0" ? .zero : DurationText.parse(overlap) else {
       throw Problem(
         "--overlap '\(overlap)' is no time span", hint: "as in 0s or 1h", status: .usage)
     }
     let new = NewToken()
     var request = RotateTokenRequest(
-      token: who, overlap: span, lifetime: try NewToken.lifetime(days: days), secretHash: new.hash)
+      token: who, overlap: duration, lifetime: try NewToken.lifetime(days: days), secretHash: new.hash)
     let caller: WhoAmIResponse = try await cluster.read(
       Methods.AccessService.whoAmI, WhoAmIRequest())
     // Of the caller's several tokens it is the one in use, which its end tells from the others.
@@ -146,14 +146,14 @@ struct AccessRotate: ClusterCommand {
     if who == caller.principal, let own { request.token = own.id }
     let made: CreateTokenResponse = try await new.sendAsItsHolder(
       Methods.AccessService.rotateToken, request, cluster, global)
-    let old = span > .zero ? "the old one serves for at most \(overlap)" : "the old one has ended"
+    let old = duration > .zero ? "the old one serves for at most \(overlap)" : "the old one has ended"
     new.print(made, as: cluster.output, text: new.lines(made.token) + [old])
     guard made.token?.id == own?.id, let logins = Logins.ofUser,
       try logins.read().contains(where: { $0.token == cluster.options.token })
     else { return }
     try logins.update { logins in
-      for place in logins.indices where logins[place].token == cluster.options.token {
-        logins[place].token = new.token
+      for index in logins.indices where logins[index].token == cluster.options.token {
+        logins[index].token = new.token
       }
     }
     Terminal.printError("your login has the new token")

@@ -57,7 +57,7 @@ extension Consumer: NamedResource {
       table.add([
         one.name, ChoiceText.name(one.mode), one.lagText, NumberText.grouped(UInt64(one.inFlight)),
         NumberText.grouped(one.deadLetters), NumberText.grouped(one.lost),
-        one.oldestPendingTime.map { TimeText.span(max(.zero, now - $0)) } ?? "–",
+        one.oldestPendingTime.map { TimeText.duration(max(.zero, now - $0)) } ?? "–",
         one.job.isEmpty ? "–" : one.job, one.state, EventText.selection(one.filter),
       ])
     }

@@ -149,8 +149,8 @@ enum TraceText {
       let below = children[node.id] ?? []
       let shown = showsAll ? below : Array(below.prefix(3))
       let hidden = below.count - shown.count
-      for (place, child) in shown.enumerated() {
-        let isLast = place == shown.count - 1 && hidden == 0
+      for (index, child) in shown.enumerated() {
+        let isLast = index == shown.count - 1 && hidden == 0
         show(child, prefix + deeper, isLast ? "└─ " : "├─ ", isLast ? "   " : "│  ")
       }
       if hidden > 0 { lines.append(prefix + deeper + "└─ … \(hidden) more (--all)") }
@@ -167,11 +167,11 @@ enum TraceText {
         + (event.key.isEmpty ? "" : "  key \(event.key)")
     case .execution(let execution):
       var text = "execution \(node.id)  \(execution.job)  \(execution.state)"
-      if let duration = execution.duration { text += "  \(TimeText.span(duration))" }
+      if let duration = execution.duration { text += "  \(TimeText.duration(duration))" }
       if !execution.schedule.isEmpty {
         text += "  (schedule \(execution.schedule)"
         if let due = execution.dueTime { text += ", due \(TimeText.precise(due))" }
-        if let late = execution.lateness { text += ", \(TimeText.span(late)) late" }
+        if let late = execution.lateness { text += ", \(TimeText.duration(late)) late" }
         text += ")"
       }
       return text + (execution.error.isEmpty ? "" : "  \(execution.error)")

@@ -19,8 +19,8 @@ struct FlowProgress {
   private mutating func visit(_ parent: String, path: String) {
     guard !parent.isEmpty, let all = members[parent] else { return }
     guard all[0].host.isEmpty else { return visit(hosts: all, of: parent, path: path) }
-    for (place, node) in all.enumerated() {
-      let (execution, key) = (node.execution ?? Execution(), "\(parent) \(place)")
+    for (index, node) in all.enumerated() {
+      let (execution, key) = (node.execution ?? Execution(), "\(parent) \(index)")
       if !node.kept { visit(execution.id, path: "\(path)\(node.title): ") }
       if Self.hasEnded(node) {
         report(key, path + FlowText.item(node), at: node.kept ? .epoch : execution.endTime)

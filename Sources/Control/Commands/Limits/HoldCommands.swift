@@ -38,7 +38,7 @@ struct HoldList: ClusterCommand {
       for hold in holds {
         let left = max(.zero, (hold.untilTime ?? now) - now)
         table.add([
-          hold.id, ChoiceText.name(hold.scope), hold.name, TimeText.span(left), hold.job,
+          hold.id, ChoiceText.name(hold.scope), hold.name, TimeText.duration(left), hold.job,
           hold.execution,
         ])
       }

@@ -42,7 +42,7 @@ enum LimitFlags {
     let limit = try ScheduleBackfill.rate($0[0])
     return [
       "rate.permits": .number(UInt64(limit.permits)),
-      "rate.period": .span(limit.period ?? .seconds(1)),
+      "rate.period": .duration(limit.period ?? .seconds(1)),
     ]
   }
 

@@ -29,7 +29,7 @@ struct ExecutionList: ClusterCommand {
     try Problem.check(rows: limit)
     var search = ExecutionSearchOptions(limit: limit, patience: cluster.limit ?? .seconds(30))
     var now = TimeText.now()
-    if let place { (now, search.token) = try ExecutionSearchOptions.read(place: place) }
+    if let index { (now, search.token) = try ExecutionSearchOptions.read(place: index) }
     var request = try await selection.listRequest(now: now, on: cluster)
     if oldestFirst { request.orderBy = "create_time asc" }
     var line = ProgressLine("searching")
@@ -79,13 +79,13 @@ struct ExecutionSearchOptions {
     "\(NumberText.grouped(scanned)) examined, \(NumberText.grouped(UInt64(found.count))) found"
   }
 
-  mutating func add(_ page: ListExecutionsResponse, took span: TimeSpan) {
+  mutating func add(_ page: ListExecutionsResponse, took duration: TimeSpan) {
     found += page.executions
     token = page.nextPageToken
     isComplete = token.isEmpty || found.count >= limit
     if let note = page.note, note.stoppedEarly {
       scanned += note.scanned
-      searchTime = searchTime + span
+      searchTime = searchTime + duration
     }
   }
 
@@ -96,7 +96,7 @@ struct ExecutionSearchOptions {
   func problem(now: Instant) -> Problem? {
     if isComplete { return nil }
     return Problem(
-      "the search stopped after \(TimeText.span(searchTime)) with \(statistics); there may be more",
+      "the search stopped after \(TimeText.duration(searchTime)) with \(statistics); there may be more",
       hint: "add --continue \(now.microseconds).\(token) to go on from there, "
         + "or narrow it by --job, --state or --since", status: .tryAgain)
   }

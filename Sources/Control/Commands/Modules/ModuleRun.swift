@@ -138,7 +138,7 @@ struct ModuleRun: AsyncParsableCommand {
     let printer = Printer(format: output)
     switch end {
     case .completed(let complete):
-      let took = TimeText.span(complete.report?.duration ?? .zero)
+      let took = TimeText.duration(complete.report?.duration ?? .zero)
       let result = complete.result.isEmpty ? "" : ", result \(JSONLine.payload(complete.result))"
       printer.tree(
         ModuleRun.tree("COMPLETED", complete.json, ["result", "events"]), name: "COMPLETED"
@@ -149,7 +149,7 @@ struct ModuleRun: AsyncParsableCommand {
     case .failed(let fail):
       let state = fail.outcome.protoName ?? "FAILED"
       printer.tree(ModuleRun.tree(state, fail.json, ["error", "exitCode", "signal"]), name: state) {
-        ["\(state) after \(TimeText.span(fail.report?.duration ?? .zero)): \(fail.error)"]
+        ["\(state) after \(TimeText.duration(fail.report?.duration ?? .zero)): \(fail.error)"]
       }
       throw ExitCode(ExitStatus.failed.rawValue)
     }

@@ -59,13 +59,13 @@ struct Setting {
     let value = try FieldValue(text, as: field.kind, for: name)
     let isZero =
       switch value {
-      case .span(let span): span < .milliseconds(1)
+      case .duration(let duration): duration < .milliseconds(1)
       default: value == .number(0) && field.oneof == nil
       }
     guard isZero, Setting.defaults[name] != nil else { return value }
     let minimum = max(1, Settings.range(of: name)?.values.lowerBound ?? 1)
     let smallest: FieldValue =
-      field.kind == .span ? .span(.milliseconds(Int64(clamping: minimum))) : .number(minimum)
+      field.kind == .duration ? .duration(.milliseconds(Int64(clamping: minimum))) : .number(minimum)
     throw Problem(
       "\(name) cannot be \(text): zero stands for its default, \(defaultText)",
       hint:

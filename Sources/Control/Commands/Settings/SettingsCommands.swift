@@ -146,7 +146,7 @@ extension Cluster {
       }
     } catch var problem as Problem {
       let refused = chosen.first { "settings.\($0.name)" == problem.field }
-      if refused?.field.kind == .span, problem.status == .data, problem.hint == nil {
+      if refused?.field.kind == .duration, problem.status == .data, problem.hint == nil {
         problem.hint = "these numbers are milliseconds"
       }
       throw problem

@@ -20,9 +20,9 @@ struct JoinLine {
 
   var foreground: String {
     // Only root can become other users, and they cannot reach into its home.
-    let (sudo, place) =
+    let (sudo, index) =
       users.isEmpty ? ("", "\"$HOME\"/.local/state/carillon-") : ("sudo ", "/var/lib/carillon-")
-    let directory = data.map(JoinLine.quoted) ?? place + JoinLine.quoted("worker-\(host)")
+    let directory = data.map(JoinLine.quoted) ?? index + JoinLine.quoted("worker-\(host)")
     return command("\(sudo)clusterd worker --data \(directory)")
   }
 
