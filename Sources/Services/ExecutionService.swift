@@ -158,7 +158,7 @@ struct ExecutionService {
           throw Failure(
             .unimplemented, .unimplemented,
             "validate_only, keep_definition and failed_only are acted on since machine version "
-              + "\(MachineVersion.decisions.rawValue), and the cluster is at \(node.machineVersion): "
+              + "\(MachineVersion.v3.rawValue), and the cluster is at \(node.machineVersion): "
               + "they work once all nodes run the newer release")
         }
         gather(ids[...], [], request, header, call)

@@ -221,7 +221,7 @@ public final class Simulation {
   // MARK: State
 
   /// The place of the node with this id; nil if there is none.
-  func place(of id: NodeID) -> Int? { nodes.firstIndex { $0.id == id && $0.id != NodeID(0) } }
+  func index(of id: NodeID) -> Int? { nodes.firstIndex { $0.id == id && $0.id != NodeID(0) } }
 
   /// A node that leads and is ready.
   var leader: Int? { nodes.firstIndex { $0.replicaBox?.isReady ?? false } }

@@ -28,7 +28,7 @@ import Units
       let shown = JobEditor.fields(job).first { $0.name == leaf.path }?.initial
       #expect(shown?.filter { !$0.isWhitespace } == text)
 
-      let line = JobEditor.command(Command("job update", "j"), values).text
+      let line = JobEditor.command(CLICommand("job update", "j"), values).text
       let words = line.split(separator: " ").dropFirst(4).map { String($0.filter { $0 != "'" }) }
       #expect(line.hasPrefix("clusterctl job update j "))
       allWords += words

@@ -9,7 +9,7 @@ import Units
 /// Every field of a consumer, an event type and a replay is in its form, and the command beside the form
 /// does the same.
 @Suite struct ResourceFormTests {
-  private func words(of command: Command) -> [String] {
+  private func words(of command: CLICommand) -> [String] {
     command.text.split(separator: " ").dropFirst().map { String($0.filter { $0 != "'" }) }
   }
 
@@ -25,7 +25,7 @@ import Units
       #expect(try EveryField.value(at: leaf.path, in: edited) == json, "\(leaf.path)")
       #expect(edited.lines != stored.lines, "'get' lacks \(leaf.path)")
 
-      let line = words(of: rows.command(Command(noun: Resource.noun, "update", ["r"]), values))
+      let line = words(of: rows.command(CLICommand(noun: Resource.noun, "update", ["r"]), values))
       let parsed = try await Clusterctl.asyncParseAsRoot(
         line.map { $0 == "SCHEMA.json" ? text : $0 })
       let sent = try await #require(parsed as? ResourceUpdate<Resource>).edited(stored)
@@ -79,7 +79,7 @@ import Units
     let rows = Consumer.rows(for: nil)
     let values = FormValues(posting: typed, to: rows.map { $0.field(Consumer()) })
     let made = try rows.read(values, into: Consumer(name: "c"))
-    let line = words(of: rows.command(Command("consumer create", "c"), values))
+    let line = words(of: rows.command(CLICommand("consumer create", "c"), values))
     #expect(made.start != nil)
     #expect(try await ConsumerCreate.asyncParse(Array(line.dropFirst(2))).definition() == made)
   }

@@ -104,7 +104,7 @@ import Units
   }
 
   @Test func searchGoesOnAfterShortPagesUntilItsTimeIsUsed() throws {
-    var search = ExecutionSearchOptions(limit: 5, patience: .seconds(3))
+    var search = ExecutionPager(limit: 5, patience: .seconds(3))
     var page = ListExecutionsResponse(executions: [Execution(id: "A")], nextPageToken: "T.1")
     // A slow page that is not short is no search.
     search.add(page, took: .seconds(9))
@@ -116,7 +116,7 @@ import Units
     #expect(search.isOver)
     let problem = try #require(search.problem(now: SelectionTests.now))
     #expect(problem.status == .tryAgain && problem.message.contains("40,000 examined, 3 found"))
-    let place = try ExecutionSearchOptions.read(
+    let place = try ExecutionPager.read(
       place: String(try #require(problem.hint).split(separator: " ")[2]))
     #expect(place.now == SelectionTests.now && place.token == "T.1")
 

@@ -100,7 +100,7 @@ import Units
   }
 
   @Test func jobOfTheLastReleaseIsAttachedByTheNextApply() throws {
-    var node = node(version: MachineVersion.smallSteps.rawValue)
+    var node = node(version: MachineVersion.v8.rawValue)
     _ = node.enqueue("j")
     node.deploy(files: "v2")
     node.propose(.raiseVersion, RaiseVersionCommand(StateMachine.newestVersion).encoded())

@@ -42,12 +42,12 @@ import Units
     second.id = RecordID(index: LogIndex(11), position: 1)
     second.name = FindingTests.name(first.id)
     table.modules = [first, second]
-    #expect(table.place(nameOrID: second.name) == 1)
-    #expect(table.place(nameOrID: first.id.text) == 0)
-    #expect(table.place(nameOrID: second.id.text) == 1)
-    #expect(table.place(nameOrID: "first") == 0)
+    #expect(table.index(nameOrID: second.name) == 1)
+    #expect(table.index(nameOrID: first.id.text) == 0)
+    #expect(table.index(nameOrID: second.id.text) == 1)
+    #expect(table.index(nameOrID: "first") == 0)
     // The name in a manifest is never read as an ID, since it must not replace another module.
-    #expect(table.place(ofName: FindingTests.name(second.id)) == nil)
+    #expect(table.index(ofName: FindingTests.name(second.id)) == nil)
   }
 
   @Test func workerNameTakesPrecedenceOverAnIDInLowerCase() throws {

@@ -22,9 +22,9 @@ import Units
       }
       #expect(table.count == truth.count)
       let other = draw(&generator, seed)
-      #expect(table.place(of: other) == truth[other])
+      #expect(table.index(of: other) == truth[other])
     }
-    for (id, place) in truth { #expect(table.place(of: id) == place) }
+    for (id, place) in truth { #expect(table.index(of: id) == place) }
   }
 
   /// IDs as entries create them: a few positions at many indexes, or many positions at a few.

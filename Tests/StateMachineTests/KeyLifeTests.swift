@@ -149,7 +149,7 @@ import Units
   }
 
   @Test func releasedVersionHasNeitherLivesNorReserve() {
-    var node = node(version: MachineVersion.smallSteps.rawValue)
+    var node = node(version: MachineVersion.v8.rawValue)
     limit(1, &node)
     node.apply([enqueue("k", ttl: 120)])
     #expect(node.apply([disable("d")], after: .hours(1))[0].reason == .idempotencyWindowFull)

@@ -83,7 +83,7 @@ import Units
     }
     for group in unprotected {
       let bound = node.machine.settings.bound(of: group)
-      #expect(node.machine.ledger.totals[group.place].excess(over: bound).isZero)
+      #expect(node.machine.ledger.totals[group.index].excess(over: bound).isZero)
     }
   }
 }

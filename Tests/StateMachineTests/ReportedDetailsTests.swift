@@ -6,7 +6,7 @@ import Units
 
 /// The reasons, notes and figures of requests are kept from machine version 9 on, and not before.
 @Suite struct ReportedDetailsTests {
-  private static let versions = [MachineVersion.functions.rawValue - 1, StateMachine.newestVersion]
+  private static let versions = [MachineVersion.v9.rawValue - 1, StateMachine.newestVersion]
 
   private func running(_ version: UInt32) throws -> (SingleNode, Grant) {
     var node = SingleNode(version: version)

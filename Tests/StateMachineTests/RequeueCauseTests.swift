@@ -100,7 +100,7 @@ import Units
   }
 
   @Test func commandStaysReadableForOlderBuilds() throws {
-    var node = SingleNode(version: MachineVersion.smallSteps.rawValue)
+    var node = SingleNode(version: MachineVersion.v8.rawValue)
     _ = node.job("a")
     let id = try node.newExecution("a")
     node.send(.cancelExecution, CancelExecutionRequest(execution: id.text))

@@ -213,7 +213,7 @@ import Units
   }
 
   @Test func historyFromBeforeTheUpgradeIsCountedAndRemoved() throws {
-    var node = SingleNode(version: MachineVersion.smallSteps.rawValue)
+    var node = SingleNode(version: MachineVersion.v8.rawValue)
     node.job("a", retention: nil)
     let old = try (0..<12).map { _ in try node.run("a", payload: 5_000, log: [100]) }
     let waiting = try node.newExecution("a") { $0.payload = Bytes("[1,2,3]".utf8) }
@@ -273,7 +273,7 @@ import Units
     #expect(node.history == [id])
   }
 
-  @Test(arguments: [MachineVersion.smallSteps.rawValue, StateMachine.newestVersion])
+  @Test(arguments: [MachineVersion.v8.rawValue, StateMachine.newestVersion])
   func heldClusterDeletesNothing(version: UInt32) throws {
     var node = SingleNode(version: version)
     node.clean()

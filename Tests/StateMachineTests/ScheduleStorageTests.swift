@@ -20,7 +20,7 @@ import Units
       } else if generator.below(5) == 0, !array.isEmpty {
         let index = Int(generator.below(UInt64(array.count)))
         let (removed, expected) = (storage.remove(at: index), array.remove(at: index))
-        #expect(removed.name == expected.name && storage.place(of: expected.id) == nil)
+        #expect(removed.name == expected.name && storage.index(of: expected.id) == nil)
       } else {
         var schedule = ScheduleState()
         (schedule.id, schedule.job) = (RecordID(step), RecordID(generator.below(8)))
@@ -33,7 +33,7 @@ import Units
       let index = Int(generator.below(UInt64(array.count)))
       storage[index].fired += step
       array[index].fired += step
-      #expect(storage.place(of: array[index].id) == index)
+      #expect(storage.index(of: array[index].id) == index)
     }
     #expect(storage.map { $0.encoded() } == array.map { $0.encoded() })
     #expect(maximum > ScheduleStorage.chunkSize && storage.slotCount == maximum)

@@ -42,7 +42,7 @@ struct ChartRange {
   func start(of index: Int) -> Instant { first + step * Int64(index) }
 
   /// Nil before the range. The leader's clock may be ahead, so later times are in the last step.
-  func place(of time: Instant?) -> Int? {
+  func index(of time: Instant?) -> Int? {
     guard let time, time >= first else { return nil }
     return min(count - 1, Int((time - first).microseconds / step.microseconds))
   }

@@ -43,13 +43,13 @@ enum DurationCharts {
   static func days(_ days: [ListJobDaysResponse.Day], scope: String, _ visit: RequestContext) -> HTML {
     let isLong = visit.input["range"] == ChartRange.Kind.months.rawValue
     let range = ChartRange(isLong ? .months : .month, now: visit.now)
-    let days = days.filter { $0.completed > 0 && range.place(of: $0.startTime) != nil }
+    let days = days.filter { $0.completed > 0 && range.index(of: $0.startTime) != nil }
     guard let shortest = days.compactMap(\.minDuration).min(),
       let longest = days.compactMap(\.maxDuration).max()
     else { return "" }
     var chart = Chart(columns: range.count, ChartScale(duration: longest))
     for day in days {
-      guard let index = range.place(of: day.startTime), let mean = day.meanDuration else {
+      guard let index = range.index(of: day.startTime), let mean = day.meanDuration else {
         continue
       }
       let (low, high) = (day.minDuration ?? mean, day.maxDuration ?? mean)

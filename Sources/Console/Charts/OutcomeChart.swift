@@ -47,7 +47,7 @@ struct OutcomeChart {
   private mutating func add(
     _ time: Instant?, _ completed: UInt64, _ failed: UInt64, _ cancelled: UInt64
   ) {
-    guard let index = range.place(of: time) else { return }
+    guard let index = range.index(of: time) else { return }
     for (outcome, count) in [
       (RunOutcome.completed, completed), (.failed, failed), (.cancelled, cancelled),
     ]

@@ -69,7 +69,7 @@ struct ScheduleForecast: ClusterCommand {
       let due = item.dueTime ?? now
       let cells = [
         TimeText.moment(due, now: now), TimeText.duration(due - now), item.job, item.schedule,
-        item.usualDuration.map(TimeText.span) ?? "–",
+        item.usualDuration.map(TimeText.duration) ?? "–",
       ]
       table.add(
         cells + (wide ? [item.zone, TimeText.utc(due)] : []) + [item.note])

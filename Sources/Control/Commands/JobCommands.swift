@@ -111,7 +111,7 @@ enum JobText {
       if wide { cells += [job.queue, job.id] }
       cells.append(HealthText.state(job.health))
       cells += [moment(job.lastSuccess?.endTime), moment(job.lastFailure?.endTime)]
-      cells.append(job.usualDuration.map(TimeText.span) ?? "–")
+      cells.append(job.usualDuration.map(TimeText.duration) ?? "–")
       if hasNotes { cells.append(whyDisabled(job)) }
       table.add(cells)
     }
@@ -219,7 +219,7 @@ enum JobText {
       add(
         key, "\(TimeText.moment(ended.endTime ?? .epoch, now: now))  execution \(ended.execution)")
     }
-    add("usually", job.usualDuration.map(TimeText.span) ?? "")
+    add("usually", job.usualDuration.map(TimeText.duration) ?? "")
     add(
       "schema",
       job.payloadSchema.isEmpty ? "" : Table.cut(JSONLine.payload(job.payloadSchema), to: 400))

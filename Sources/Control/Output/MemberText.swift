@@ -23,7 +23,7 @@ enum MemberText {
         member.role == .leader ? "–" : NumberText.grouped(member.lag), agreed(member),
         ByteCount(member.logBytes).description, ByteCount(member.stateBytes).description,
         room(member),
-        "\(member.workersBusy)/\(member.workers)", member.uptime.map(TimeText.span) ?? "–",
+        "\(member.workersBusy)/\(member.workers)", member.uptime.map(TimeText.duration) ?? "–",
         member.version,
       ])
     }

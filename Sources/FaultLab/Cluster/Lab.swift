@@ -176,7 +176,7 @@ final class Lab {
   /// Where clients connect: to the proxies if there are any, so that their links can be faulty too.
   var addresses: [Address] { nodes.map(\.advertised) }
 
-  func place(named name: String) -> Int? { nodes.firstIndex { $0.name == name } }
+  func index(named name: String) -> Int? { nodes.firstIndex { $0.name == name } }
 
   var running: [Int] { nodes.indices.filter { nodes[$0].pid != nil } }
 

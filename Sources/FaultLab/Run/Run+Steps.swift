@@ -9,7 +9,7 @@ extension Run {
   private func leaderIndex() async throws -> Int {
     let last = System.now + .seconds(10)
     while System.now < last {
-      if let name = await watch?.leader, let place = lab?.place(named: name) { return place }
+      if let name = await watch?.leader, let place = lab?.index(named: name) { return place }
       try await Task.sleep(for: .milliseconds(5))
     }
     throw LabError(.unavailable, "\(scenario.name): no leader to be found for 10 s")

@@ -95,14 +95,14 @@ struct Leadership: Sendable {
 
   private func other(_ node: NodeID) -> OtherNode? { others.first { $0.node == node } }
 
-  private mutating func place(of node: NodeID) -> Int {
+  private mutating func index(of node: NodeID) -> Int {
     if let index = others.firstIndex(where: { $0.node == node }) { return index }
     others.append(OtherNode(node: node))
     return others.count - 1
   }
 
   mutating func recordDiskLevel(_ level: DiskLevel, of node: NodeID) {
-    others[place(of: node)].level = level
+    others[index(of: node)].level = level
   }
 
   /// Whether another node's disk is nearly full or full.
@@ -112,7 +112,7 @@ struct Leadership: Sendable {
   func level(of node: NodeID) -> DiskLevel? { other(node)?.level }
 
   mutating func recordMessage(from node: NodeID, at now: Monotonic) {
-    others[place(of: node)].lastMessageAt = now
+    others[index(of: node)].lastMessageAt = now
   }
 
   /// How long a member has been silent, counted from the start of the term at the earliest.
@@ -121,7 +121,7 @@ struct Leadership: Sendable {
   }
 
   mutating func recordAnswer(from node: NodeID, sentAt: Monotonic) {
-    let index = place(of: node)
+    let index = index(of: node)
     others[index].answered = max(others[index].answered, sentAt)
   }
 
@@ -139,12 +139,12 @@ struct Leadership: Sendable {
   /// Called after a stream that broke or was refused, for example by a full disk. The next snapshot
   /// costs this leader a flush and a checkpoint, so the pause before it grows each time.
   mutating func snapshotFailed(to node: NodeID, at now: Monotonic) {
-    others[place(of: node)].pause.lengthen(at: now)
+    others[index(of: node)].pause.lengthen(at: now)
   }
 
   mutating func snapshotArrived(at node: NodeID) {
     guard isLeading else { return }
-    others[place(of: node)].pause = SnapshotBackoff()
+    others[index(of: node)].pause = SnapshotBackoff()
   }
 
   /// When a snapshot may be sent to the node again.

@@ -15,7 +15,7 @@ public struct SessionContact: Hashable, Sendable {
 extension Replica {
   /// Returns nil if the session does not exist, or if this replica is not a leader that has caught up.
   public func contact(with id: RecordID) -> SessionContact? {
-    guard isLeader, leadership.isReady, let index = leadership.sessions.place(of: id) else {
+    guard isLeader, leadership.isReady, let index = leadership.sessions.index(of: id) else {
       return nil
     }
     let session = leadership.sessions[index]

@@ -41,7 +41,7 @@ extension Replica {
     guard !expired.isEmpty else { return }
     leadership.sessions.nextExpiry = now + .milliseconds(100)
     for command in expired.prefix(limits.batchCommands) {
-      if command.overdue > .zero, let index = leadership.sessions.place(of: command.session) {
+      if command.overdue > .zero, let index = leadership.sessions.index(of: command.session) {
         leadership.sessions[index].isLosingLeases = true
       }
       propose(Command(CommandHeader(.sessionLost), body: command.encoded()), .sessionExpiry)
@@ -69,7 +69,7 @@ extension Replica {
       var command = SessionLostCommand(session: session, term: leadership.term)
       let spans = machine.leases(of: session).map(\.withoutContact)
       guard let shortest = spans.min(), spans.contains(where: { $0 > .zero }),
-        let index = leadership.sessions.place(of: session)
+        let index = leadership.sessions.index(of: session)
       else {
         expired.append(command)
         continue

@@ -21,7 +21,7 @@ extension Replica {
     if spreads { holdBack(&pairs) }
     guard !pairs.isEmpty else { return }
     for pair in pairs {
-      guard let index = leadership.sessions.place(of: pair.session) else { continue }
+      guard let index = leadership.sessions.index(of: pair.session) else { continue }
       leadership.sessions.free.granted(to: pair.session)
       leadership.sessions[index].inFlight += 1
     }
@@ -35,7 +35,7 @@ extension Replica {
   private mutating func holdBack(_ pairs: inout [GrantCommand.Pair]) {
     var room = limits.pacing.grants
     pairs = pairs.filter { pair in
-      guard let index = leadership.sessions.place(of: pair.session),
+      guard let index = leadership.sessions.index(of: pair.session),
         !leadership.sessions[index].isPoll
       else { return true }
       let pauseEnd = leadership.sessions[index].pausesUntil
@@ -53,7 +53,7 @@ extension Replica {
   mutating func endGrants() {
     guard isLeader else { return }
     for pair in leadership.granting {
-      guard let index = leadership.sessions.place(of: pair.session) else { continue }
+      guard let index = leadership.sessions.index(of: pair.session) else { continue }
       leadership.sessions[index].inFlight -= 1
       if machine.holder(of: pair.execution) != pair.session, leadership.sessions[index].isAttached {
         leadership.sessions.free[credits: pair.session] += 1

@@ -19,7 +19,7 @@ extension Replica {
         .attach(session, lastGrant: lastGrant, held: held, isPoll: isPoll))
       return
     }
-    guard let index = leadership.sessions.place(of: session), let state = machine.session(session)
+    guard let index = leadership.sessions.index(of: session), let state = machine.session(session)
     else { return effects.append(.sessionEnded(session: session, .closed)) }
     guard !isLosingLeases(index) else {
       return effects.append(.sessionEnded(session: session, .notLeader(nil)))
@@ -65,7 +65,7 @@ extension Replica {
       }
       return
     }
-    guard let index = leadership.sessions.place(of: session) else { return }
+    guard let index = leadership.sessions.index(of: session) else { return }
     leadership.sessions[index].lastMessageAt = now
     guard leadership.sessions[index].isAttached else { return }
     // Grants on their way to the worker use up its credit.
@@ -81,7 +81,7 @@ extension Replica {
     guard isLeader, reads.renewals.count < limits.waitingCalls else {
       return effects.append(.renewed(id, false))
     }
-    if let index = leadership.sessions.place(of: session) {
+    if let index = leadership.sessions.index(of: session) {
       leadership.sessions[index].lastMessageAt = now
       if leadership.isReady {
         returnUndelivered(session, lastGrant: lastGrant, held: held)
@@ -94,7 +94,7 @@ extension Replica {
 
   /// A quorum confirmed this leader after the renewal had arrived.
   mutating func finish(_ id: RenewalID, of session: RecordID) {
-    let place = leadership.isReady ? leadership.sessions.place(of: session) : nil
+    let place = leadership.isReady ? leadership.sessions.index(of: session) : nil
     effects.append(.renewed(id, place.map { !isLosingLeases($0) } ?? false))
   }
 
@@ -143,7 +143,7 @@ extension Replica {
   }
 
   private func isAttached(_ session: RecordID) -> Bool {
-    guard isLeader, let index = leadership.sessions.place(of: session) else {
+    guard isLeader, let index = leadership.sessions.index(of: session) else {
       return false
     }
     return leadership.sessions[index].isAttached
@@ -152,7 +152,7 @@ extension Replica {
   // MARK: Leases on their way
 
   private mutating func push(_ grant: Grant) {
-    guard isLeader, let index = leadership.sessions.place(of: grant.session),
+    guard isLeader, let index = leadership.sessions.index(of: grant.session),
       leadership.sessions[index].isAttached
     else { return }
     let key = grant.creationKey
@@ -217,7 +217,7 @@ extension Replica {
   mutating func push() {
     while let push = leadership.pushes.popReady() {
       guard case .ready(let lease?) = push.state, isLeader,
-        let index = leadership.sessions.place(of: push.session),
+        let index = leadership.sessions.index(of: push.session),
         leadership.sessions[index].isAttached,
         leadership.sessions[index].epoch == push.epoch
       else { continue }

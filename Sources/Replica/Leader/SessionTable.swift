@@ -40,7 +40,7 @@ struct SessionTable: Sendable {
 
   init() {}
 
-  func place(of id: RecordID) -> Int? {
+  func index(of id: RecordID) -> Int? {
     let index = lowerBound(id)
     return index < sessions.count && sessions[index].id == id ? index : nil
   }
@@ -69,7 +69,7 @@ struct SessionTable: Sendable {
 
   /// Returns whether it was attached.
   mutating func remove(_ id: RecordID) -> Bool {
-    guard let index = place(of: id) else { return false }
+    guard let index = index(of: id) else { return false }
     if sessions[index].isAttached { attached -= 1 }
     return sessions.remove(at: index).isAttached
   }
@@ -84,7 +84,7 @@ struct SessionTable: Sendable {
   }
 
   mutating func detach(_ id: RecordID) {
-    guard let index = place(of: id), sessions[index].isAttached else { return }
+    guard let index = index(of: id), sessions[index].isAttached else { return }
     attached -= 1
     sessions[index].isAttached = false
     free[credits: sessions[index].id] = 0

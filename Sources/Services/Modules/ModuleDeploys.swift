@@ -104,6 +104,6 @@ struct ModuleDeploys {
     Failure(
       .unimplemented, .unimplemented,
       "the handler '\(handler)' is a function, which "
-        + VersionCheck.newer(MachineVersion.functions.rawValue, version))
+        + VersionCheck.newer(MachineVersion.v9.rawValue, version))
   }
 }

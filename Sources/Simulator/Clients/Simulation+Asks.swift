@@ -87,7 +87,7 @@ extension Simulation {
     case .success(let bytes, let index, _): succeeded(number, bytes, index)
     case .failure(let failure, let index, _): refused(number, failure, index)
     case .refused(let refusal, let index, _): refused(number, refusal.failure(), index)
-    case .notLeader(let leader): retry(number, leader.flatMap { self.place(of: $0) })
+    case .notLeader(let leader): retry(number, leader.flatMap { self.index(of: $0) })
     case .lost: lost(number)
     }
   }

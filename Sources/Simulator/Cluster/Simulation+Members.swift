@@ -207,7 +207,7 @@ extension Simulation {
   func removeMember() {
     guard !changeIsUnderWay, isSound, let leader, let configuration = stableConfiguration,
       configuration.voters.count > 3, let member = random.faults.pick(configuration.voters),
-      let index = place(of: member.id)
+      let index = index(of: member.id)
     else { return }
     changeIsUnderWay = true
     let call = nextCallID(for: .remove(place: index), at: leader)
@@ -225,7 +225,7 @@ extension Simulation {
   func replaceMember() {
     guard !changeIsUnderWay, isSound, nodes.count < Simulation.maxMachines, let leader,
       let configuration = stableConfiguration, configuration.voters.count >= 3,
-      let member = random.faults.pick(configuration.voters), let index = place(of: member.id),
+      let member = random.faults.pick(configuration.voters), let index = index(of: member.id),
       index != leader
     else { return }
     report.count(.replaceMember)

@@ -8,7 +8,7 @@ import Units
 extension Simulation {
   func send(_ message: Message, _ payloads: [Bytes], from index: Int) {
     oracle.checkSent(message, nodes[index])
-    guard let target = self.place(of: message.to), target != index else { return }
+    guard let target = self.index(of: message.to), target != index else { return }
     report.statistics.messages += 1
     guard !network.isDead(index, target, at: now) else { return }
     if isHealed {
@@ -57,7 +57,7 @@ extension Simulation {
   /// knows.
   func reportBuild(of sender: NodeID, to index: Int) {
     guard hasMixedBuilds || reportsBuilds, nodes[index].replicaBox != nil,
-      let other = self.place(of: sender),
+      let other = self.index(of: sender),
       nodes[index].knownBuilds[other] != nodes[other].generation
     else { return }
     nodes[index].knownBuilds[other] = nodes[other].generation
@@ -128,7 +128,7 @@ extension Simulation {
 
   /// Sends a message between replicas that does not belong to consensus.
   func sendReplicaMessage(_ input: ReplicaInput, from index: Int, to peer: NodeID) {
-    guard let target = self.place(of: peer), target != index,
+    guard let target = self.index(of: peer), target != index,
       !network.isDead(index, target, at: now), isHealed || !isLost(from: index, to: target)
     else { return }
     deliverLater(target, input, isHealed ? 100...800 : mix.delay)
@@ -149,7 +149,7 @@ extension Simulation {
   func sendSnapshot(
     _ id: CheckpointID, _ meta: SnapshotMeta, _ term: Term, from index: Int, to peer: NodeID
   ) {
-    guard let target = self.place(of: peer),
+    guard let target = self.index(of: peer),
       let store = nodes[index].disk.checkpoints[id.rawValue],
       !network.isBlocked(index, target), nodes[target].replicaBox != nil
     else { return deliverLater(index, .snapshotSent(to: peer, nil), 1_000...50_000) }

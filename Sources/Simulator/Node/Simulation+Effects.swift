@@ -67,7 +67,7 @@ extension Simulation {
       }
       deliverToClients(effect, from: position)
     case .lease, .cancelLease, .leaseEnded, .drain, .resume, .sessionEnded, .renewed,
-      .notices:
+      .leaderEffects:
       deliverToClients(effect, from: position)
     case .role(let term, _, let isLeader, let isReady):
       if isLeader && !isReady { becameLeader(term, position) }

@@ -41,7 +41,7 @@ extension StateMachine {
   }
 
   func shows(module text: String, to visibility: Visibility) -> Bool {
-    visibility.shows(module: modules.place(nameOrID: text).map { modules.modules[$0].name } ?? "")
+    visibility.shows(module: modules.index(nameOrID: text).map { modules.modules[$0].name } ?? "")
   }
 
   /// Goes on with a query about an execution only if the principal may see that. Its errors are held

@@ -158,7 +158,7 @@ extension StateMachine {
     _ message: Binding, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> BindingRecord {
     var binding = try AccessValidation.binding(message, at: version)
-    for (index, name) in message.modules.enumerated() where modules.place(ofName: name) == nil {
+    for (index, name) in message.modules.enumerated() where modules.index(ofName: name) == nil {
       throw .unknownReference("binding.modules[\(index)]", kind: .module, name: name)
     }
     for (index, name) in message.queues.enumerated() where queues.slot(named: name) == nil {

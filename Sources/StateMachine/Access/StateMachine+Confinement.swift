@@ -77,7 +77,7 @@ extension StateMachine {
   func checkEmitted(_ events: [NewEvent], by execution: LiveExecution, in session: RecordID)
     throws(Refusal)
   {
-    guard confinesRoles, !events.isEmpty, let position = sessions.place(of: session) else { return }
+    guard confinesRoles, !events.isEmpty, let position = sessions.index(of: session) else { return }
     let name = jobs[version: execution.version].definition.module
     let (module, rights) = (storedModule(name), access.rights(of: sessions[position].principal))
     for (index, event) in events.enumerated() {
@@ -91,7 +91,7 @@ extension StateMachine {
   }
 
   private func storedModule(_ name: String) -> ModuleState {
-    modules.place(ofName: name).map { modules.modules[$0] } ?? ModuleState()
+    modules.index(ofName: name).map { modules.modules[$0] } ?? ModuleState()
   }
 }
 

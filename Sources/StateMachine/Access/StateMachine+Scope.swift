@@ -161,7 +161,7 @@ extension StateMachine {
         subject: "\(manifest.name) version=\(manifest.release)")
     case .enableModule:
       let name = try read(EnableModuleRequest.self).module
-      let declared = modules.place(nameOrID: name).map { modules.modules[$0].definitions } ?? []
+      let declared = modules.index(nameOrID: name).map { modules.modules[$0].definitions } ?? []
       return scope(module: name, and: declared.flatMap { replacing($0.name) })
     case .disableModule: return scope(module: try read(DisableModuleRequest.self).module)
     case .deleteModule: return scope(module: try read(DeleteModuleRequest.self).module)
@@ -303,7 +303,7 @@ extension StateMachine {
   /// Jobs that a module has registered and an update has moved to another. They are still suspended
   /// and deleted with the first one.
   private func movedJobs(of text: String) -> [Item] {
-    guard let index = modules.place(nameOrID: text) else { return [] }
+    guard let index = modules.index(nameOrID: text) else { return [] }
     let (id, name) = (modules.modules[index].id, modules.modules[index].name)
     return jobs.order.filter { jobs[job: $0].module == id }
       .map { jobs.directory.target(of: jobs[job: $0].id) }.filter { $0.module != name }
@@ -311,7 +311,7 @@ extension StateMachine {
   }
 
   private func item(module text: String) -> Item {
-    let name = modules.place(nameOrID: text).map { modules.modules[$0].name } ?? text
+    let name = modules.index(nameOrID: text).map { modules.modules[$0].name } ?? text
     return Item(kind: .module, name: text, target: AccessTarget(module: name))
   }
 
@@ -321,7 +321,7 @@ extension StateMachine {
   }
 
   private func workerName(_ session: RecordID) -> String? {
-    sessions.place(of: session).map { sessions[$0].name }
+    sessions.index(of: session).map { sessions[$0].name }
   }
 
   private func subject(token text: String) -> String {

@@ -14,7 +14,7 @@ public enum SessionStanding: Hashable, Sendable {
 extension StateMachine {
   /// A session that does not exist is `permitted`, because there is nothing to do in it.
   public func standing(of principal: String, in session: RecordID) -> SessionStanding {
-    guard version >= .v5, let index = sessions.place(of: session),
+    guard version >= .v5, let index = sessions.index(of: session),
       sessions[index].principal != principal
     else { return .permitted }
     if sessions[index].principal == BuiltInPrincipal.anonymous, mayHoldLeases(principal, index) {

@@ -93,7 +93,7 @@ public struct FreeSessions: Sendable {
       sessions.changes.insert(since: seen.changes, into: &changed)
     else { return rebuild(sessions, access) }
     for id in changed.sorted() {
-      if let position = sessions.place(of: id) {
+      if let position = sessions.index(of: id) {
         refresh(insert(id), from: sessions[position], access)
       } else if let index = index(of: id) {
         set(room: 0, at: index)
@@ -166,7 +166,7 @@ public struct FreeSessions: Sendable {
 extension StateMachine {
   /// How many of a session's leases were granted after the grant with this number.
   public func leaseCount(of session: RecordID, after grant: UInt64) -> Int {
-    guard let index = sessions.place(of: session) else { return 0 }
+    guard let index = sessions.index(of: session) else { return 0 }
     var count = 0
     for id in sessions[index].leases.reversed() {
       guard let slot = executions.slot(of: id), executions[slot].token.rawValue > grant else {
@@ -179,7 +179,7 @@ extension StateMachine {
 
   /// Whether a session is below its capacity and does not drain.
   public func hasRoom(_ session: RecordID) -> Bool {
-    guard let index = sessions.place(of: session) else { return false }
+    guard let index = sessions.index(of: session) else { return false }
     return sessions[index].room > 0
   }
 }

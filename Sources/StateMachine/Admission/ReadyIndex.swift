@@ -181,9 +181,9 @@ struct ReadyIndex: Sendable {
       sortKeys[0] = new
       return
     }
-    let removed = sortKeys.remove(at: place(of: old, in: sortKeys))
+    let removed = sortKeys.remove(at: index(of: old, in: sortKeys))
     precondition(removed == old, "group \(old.group) is listed elsewhere")
-    sortKeys.insert(new, at: place(of: new, in: sortKeys))
+    sortKeys.insert(new, at: index(of: new, in: sortKeys))
   }
 
   /// Moves a group to another kind, after its job's definition changed.
@@ -212,7 +212,7 @@ struct ReadyIndex: Sendable {
     let kind = Int(groups[Int(group)].kind)
     let sortKey = groups[Int(group)].sortKey
     groups[Int(group)].listed |= 1 << UInt16(level)
-    let index = ReadyIndex.place(of: sortKey, in: kinds[kind].sortKeys[level])
+    let index = ReadyIndex.index(of: sortKey, in: kinds[kind].sortKeys[level])
     kinds[kind].sortKeys[level].insert(sortKey, at: index)
     kinds[kind].listed += 1
     if kinds[kind].listed == 1 { addToQueue(kind) }
@@ -222,7 +222,7 @@ struct ReadyIndex: Sendable {
     let kind = Int(groups[Int(group)].kind)
     let sortKey = groups[Int(group)].sortKey
     groups[Int(group)].listed &= ~(1 << UInt16(level))
-    let index = ReadyIndex.place(of: sortKey, in: kinds[kind].sortKeys[level])
+    let index = ReadyIndex.index(of: sortKey, in: kinds[kind].sortKeys[level])
     precondition(
       kinds[kind].sortKeys[level][index] == sortKey, "group \(group) is listed elsewhere")
     kinds[kind].sortKeys[level].remove(at: index)
@@ -238,7 +238,7 @@ struct ReadyIndex: Sendable {
   }
 
   /// The index at which `sortKey` belongs: the end for a job that has just started an execution.
-  private static func place(of sortKey: SortKey, in sortKeys: Deque<SortKey>) -> Int {
+  private static func index(of sortKey: SortKey, in sortKeys: Deque<SortKey>) -> Int {
     guard let last = sortKeys.last, !(last < sortKey) else { return sortKeys.count }
     return sortKeys.lowerBound(where: { $0 < sortKey })
   }

@@ -50,9 +50,9 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
 }
 
 extension StateMachine {
-  public static let firstVersion = MachineVersion.first.rawValue
+  public static let firstVersion = MachineVersion.v1.rawValue
   /// The newest version that this build knows.
-  public static let newestVersion = MachineVersion.health.rawValue
+  public static let newestVersion = MachineVersion.v10.rawValue
 
   /// Whether large batches are created, and schedules removed, in steps.
   var splitsLongWork: Bool { version >= .v4 }

@@ -103,7 +103,7 @@ extension StateMachine {
 
   /// The emitters to which a manifest gives a schema or a retention that the last one did not.
   private func newRules(in manifest: Manifest) -> [(index: Int, name: String, schema: Bytes)] {
-    let old = modules.place(ofName: manifest.name).map { modules.modules[$0] }
+    let old = modules.index(ofName: manifest.name).map { modules.modules[$0] }
     return zip(manifest.emitters, manifest.declarations).enumerated().compactMap { index, pair in
       let (before, new) = (old?.eventType(pair.0.key), pair.1)
       let isNew =

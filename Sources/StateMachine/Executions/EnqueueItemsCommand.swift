@@ -196,13 +196,13 @@ public struct EnqueueItemsCommand: Sendable {
         labels = record.bytes[...]
       }
       shape.labels = labels
-      items.number(place(of: shape))
+      items.number(index(of: shape))
       write(draft)
       items.blob(request.payload)
       count += 1
     }
 
-    private mutating func place(of shape: Shape) -> Int {
+    private mutating func index(of shape: Shape) -> Int {
       if let last, last.shape == shape { return last.place }
       let place = known[shape] ?? add(shape)
       last = (shape, place)

@@ -92,5 +92,5 @@ public enum AttemptEnd: UInt8, Hashable, Sendable, CaseIterable {
   case fail = 3
 
   /// The first machine version that records it.
-  static let firstVersion = MachineVersion.attemptEnds.rawValue
+  static let firstVersion = MachineVersion.v2.rawValue
 }

@@ -27,7 +27,7 @@ struct ExecutionTable: Sendable {
 
   var count: Int { places.count }
 
-  func slot(of id: RecordID) -> Int32? { places.place(of: id) }
+  func slot(of id: RecordID) -> Int32? { places.index(of: id) }
 
   subscript(slot: Int32) -> LiveExecution {
     @inline(__always) _read {
@@ -123,7 +123,7 @@ struct ExecutionTable: Sendable {
     while ends.count <= job { ends.append((-1, -1)) }
     var previous = ends[job].last
     if previous >= 0, id < self[previous].id,
-      let neighbour = places.place(of: RecordID(id.rawValue - 1)), self[neighbour].job == job
+      let neighbour = places.index(of: RecordID(id.rawValue - 1)), self[neighbour].job == job
     {
       // A large batch is created in steps, while newer executions of the job already exist.
       previous = neighbour

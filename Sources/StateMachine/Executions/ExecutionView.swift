@@ -20,7 +20,7 @@ extension Rendering {
     execution.handler = definition.handler
     execution.module = definition.module
     execution.bundle = definition.bundle == .zero ? "" : definition.bundle.description
-    if let index = machine.sessions.place(of: live.session) {
+    if let index = machine.sessions.index(of: live.session) {
       execution.worker = machine.sessions[index].name
     }
     if live.phase == .running {

@@ -59,7 +59,7 @@ extension StateMachine {
   /// Removes the lease from its session and from the counters; the execution must be running.
   mutating func releaseLease(_ execution: LiveExecution) {
     precondition(execution.phase == .running, "\(execution.id) holds no lease to release")
-    if let index = sessions.place(of: execution.session),
+    if let index = sessions.index(of: execution.session),
       let lease = sessions[index].leases.firstIndex(of: execution.id)
     {
       sessions[index].leases.remove(at: lease)
@@ -100,7 +100,7 @@ extension StateMachine {
     attempt.number = execution.attempt
     attempt.token = execution.token
     attempt.session = execution.session
-    if let index = sessions.place(of: execution.session) { attempt.worker = sessions[index].name }
+    if let index = sessions.index(of: execution.session) { attempt.worker = sessions[index].name }
     attempt.started = execution.granted
     attempt.ended = time
     attempt.outcome = outcome

@@ -174,14 +174,14 @@ extension StateMachine {
     if execution.root != execution.id {
       roots[execution.root, default: RootTable.Root()].live += 1
     }
-    if execution.schedule != .none, let index = schedules.place(of: execution.schedule) {
+    if execution.schedule != .none, let index = schedules.index(of: execution.schedule) {
       schedules[index].live.append(execution.id)
     }
     if execution.phase == .running {
       jobs[job: execution.job].running += 1
       queues[execution.queue].running += 1
       counts.running += 1
-      if let index = sessions.place(of: execution.session) {
+      if let index = sessions.index(of: execution.session) {
         sessions[index].leases.append(execution.id)
       }
       if !execution.options.isEmpty { countRunning(execution, 1) }

@@ -96,7 +96,7 @@ extension StateMachine {
   /// there is none. A `FireCommand` whose range reaches it is void.
   public func freezeEdge(after due: Instant, of schedule: RecordID) -> Instant {
     var edge = Instant.distantFuture
-    guard due < freezes.schedulesEnd, let index = schedules.place(of: schedule) else { return edge }
+    guard due < freezes.schedulesEnd, let index = schedules.index(of: schedule) else { return edge }
     for freeze in freezes.all where due < freeze.end && covers(freeze, schedule: index) {
       edge = min(edge, due < freeze.start ? freeze.start : freeze.end)
     }

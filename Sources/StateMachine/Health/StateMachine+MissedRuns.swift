@@ -22,7 +22,7 @@ extension StateMachine {
     guard !isStopped(job, in: queue), isRunning || !queues[queue].isInWindow else { return }
 
     var watch = noticeState.watches[schedules[position].job]
-    watch.misses.removeAll { schedules.place(of: $0.schedule) == nil }
+    watch.misses.removeAll { schedules.index(of: $0.schedule) == nil }
     let id = schedules[position].id
     if !watch.misses.contains(where: { $0.schedule == id }),
       watch.misses.count < StateMachine.maxSchedulesWithMisses
@@ -82,7 +82,7 @@ extension StateMachine {
   /// Forgets the missed runs for which a run that has completed or failed makes up.
   func forgetMissedRuns(after ended: LiveExecution, in watch: inout JobWatch) {
     watch.misses = watch.misses.compactMap { misses in
-      guard let index = schedules.place(of: misses.schedule) else { return nil }
+      guard let index = schedules.index(of: misses.schedule) else { return nil }
       guard misses.schedule == ended.schedule else {
         // A run by hand does not help a schedule whose own run still hangs.
         return occupant(of: index) == nil ? nil : misses

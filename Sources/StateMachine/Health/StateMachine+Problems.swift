@@ -50,7 +50,7 @@ extension StateMachine {
           host: watch.failure?.host ?? ""))
     }
     for misses in watch.misses where misses.isOverdue && isInService(job) {
-      guard let index = schedules.place(of: misses.schedule), schedules[index].isActive else {
+      guard let index = schedules.index(of: misses.schedule), schedules[index].isActive else {
         continue
       }
       let blocking = misses.isRecentlyOverdue ? occupant(of: index)?.id : nil
@@ -104,7 +104,7 @@ extension StateMachine {
             reason: .runningTooLong, since: live.created, execution: live.id, detail: "LATE",
             step: step))
       }
-      let session = live.phase == .running ? sessions.place(of: live.session) : nil
+      let session = live.phase == .running ? sessions.index(of: live.session) : nil
       let host = session.map { sessions[$0].hostLabel } ?? ""
       if let since = session.flatMap({ sessions[$0].silentSince }) {
         found.append(

@@ -27,7 +27,7 @@ struct IndexTable: Sendable {
 
   init() {}
 
-  func place(of id: RecordID) -> Int32? { partitions[IndexTable.partition(of: id)].place(of: id) }
+  func index(of id: RecordID) -> Int32? { partitions[IndexTable.partition(of: id)].index(of: id) }
 
   /// - Precondition: `id` is not `RecordID.none`.
   mutating func set(_ id: RecordID, to index: Int32) {
@@ -57,7 +57,7 @@ private struct Partition: Sendable {
 
   init(number: Int) { maxLoad = 256 + number }
 
-  func place(of id: RecordID) -> Int32? {
+  func index(of id: RecordID) -> Int32? {
     guard count > 0 else { return nil }
     let cell = cells[find(id)]
     return cell.id == .none ? nil : cell.place

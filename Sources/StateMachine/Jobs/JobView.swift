@@ -47,7 +47,7 @@ extension Rendering {
     }
     // The due times of a disabled job are skipped.
     let isDue = definition.isEnabled || machine.version < .v9
-    for index in state.schedules.compactMap(machine.schedules.place(of:)) where isDue {
+    for index in state.schedules.compactMap(machine.schedules.index(of:)) where isDue {
       let schedule = machine.schedules[index]
       guard schedule.isActive, let next = schedule.nextRun, next != .distantFuture,
         next <= job.nextRunTime ?? .distantFuture
@@ -92,7 +92,7 @@ extension Rendering {
 
   /// For a job of an earlier release that is out of step with its module.
   private static func warning(ofUnattached job: JobDefinition, _ machine: StateMachine) -> String? {
-    guard let index = machine.modules.place(ofName: job.module) else {
+    guard let index = machine.modules.index(ofName: job.module) else {
       return
         "its module is deleted, and it runs the files that it had: move it to another, or delete it"
     }

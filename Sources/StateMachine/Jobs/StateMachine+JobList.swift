@@ -35,11 +35,11 @@ extension StateMachine {
       of: listName("jobs"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: StateMachine.jobFields, path: request.module)
     let module =
-      modules.place(nameOrID: request.module).map { modules.modules[$0].name } ?? request.module
+      modules.index(nameOrID: request.module).map { modules.modules[$0].name } ?? request.module
     // By a module's name: its id, if the filter has that.
     var spellings: [String: String] = [:]
     for term in page.filter.terms where term.field == "module" {
-      guard let index = modules.place(nameOrID: term.text) else { continue }
+      guard let index = modules.index(nameOrID: term.text) else { continue }
       spellings[modules.modules[index].name] = term.text
     }
     func isShown(_ slot: Int32) -> Bool { isListed(slot, in: module, visibility) }

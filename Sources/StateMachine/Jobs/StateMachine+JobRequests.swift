@@ -23,7 +23,7 @@ extension StateMachine {
 
   /// The job with its module's name, if it has the module's id.
   func namingModule(_ job: Job) -> Job {
-    guard version >= .v9, let index = modules.place(nameOrID: job.module) else { return job }
+    guard version >= .v9, let index = modules.index(nameOrID: job.module) else { return job }
     var job = job
     job.module = modules.modules[index].name
     return job
@@ -35,7 +35,7 @@ extension StateMachine {
       if version >= .v9 { definition.useFiles(of: nil) }
       return
     }
-    guard let index = modules.place(nameOrID: definition.module) else {
+    guard let index = modules.index(nameOrID: definition.module) else {
       throw .unknownReference(field, kind: .module, name: definition.module)
     }
     // Workers list the handlers that they run under the module's name.

@@ -124,7 +124,7 @@ extension StateMachine {
     guard let slot = jobs.slot(of: id) else { return ([], nil) }
     let ids = jobs[job: slot].schedules
     let rest = ids[ids.lowerBound(where: { $0 < from })...]
-    let payloads = rest.prefix(limit).compactMap { schedules.place(of: $0) }.map {
+    let payloads = rest.prefix(limit).compactMap { schedules.index(of: $0) }.map {
       SchedulePayload(
         job: id, name: schedules[$0].name, payload: schedules[$0].payload,
         contentType: schedules[$0].contentType)
@@ -173,7 +173,7 @@ extension StateMachine {
   }
 
   private func changes(by manifest: Manifest) -> [SchemaChange] {
-    let old = modules.place(ofName: manifest.name).map { modules.modules[$0] } ?? ModuleState()
+    let old = modules.index(ofName: manifest.name).map { modules.modules[$0] } ?? ModuleState()
     var module = old
     module.apply(manifest, bundle: old.bundle, bytes: [])
     let items = planRegistration(of: module, since: old).items.prefix(manifest.handlers.count)

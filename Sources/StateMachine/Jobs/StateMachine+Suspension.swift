@@ -17,7 +17,7 @@ extension StateMachine {
     jobs[job: slot].updated = time
     put(job: slot, &output)
     for id in jobs[job: slot].schedules {
-      guard let index = schedules.place(of: id) else { continue }
+      guard let index = schedules.index(of: id) else { continue }
       schedules.setSuspended(true, at: index)
       schedules.refresh(index)
     }
@@ -30,7 +30,7 @@ extension StateMachine {
     jobs[job: slot].updated = time
     put(job: slot, &output)
     for id in jobs[job: slot].schedules {
-      guard let index = schedules.place(of: id) else { continue }
+      guard let index = schedules.index(of: id) else { continue }
       schedules.setSuspended(false, at: index)
       schedules[index].number += 1
       schedules[index].decided = max(schedules[index].decided, time)

@@ -170,7 +170,7 @@ extension StateMachine {
           kind: "job", name: job.name, change: "deleted",
           waiting: UInt64(max(0, job.live - job.running)), running: UInt64(max(0, job.running))))
       for id in job.schedules {
-        guard let index = schedules.place(of: id) else { continue }
+        guard let index = schedules.index(of: id) else { continue }
         plan.changes.append(
           ModulePlan.Change(
             kind: "schedule", name: "\(job.name)/\(schedules[index].name)", change: "deleted"))

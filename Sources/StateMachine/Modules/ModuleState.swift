@@ -221,15 +221,15 @@ struct ModuleTable: Sendable {
   init() {}
 
   /// The first module whose name or id matches. Machine versions 1 and 2 depend on this.
-  func place(named text: String) -> Int? {
+  func index(named text: String) -> Int? {
     let id = RecordID(text: text)
     return modules.firstIndex { $0.name == text || $0.id == id }
   }
 
-  func place(ofName name: String) -> Int? { modules.firstIndex { $0.name == name } }
+  func index(ofName name: String) -> Int? { modules.firstIndex { $0.name == name } }
 
   /// Looks for a name first and for an id second, because a name may look like another module's id.
-  func place(nameOrID text: String) -> Int? {
+  func index(nameOrID text: String) -> Int? {
     place(ofName: text)
       ?? RecordID(text: text).flatMap { id in modules.firstIndex { $0.id == id } }
   }

@@ -14,7 +14,7 @@ extension StateMachine {
   mutating func attachToModule(_ slot: Int32, _ output: inout ApplyOutput) {
     guard version >= .v9, mayBeAttached(slot) else { return }
     let name = jobs[version: jobs[job: slot].current].definition.module
-    attach(slot, to: modules.place(ofName: name).map { modules.modules[$0] }, &output)
+    attach(slot, to: modules.index(ofName: name).map { modules.modules[$0] }, &output)
   }
 
   /// Brings the attached jobs in line with their module, which has been stored. They publish no
@@ -64,7 +64,7 @@ extension StateMachine {
 
   /// The files that a module's jobs run; nil if there is no such module, or it has no files.
   public func bundle(ofModule text: String) -> ContentHash? {
-    let bundle = modules.place(nameOrID: text).map { modules.modules[$0].bundle }
+    let bundle = modules.index(nameOrID: text).map { modules.modules[$0].bundle }
     return bundle == .zero ? nil : bundle
   }
 

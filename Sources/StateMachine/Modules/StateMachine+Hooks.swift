@@ -56,7 +56,7 @@ extension StateMachine {
 
   /// The route of a call and its module's name; nil unless its calls are signed.
   public func signedRoute(of request: CallHookRequest) -> (module: String, route: Module.Route)? {
-    guard let module = modules.place(nameOrID: request.module).map({ modules.modules[$0] }),
+    guard let module = modules.index(nameOrID: request.module).map({ modules.modules[$0] }),
       let route = module.routes.first(where: { $0.name == request.route }), !route.secret.isEmpty
     else { return nil }
     return (module.name, route.message)
@@ -69,7 +69,7 @@ extension StateMachine {
 
   /// The caller needs the route's role over the module, or over the event's name.
   func scope(of request: CallHookRequest) -> CommandScope {
-    let module = modules.place(nameOrID: request.module).map { modules.modules[$0] }
+    let module = modules.index(nameOrID: request.module).map { modules.modules[$0] }
     let route = module?.routes.first { $0.name == request.route }
     let target = AccessTarget(module: module?.name ?? request.module, name: route?.event ?? "")
     return CommandScope([
@@ -81,7 +81,7 @@ extension StateMachine {
 
   /// The sources of a module's events: its jobs and its routes.
   func sources(ofModule name: String) -> [String] {
-    guard let module = modules.place(ofName: name).map({ modules.modules[$0] }) else { return [] }
+    guard let module = modules.index(ofName: name).map({ modules.modules[$0] }) else { return [] }
     return jobs.order.filter { jobs[job: $0].module == module.id }.map { jobs[job: $0].name }
       + module.routes.map { "\(name)/\($0.name)" }
   }

@@ -5,7 +5,7 @@ extension StateMachine {
   static let maxModules = 1_000
 
   func moduleIndex(_ text: String) throws(Refusal) -> Int {
-    guard let place = modules.place(nameOrID: text) else { throw .notFound(.module, name: text) }
+    guard let place = modules.index(nameOrID: text) else { throw .notFound(.module, name: text) }
     return place
   }
 
@@ -24,7 +24,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let manifest = try manifest(of: request)
     let hash = try bundle(request.bundle, isDryRun: request.validateOnly)
-    let known = modules.place(ofName: manifest.name)
+    let known = modules.index(ofName: manifest.name)
     if let known {
       try expect(request.expectedVersion, ofModule: known)
     } else if request.expectedVersion != 0 {
@@ -110,7 +110,7 @@ extension StateMachine {
 
   func manifest(of request: ApplyModuleRequest) throws(Refusal) -> Manifest {
     try Manifest(parsing: request.manifest, at: version) { name in
-      modules.place(ofName: name).map { modules.modules[$0].subscriptions } ?? []
+      modules.index(ofName: name).map { modules.modules[$0].subscriptions } ?? []
     }
   }
 

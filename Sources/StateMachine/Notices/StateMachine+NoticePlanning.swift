@@ -145,7 +145,7 @@ extension StateMachine {
     job.version = jobs[version: chosen].number
     job.masking = settings.masking(with: job.masking)
     if let index = scheduleIndex(of: slot, "default")
-      ?? state.schedules.first.flatMap(schedules.place(of:))
+      ?? state.schedules.first.flatMap(schedules.index(of:))
     {
       job.zone = schedules[index].zone
     }

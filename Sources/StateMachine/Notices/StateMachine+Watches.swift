@@ -198,7 +198,7 @@ extension StateMachine {
 
   private func scheduleIndexes(of job: Int32) -> [Int] {
     jobs[job: job].schedules.prefix(StateMachine.maxPausedSchedules).compactMap(
-      schedules.place(of:))
+      schedules.index(of:))
   }
 
   /// A queue does not store when it was resumed, so any change of it counts.

@@ -14,16 +14,16 @@ public struct OperationTable: Sendable {
 
   init() {}
 
-  private func place(of id: RecordID) -> Int { all.lowerBound(where: { $0.id < id }) }
+  private func index(of id: RecordID) -> Int { all.lowerBound(where: { $0.id < id }) }
 
   public subscript(id: RecordID) -> OperationRecord? {
-    let index = place(of: id)
+    let index = index(of: id)
     return index < all.count && all[index].id == id ? all[index] : nil
   }
 
   /// - Precondition: a new operation has the highest id.
   mutating func put(_ operation: OperationRecord) {
-    let index = place(of: operation.id)
+    let index = index(of: operation.id)
     if index == all.count {
       all.append(operation)
       if operation.state == .running { running.append(operation.id) }

@@ -42,7 +42,7 @@ extension StateMachine {
   }
 
   private func backfillWork(_ backfill: OperationSpec.Backfill) -> OperationWork? {
-    guard let index = schedules.place(of: backfill.schedule), !schedules[index].isSuspended else {
+    guard let index = schedules.index(of: backfill.schedule), !schedules[index].isSuspended else {
       return .dueTimes(nil, maximum: 0)
     }
     var maximum = min(

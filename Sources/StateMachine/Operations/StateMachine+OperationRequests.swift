@@ -52,7 +52,7 @@ extension StateMachine {
       throw .outOfRange("priority", value: Int64(spec.priority), minimum: 1, maximum: 9)
     }
     guard spec.kind == .backfill else { return }
-    guard let index = schedules.place(of: spec.backfill.schedule), !schedules[index].isSuspended
+    guard let index = schedules.index(of: spec.backfill.schedule), !schedules[index].isSuspended
     else {
       throw .notFound(.schedule, name: spec.subject)
     }

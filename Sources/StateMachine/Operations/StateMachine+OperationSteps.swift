@@ -41,7 +41,7 @@ extension StateMachine {
   /// Why the operation can never continue.
   private func obstacle(of operation: OperationRecord) -> Refusal? {
     do throws(Refusal) { try check(operation.spec) } catch { return error }
-    let job = schedules.place(of: operation.spec.backfill.schedule).map { schedules[$0].job }
+    let job = schedules.index(of: operation.spec.backfill.schedule).map { schedules[$0].job }
     let rights = access.rights(of: operation.creator)
     if access.isOn, let target = operation.spec.events?.target,
       !scope(of: target, named: "").items.allSatisfy({
@@ -151,7 +151,7 @@ extension StateMachine {
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
     let backfill = operation.spec.backfill
-    guard let index = schedules.place(of: backfill.schedule),
+    guard let index = schedules.index(of: backfill.schedule),
       schedules[index].number == step.scheduleVersion, let job = jobs.slot(of: schedules[index].job)
     else { return false }
     operation.notBefore = time

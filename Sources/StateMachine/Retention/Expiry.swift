@@ -49,9 +49,9 @@ struct Expiry: Sendable {
   /// Of the last entry of the log that was applied when the step began.
   private let stamp: Instant
   private var scans: [Scan] = []
-  /// By `OutcomeGroup.place`: how far the cluster is above its bound.
+  /// By `OutcomeGroup.index`: how far the cluster is above its bound.
   private let excess: [Volume]
-  /// By `OutcomeGroup.place`: series that are not read have nothing older. Nil if the step leaves the
+  /// By `OutcomeGroup.index`: series that are not read have nothing older. Nil if the step leaves the
   /// cluster's bound alone.
   private var horizons: [Instant?]
 
@@ -59,7 +59,7 @@ struct Expiry: Sendable {
     self.now = now
     stamp = machine.time
     excess = OutcomeGroup.allCases.map {
-      machine.ledger.totals[$0.place].excess(over: machine.settings.bound(of: $0))
+      machine.ledger.totals[$0.index].excess(over: machine.settings.bound(of: $0))
     }
     horizons = excess.map { _ in nil }
   }
@@ -74,8 +74,8 @@ struct Expiry: Sendable {
   /// Adds the series with the oldest executions of each group that is above its bound.
   mutating func addOldestSeries(of machine: StateMachine, maxSeries: Int) {
     let known = Set(scans.map(\.series.id))
-    for group in OutcomeGroup.allCases where !excess[group.place].isZero {
-      let over = excess[group.place]
+    for group in OutcomeGroup.allCases where !excess[group.index].isZero {
+      let over = excess[group.index]
       let wanted = over.bytes > 0 ? maxSeries : min(maxSeries, Int(clamping: over.count))
       var oldest: [Scan] = []
       var horizon = Instant.distantFuture
@@ -94,7 +94,7 @@ struct Expiry: Sendable {
       }
       cut()
       scans += oldest
-      horizons[group.place] = horizon
+      horizons[group.index] = horizon
     }
   }
 
@@ -130,7 +130,7 @@ struct Expiry: Sendable {
     var short = expiry.takeByRules(&left, &excess)
     if short.isEmpty {
       for group in OutcomeGroup.allCases {
-        short += expiry.takeOldest(of: group, excess[group.place], &left, &step.hasMore)
+        short += expiry.takeOldest(of: group, excess[group.index], &left, &step.hasMore)
       }
     }
     if !short.isEmpty, left > 0, round < Expiry.maxRounds {
@@ -166,7 +166,7 @@ struct Expiry: Sendable {
           break
         }
         kept.subtract(entry.volume)
-        excess[scan.series.id.group.place].subtract(entry.volume)
+        excess[scan.series.id.group.index].subtract(entry.volume)
         taken += 1
         left -= 1
       }
@@ -180,8 +180,8 @@ struct Expiry: Sendable {
   private mutating func takeOldest(
     of group: OutcomeGroup, _ excess: Volume, _ left: inout Int, _ hasMore: inout Bool
   ) -> [Int] {
-    guard let horizon = horizons[group.place], !excess.isZero else { return [] }
-    var candidates: [(ended: Instant, id: RecordID, scan: Int, place: Int)] = []
+    guard let horizon = horizons[group.index], !excess.isZero else { return [] }
+    var candidates: [(ended: Instant, id: RecordID, scan: Int, index: Int)] = []
     for (number, scan) in scans.enumerated() where scan.series.id.group == group {
       candidates += scan.unprotected.map {
         (scan.entries[$0].ended, scan.entries[$0].id, number, $0)
@@ -192,12 +192,12 @@ struct Expiry: Sendable {
     for candidate in candidates {
       guard !excess.isZero, room > 0, candidate.ended <= horizon else { break }
       // Behind an unread entry nothing is taken. The walk goes on to find the other short series.
-      if !scans[candidate.scan].mayTake(candidate.place) { short.append(candidate.scan) }
+      if !scans[candidate.scan].mayTake(candidate.index) { short.append(candidate.scan) }
       if short.isEmpty {
         scans[candidate.scan].taken += 1
         left -= 1
       }
-      excess.subtract(scans[candidate.scan].entries[candidate.place].volume)
+      excess.subtract(scans[candidate.scan].entries[candidate.index].volume)
       room -= 1
     }
     if short.isEmpty, !excess.isZero, room == 0 || horizon != .distantFuture { hasMore = true }

@@ -33,7 +33,7 @@ struct Ledger: Sendable {
 
   /// In no particular order.
   private(set) var series: [Series] = []
-  /// By `OutcomeGroup.place`.
+  /// By `OutcomeGroup.index`.
   private(set) var totals = [Volume](repeating: Volume(), count: OutcomeGroup.allCases.count)
   /// Grows with all that retention will have to handle. It is not stored, since it only sizes what a
   /// leader proposes.
@@ -66,7 +66,7 @@ struct Ledger: Sendable {
     let index = places[id] ?? append(Series(id: id, oldest: entry.ended))
     series[index].volume.add(entry.volume)
     series[index].oldest = min(series[index].oldest, entry.ended)
-    totals[id.group.place].add(entry.volume)
+    totals[id.group.index].add(entry.volume)
     touch(index)
     traffic.add(RetentionWork(executions: 1, bytes: entry.logBytes))
     output.write(
@@ -78,7 +78,7 @@ struct Ledger: Sendable {
     let id = SeriesID(job: job, group: OutcomeGroup(entry.state))
     guard let index = places[id] else { return }
     series[index].volume.subtract(entry.volume)
-    totals[series[index].id.group.place].subtract(entry.volume)
+    totals[series[index].id.group.index].subtract(entry.volume)
     touch(index)
     output.write(.delete, key: { LedgerEntry.writeKey(id, ended: entry.ended, entry.id, to: &$0) })
   }
@@ -196,7 +196,7 @@ struct Ledger: Sendable {
     let volume = Volume(count: record.number(), bytes: record.number())
     let id = SeriesID(job: RecordID(job), group: group)
     _ = append(Series(id: id, volume: volume, oldest: record.time()))
-    totals[group.place].add(volume)
+    totals[group.index].add(volume)
     return !record.isDamaged
   }
 

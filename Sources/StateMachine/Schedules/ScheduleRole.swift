@@ -27,7 +27,7 @@ extension StateMachine {
 
   /// Whether the overlap policy would skip a due time of the schedule that came now.
   public func skipsForOverlap(schedule id: RecordID) -> Bool {
-    guard let index = schedules.place(of: id), let other = occupant(of: index) else { return false }
+    guard let index = schedules.index(of: id), let other = occupant(of: index) else { return false }
     return schedules[index].overlap.behind(other.role) == .skip
   }
 }

@@ -80,7 +80,7 @@ public struct JobOutlook: Hashable, Sendable {
 
 extension StateMachine {
   public func outlook(ofSchedule id: RecordID) -> JobOutlook? {
-    guard let index = schedules.place(of: id), let job = jobs.slot(of: schedules[index].job) else {
+    guard let index = schedules.index(of: id), let job = jobs.slot(of: schedules[index].job) else {
       return nil
     }
     let current = jobs[job: job].current

@@ -34,7 +34,7 @@ struct ScheduleStorage: RandomAccessCollection, Sendable {
   /// The place of the first schedule whose id is not below `id`.
   func lowerBound(_ id: RecordID) -> Int { entries.lowerBound(where: { $0.id < id }) }
 
-  func place(of id: RecordID) -> Int? {
+  func index(of id: RecordID) -> Int? {
     let index = lowerBound(id)
     return index < entries.count && entries[index].id == id ? index : nil
   }

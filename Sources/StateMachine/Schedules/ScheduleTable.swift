@@ -24,11 +24,11 @@ struct ScheduleTable: Sendable {
 
   init() {}
 
-  func place(of job: RecordID, named name: String) -> Int? {
-    names[Name(job: job, name: name)].flatMap { place(of: $0) }
+  func index(of job: RecordID, named name: String) -> Int? {
+    names[Name(job: job, name: name)].flatMap { index(of: $0) }
   }
 
-  func place(of id: RecordID) -> Int? { schedules.place(of: id) }
+  func index(of id: RecordID) -> Int? { schedules.index(of: id) }
 
   /// The place of the first schedule whose id is not below `id`.
   func lowerBound(_ id: RecordID) -> Int { schedules.lowerBound(id) }
@@ -131,12 +131,12 @@ struct ScheduleTable: Sendable {
     while let item = due.first, !isLive(item) {
       due.removeFirst()
       // The same due time may return after a pause or an edit, and then needs a new timer.
-      if let index = place(of: item.id), schedules[index].timer == item.when {
+      if let index = index(of: item.id), schedules[index].timer == item.when {
         schedules[index].timer = .epoch
       }
     }
     while let id = toCompute.first {
-      guard let index = place(of: id) else {
+      guard let index = index(of: id) else {
         toCompute.removeFirst()
         continue
       }
@@ -151,20 +151,20 @@ struct ScheduleTable: Sendable {
     var found: [Int] = []
     for id in toCompute {
       if found.count == limit { break }
-      if let index = place(of: id), isToCompute(index) { found.append(index) }
+      if let index = index(of: id), isToCompute(index) { found.append(index) }
     }
     return found
   }
 
   /// Whether a timer still matches its schedule's next due time.
   func isLive(_ item: TimerHeap.Item) -> Bool {
-    guard let index = place(of: item.id) else { return false }
+    guard let index = index(of: item.id) else { return false }
     return schedules[index].isActive && schedules[index].next == item.when
   }
 
   private static func trim(_ due: inout TimerHeap, of schedules: ScheduleStorage) {
     due.rebuild { item in
-      guard let index = schedules.place(of: item.id) else { return false }
+      guard let index = schedules.index(of: item.id) else { return false }
       return schedules[index].isActive && schedules[index].next == item.when
     }
   }

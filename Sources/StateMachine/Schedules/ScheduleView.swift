@@ -4,7 +4,7 @@ public import Units
 /// Read-only views for the scheduler.
 extension StateMachine {
   public func schedule(_ id: RecordID) -> ScheduleState? {
-    schedules.place(of: id).map { schedules[$0] }
+    schedules.index(of: id).map { schedules[$0] }
   }
 
   /// Schedules whose next due time has come, longest due first, at most `limit`.

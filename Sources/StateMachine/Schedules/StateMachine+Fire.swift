@@ -7,7 +7,7 @@ extension StateMachine {
   /// Decides a due time or a missed range: `FireCommand`. The command is void if an input of its
   /// computation has changed, or if the entry's time is before the due time.
   mutating func fire(_ command: FireCommand, _ output: inout ApplyOutput) -> CommandOutcome {
-    guard heldSince == nil, let index = schedules.place(of: command.schedule),
+    guard heldSince == nil, let index = schedules.index(of: command.schedule),
       isInForce(command, index)
     else { return .success([]) }
     let oldest = max(time - schedules[index].lateness, restore.choiceEnd)
@@ -331,7 +331,7 @@ extension StateMachine {
   mutating func finishRun(
     _ ended: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
   ) {
-    guard let index = schedules.place(of: ended.schedule) else { return }
+    guard let index = schedules.index(of: ended.schedule) else { return }
     if let known = schedules[index].live.firstIndex(of: ended.id) {
       schedules[index].live.remove(at: known)
     }

@@ -13,7 +13,7 @@ extension StateMachine {
 
   /// Stores a computed due time if all inputs of its computation are unchanged.
   private mutating func setNext(_ item: NextDue, _ output: inout ApplyOutput) {
-    guard let index = schedules.place(of: item.schedule), schedules[index].next == nil,
+    guard let index = schedules.index(of: item.schedule), schedules[index].next == nil,
       schedules[index].number == item.number, schedules[index].decided == item.decided,
       item.next > item.decided
     else { return }

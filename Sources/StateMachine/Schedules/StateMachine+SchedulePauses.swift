@@ -70,7 +70,7 @@ extension StateMachine {
   mutating func endSchedulePauses(_ output: inout ApplyOutput) {
     for _ in 0..<StateMachine.maxResumedPerEntry {
       guard let end = schedules.pauseEnds.firstDue(at: time), entry.room > 1_024,
-        let index = schedules.place(of: end.key)
+        let index = schedules.index(of: end.key)
       else { return }
       resumeSchedule(at: index, principal: "", &output)
     }

@@ -11,7 +11,7 @@ extension StateMachine {
     if text.isEmpty {
       throw .required(field)
     }
-    let byID = RecordID(text: text).flatMap { schedules.place(of: $0) }
+    let byID = RecordID(text: text).flatMap { schedules.index(of: $0) }
       .flatMap { schedules[$0].isSuspended ? nil : $0 }
     // A printed id mostly contains capitals, which names cannot, so no search by name is needed.
     if let byID, Names.refuse(text, field) != nil { return byID }
@@ -48,7 +48,7 @@ extension StateMachine {
   }
 
   func scheduleIndex(of job: Int32, _ name: String) -> Int? {
-    schedules.place(of: jobs[job: job].id, named: name)
+    schedules.index(of: jobs[job: job].id, named: name)
   }
 
   func expect(_ version: UInt64, ofSchedule index: Int) throws(Refusal) {

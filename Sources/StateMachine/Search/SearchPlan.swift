@@ -211,7 +211,7 @@ extension StateMachine {
       var candidate = Candidate(
         executions[slot], job: jobs[job: executions[slot].job].id,
         queue: queues[executions[slot].queue].name, at: time)
-      if namesRunner, let index = sessions.place(of: executions[slot].session) {
+      if namesRunner, let index = sessions.index(of: executions[slot].session) {
         candidate.set(Candidate.Runner(worker: sessions[index].name, host: host(of: slot)))
       }
       return candidate

@@ -30,7 +30,7 @@ package struct EntryReport: Sendable {
     var reader = CommandBatchReader(batch)
     while let item = reader?.next() {
       guard item.kind == CommandKind.fire.rawValue, let command = FireCommand(item.body),
-        let index = machine.schedules.place(of: command.schedule),
+        let index = machine.schedules.index(of: command.schedule),
         // Otherwise the command was void.
         machine.schedules[index].decided >= command.through
       else { continue }

@@ -64,7 +64,7 @@ struct JobSummaryKey {
     case .failingSince: number = failingSince?.microseconds
     case .nextRun:
       let places =
-        isDisabled ? [] : machine.jobs[job: slot].schedules.compactMap(machine.schedules.place(of:))
+        isDisabled ? [] : machine.jobs[job: slot].schedules.compactMap(machine.schedules.index(of:))
       let times = places.compactMap {
         machine.schedules[$0].isActive ? machine.schedules[$0].nextRun : nil
       }

@@ -127,7 +127,7 @@ extension StateMachine {
     {
       summary.stuck = visibility.view(of: Rendering.live(self, stuck.execution))
     }
-    summary.schedules = state.schedules.prefix(3).compactMap(schedules.place(of:)).map { place in
+    summary.schedules = state.schedules.prefix(3).compactMap(schedules.index(of:)).map { place in
       let whole = Rendering.schedule(self, place)
       var brief = Schedule(name: whole.name)
       (brief.timing, brief.zone, brief.enabled, brief.pause) = (
@@ -135,7 +135,7 @@ extension StateMachine {
       )
       return brief
     }
-    if let module = modules.place(ofName: job.module) {
+    if let module = modules.index(ofName: job.module) {
       summary.events = modules.modules[module].listeners.filter { $0.job == state.id }.map(
         \.pattern)
     }

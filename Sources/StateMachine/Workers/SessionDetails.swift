@@ -87,7 +87,7 @@ extension StateMachine {
   /// The host of a running execution. It is empty where it would only enlarge the record: for a library
   /// worker, unless the execution is placed.
   func host(of slot: Int32) -> String {
-    guard let index = sessions.place(of: executions[slot].session),
+    guard let index = sessions.index(of: executions[slot].session),
       executions[slot].placement != nil
         || jobs[version: executions[slot].version].requirements?.concernsHost == true
         || version >= .v10 && !sessions[index].capabilities.bootId.isEmpty
@@ -97,7 +97,7 @@ extension StateMachine {
 
   /// The version that the worker of a running execution has named for its handler.
   func handlerVersion(of slot: Int32) -> String {
-    guard let index = sessions.place(of: executions[slot].session), !sessions[index].builds.isEmpty
+    guard let index = sessions.index(of: executions[slot].session), !sessions[index].builds.isEmpty
     else { return "" }
     let definition = jobs[version: executions[slot].version].definition
     return sessions[index].builds.version(of: definition.handler, in: definition.module)

@@ -106,7 +106,7 @@ struct SessionTable: Sendable {
 
   init() {}
 
-  func place(of id: RecordID) -> Int? {
+  func index(of id: RecordID) -> Int? {
     let index = sessions.lowerBound(where: { $0.id < id })
     return index < sessions.count && sessions[index].id == id ? index : nil
   }
@@ -143,6 +143,6 @@ struct SessionTable: Sendable {
     guard let labels = requirements?.selectors.compactMap(\.indexedLabels).last else {
       return Array(sessions.indices)
     }
-    return byLabel.sessions(withOneOf: labels).compactMap(place(of:))
+    return byLabel.sessions(withOneOf: labels).compactMap(index(of:))
   }
 }

@@ -25,7 +25,7 @@ extension StateMachine {
   /// Where the execution and the session of a pair are; nil if the grant is no longer possible.
   private func find(_ pair: GrantCommand.Pair) -> (slot: Int32, place: Int)? {
     guard let slot = executions.slot(of: pair.execution),
-      let place = sessions.place(of: pair.session),
+      let place = sessions.index(of: pair.session),
       !isOutOfTime(slot, at: time), Admission.allows(slot, at: place, in: self)
     else { return nil }
     return (slot, place)
@@ -91,7 +91,7 @@ extension StateMachine {
   @inline(never)
   private func addDetails(of slot: Int32, version: Int32, to grant: inout Grant) {
     if executions[slot].schedule != .none, !executions[slot].role.isBackfill,
-      let index = schedules.place(of: executions[slot].schedule)
+      let index = schedules.index(of: executions[slot].schedule)
     {
       grant.schedule = schedules[index].name
     }

@@ -87,7 +87,7 @@ extension StateMachine {
       throw .required("crash.evidence")
     }
     // A repeated close succeeds, because the first answer may have been lost.
-    if let index = sessions.place(of: try sessionID(command, request.session)) {
+    if let index = sessions.index(of: try sessionID(command, request.session)) {
       if let crash {
         closeCrashedSession(at: index, crash, reason: request.reason, &output)
       } else {
@@ -123,7 +123,7 @@ extension StateMachine {
   /// name. An id in another spelling is tried last, because a host's name may look like one.
   func workerIndex(_ text: String) throws(Refusal) -> Int {
     let id = RecordID(text: text)
-    let byID = id.flatMap { sessions.place(of: $0) }
+    let byID = id.flatMap { sessions.index(of: $0) }
     if let byID, id?.text == text { return byID }
     let named = sessions.sessions.indices.filter { sessions[$0].name == text }
     guard named.count <= 1 else {

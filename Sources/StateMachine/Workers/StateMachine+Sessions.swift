@@ -43,7 +43,7 @@ extension StateMachine {
     _ command: SessionLostCommand, _ output: inout ApplyOutput
   ) -> CommandOutcome {
     guard command.term == term || mutations.contains(.takesDeposedLosses),
-      let index = sessions.place(of: command.session)
+      let index = sessions.index(of: command.session)
     else {
       return .success([])
     }
@@ -85,7 +85,7 @@ extension StateMachine {
         returnToQueue(slot, notBefore: time, &output)
       }
     }
-    guard let index = sessions.place(of: session.id) else { return }
+    guard let index = sessions.index(of: session.id) else { return }
     guard !isKept else { return markSilent(at: index, &output) }
     sessions.remove(at: index)
     noteDeparture(of: session, isLost: outcome == .lost, &output)
@@ -129,7 +129,7 @@ extension StateMachine {
 
   /// The place of a command's session, which has to be open.
   func session(_ id: RecordID) throws(Refusal) -> Int {
-    guard let place = sessions.place(of: id) else {
+    guard let place = sessions.index(of: id) else {
       throw .sessionExpired(id)
     }
     return place

@@ -4,7 +4,7 @@ public import Units
 /// records that silence, so that every node reports the jobs concerned as unhealthy.
 extension StateMachine {
   public func isSilent(session id: RecordID) -> Bool {
-    sessions.place(of: id).map { sessions[$0].silentSince != nil } ?? false
+    sessions.index(of: id).map { sessions[$0].silentSince != nil } ?? false
   }
 
   mutating func markSilent(at index: Int, _ output: inout ApplyOutput) {
@@ -18,7 +18,7 @@ extension StateMachine {
 
   /// The leader has heard from the worker of a silent session again.
   mutating func endSilence(of id: RecordID, _ output: inout ApplyOutput) -> CommandOutcome {
-    guard let index = sessions.place(of: id), sessions[index].silentSince != nil else {
+    guard let index = sessions.index(of: id), sessions[index].silentSince != nil else {
       return .success([])
     }
     sessions[index].silentSince = nil

@@ -22,7 +22,7 @@ public struct LeaseState: Hashable, Sendable {
 
 extension StateMachine {
   public func session(_ id: RecordID) -> SessionState? {
-    sessions.place(of: id).map { sessions[$0] }
+    sessions.index(of: id).map { sessions[$0] }
   }
 
   /// Every session, sorted by id.
@@ -31,7 +31,7 @@ extension StateMachine {
   /// The leases that a session holds, in the order of their grants; empty if there is no such
   /// session.
   public func leases(of session: RecordID) -> [LeaseState] {
-    guard let index = sessions.place(of: session) else { return [] }
+    guard let index = sessions.index(of: session) else { return [] }
     return sessions[index].leases.compactMap { id in
       executions.slot(of: id).map { slot in
         let execution = executions[slot]

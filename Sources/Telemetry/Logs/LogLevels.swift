@@ -46,7 +46,7 @@ public final class LogLevels: Sendable {
     packed = Atomic(LogLevels.pack { _ in configured })
   }
 
-  public func level(of part: DaemonPart) -> Logger.Level { level(at: part.place) }
+  public func level(of part: DaemonPart) -> Logger.Level { level(at: part.index) }
 
   /// Nothing below it is logged by any part.
   var lowest: Logger.Level { level(at: LogLevels.lowestPlace) }
@@ -85,7 +85,7 @@ public final class LogLevels: Sendable {
     var lowest = all.count - 1
     for part in DaemonPart.allCases {
       let rank = all.firstIndex(of: level(part)) ?? 0
-      word |= UInt64(rank) << (8 * part.place)
+      word |= UInt64(rank) << (8 * part.index)
       lowest = min(lowest, rank)
     }
     return word | UInt64(lowest) << (8 * lowestPlace)

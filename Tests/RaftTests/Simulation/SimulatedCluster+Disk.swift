@@ -110,7 +110,7 @@ extension SimulatedCluster {
   }
 
   func sendSnapshot(from index: Int, to peer: NodeID, _ minimum: LogIndex) {
-    guard let raft = nodes[index].raft, let target = self.place(of: peer) else { return }
+    guard let raft = nodes[index].raft, let target = self.index(of: peer) else { return }
     let time = now + .microseconds(Int64(draw(2_000...80_000)))
     let isLost =
       blocked.contains([raft.id, peer]) || (!isHealed && happens(200))

@@ -95,7 +95,7 @@ extension SimulatedCluster {
   }
 
   private func incarnation(of id: NodeID) -> Incarnation {
-    place(of: id).map { nodes[$0].incarnation } ?? Incarnation(0)
+    index(of: id).map { nodes[$0].incarnation } ?? Incarnation(0)
   }
 
   /// The node loses its directory and returns empty, under another incarnation.
@@ -126,7 +126,7 @@ extension SimulatedCluster {
       voters.remove(at: Int(generator.below(UInt64(voters.count))))
     }
     nextID += 1
-    guard let place = place(of: raft.id) else { return }
+    guard let place = index(of: raft.id) else { return }
     step(
       place,
       .proposeConfiguration(
@@ -151,7 +151,7 @@ extension SimulatedCluster {
     if !leader.isReady { checker.fail("the leader's first entry is not committed") }
     if leader.configuration.index > leader.commitIndex { checker.fail("a change is stuck") }
     for peer in leader.peers {
-      guard let index = place(of: peer.id), let raft = nodes[index].raft,
+      guard let index = index(of: peer.id), let raft = nodes[index].raft,
         configuration.admits(raft.id, raft.incarnation)
       else { continue }
       if raft.commitIndex.advanced(by: 64) < leader.commitIndex {

@@ -119,7 +119,7 @@ final class SimulatedCluster {
   private func handle(_ event: Event) {
     switch event {
     case .deliver(let message):
-      guard let index = place(of: message.to) else { return }
+      guard let index = index(of: message.to) else { return }
       step(index, .message(message))
     case .alarm(let index, let epoch):
       guard nodes[index].epoch == epoch, let alarm = nodes[index].alarm, alarm <= now else {
@@ -144,7 +144,7 @@ final class SimulatedCluster {
   }
 
   /// Nodes are numbered from 1.
-  func place(of id: NodeID) -> Int? {
+  func index(of id: NodeID) -> Int? {
     let index = Int(id.rawValue) - 1
     return nodes.indices.contains(index) ? index : nil
   }
@@ -230,7 +230,7 @@ final class SimulatedCluster {
   /// The disk that `member` joined with. A wiped disk counts with its old contents: its node's
   /// messages may still be under way, and the loss of a minority's disks undoes no commit.
   func disk(of member: Member) -> SimulatedDisk? {
-    guard let index = place(of: member.id) else { return nil }
+    guard let index = index(of: member.id) else { return nil }
     return nodes[index].incarnation == member.incarnation
       ? nodes[index].disk : nodes[index].wiped[member.incarnation]
   }

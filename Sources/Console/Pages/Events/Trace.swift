@@ -55,7 +55,7 @@ enum Trace {
     case .execution(let execution) where !execution.job.isEmpty:
       """
       \(Badge.html(state: execution.state)) \(HTML.link(execution.job, .execution(node.id))) \
-      \(HTML.muted(.line(.span(execution.duration), .excerpt(execution.error))))
+      \(HTML.muted(.line(.duration(execution.duration), .excerpt(execution.error))))
       """
     case .stopped(let why): Badge.html(why, .warning)
     default: .muted("a step that you may not see, or that is not kept any more")

@@ -108,7 +108,7 @@ struct AuditRetention: ClusterCommand {
     } else {
       settings = try await cluster.read(Methods.SettingsService.getSettings, GetSettingsRequest())
     }
-    guard let age = settings.auditAge.map(TimeText.span) else {
+    guard let age = settings.auditAge.map(TimeText.duration) else {
       throw Problem(
         "there are audit events once all nodes run the newer release", status: .unavailable)
     }

@@ -27,9 +27,9 @@ struct ExecutionList: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     try Problem.check(rows: limit)
-    var search = ExecutionSearchOptions(limit: limit, patience: cluster.limit ?? .seconds(30))
+    var search = ExecutionPager(limit: limit, patience: cluster.limit ?? .seconds(30))
     var now = TimeText.now()
-    if let index { (now, search.token) = try ExecutionSearchOptions.read(place: index) }
+    if let place { (now, search.token) = try ExecutionPager.read(place: place) }
     var request = try await selection.listRequest(now: now, on: cluster)
     if oldestFirst { request.orderBy = "create_time asc" }
     var line = ProgressLine("searching")
@@ -59,7 +59,7 @@ struct ExecutionList: ClusterCommand {
 
 /// Collects the pages of a list, also those where the cluster stopped early, until there are enough
 /// executions or those pages have taken too long.
-struct ExecutionSearchOptions {
+struct ExecutionPager {
   let limit: Int
   let patience: TimeSpan
   var token = ""

@@ -85,7 +85,7 @@ extension StateMachine {
   }
 
   func host(ofSession session: RecordID) -> String {
-    sessions.place(of: session).map { sessions[$0].hostLabel } ?? ""
+    sessions.index(of: session).map { sessions[$0].hostLabel } ?? ""
   }
 
   func host(of attempt: AttemptRecord) -> String {
