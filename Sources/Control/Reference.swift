@@ -8,7 +8,7 @@ struct ReferenceCommand: AsyncParsableCommand {
     discussion: """
       Examples:
         clusterctl reference | less
-        clusterctl reference > docs/clusterctl.md
+        clusterctl reference > docs/reference/clusterctl.md
       """)
 
   func run() async throws { try Terminal.printData(Bytes(Reference.page().utf8)) }
@@ -24,7 +24,7 @@ enum Reference {
     let globals = arguments(of: status).filter(isGlobal)
     var blocks = [
       "# clusterctl",
-      "`clusterctl reference > docs/clusterctl.md` writes this page from the program's own help.",
+      "`clusterctl reference > docs/reference/clusterctl.md` writes this page from the program's own help.",
       escaped(root["discussion"]?.text ?? ""),
       (["| command | purpose |", "| --- | --- |"]
         + groups.map {

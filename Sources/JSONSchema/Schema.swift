@@ -1,7 +1,7 @@
 public import Messages
 public import Units
 
-/// A JSON Schema of the draft 2020-12, compiled to check values. docs/schemas.md lists its keywords.
+/// A JSON Schema of the draft 2020-12, compiled to check values. docs/guides/jobs.md#payload-schemas lists its keywords.
 /// A schema with another keyword that looks like a rule is refused, so that none is silently ignored.
 public struct Schema: Sendable {
   /// The root comes first.

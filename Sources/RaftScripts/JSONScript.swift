@@ -3,7 +3,7 @@ package import Raft
 import Units
 
 /// The interface of the core for external checkers. Commands and events are JSON objects, one per
-/// line; docs/external-checkers.md lists both.
+/// line; docs/internals/histories.md#interfaces-for-external-checkers lists both.
 package struct JSONScript {
   /// A line that is no command, or a command that cannot be run. It had no effect.
   package struct Failure: Error, CustomStringConvertible {

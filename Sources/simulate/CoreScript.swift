@@ -9,7 +9,7 @@ struct CoreScript: ParsableCommand {
     abstract: "Drive consensus cores by commands on standard input, one JSON object a line.",
     discussion: """
       What the cores do and say is printed as JSON objects, one a line; 'status' prints all that each \
-      node knows. docs/external-checkers.md lists commands and lines. Everything is decided by the \
+      node knows. docs/internals/histories.md#interfaces-for-external-checkers lists commands and lines. Everything is decided by the \
       commands: the same input gives the same output, byte for byte.
       Exit status: 0 all was done, 64 usage, 65 a line that is no command or cannot be done.
       """)

@@ -6,10 +6,10 @@ import Testing
 @Suite struct ReferenceTests {
   @Test func pageOfTheManualIsCurrent() throws {
     let file = URL(filePath: #filePath).deletingLastPathComponent()
-      .appending(path: "../../docs/clusterctl.md")
+      .appending(path: "../../docs/reference/clusterctl.md")
     let page = try Reference.page()
     let isCurrent = try String(contentsOf: file, encoding: .utf8) == page
-    #expect(isCurrent, "it is stale: clusterctl reference > docs/clusterctl.md")
+    #expect(isCurrent, "it is stale: clusterctl reference > docs/reference/clusterctl.md")
     for (words, _) in CommandTests.leaves {
       #expect(page.contains("# \(words.joined(separator: " "))\n"))
     }

@@ -38,7 +38,7 @@ ENDPOINTS = CLUSTER.addresses
 setUpModule = CLUSTER.start
 STATE = executions_pb2.Execution.State
 
-# The published service config: docs/clients.md.
+# The published service config: docs/reference/grpc.md.
 SERVICE_CONFIG = json.dumps(
     {
         "methodConfig": [

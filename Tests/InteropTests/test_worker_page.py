@@ -1,4 +1,4 @@
-"""The worker in docs/python-worker.md, taken from the page and run as a reader would."""
+"""The worker in docs/reference/worker-protocol.md, taken from the page and run as a reader would."""
 
 import pathlib
 import re

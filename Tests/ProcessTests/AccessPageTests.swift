@@ -3,7 +3,7 @@ import TestKit
 import Testing
 import Units
 
-/// Access control as operators use it: the commands of `docs/access.md`.
+/// Access control as operators use it: the commands of `docs/operate/access.md`.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct AccessPageTests {
     @Test func commandsOfThePageSucceedAndNoTokenIsStored() async throws {

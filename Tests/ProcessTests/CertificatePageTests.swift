@@ -10,7 +10,7 @@ import TestKit
 import Testing
 import Units
 
-/// Certificates as operators use them: the commands of `docs/certificates.md`, and what happens to
+/// Certificates as operators use them: the commands of `docs/operate/certificates.md`, and what happens to
 /// calls meanwhile.
 extension ProcessTests {
   @Suite struct CertificatePageTests {

@@ -1,7 +1,7 @@
 import TestKit
 import Testing
 
-/// Runs the commands of `docs/events.md` and `docs/consumers.md`, and checks what their text says.
+/// Runs the commands of `docs/guides/events.md` and `docs/guides/consumers.md`, and checks what their text says.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct EventPageTests {
     /// For each block after the first: the keys that it prints, in order, and other texts.

@@ -1,7 +1,7 @@
 import TestKit
 import Testing
 
-/// `job export` and `job apply` as operators use them: the commands of `docs/job-files.md`.
+/// `job export` and `job apply` as operators use them: the commands of `docs/guides/jobs.md`.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct JobFilePageTests {
     @Test func commandsOfThePageSucceed() async throws {

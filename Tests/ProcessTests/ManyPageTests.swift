@@ -1,7 +1,7 @@
 import TestKit
 import Testing
 
-/// Lists, operations and figures as operators use them: the commands of `docs/many.md`.
+/// Lists, operations and figures as operators use them: the commands of `docs/guides/executions.md`.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct ManyPageTests {
     @Test func commandsOfThePageSucceed() async throws {

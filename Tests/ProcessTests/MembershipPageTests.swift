@@ -3,7 +3,7 @@ import GRPC
 import TestKit
 import Testing
 
-/// Runs the commands of `docs/membership.md`, as `OperationsTests` does for its page.
+/// Runs the commands of `docs/operate/nodes.md`, as `OperationsTests` does for its page.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct MembershipPageTests {
     @Test func commandsOfThePageSucceed() async throws {

@@ -5,7 +5,7 @@ import NetworkTestKit
 import TestKit
 import Testing
 
-/// Runs the commands that `docs/operations.md` tells operators to type.
+/// Runs the commands that `docs/operate/backup-and-recovery.md` tells operators to type.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct OperationsTests {
     @Test func commandsOfThePageSucceed() async throws {

@@ -1,7 +1,7 @@
 import TestKit
 import Testing
 
-/// The REST API as its manual shows it: the commands of `docs/rest.md`.
+/// The REST API as its manual shows it: the commands of `docs/reference/rest.md`.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct RESTPageTests {
     @Test func commandsOfThePageSucceed() async throws {

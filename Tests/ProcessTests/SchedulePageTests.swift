@@ -1,7 +1,7 @@
 import TestKit
 import Testing
 
-/// Runs the commands of `docs/schedules.md`.
+/// Runs the commands of `docs/guides/schedules.md`.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct SchedulePageTests {
     @Test func commandsOfThePageSucceed() async throws {

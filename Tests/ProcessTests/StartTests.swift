@@ -60,7 +60,7 @@ extension ProcessTests {
         "\(message)")
     }
 
-    /// The exit statuses in `docs/configuration.md`.
+    /// The exit statuses in `docs/reference/configuration.md`.
     @Test(
       arguments: [
         (["--listen", "nowhere"], 78), (["--workers", "5000"], 78), (["--log-level", "loud"], 78),

@@ -1,7 +1,7 @@
 import TestKit
 import Testing
 
-/// Runs the commands of `docs/tutorial.md`, and checks what its text says about their output.
+/// Runs the commands of `docs/start/tutorial.md`, and checks what its text says about their output.
 extension ProcessTests {
   @Suite(.tags(.smoke)) struct TutorialTests {
     @Test func commandsOfThePageSucceed() async throws {

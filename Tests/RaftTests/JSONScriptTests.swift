@@ -4,7 +4,7 @@ import RaftScripts
 import Testing
 import Units
 
-/// The core's text interface, which takes commands as JSON lines (docs/external-checkers.md).
+/// The core's text interface, which takes commands as JSON lines (docs/internals/histories.md).
 /// CARILLON_REWRITE=1 writes the output files of the example.
 @Suite struct JSONScriptTests {
   static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(
@@ -35,12 +35,12 @@ import Units
       try JSONScriptTests.run(try JSONScriptTests.read("core.jsonl"), traces: traces) == output)
   }
 
-  /// docs/external-checkers.md quotes lines of the example, which must be in its files.
+  /// docs/internals/histories.md quotes lines of the example, which must be in its files.
   @Test func documentationQuotesExample() throws {
     let root = JSONScriptTests.folder.deletingLastPathComponent().deletingLastPathComponent()
       .deletingLastPathComponent()
     let page = try String(
-      contentsOf: root.appending(path: "docs/external-checkers.md"), encoding: .utf8)
+      contentsOf: root.appending(path: "docs/internals/histories.md"), encoding: .utf8)
     let files = try ["core.jsonl", "core.out.jsonl", "core.trace.jsonl"].map(JSONScriptTests.read)
     let known = Set(files.flatMap { $0.split(separator: "\n").map(String.init) })
     let shown = page.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }

@@ -37,7 +37,7 @@ import Units
     #expect(cluster.simulation.violation == nil)
   }
 
-  /// What still works at each level with all three disks full: the table of `docs/operations.md`.
+  /// What still works at each level with all three disks full: the table of `docs/operate/backup-and-recovery.md`.
   @Test(arguments: [DiskLevel.low, .critical])
   func onlyCallsThatFreeSpaceWorkWhileAllDisksAreFull(_ level: DiskLevel) throws {
     let cluster = FaultFreeCluster()

@@ -328,7 +328,7 @@ import Units
       printed.append("| `\(help[2])` | \(type) |\(cell) | \(help[3]) |")
     }
     let path = #filePath.replacing(
-      "Tests/ServicesTests/MetricsTests.swift", with: "docs/metrics.md")
+      "Tests/ServicesTests/MetricsTests.swift", with: "docs/operate/monitoring.md")
     let listed = try String(contentsOfFile: path, encoding: .utf8).split(separator: "\n")
       .filter { $0.hasPrefix("| `carillon_") || $0.hasPrefix("| `process_") }
       .map { String($0).replacing(#/ (node|leader|author) \|/#, with: "", maxReplacements: 1) }

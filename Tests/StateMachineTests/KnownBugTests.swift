@@ -4,7 +4,7 @@ import Units
 
 @testable import StateMachine
 
-/// Bugs that were seen in similar systems: docs/bugs-elsewhere.md.
+/// Bugs that were seen in similar systems: docs/internals/known-bugs.md.
 @Suite struct KnownBugTests {
   /// Bug 21: a leader that hung in its disk is deposed, continues, and takes everybody's leases
   /// away. Its command carries its term, so it has no effect in an entry of another term.

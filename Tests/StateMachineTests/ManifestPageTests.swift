@@ -3,12 +3,12 @@ import StateMachine
 import Testing
 import Units
 
-/// The reference in docs/modules.md must match `ManifestPart`.
+/// The reference in docs/guides/modules.md must match `ManifestPart`.
 /// `CARILLON_WRITE_PAGES=1 swift test --filter ManifestPageTests` writes it anew.
 @Suite struct ManifestPageTests {
   private static let page = URL(
     filePath: #filePath.replacing(
-      "/Tests/StateMachineTests/ManifestPageTests.swift", with: "/docs/modules.md"))
+      "/Tests/StateMachineTests/ManifestPageTests.swift", with: "/docs/guides/modules.md"))
   private static let begin = "<!-- the keys, from the table that checks them -->\n"
   private static let end = "<!-- end of the keys -->\n"
 

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// docs/bugs-elsewhere.md names a scenario for each of the 28 known bugs, and every scenario
+/// docs/internals/known-bugs.md names a scenario for each of the 28 known bugs, and every scenario
 /// exists.
 @Suite struct KnownBugTableTests {
   struct Row {
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test func eachBugHasAScenarioThatExists() throws {
-    let table = try Tree.read("docs/bugs-elsewhere.md")
+    let table = try Tree.read("docs/internals/known-bugs.md")
     let rows = table.split(separator: "\n").compactMap { Row($0) }
     #expect(rows.map(\.number) == Array(1...28))
     let bugs = try Tree.read("Sources/Simulator/Bug.swift")
@@ -63,7 +63,7 @@ import Testing
     }
     let all = rows.flatMap(\.scenarios)
     for script in try KnownBugTableTests.scripts() where !all.contains(script) {
-      Issue.record("docs/bugs-elsewhere.md does not name \(script)")
+      Issue.record("docs/internals/known-bugs.md does not name \(script)")
     }
   }
 

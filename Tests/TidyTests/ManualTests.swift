@@ -22,7 +22,7 @@ import Testing
     return anchors.contains(anchor) ? nil : "\(link.path) has no heading for #\(anchor)"
   }
 
-  @Test(arguments: ["docs", "docs/decisions"])
+  @Test(arguments: ["docs", "docs/internals/decisions"])
   func indexListsEveryPage(of folder: String) throws {
     let index = "\(folder)/README.md"
     let listed = Set(try Self.links(on: index).map(\.path) + [index])
@@ -84,7 +84,7 @@ import Testing
     ("schedules.md", false), ("../schedules.md#overlaps", false), ("#overlap", false),
   ])
   func deadLinksAreFound(target: String, isGood: Bool) throws {
-    let link = try #require(Link(target, on: "docs/decisions/README.md"))
+    let link = try #require(Link(target, on: "docs/internals/decisions/README.md"))
     #expect((Self.problem(of: link) == nil) == isGood)
   }
 }

@@ -1,4 +1,4 @@
-# The image is a Debian with Carillon's package installed (docs/containers.md):
+# The image is a Debian with Carillon's package installed (docs/operate/containers.md):
 #
 #   tools/package --out cluster/container/dist
 #   docker build --tag carillon:local cluster/container

@@ -1,4 +1,4 @@
-# Three nodes with TLS on one machine (docs/containers.md):
+# Three nodes with TLS on one machine (docs/operate/containers.md):
 #
 #   tools/package --out cluster/container/dist
 #   docker compose --file cluster/container/compose.yaml up --build --wait

@@ -1,4 +1,4 @@
-# Three nodes and two workers (docs/containers.md):
+# Three nodes and two workers (docs/operate/containers.md):
 #
 #   kubectl apply --kustomize cluster/kubernetes
 #   cluster/kubernetes/certificates pki | kubectl apply --server-side --filename -

@@ -5,7 +5,7 @@ metadata:
   labels:
     app.kubernetes.io/name: carillon
 spec:
-  # Change CARILLON_JOIN, the certificates and the scrape with it: see "Scaling" in docs/containers.md.
+  # Change CARILLON_JOIN, the certificates and the scrape with it: see "Scaling" in docs/operate/containers.md.
   replicas: 3
   serviceName: carillon-nodes
   # No node gets ready without a second one, so they cannot start one after the other.

@@ -1,4 +1,4 @@
-# Prometheus' alerting rules for Carillon. docs/alarms.md says what to do about each alarm.
+# Prometheus' alerting rules for Carillon. docs/operate/alarms.md says what to do about each alarm.
 #
 # Each cluster is one `job`, whose name begins with "carillon". Scrape at least every 30 s.
 #
@@ -17,7 +17,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }}: no node leads or reaches a leader, so nothing is accepted or fired"
-          runbook: docs/alarms.md#carillonnoleader
+          runbook: docs/operate/alarms.md#carillonnoleader
 
       # Without a leader no node is ready, which CarillonNoLeader says once for all of them.
       - alert: CarillonNodeDown
@@ -29,7 +29,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.instance }} does not answer, or is cut off from the leader"
-          runbook: docs/alarms.md#carillonnodedown
+          runbook: docs/operate/alarms.md#carillonnodedown
 
       - alert: CarillonNoVoterToSpare
         expr: |
@@ -41,7 +41,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }}: the loss of one more voter stops the cluster"
-          runbook: docs/alarms.md#carillonnovotertospare
+          runbook: docs/operate/alarms.md#carillonnovotertospare
 
       # A rolling restart of five nodes changes the leader five times at most.
       - alert: CarillonFrequentElections
@@ -52,7 +52,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.job }}: the leader changed {{ $value | printf "%.0f" }} times in 15 minutes'
-          runbook: docs/alarms.md#carillonfrequentelections
+          runbook: docs/operate/alarms.md#carillonfrequentelections
 
       # The member lacks more than the last minute's entries, so no number has to fit the load.
       - alert: CarillonMemberLags
@@ -68,7 +68,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.member }} answers, but is more than a minute behind"
-          runbook: docs/alarms.md#carillonmemberlags
+          runbook: docs/operate/alarms.md#carillonmemberlags
 
       # Only methods that have durations count: streams and long polls end at each election, or by their
       # deadlines. A burst counts for the 5 minutes of the range, which is less than `for`.
@@ -85,7 +85,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }}: {{ $value | humanizePercentage }} of the calls fail in the cluster"
-          runbook: docs/alarms.md#carilloncallsfail
+          runbook: docs/operate/alarms.md#carilloncallsfail
 
       - alert: CarillonMixedVersions
         expr: |
@@ -97,7 +97,7 @@ groups:
           severity: info
         annotations:
           summary: "{{ $labels.job }}: the nodes run {{ $value }} different releases"
-          runbook: docs/alarms.md#carillonmixedversions
+          runbook: docs/operate/alarms.md#carillonmixedversions
 
   - name: carillon-node
     rules:
@@ -111,7 +111,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: a sync takes {{ $value | humanizeDuration }} on {{ $labels.instance }}"
-          runbook: docs/alarms.md#carillonslowsyncs
+          runbook: docs/operate/alarms.md#carillonslowsyncs
 
       - alert: CarillonDiskFillsUp
         expr: |
@@ -122,7 +122,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.instance }} has {{ $value | humanize1024 }}B free"
-          runbook: docs/alarms.md#carillondiskfillsup
+          runbook: docs/operate/alarms.md#carillondiskfillsup
 
       # The maximum, because a full node rises above the mark again with each file that it frees.
       - alert: CarillonDiskFull
@@ -133,7 +133,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }}: the free space of {{ $labels.instance }} is below disk.low"
-          runbook: docs/alarms.md#carillondiskfull
+          runbook: docs/operate/alarms.md#carillondiskfull
 
       # Issuers that renew short certificates by themselves do so before the last sixth of the term.
       - alert: CarillonCertificateEnds
@@ -151,7 +151,7 @@ groups:
           summary: >-
             {{ $labels.job }}: the {{ $labels.certificate }} certificate of {{ $labels.instance }}
             {{ if gt $value 0.0 }}ends in {{ $value | humanizeDuration }}{{ else }}has ended{{ end }}
-          runbook: docs/alarms.md#carilloncertificateends
+          runbook: docs/operate/alarms.md#carilloncertificateends
 
       - alert: CarillonClockSkew
         expr: |
@@ -161,7 +161,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: the clock of {{ $labels.member }} is {{ $value | humanizeDuration }} off"
-          runbook: docs/alarms.md#carillonclockskew
+          runbook: docs/operate/alarms.md#carillonclockskew
 
   - name: carillon-work
     rules:
@@ -173,7 +173,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }}: a due time passed {{ $value | humanizeDuration }} ago and has not fired"
-          runbook: docs/alarms.md#carillonscheduleslate
+          runbook: docs/operate/alarms.md#carillonscheduleslate
 
       - alert: CarillonNoWorker
         expr: |
@@ -183,7 +183,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }}: no worker can run {{ $value }} of the executions in {{ $labels.queue }}"
-          runbook: docs/alarms.md#carillonnoworker
+          runbook: docs/operate/alarms.md#carillonnoworker
 
       # The other reasons are somebody's decision: a pause, a disabled job, a freeze, a delay.
       - alert: CarillonWorkWaits
@@ -196,7 +196,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: work in {{ $labels.queue }} has waited {{ $value | humanizeDuration }}"
-          runbook: docs/alarms.md#carillonworkwaits
+          runbook: docs/operate/alarms.md#carillonworkwaits
 
       # Above 2.5 is three failures: increase() extrapolates, and gives no whole numbers.
       - alert: CarillonExecutionsFail
@@ -212,7 +212,7 @@ groups:
           summary: >-
             {{ $labels.job }}: {{ $value | humanizePercentage }} of the executions of {{ $labels.job_name }}
             fail after all their retries
-          runbook: docs/alarms.md#carillonexecutionsfail
+          runbook: docs/operate/alarms.md#carillonexecutionsfail
 
       # The cluster decides a job's health. A pause is somebody's decision, and raises no alarm.
       - alert: CarillonJobUnhealthy
@@ -223,7 +223,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: the job {{ $labels.job_name }} is {{ $labels.state }}"
-          runbook: docs/alarms.md#carillonjobunhealthy
+          runbook: docs/operate/alarms.md#carillonjobunhealthy
 
       - alert: CarillonHostAway
         expr: |
@@ -233,7 +233,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.host }} has been away for {{ $value | humanizeDuration }}"
-          runbook: docs/alarms.md#carillonhostaway
+          runbook: docs/operate/alarms.md#carillonhostaway
 
       - alert: CarillonTokenExpires
         expr: |
@@ -243,7 +243,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: tokens that expire soon or have just expired: {{ $value }}"
-          runbook: docs/alarms.md#carillontokenexpires
+          runbook: docs/operate/alarms.md#carillontokenexpires
 
       - alert: CarillonIdempotencyKeysFill
         expr: |
@@ -254,7 +254,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: the table of idempotency keys is {{ $value | humanizePercentage }} full"
-          runbook: docs/alarms.md#carillonidempotencykeysfill
+          runbook: docs/operate/alarms.md#carillonidempotencykeysfill
 
       - alert: CarillonDeadLetters
         expr: |
@@ -264,7 +264,7 @@ groups:
           severity: info
         annotations:
           summary: "{{ $labels.job }}: failed executions wait to be requeued or discarded: {{ $value }}"
-          runbook: docs/alarms.md#carillondeadletters
+          runbook: docs/operate/alarms.md#carillondeadletters
 
   - name: carillon-notices
     rules:
@@ -275,7 +275,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: a notice has been undelivered for {{ $value | humanizeDuration }}"
-          runbook: docs/alarms.md#carillonnoticesundelivered
+          runbook: docs/operate/alarms.md#carillonnoticesundelivered
 
   - name: carillon-consumers
     rules:
@@ -289,7 +289,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: an event has waited {{ $value | humanizeDuration }} for {{ $labels.consumer }}"
-          runbook: docs/alarms.md#carillonconsumerlags
+          runbook: docs/operate/alarms.md#carillonconsumerlags
 
       # Half of the event's time is over. The times of (other) may be those of different consumers.
       - alert: CarillonConsumerNearsCut
@@ -301,7 +301,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.consumer }} loses events in {{ $value | humanizeDuration }}"
-          runbook: docs/alarms.md#carillonconsumernearscut
+          runbook: docs/operate/alarms.md#carillonconsumernearscut
 
       # The total moves with the leadership, and increase() would miss a loss during the move.
       - alert: CarillonConsumerLosesEvents
@@ -313,7 +313,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }}: retention removed events that {{ $labels.consumer }} still needed: {{ $value }}"
-          runbook: docs/alarms.md#carillonconsumerlosesevents
+          runbook: docs/operate/alarms.md#carillonconsumerlosesevents
 
       - alert: CarillonConsumerDeadLetters
         expr: |
@@ -323,4 +323,4 @@ groups:
           severity: info
         annotations:
           summary: "{{ $labels.job }}: events of {{ $labels.consumer }} wait to be requeued or discarded: {{ $value }}"
-          runbook: docs/alarms.md#carillonconsumerdeadletters
+          runbook: docs/operate/alarms.md#carillonconsumerdeadletters

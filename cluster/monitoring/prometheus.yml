@@ -1,4 +1,4 @@
-# An example of Prometheus' configuration. Start every node with `--metrics ADDRESS` (docs/metrics.md).
+# An example of Prometheus' configuration. Start every node with `--metrics ADDRESS` (docs/operate/monitoring.md).
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

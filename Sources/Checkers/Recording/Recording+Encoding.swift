@@ -2,7 +2,7 @@ internal import Messages
 public import Units
 
 /// Encodes recordings as JSON lines, one object for each line of `Recording.lines`; the schema is
-/// in `docs/history.md`. Only ids can be too large for JavaScript's doubles, so they are written as
+/// in `docs/internals/histories.md`. Only ids can be too large for JavaScript's doubles, so they are written as
 /// text.
 extension Recording {
   public var jsonLines: Bytes {

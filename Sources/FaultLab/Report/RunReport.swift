@@ -37,7 +37,7 @@ public struct RunReport: Sendable {
   /// The most frequent errors that clients got, with counts.
   public var errors: [(text: String, count: Int)]
   public var marks: [Run.Mark]
-  /// The recording as JSON lines: `docs/history.md`.
+  /// The recording as JSON lines: `docs/internals/histories.md`.
   public var history: Bytes
   var samples: [Recorder.Sample]
   var start: Monotonic

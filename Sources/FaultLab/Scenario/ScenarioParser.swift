@@ -3,7 +3,7 @@ internal import Units
 extension Scenario {
   /// Reads a scenario file.
   ///
-  /// One statement a line; `#` begins a comment. `docs/failover.md` has the grammar.
+  /// One statement a line; `#` begins a comment. `docs/internals/fault-injection.md` has the grammar.
   ///
   /// - Throws: with file and line, for a word that does not exist (and the nearest that does), a bad
   ///   duration, number, node or rate.

@@ -1,6 +1,6 @@
 import Telemetry
 
-/// Every metric of a node. docs/metrics.md has the same list, and a test compares the two.
+/// Every metric of a node. docs/operate/monitoring.md has the same list, and a test compares the two.
 enum Family {
   private static let short = MetricFamily.Kind.histogram([
     0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,

@@ -3,7 +3,7 @@ internal import Units
 
 /// Checks that compare the members.
 extension Findings {
-  /// A leader that is further from the voters' median fires nothing (docs/schedules.md).
+  /// A leader that is further from the voters' median fires nothing (docs/guides/schedules.md).
   static let badClock = TimeSpan.milliseconds(500)
   static let doubtfulClock = TimeSpan.milliseconds(100)
   /// By default a leader keeps 16,384 entries for members that lag.

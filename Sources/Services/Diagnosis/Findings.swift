@@ -1,7 +1,7 @@
 internal import Messages
 internal import Units
 
-/// The checks of `clusterctl doctor` (docs/doctor.md), as functions of the facts alone. There is at most
+/// The checks of `clusterctl doctor` (docs/operate/monitoring.md#clusterctl-doctor), as functions of the facts alone. There is at most
 /// one finding for a node and a check; those about the whole cluster name no node.
 struct Findings {
   let facts: Facts

@@ -28,7 +28,7 @@ extension FieldTable<Job> {
   private static let timeLimits: [JobField] = [
     row(
       "timeouts.total", \.timeouts.orEmpty.total, "totalTimeout", .duration(max: AttemptCheck.maxTotal),
-      "none", "how long an execution [may take](retries.md#timeouts), with waits and retries",
+      "none", "how long an execution [may take](../guides/retries.md#timeouts), with waits and retries",
       check: durationCheck(max: AttemptCheck.maxTotal)),
     row(
       "timeouts.progress", \.timeouts.orEmpty.progress, "progressTimeout", .duration(max: maxDuration),

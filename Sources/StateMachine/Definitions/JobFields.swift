@@ -89,7 +89,7 @@ extension FieldTable<Job> {
       "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, since: .v9,
       manifest: .init(
         "withoutContact", .duration(max: maxDuration), "none",
-        "how much longer an attempt [goes on](workers.md#long-jobs) without the cluster",
+        "how much longer an attempt [goes on](../operate/workers.md#long-jobs) without the cluster",
         since: .v9),
       check: { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxDuration) }),
   ]
@@ -170,7 +170,7 @@ extension FieldTable<Job> {
       "payload_schema", \.payloadSchema, since: .v6,
       manifest: .init(
         "payloadSchema", .json(max: JobValidation.maxSchemaBytes), "none",
-        "the [JSON Schema](schemas.md) that each payload has to satisfy", since: .v6)),
+        "the [JSON Schema](../guides/jobs.md#payload-schemas) that each payload has to satisfy", since: .v6)),
     JobField(
       "indexed_labels", \.indexedLabels, since: .v6,
       manifest: .init(

@@ -8,7 +8,7 @@ extension FieldTable<Job> {
   private static let process: [JobField] = [
     row(
       "command", \.command, "command", .text(max: LaunchCheck.maxTextBytes), "none",
-      "instead of `handler`: a [command line or a script](commands.md)", check: LaunchCheck.command),
+      "instead of `handler`: a [command line or a script](../guides/jobs.md#commands)", check: LaunchCheck.command),
     row(
       "shell", \.shell, "shell", .text(max: LaunchCheck.maxPathBytes), "/bin/sh",
       "what runs the command", check: LaunchCheck.path),
@@ -55,7 +55,7 @@ extension FieldTable<Job> {
       "whether it runs on each host that has booted; the same as the schedule `@reboot`"),
     row(
       "placement", \.placement, "placement", .object(.placement), "any worker",
-      "[which workers](placement.md) run it", check: LabelSelector.check(_:_:)),
+      "[which workers](../guides/hosts.md) run it", check: LabelSelector.check(_:_:)),
     row(
       "placement.required", \.placement.orEmpty.required, "placement/required",
       .text(max: LabelSelector.maxBytes),
@@ -69,7 +69,7 @@ extension FieldTable<Job> {
   private static let protection: [JobField] = [
     row(
       "isolation", \.isolation, "isolation", .choice, "host",
-      "how far it is [kept from its host](isolation.md)"
+      "how far it is [kept from its host](../operate/security.md#isolation)"
     ) { mode, field throws(Refusal) in
       if case .unrecognized(let number) = mode { throw .unknownValue(field, value: number) }
     },
@@ -98,7 +98,7 @@ extension FieldTable<Job> {
   private static var notify: JobField {
     var field = row(
       "notify", \.notify, "notify", .object(.notify), "nobody",
-      "who is [notified](notices.md) when it is unhealthy", check: NotifyCheck.check(_:_:))
+      "who is [notified](../guides/notifications.md) when it is unhealthy", check: NotifyCheck.check(_:_:))
     field.earlierCheck = (
       .v10, { job, path throws(Refusal) in try NotifyCheck.checkUpToVersion9(job.notify, path) }
     )

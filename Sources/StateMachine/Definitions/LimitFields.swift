@@ -17,12 +17,12 @@ extension FieldTable<Job> {
     row(
       "concurrency.limit_per_key", \.concurrency.orEmpty.limitPerKey, "concurrencyPerKey",
       .number(0...maxLimit), "0",
-      "how many run at a time [with one key](throttling.md#keys); 0 is no limit"
+      "how many run at a time [with one key](../guides/concurrency.md#keys); 0 is no limit"
     ) { limit, field throws(Refusal) in try LimitCheck.count(limit, field) },
     concurrencyPointer,
     row(
       "fairness_pointer", \.fairnessPointer, "fairnessPointer", keyPointer, "none",
-      "where the payload has the key for [fair shares](throttling.md#fair-shares): `/tenant`",
+      "where the payload has the key for [fair shares](../guides/concurrency.md#fair-shares): `/tenant`",
       check: IndexedLabelValidation.check(pointer:_:)),
     row(
       "fairness_weight", \.fairnessWeight, "fairnessWeight",
@@ -46,7 +46,7 @@ extension FieldTable<Job> {
   private static let rate: [JobField] = [
     row(
       "rate", \.rate, "rate", .object(.rate), "no limit",
-      "[how often](throttling.md#rates) an attempt may start", check: LimitCheck.rate),
+      "[how often](../guides/concurrency.md#rates) an attempt may start", check: LimitCheck.rate),
     row(
       "rate.permits", \.rate.orEmpty.permits, "rate/permits", .number(1...maxLimit), "",
       "starts in each period, evenly spaced"),
@@ -64,7 +64,7 @@ extension FieldTable<Job> {
 
   private static let pools = row(
     "pools", \.pools, "pools", .claims, "none",
-    "what each attempt takes of up to eight [pools](throttling.md#pools)", check: LimitCheck.claims)
+    "what each attempt takes of up to eight [pools](../guides/concurrency.md#pools)", check: LimitCheck.claims)
 }
 
 extension ManifestValue<[PoolClaim]> {

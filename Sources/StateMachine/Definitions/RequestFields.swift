@@ -10,7 +10,7 @@ extension FieldTable<Job> {
   private static let deduplication: [JobField] = [
     row(
       "deduplication", \.deduplication, "deduplication", .object(.deduplication), "none",
-      "what becomes of [repeated requests](deduplication.md)"),
+      "what becomes of [repeated requests](../guides/concurrency.md#duplicates)"),
     row(
       "deduplication.conflict", \.deduplication.orEmpty.conflict, "deduplication/conflict", .choice,
       "keep", "what happens if the key is taken"),
@@ -32,7 +32,7 @@ extension FieldTable<Job> {
   private static let approval: [JobField] = [
     row(
       "approval", \.approval, "approval", .object(.approval), "none",
-      "each execution waits until somebody [approves](approval.md) it"),
+      "each execution waits until somebody [approves](../guides/flows.md#approval) it"),
     row(
       "approval.by", \.approval.orEmpty.by, "approval/by", .approver, "operator",
       "the role that may decide"

@@ -2,7 +2,7 @@ import Messages
 import Sandbox
 import Units
 
-/// What `Lease.launch` and `Lease.secrets` ask for (`docs/commands.md`).
+/// What `Lease.launch` and `Lease.secrets` ask for (`docs/guides/jobs.md#commands`).
 extension HandlerPlan {
   var launch: Launch { lease.launch ?? Launch() }
   var isCommand: Bool { !launch.command.isEmpty }

@@ -3,7 +3,7 @@ import Messages
 import Sandbox
 import Units
 
-/// Turns a lease into what the supervisor starts: program, environment, files (`docs/handlers.md`).
+/// Turns a lease into what the supervisor starts: program, environment, files (`docs/guides/handlers.md`).
 struct HandlerPlan: Sendable {
   var lease: Lease
   var grant: Grant

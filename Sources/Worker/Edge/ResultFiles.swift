@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The results of earlier steps and of children, as the files that a handler reads (`docs/flows.md`).
+/// The results of earlier steps and of children, as the files that a handler reads (`docs/guides/flows.md`).
 /// Results are copied as they are: a tree would refuse some that the cluster accepts.
 enum ResultFiles {
   /// A list with an object for each.

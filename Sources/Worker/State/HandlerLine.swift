@@ -2,7 +2,7 @@ import Masking
 import Messages
 import Units
 
-/// One JSON object from descriptor 4, checked by the rules of the cluster (`docs/handlers.md`).
+/// One JSON object from descriptor 4, checked by the rules of the cluster (`docs/guides/handlers.md`).
 enum HandlerLine: Hashable, Sendable {
   case event(EmittedEvent)
   case progress(Progress)

@@ -30,7 +30,7 @@ from .trial import Trials, warnings
 from .world import YEARLY, World, in_days
 
 TESTS = Path(__file__).parents[2]
-MANUAL = (TESTS.parent / "docs/unsupported.md").read_text()
+MANUAL = (TESTS.parent / "docs/reference/grpc.md").read_text()
 SELECTED = re.compile(os.environ.get("CARILLON_FIELDS", ""))
 
 

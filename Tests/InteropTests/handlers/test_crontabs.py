@@ -257,7 +257,7 @@ class CrontabTests(NodeCase):
         self.load(text, status=65)
 
     def test_the_guide_shows_what_is_printed(self):
-        guide = (ROOT / "docs/from-cron.md").read_text()
+        guide = (ROOT / "docs/start/from-cron.md").read_text()
         write(self.folder, {"ada.cron": re.search(r"```crontab\n(.*?)```", guide, re.S).group(1)})
         steps = re.findall(r"^\$ clusterctl (.*?)\n(.*?)(?=^\$ |```)", guide, re.S | re.M)
         self.assertEqual(len(steps), 2)

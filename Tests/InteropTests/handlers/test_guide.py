@@ -1,4 +1,4 @@
-"""The programs of docs/handlers.md, and those that `module init` writes."""
+"""The programs of docs/guides/handlers.md, and those that `module init` writes."""
 
 import json
 import re
@@ -7,7 +7,7 @@ import shlex
 from modules import Case, ctl, write
 from nodes import ROOT
 
-GUIDE = (ROOT / "docs/handlers.md").read_text()
+GUIDE = (ROOT / "docs/guides/handlers.md").read_text()
 
 
 class GuideTests(Case):

@@ -1,4 +1,4 @@
-"""The programs of docs/libraries.md, with the library as pip installs it."""
+"""The programs of docs/guides/libraries.md, with the library as pip installs it."""
 
 import re
 import shutil

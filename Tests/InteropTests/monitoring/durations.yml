@@ -211,7 +211,7 @@ tests:
           - exp_labels: {severity: warning, job: j, instance: a1, certificate: console}
             exp_annotations:
               summary: "j: the console certificate of a1 has ended"
-              runbook: docs/alarms.md#carilloncertificateends
+              runbook: docs/operate/alarms.md#carilloncertificateends
 
   - name: keys that pass 70 % across a change of leader, and keys that stay below
     interval: 1m

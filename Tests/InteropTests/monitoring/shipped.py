@@ -13,7 +13,7 @@ RULES = {
 }
 DASHBOARD = json.loads((FOLDER / "dashboard.json").read_text())
 PANELS = [panel for panel in DASHBOARD["panels"] if panel["type"] != "row"]
-PAGE = (ROOT / "docs/alarms.md").read_text()
+PAGE = (ROOT / "docs/operate/alarms.md").read_text()
 SECTIONS = dict(re.findall(r"^## (Carillon\w+)\n(.*?)(?=^## |\Z)", PAGE, re.M | re.S))
 
 

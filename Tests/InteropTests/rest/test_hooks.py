@@ -1,4 +1,4 @@
-"""The module and the Alertmanager of docs/hooks.md, with access control on."""
+"""The module and the Alertmanager of docs/guides/events.md, with access control on."""
 
 import contextlib
 import os
@@ -11,7 +11,7 @@ from nodes import BIN, ROOT, Cluster, eventually, free_port
 from rest_api import API
 
 HOOK = "/modules/oncall/hooks/alerts"
-PAGE = dict(re.findall(r"```(\w+)\n(.*?)```", (ROOT / "docs/hooks.md").read_text(), re.DOTALL))
+PAGE = dict(re.findall(r"```(\w+)\n(.*?)```", (ROOT / "docs/guides/events.md").read_text(), re.DOTALL))
 
 
 class Hooks(unittest.TestCase):

@@ -81,7 +81,7 @@ class ComposeTests(deployments.Compose):
         self.assertIn("https://localhost:7682", self.control("console", "--print", at="n2").stdout)
 
     def check_sandbox(self):
-        """What docs/containers.md says about handlers in a node's container."""
+        """What docs/operate/containers.md says about handlers in a node's container."""
         self.wait_log("n1", "handlers can read this node's key")
         printed = self.run_handler("echo user $(id -u) sees $(ls /etc/carillon/tls /pki)")
         self.assertIn(

@@ -1,4 +1,4 @@
-"""Client and worker for Carillon. The guide is docs/libraries.md in its repository."""
+"""Client and worker for Carillon. The guide is docs/guides/libraries.md in its repository."""
 
 import pkgutil
 

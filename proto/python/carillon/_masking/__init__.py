@@ -1,4 +1,4 @@
-"""Hides secrets and credentials in what a handler writes, as docs/masking.md describes it."""
+"""Hides secrets and credentials in what a handler writes, as docs/guides/secrets.md#masking describes it."""
 
 from __future__ import annotations
 
