@@ -117,7 +117,9 @@ public struct CallRetryPolicy: Hashable, Sendable {
 
   private func backoff(_ attempt: Int, upTo longest: TimeSpan, jitter: Int64) -> TimeSpan {
     var duration = initialBackoff.microseconds
-    for _ in 1..<max(attempt, 1) where duration < longest.microseconds { duration = duration * 8 / 5 }
+    for _ in 1..<max(attempt, 1) where duration < longest.microseconds {
+      duration = duration * 8 / 5
+    }
     duration = min(duration, longest.microseconds)
     return TimeSpan(microseconds: duration * (800 + min(max(jitter, 0), 1_000) * 2 / 5) / 1_000)
   }

@@ -11,7 +11,8 @@ extension ExclusionWindow {
     let words = (parts.first ?? "").split(whereSeparator: \.isWhitespace)
     guard let mark = words.firstIndex(of: "for"), mark > 0 else { return nil }
     let rest = Array(words[(mark + 1)...])
-    guard rest.count == 1 || rest.count == 3 && rest[1] == "in", let duration = TimeSpan(text: rest[0])
+    guard rest.count == 1 || rest.count == 3 && rest[1] == "in",
+      let duration = TimeSpan(text: rest[0])
     else { return nil }
     self.init(
       cron: words[..<mark].joined(separator: " "), span: duration,

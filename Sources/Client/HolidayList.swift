@@ -130,7 +130,9 @@ public enum HolidayList {
   private static func length(of event: [String: Substring], from start: Int64) -> Int64? {
     if let end = event["DTEND"] { return dayNumber(end).flatMap { $0 < start ? nil : $0 - start } }
     guard let duration = event["DURATION"] else { return 1 }
-    guard duration.hasPrefix("P"), let count = UInt16(duration.dropFirst().dropLast()) else { return nil }
+    guard duration.hasPrefix("P"), let count = UInt16(duration.dropFirst().dropLast()) else {
+      return nil
+    }
     return duration.hasSuffix("D") ? Int64(count) : duration.hasSuffix("W") ? 7 * Int64(count) : nil
   }
 

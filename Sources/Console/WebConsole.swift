@@ -97,7 +97,9 @@ package final class WebConsole: Pages {
   }
 
   /// The visit with its visitor; nil if that one has to sign in.
-  private func admit(_ visit: RequestContext, onlyReads: Bool = false) async throws -> RequestContext? {
+  private func admit(_ visit: RequestContext, onlyReads: Bool = false) async throws
+    -> RequestContext?
+  {
     guard var admitted = try await visitorCheck.admit(visit.node) else { return nil }
     admitted.node.hasCaughtUp = onlyReads
     return views.complete(visit, admitted)
@@ -125,7 +127,8 @@ package final class WebConsole: Pages {
   }
 
   private func post(
-    _ make: @Sendable (RequestContext) async throws -> Form, _ visit: RequestContext, _ headers: HTTPFields
+    _ make: @Sendable (RequestContext) async throws -> Form, _ visit: RequestContext,
+    _ headers: HTTPFields
   ) async throws -> Response {
     var visit = visit
     visit.purpose = visit.input.value(Form.previewName) == nil ? .submit : .preview
@@ -165,7 +168,8 @@ package final class WebConsole: Pages {
     return response
   }
 
-  private func signIn(_ visit: RequestContext, isPost: Bool, _ headers: HTTPFields) async throws -> Response
+  private func signIn(_ visit: RequestContext, isPost: Bool, _ headers: HTTPFields) async throws
+    -> Response
   {
     let next = SignIn.next(visit.input)
     let action = Link.signIn.with("next", next == .overview ? "" : next.text)

@@ -164,7 +164,8 @@ struct Validator {
     return try check(value, branch) && isValid
   }
 
-  private mutating func matches(_ value: JSON, _ schemas: [Int], maximum: Int) throws(Exceeded) -> Int
+  private mutating func matches(_ value: JSON, _ schemas: [Int], maximum: Int) throws(Exceeded)
+    -> Int
   {
     var count = 0
     for schema in schemas where count < maximum {

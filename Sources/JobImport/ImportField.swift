@@ -34,7 +34,9 @@ extension ImportField {
   }
 }
 
-private func duration(_ duration: TimeSpan?) -> String { duration == .zero ? "" : duration?.exactText ?? "" }
+private func duration(_ duration: TimeSpan?) -> String {
+  duration == .zero ? "" : duration?.exactText ?? ""
+}
 private func flag(_ isSet: Bool) -> String { isSet ? "true" : "" }
 private func number(_ value: some BinaryInteger) -> String { value == 0 ? "" : "\(value)" }
 

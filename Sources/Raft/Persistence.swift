@@ -56,7 +56,9 @@ struct Persistence: Sendable {
   mutating func truncate(from index: LogIndex) {
     self.index = min(self.index, index.previous())
     for position in pending.indices {
-      if let last = pending[position].last, last >= index { pending[position].last = index.previous() }
+      if let last = pending[position].last, last >= index {
+        pending[position].last = index.previous()
+      }
     }
   }
 

@@ -310,7 +310,8 @@ extension ScriptCluster {
   }
 
   private func compact(_ position: Int, upTo text: String?) {
-    guard let index = text.flatMap(UInt64.init).map({ LogIndex($0) }), let raft = nodes[position].raft,
+    guard let index = text.flatMap(UInt64.init).map({ LogIndex($0) }),
+      let raft = nodes[position].raft,
       index > raft.base.index, index <= raft.appliedIndex, index <= raft.durableIndex
     else { return refuse("a log is compacted only up to what is applied and durable") }
     nodes[position].disk.write(.flush(index))

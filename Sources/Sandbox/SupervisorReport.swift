@@ -172,7 +172,8 @@ public struct HandlerExit: Hashable, Sendable {
   public var exceededFileSize: Bool { signal == SIGXFSZ }
 
   public init(
-    attempt: UInt64, reason: HandlerEndReason, exitCode: Int32, signal: Int32, cpu: TimeSpan = .zero,
+    attempt: UInt64, reason: HandlerEndReason, exitCode: Int32, signal: Int32,
+    cpu: TimeSpan = .zero,
     wall: TimeSpan = .zero, peakMemory: ByteCount = .zero, droppedOutput: UInt64 = 0,
     droppedResult: UInt64 = 0, droppedEvents: UInt64 = 0, survivorsKilled: UInt32 = 0,
     kept: ProcessList = ProcessList()

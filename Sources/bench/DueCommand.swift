@@ -73,7 +73,8 @@ struct DueCommand: AsyncParsableCommand {
       var late: [TimeSpan] = []
       var seen: Set<String> = []
       let connection = client.connection(to: client.leader, Turn(eventLoop: loop))
-      let worker = LifecycleWorker(name: "due", queue: "due", connection: connection, capacity: 1_000)
+      let worker = LifecycleWorker(
+        name: "due", queue: "due", connection: connection, capacity: 1_000)
       func end(_ error: String?) {
         worker.close()
         connection.close()

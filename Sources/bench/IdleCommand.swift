@@ -77,7 +77,8 @@ struct IdleCommand: AsyncParsableCommand {
     // An election that the rush caused would begin within this time.
     try await Task.sleep(for: IdleCommand.pause)
     let after = try await IdleCommand.term(calls)
-    print("all connected again in \(duration.milliseconds) ms; term \(before) before, \(after) after")
+    print(
+      "all connected again in \(duration.milliseconds) ms; term \(before) before, \(after) after")
     return before == after
   }
 

@@ -66,7 +66,8 @@ struct LimitsCommand: ParsableCommand {
         EnqueueRequest(job: job.name, payload: Bytes("{\"key\":\(number % 500)}".utf8)))
     }
     let items = writer.finished()
-    let slowest = try (0..<batches).map { _ in try node.apply([(.enqueueItems, items)]).maximum }.max()
+    let slowest = try (0..<batches).map { _ in try node.apply([(.enqueueItems, items)]).maximum }
+      .max()
     _ = try grant(&node, to: node.machine.allSessions.map(\.id))
     try node.apply([open("second")])
     return (node, slowest ?? 0)

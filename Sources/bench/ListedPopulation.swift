@@ -44,8 +44,9 @@ struct ListedPopulation: Sendable {
   }
 
   /// - Parameter state: that all executions are in.
-  func filters(state: String, _ client: WorkloadClient) async throws -> [(name: String, text: String)]
-  {
+  func filters(state: String, _ client: WorkloadClient) async throws -> [(
+    name: String, text: String
+  )] {
     let oldest = ListExecutionsRequest(pageSize: 1, orderBy: "create_time asc", job: "\(name)-7")
     let page = try ListExecutionsResponse(
       decoding: try await client.read(Methods.ExecutionService.listExecutions, oldest.encoded()))

@@ -121,7 +121,9 @@ struct LoadCommand: AsyncParsableCommand {
         try (others.requireSeconds() - before) / max(1, start.duration(to: .now) / .seconds(1))
       let later = try await waitForRest(setting.target)
       statistics.laterMicrosecondsPerOperation = later * 1e6 / Double(statistics.allOperations)
-      guard let other, statistics.errors == 0, cores > other.rest.maxCores else { return statistics }
+      guard let other, statistics.errors == 0, cores > other.rest.maxCores else {
+        return statistics
+      }
       BenchCommand.printError(
         "\(statistics.system) runs again: the other system used \(cores.rounded(to: 2)) cores")
       _ = try await waitForRest(other)
@@ -159,7 +161,9 @@ struct LoadCommand: AsyncParsableCommand {
     if let flushes = statistics.flushesPerOperation {
       line += ", \(flushes.rounded(to: 3)) flushes/op"
     }
-    if let error = statistics.firstError { line += "; \(statistics.errors) errors, first: \(error)" }
+    if let error = statistics.firstError {
+      line += "; \(statistics.errors) errors, first: \(error)"
+    }
     BenchCommand.printError(line)
   }
 }

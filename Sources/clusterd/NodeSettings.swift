@@ -165,7 +165,8 @@ struct NodeSettings {
       options.tailEntries = count
     }
     if let size = try bytes("disk.flush", mebi...gibi) { options.flushBytes = size }
-    if let time = try reader.duration("disk.flushMilliseconds", in: .milliseconds(1), 100...600_000) {
+    if let time = try reader.duration("disk.flushMilliseconds", in: .milliseconds(1), 100...600_000)
+    {
       options.flushAge = time
     }
     options.limits.diskLow = try bytes("disk.low", 0...1_024 * gibi)

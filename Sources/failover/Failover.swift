@@ -61,7 +61,9 @@ enum Output: String, ExpressibleByArgument, CaseIterable {
 struct RunCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "run", abstract: "Run scenarios, each on a cluster of its own.",
-    discussion: "docs/internals/fault-injection.md describes scenario files. A run removes everything that it made.")
+    discussion:
+      "docs/internals/fault-injection.md describes scenario files. A run removes everything that it made."
+  )
 
   @Argument(help: "Names in --scenarios, or paths of scenario files.") var scenario: [String]
   @Option(help: ArgumentHelp("The folder of scenario files.", valueName: "directory"))

@@ -103,7 +103,9 @@ import Units
     for number in stride(from: 1, to: count, by: 3) {
       let calls = (0..<3).map { begin(.update(value: "v\(number + $0)", expected: 0), UInt32($0)) }
       for (position, call) in calls.enumerated() {
-        var answer = (version: UInt64(number + position + 1), index: UInt64(10 + 2 * (number + position)))
+        var answer = (
+          version: UInt64(number + position + 1), index: UInt64(10 + 2 * (number + position))
+        )
         spoil(&answer, number + position)
         end(call, "v\(number + position)", answer.version, answer.index, tries: 2)
       }

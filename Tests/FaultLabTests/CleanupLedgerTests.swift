@@ -35,7 +35,8 @@ import Units
 
   @Test func keepsSpacesInPaths() throws {
     let data = "\(folder)/failover.my data  2"
-    let ledger = try CleanupLedger(folder: folder, owner: CleanupLedger.Owner(pid: getpid(), started: 1))
+    let ledger = try CleanupLedger(
+      folder: folder, owner: CleanupLedger.Owner(pid: getpid(), started: 1))
     try ledger.willMake(.directory(data))
     try System.makeDirectory(data)
     #expect(CleanupLedger.clean(folder: folder) == ["directory \(data)"])
@@ -58,7 +59,8 @@ import Units
   @Test func killsNoProcessWithAReusedPID() throws {
     let pid = try sleeper()
     let started = try #require(System.startTime(of: pid))
-    let ledger = try CleanupLedger(folder: folder, owner: CleanupLedger.Owner(pid: getpid(), started: 1))
+    let ledger = try CleanupLedger(
+      folder: folder, owner: CleanupLedger.Owner(pid: getpid(), started: 1))
     try ledger.willMake(.process(pid, started: started + 1))
     #expect(CleanupLedger.clean(folder: folder) == [])
     #expect(System.reap(pid) == nil)
@@ -84,7 +86,9 @@ import Units
       made proc
       """
     #expect(
-      CleanupLedger.leftovers(in: text) == [.directory("/var/failover.a"), .directory("/var/failover.b")])
+      CleanupLedger.leftovers(in: text) == [
+        .directory("/var/failover.a"), .directory("/var/failover.b"),
+      ])
   }
 
   private func waitFor(_ pid: Int32) -> Int32? {

@@ -62,8 +62,10 @@ struct ReportTests {
   @Test func brokenLimitViolationAndFailureEachFailTheRun() throws {
     #expect(try report().hasPassed)
     #expect(
-      try !report { $0.brokenLimits = [RunReport.BrokenLimit(statistic: .gapP99, maximum: 30, was: 40)] }
-        .hasPassed)
+      try !report {
+        $0.brokenLimits = [RunReport.BrokenLimit(statistic: .gapP99, maximum: 30, was: 40)]
+      }
+      .hasPassed)
     #expect(try !report { $0.violations = ["witness: no"] }.hasPassed)
     #expect(try !report { $0.failures = ["n1 broke down"] }.hasPassed)
     let table = try report {

@@ -161,7 +161,9 @@ struct Leader {
 
   /// The grants of the last entry.
   var grants: [Grant] {
-    recording.output.leaderEffects.compactMap { if case .granted(let grant) = $0 { grant } else { nil } }
+    recording.output.leaderEffects.compactMap {
+      if case .granted(let grant) = $0 { grant } else { nil }
+    }
   }
 
   // MARK: Shorthands

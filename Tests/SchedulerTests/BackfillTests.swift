@@ -39,7 +39,8 @@ import Units
         of: operation, now: max(now, leader.machine.time))
     {
       var scheduler = Scheduler()
-      let step = scheduler.step(of: operation, schedule, maximum: maximum, zones: leader.machine.zones)
+      let step = scheduler.step(
+        of: operation, schedule, maximum: maximum, zones: leader.machine.zones)
       let command = Command(CommandHeader(.operationStep), body: step.encoded())
       leader.apply([command, command], at: now)
     }

@@ -260,7 +260,9 @@ import Units
   @Test func consumersBeyondTheLimitShareTheirWorstFigures() {
     let consumers = (1...4 as ClosedRange<Int64>).map { number in
       var statistics = ConsumerStatistics()
-      (statistics.name, statistics.lost, statistics.isPaused) = ("c\(number)", UInt64(number), number == 2)
+      (statistics.name, statistics.lost, statistics.isPaused) = (
+        "c\(number)", UInt64(number), number == 2
+      )
       statistics.oldestPending = Instant(seconds: number)
       statistics.laggingAfter = .seconds(number == 3 ? 60 : 1)
       statistics.cutTime = Instant(seconds: 6 * number)

@@ -9,7 +9,8 @@ extension SingleNode {
   fileprivate mutating func freeze(
     _ scope: FreezeRequest.Scope = .unspecified, for duration: TimeSpan? = nil
   ) -> String {
-    let request = FreezeRequest(scope: scope, note: "new array", untilTime: duration.map { clock + $0 })
+    let request = FreezeRequest(
+      scope: scope, note: "new array", untilTime: duration.map { clock + $0 })
     return send(.freeze, request).message(FreezeRecord.self)?.id ?? "refused"
   }
 

@@ -33,12 +33,14 @@ import Units
 
   @Test func maskChangesOnlyTheFieldsThatItNames() throws {
     for field in JobValidationTests.fields {
-      let merged = try JobValidation.merge(JobValidationTests.base, JobValidationTests.other, [field])
+      let merged = try JobValidation.merge(
+        JobValidationTests.base, JobValidationTests.other, [field])
       #expect(JobValidation.changed(JobValidationTests.base, merged) == [field])
       #expect(merged.name == "a" && merged.creator.isEmpty)
     }
     #expect(throws: Refusal.notUpdatable(.job, path: "creator")) {
-      try JobValidation.merge(JobValidationTests.base, JobValidationTests.other, ["name", "creator"])
+      try JobValidation.merge(
+        JobValidationTests.base, JobValidationTests.other, ["name", "creator"])
     }
   }
 

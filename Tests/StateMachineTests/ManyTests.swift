@@ -69,7 +69,8 @@ import Units
     _ = node.job("one")
     for _ in 0..<2 {
       let batch = EnqueueBatchRequest(
-        requests: Array(repeating: EnqueueRequest(job: "one"), count: JobCancellation.maximum * 3 / 4))
+        requests: Array(
+          repeating: EnqueueRequest(job: "one"), count: JobCancellation.maximum * 3 / 4))
       #expect(node.send(.enqueueBatch, batch).isSuccess)
     }
     #expect(
@@ -88,7 +89,8 @@ import Units
     var running: [Grant] = []
     for job in ["one", "other", "one"] {
       let batch = EnqueueBatchRequest(
-        requests: Array(repeating: EnqueueRequest(job: job), count: JobCancellation.maximum * 3 / 4))
+        requests: Array(repeating: EnqueueRequest(job: job), count: JobCancellation.maximum * 3 / 4)
+      )
       #expect(node.send(.enqueueBatch, batch).isSuccess)
       if running.isEmpty { running = node.dispatch([session], credits: 10) }
     }

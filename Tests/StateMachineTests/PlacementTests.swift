@@ -139,7 +139,9 @@ import Units
     let rules = (0...LivePlacements.maxCount).compactMap { PlacementRule.on(host: "h\($0)") }
     for rule in rules.dropFirst() { _ = live.add(rule) }
     try live.checkRoom(for: [rules[1]])
-    #expect(throws: Refusal.tooManyPlacements(maximum: 10_000)) { try live.checkRoom(for: [rules[0]]) }
+    #expect(throws: Refusal.tooManyPlacements(maximum: 10_000)) {
+      try live.checkRoom(for: [rules[0]])
+    }
     live.remove(rules[1])
     try live.checkRoom(for: [rules[0]])
   }

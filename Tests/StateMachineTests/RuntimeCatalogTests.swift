@@ -94,7 +94,8 @@ import Units
   }
 
   @Test func manualHasARowForEachEvent() throws {
-    let page = URL(filePath: #filePath).appending(path: "../../../docs/guides/events.md").standardized
+    let page = URL(filePath: #filePath).appending(path: "../../../docs/guides/events.md")
+      .standardized
     let lines = Set(try String(contentsOf: page, encoding: .utf8).components(separatedBy: "\n"))
     #expect(RuntimeCatalog.entries.keys.sorted() == RuntimeEvents.names)
     let rows = RuntimeCatalog.entries.map { name, entry in

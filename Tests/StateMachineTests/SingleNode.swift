@@ -98,7 +98,9 @@ struct SingleNode {
   }
 
   @discardableResult
-  mutating func tick(after duration: TimeSpan) -> CommandOutcome { propose(.tick, [], after: duration) }
+  mutating func tick(after duration: TimeSpan) -> CommandOutcome {
+    propose(.tick, [], after: duration)
+  }
 
   // MARK: Shorthands
 

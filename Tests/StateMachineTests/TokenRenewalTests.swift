@@ -26,7 +26,8 @@ import Units
   }
 
   /// Returns whether the token's expiry has moved.
-  private func renews(_ node: inout SingleNode, _ secret: String = "w", after duration: TimeSpan) -> Bool
+  private func renews(_ node: inout SingleNode, _ secret: String = "w", after duration: TimeSpan)
+    -> Bool
   {
     let before = end(node, secret)
     let body = RenewTokenCommand(secretHash: Self.hash(secret)).encoded()

@@ -32,7 +32,8 @@ import Units
         let waiting = depths.map(\.count).reduce(0, +)
         #expect(statistics.queues.count <= queues + 1)
         #expect(waiting == live.count { $0.phase == .waiting })
-        #expect(statistics.queues.map(\.running).reduce(0, +) == live.count { $0.phase == .running })
+        #expect(
+          statistics.queues.map(\.running).reduce(0, +) == live.count { $0.phase == .running })
         #expect(statistics.slots.busy == live.count { $0.phase == .running })
         #expect(depths.compactMap(\.oldest).min() == live.filter(\.isReady).map(\.due).min())
         maxWaiting = max(maxWaiting, waiting)

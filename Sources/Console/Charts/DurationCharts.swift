@@ -40,7 +40,9 @@ enum DurationCharts {
       })
   }
 
-  static func days(_ days: [ListJobDaysResponse.Day], scope: String, _ visit: RequestContext) -> HTML {
+  static func days(_ days: [ListJobDaysResponse.Day], scope: String, _ visit: RequestContext)
+    -> HTML
+  {
     let isLong = visit.input["range"] == ChartRange.Kind.months.rawValue
     let range = ChartRange(isLong ? .months : .month, now: visit.now)
     let days = days.filter { $0.completed > 0 && range.index(of: $0.startTime) != nil }

@@ -72,7 +72,9 @@ struct Form: Sendable {
   }
 
   /// Sets `preview` from a dry run, or from its refusal.
-  mutating func tryOut(_ visit: RequestContext, _ dryRun: (FormValues) async throws -> HTML) async throws {
+  mutating func tryOut(_ visit: RequestContext, _ dryRun: (FormValues) async throws -> HTML)
+    async throws
+  {
     guard visit.purpose != .submit else { return }
     do {
       preview = try await dryRun(values)
@@ -84,7 +86,9 @@ struct Form: Sendable {
   }
 
   /// Answers a POST. Whatever goes wrong, the answer has what was typed.
-  static func handle(_ make: @Sendable (RequestContext) async throws -> Form, _ visit: RequestContext) async throws
+  static func handle(
+    _ make: @Sendable (RequestContext) async throws -> Form, _ visit: RequestContext
+  ) async throws
     -> Outcome
   {
     var problem: HTTPProblem?

@@ -9,7 +9,8 @@ enum ResourceForms<Resource: EditableResource> {
     var form = Form(
       "New \(Resource.noun)", [name] + rows.map { $0.field(Resource()) }, visit, back: Resource.home
     )
-    form.command = rows.command(CLICommand(noun: Resource.noun, "create", [form["name"]]), form.values)
+    form.command = rows.command(
+      CLICommand(noun: Resource.noun, "create", [form["name"]]), form.values)
     return form.submits("Create") { values in
       var record = try rows.read(values, into: Resource())
       record.name = values.text("name")
@@ -27,7 +28,8 @@ enum ResourceForms<Resource: EditableResource> {
       "Edit the \(Resource.noun) \(stored.name)", rows.map { $0.field(stored) }, visit,
       back: stored.link)
     (form.about, form.version) = (stored.editing, stored.version)
-    form.command = rows.command(CLICommand(noun: Resource.noun, "update", [stored.name]), form.values)
+    form.command = rows.command(
+      CLICommand(noun: Resource.noun, "update", [stored.name]), form.values)
     return form.submits("Save") { values in
       let mask = Set(values.changed.map { String($0.prefix { $0 != "." }) }).sorted()
       // An empty mask would mean every field.

@@ -26,7 +26,8 @@ struct Listing {
 
   /// For a page that makes a filter of the typed text itself, and may have a `problem` with its controls.
   init(
-    _ visit: RequestContext, at here: Link, typed search: String, within terms: [String], problem: Failure?
+    _ visit: RequestContext, at here: Link, typed search: String, within terms: [String],
+    problem: Failure?
   ) {
     (self.here, self.problem) = (here, problem)
     typed = visit.input["filter"].trimmed

@@ -26,7 +26,8 @@ struct TimeWindow {
         throw .field("until", .fieldInvalid, "it has to be later than From")
       }
     } else if !input["time"].isEmpty {
-      guard let duration = TimeSpan(text: input["time"]), duration > .zero, duration < now - .epoch else {
+      guard let duration = TimeSpan(text: input["time"]), duration > .zero, duration < now - .epoch
+      else {
         throw .field("time", .fieldInvalid, "choose one, or write a span such as 90m or 2d")
       }
       let pinned = input["page"].isEmpty ? nil : Instant(stamp: input[TimeWindow.pinName])

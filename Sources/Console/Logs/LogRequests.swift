@@ -36,7 +36,8 @@ enum LogRequests {
     }
   }
 
-  static func section(_ execution: Execution, attempt: UInt32, _ visit: RequestContext) async throws -> HTML
+  static func section(_ execution: Execution, attempt: UInt32, _ visit: RequestContext) async throws
+    -> HTML
   {
     let source = Source(visit, attempt: attempt)
     let isFiltered = source.stream == .stderr
@@ -84,8 +85,9 @@ enum LogRequests {
   /// Blocks of lines. The header `Link` names those before them.
   static func earlier(_ visit: RequestContext) async throws -> Response {
     let source = Source(visit)
-    let tail = try await LogTail(before: LogTail.Place(visit.input), maximum: 4_000, bytes: 512 << 10)
-    {
+    let tail = try await LogTail(
+      before: LogTail.Place(visit.input), maximum: 4_000, bytes: 512 << 10
+    ) {
       try await source.page($0, $1)
     }
     var response = Body(LogText.blocks(tail.lines).bytes, compresses: false).response(

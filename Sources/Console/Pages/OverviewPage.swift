@@ -85,7 +85,8 @@ enum OverviewPage {
     return "\(list) need\(needy.reduce(0) { $0 + $1.count } == 1 ? "s" : "") you"
   }
 
-  private static func activity(running: UInt64, isWhole: Bool, _ visit: RequestContext) async throws -> HTML
+  private static func activity(running: UInt64, isWhole: Bool, _ visit: RequestContext) async throws
+    -> HTML
   {
     let operations: ListOperationsResponse? = try await visit.readIfServed(
       Methods.OperationService.listOperations,

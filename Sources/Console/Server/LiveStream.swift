@@ -22,7 +22,8 @@ struct LiveStream: Sendable {
   /// A browser has six connections to a node. A page that gets none to keep asks for this long.
   private static let briefTime = TimeSpan.milliseconds(300)
 
-  func response(_ cursor: some StreamCursor, _ visit: RequestContext, _ render: @escaping Renderer) throws
+  func response(_ cursor: some StreamCursor, _ visit: RequestContext, _ render: @escaping Renderer)
+    throws
     -> Response
   {
     let stream = try visit.node.access.open(cursor, visit.node.options(isRead: true))

@@ -55,7 +55,8 @@ struct NodeCaller: Sendable {
   }
 
   /// Who the caller is, and the index of the last entry that the node has applied.
-  func identify(within timeout: TimeSpan) async throws -> (identity: WhoAmIResponse, index: String) {
+  func identify(within timeout: TimeSpan) async throws -> (identity: WhoAmIResponse, index: String)
+  {
     let answer = try await access.unary(
       Methods.AccessService.whoAmI, [], options(isRead: true, within: timeout))
     return (try WhoAmIResponse(decoding: answer.message), answer.trailers["carillon-index"] ?? "")

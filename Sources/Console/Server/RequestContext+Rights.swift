@@ -17,7 +17,9 @@ extension RequestContext {
     return visit
   }
 
-  func over(_ job: Job) -> RequestContext { over(module: job.module, queue: job.queue, name: job.name) }
+  func over(_ job: Job) -> RequestContext {
+    over(module: job.module, queue: job.queue, name: job.name)
+  }
 
   /// With only the roles that are not narrowed, which actions on the whole cluster need.
   var overCluster: RequestContext { over() }

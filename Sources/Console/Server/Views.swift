@@ -8,7 +8,8 @@ import Units
 final class Views: Sendable {
   static let refreshHeader = HTTPField.Name.named("Carillon-Refresh")
 
-  private let refreshed = SharedResults<Body>(fresh: .seconds(1), unchanged: .seconds(3), maximum: 256)
+  private let refreshed = SharedResults<Body>(
+    fresh: .seconds(1), unchanged: .seconds(3), maximum: 256)
   private let statuses = SharedResults<ClusterStatus>(
     fresh: .seconds(1), unchanged: .seconds(2), maximum: 256)
   private let switches = SharedResults<ModuleSwitch>(
@@ -27,7 +28,8 @@ final class Views: Sendable {
   }
 
   /// A whole page. It is never shared, so that people see what they have just done.
-  func show(_ visit: RequestContext, _ headers: HTTPFields, _ render: () async throws -> Page) async throws
+  func show(_ visit: RequestContext, _ headers: HTTPFields, _ render: () async throws -> Page)
+    async throws
     -> Response
   {
     var page: Page

@@ -43,7 +43,8 @@ final class VisitorCheck: Sendable {
   private func identify(_ caller: NodeCaller) async throws -> Admitted {
     var caller = caller
     if let since = staleSince.withLock({ $0 }) {
-      caller.isStale = caller.isStale || (.zero..<VisitorCheck.staleTime).contains(Instant.now - since)
+      caller.isStale =
+        caller.isStale || (.zero..<VisitorCheck.staleTime).contains(Instant.now - since)
     }
     do {
       let (identity, index) = try await caller.identify(within: VisitorCheck.patience)

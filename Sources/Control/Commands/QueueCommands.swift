@@ -154,7 +154,8 @@ struct QueuePause: ClusterCommand {
     var request = PauseQueueRequest(queue: queue, note: note)
     if let until { request.untilTime = try moments.read(until, "--until").local }
     if let span {
-      request.untilTime = try moments.read(DurationText.read(span, "--for").exactText, "--for").local
+      request.untilTime = try moments.read(DurationText.read(span, "--for").exactText, "--for")
+        .local
     }
     return request
   }

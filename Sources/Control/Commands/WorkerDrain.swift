@@ -34,7 +34,9 @@ struct WorkerDrain: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     var request = DrainWorkerRequest(worker: worker, note: note, undo: undo)
-    if let deadline, case .duration(let duration) = try FieldValue(deadline, as: .duration, for: "--deadline") {
+    if let deadline,
+      case .duration(let duration) = try FieldValue(deadline, as: .duration, for: "--deadline")
+    {
       request.deadline = duration
     }
     let start = TimeText.now()

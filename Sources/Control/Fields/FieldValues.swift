@@ -93,7 +93,8 @@ extension FieldValues {
       case (.texts(let texts)?, _): return texts.flatMap { encode(Bytes($0.utf8)) }
       case (.bytes(let bytes)?, _): return encode(bytes)
       case (.duration(let duration)?, _):
-        return encode(Self.encoded(seconds: duration.microseconds / 1_000_000, of: duration.microseconds))
+        return encode(
+          Self.encoded(seconds: duration.microseconds / 1_000_000, of: duration.microseconds))
       case (.time(let time)?, _):
         return encode(Self.encoded(seconds: time.seconds, of: time.microseconds))
       case (.labels(let labels)?, _):

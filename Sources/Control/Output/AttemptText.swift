@@ -14,7 +14,8 @@ enum AttemptText {
       "exit code": successCode.map(String.init),
       "signal": attempt.signal == 0 ? nil : "\(attempt.signal)",
       "handler version": attempt.handlerVersion.isEmpty ? nil : attempt.handlerVersion,
-      "ran": attempt.handlerDuration.map(TimeText.duration), "CPU": attempt.cpuTime.map(TimeText.duration),
+      "ran": attempt.handlerDuration.map(TimeText.duration),
+      "CPU": attempt.cpuTime.map(TimeText.duration),
       "peak memory": size(attempt.peakMemoryBytes), "log": size(attempt.logBytes),
       "dropped from the log": size(attempt.logDroppedBytes),
     ]

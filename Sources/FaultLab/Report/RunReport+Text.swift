@@ -21,10 +21,14 @@ extension RunReport {
           + "\(RunReport.text(statistics.value(.gapMax))) ms"
       ),
       ("client errors", "\(statistics.clientErrors)"),
-      ("lost, doubled", "\(RunReport.number(statistics.lost)), \(RunReport.number(statistics.doubled))"),
+      (
+        "lost, doubled",
+        "\(RunReport.number(statistics.lost)), \(RunReport.number(statistics.doubled))"
+      ),
     ]
     if statistics.leases > 0 {
-      rows.append(("leases", "\(statistics.leases), \(RunReport.number(statistics.leasesLost)) not kept"))
+      rows.append(
+        ("leases", "\(statistics.leases), \(RunReport.number(statistics.leasesLost)) not kept"))
     }
     if let due = statistics.due {
       rows.append(

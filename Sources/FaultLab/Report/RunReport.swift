@@ -93,7 +93,8 @@ public struct RunReport: Sendable {
     for limit in scenario.limits {
       let was = statistics.value(limit.statistic)
       if was.map({ $0 > limit.maximum }) ?? true {
-        brokenLimits.append(BrokenLimit(statistic: limit.statistic, maximum: limit.maximum, was: was))
+        brokenLimits.append(
+          BrokenLimit(statistic: limit.statistic, maximum: limit.maximum, was: was))
       }
     }
     return RunReport(
@@ -253,13 +254,16 @@ public struct RunReport: Sendable {
     }
     statistics.leases = tokens.values.reduce(0) { $0 + $1.count }
     // Before all work has ended an execution may still be granted again.
-    if finalState.isRead, statistics.leases > 0 { statistics.leasesLost = statistics.leases - tokens.count }
+    if finalState.isRead, statistics.leases > 0 {
+      statistics.leasesLost = statistics.leases - tokens.count
+    }
   }
 
   /// Every second is due, from the one after the schedule's creation was acknowledged to one second
   /// before the request to pause it: a due time at that moment may be decided or not. If the nodes
   /// have other clocks than this machine, the range is from the first firing to the last.
-  private static func schedule(_ finalState: RunLoad.FinalState, into statistics: inout Statistics) {
+  private static func schedule(_ finalState: RunLoad.FinalState, into statistics: inout Statistics)
+  {
     var seconds = finalState.ticks.map(\.due.seconds)
     if let period = finalState.schedulePeriod,
       period.lowerBound.seconds + 2 <= period.upperBound.seconds

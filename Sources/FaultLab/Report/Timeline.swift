@@ -47,8 +47,11 @@ struct Timeline {
       ("operations", "\(statistics.operations), \(statistics.acknowledged) acknowledged"),
       (
         "latency from when it was due",
-        [("p50", statistics.latencyP50), ("p99", statistics.latencyP99), ("slowest", statistics.slowest)]
-          .map { "\($0.0) \(RunReport.text($0.1)) ms" }.joined(separator: ", ")
+        [
+          ("p50", statistics.latencyP50), ("p99", statistics.latencyP99),
+          ("slowest", statistics.slowest),
+        ]
+        .map { "\($0.0) \(RunReport.text($0.1)) ms" }.joined(separator: ", ")
       ),
       (
         "longest write gap of a try",
@@ -56,7 +59,10 @@ struct Timeline {
           .map { "\($0.0) \(RunReport.text(statistics.value($0.1))) ms" }.joined(separator: ", ")
       ),
       ("client errors", "\(statistics.clientErrors)"),
-      ("lost, doubled", "\(RunReport.number(statistics.lost)), \(RunReport.number(statistics.doubled))"),
+      (
+        "lost, doubled",
+        "\(RunReport.number(statistics.lost)), \(RunReport.number(statistics.doubled))"
+      ),
       (
         "leases",
         statistics.leases == 0
@@ -168,7 +174,8 @@ struct Timeline {
     parts.append(label(30, "operations", "\(Int(Double(maximum) / seconds))/s"))
     parts.append(
       curve(
-        buckets.map { min(1, Double($0.acknowledged) / Double(maximum)) }, top: 20, height: 110, step))
+        buckets.map { min(1, Double($0.acknowledged) / Double(maximum)) }, top: 20, height: 110,
+        step))
     parts.append(label(160, "latency", "log, ms"))
     parts.append(latencies(buckets.map(\.slowest), top: 150, height: 110, step))
     parts.append(label(285, "errors", nil))

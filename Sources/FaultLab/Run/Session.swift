@@ -50,7 +50,8 @@ public struct Session: Sendable {
   }
 
   /// - Returns: whether all passed.
-  public func run(_ scenarios: [Scenario], namespaces: Namespaces, ledger: CleanupLedger) async throws
+  public func run(_ scenarios: [Scenario], namespaces: Namespaces, ledger: CleanupLedger)
+    async throws
     -> Bool
   {
     // Checked first, so that a run of an hour does not fail at its end because of a bad path.
@@ -75,7 +76,8 @@ public struct Session: Sendable {
 
   private func printProgress(_ line: String) { if !isQuiet { System.printError(line) } }
 
-  private func runPeer(_ scenarios: [Scenario], namespaces: Namespaces, ledger: CleanupLedger) async throws
+  private func runPeer(_ scenarios: [Scenario], namespaces: Namespaces, ledger: CleanupLedger)
+    async throws
   {
     var rate = 500
     for case .enqueue(let own) in scenarios.first?.loads ?? [] { rate = own }

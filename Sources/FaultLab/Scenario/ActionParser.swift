@@ -36,7 +36,9 @@ extension Action {
       let link = try line.link()
       guard line.next() == "every" else { throw line.wrong("'flap A -> B every 200ms' is meant") }
       let duration = try line.duration()
-      guard duration >= .milliseconds(10) else { throw line.wrong("a link flaps every 10ms at most") }
+      guard duration >= .milliseconds(10) else {
+        throw line.wrong("a link flaps every 10ms at most")
+      }
       self = .flap(link.0, link.1, bothWays: link.bothWays, every: duration)
     case "delay", "throttle", "stall", "swallow", "reset", "corrupt-bytes":
       let fault = try Action.proxyFault(verb, &line)

@@ -125,7 +125,9 @@ enum System {
     }
   }
 
-  static func pause(_ duration: TimeSpan) { usleep(UInt32(clamping: max(0, duration.microseconds))) }
+  static func pause(_ duration: TimeSpan) {
+    usleep(UInt32(clamping: max(0, duration.microseconds)))
+  }
 
   /// The path of a program, in PATH and where root's programs are.
   static func find(_ program: String) -> String? {

@@ -76,7 +76,8 @@ extension CallOptions {
     idempotencyKey = try CallOptions.printable(.idempotencyKey, in: headers)
     timeout = CallOptions.defaultTimeout
     guard let text = try headers.single(.timeout) else { return }
-    guard let duration = TimeSpan(text: text), duration > .zero, duration <= CallOptions.maxTimeout else {
+    guard let duration = TimeSpan(text: text), duration > .zero, duration <= CallOptions.maxTimeout
+    else {
       throw .field(
         HTTPField.Name.timeout.rawName, .fieldInvalid,
         "'\(text.prefix(bytes: 40))' is not a span such as 90s, of at most an hour")

@@ -38,7 +38,9 @@ final class JSONBodies: Sendable {
   /// The body, which counts as held until it is given to `release`.
   func read(_ request: Request, maximum: Int? = nil) async throws -> Bytes {
     let maximum = maximum ?? limits.body
-    guard request.head.contentLength ?? 0 <= maximum else { throw JSONBodies.tooLarge(maximum).closing }
+    guard request.head.contentLength ?? 0 <= maximum else {
+      throw JSONBodies.tooLarge(maximum).closing
+    }
     guard request.head.hasBody else { return [] }
     let deadline = NIODeadline.now() + .microseconds(limits.bodyTime.microseconds)
     var body = Bytes()

@@ -666,7 +666,7 @@ enum Comments {
     carillon.v1.ExecuteJobRequest.force The job's deduplication does not apply. Its limits and its approval do.
     carillon.v1.ApplyJobsRequest.prune Jobs of `owner` that are not named are deleted.
     carillon.v1.ApplyJobsRequest.owner Marks what this set owns: a module, or a name of one's own.
-    carillon.v1.MaintenanceService.SaveSnapshot A backup of the node's state, with all that was acknowledged before the call: the header's `archive`, the chunks' data in order, and a trailer (docs/operations.md) make the file.
+    carillon.v1.MaintenanceService.SaveSnapshot A backup of the node's state, with all that was acknowledged before the call: the header's `archive`, the chunks' data in order, and a trailer (docs/operate/backup-and-recovery.md) make the file.
     carillon.v1.MaintenanceService.Compact Rewrites a node's state, which frees the space of deleted records. It goes on if the call ends first.
     carillon.v1.SaveSnapshotRequest.rate Bytes a second at most; 0 is no bound.
     carillon.v1.SaveSnapshotRequest.token Of an earlier call's header, at the same node: goes on with that backup from `offset` on. Where the node has it no more a new one begins, with a header.

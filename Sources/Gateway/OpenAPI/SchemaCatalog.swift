@@ -184,7 +184,8 @@ struct SchemaCatalog {
   }
 
   /// Answers have 64-bit numbers as strings, because JavaScript would round them.
-  private static func long<Value: BinaryInteger>(_ minimum: Value, _ maximum: Value, _ use: Use) -> JSON
+  private static func long<Value: BinaryInteger>(_ minimum: Value, _ maximum: Value, _ use: Use)
+    -> JSON
   {
     let text = JSON.of([
       "type": .string("string"), "pattern": .string(minimum < 0 ? "^-?[0-9]+$" : "^[0-9]+$"),

@@ -114,7 +114,8 @@ struct PatternParser {
     guard consume("{") else { return nil }
     let minimum = take(while: ScalarSet.digit.contains)
     let maximum = consume(",") ? take(while: ScalarSet.digit.contains) : minimum
-    guard consume("}"), let from = Int(minimum), maximum.isEmpty || Int(maximum) ?? -1 >= from else {
+    guard consume("}"), let from = Int(minimum), maximum.isEmpty || Int(maximum) ?? -1 >= from
+    else {
       throw fault("a repetition is {3}, {3,} or {3,5}; the character itself is \\{")
     }
     return (from, Int(maximum))

@@ -76,7 +76,8 @@ private struct FieldScan {
       own > FieldCount.maxInMessage
       ? ("a message", FieldCount.maxInMessage) : ("a request", FieldCount.maxInRequest)
     throw MessageError(
-      path: "", what: "too many are given: \(whole) has at most \(maximum) fields and list elements")
+      path: "", what: "too many are given: \(whole) has at most \(maximum) fields and list elements"
+    )
   }
 
   /// The elements of a packed list, as far as they matter.

@@ -41,7 +41,9 @@ extension OversizedMap {
         slot = counts.count
         counts.append((cursor.number, 0))
       }
-      if isNested, var found = find(in: bytes, cursor.contents, rule.type, maximum, depth: depth + 1) {
+      if isNested,
+        var found = find(in: bytes, cursor.contents, rule.type, maximum, depth: depth + 1)
+      {
         let index = rule.has(CARILLON_FIELD_REPEATED) ? "[\(counts[slot].count)]" : ""
         found.path = "\(FieldNames.field(message, cursor.number))\(index).\(found.path)"
         return found

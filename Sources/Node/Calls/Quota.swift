@@ -71,7 +71,8 @@ struct Quota {
     return bytes.wait(now: now)
   }
 
-  private func refusal(_ quota: String, _ limit: UInt64, _ what: String, _ wait: TimeSpan) -> Failure
+  private func refusal(_ quota: String, _ limit: UInt64, _ what: String, _ wait: TimeSpan)
+    -> Failure
   {
     Failure(
       .resourceExhausted, .rateLimited,

@@ -60,7 +60,8 @@ struct BatchQueue: Sendable {
   /// Adds a command to the last batch, or starts another. Nodes apply an entry in one turn, so a batch
   /// has a weight of at most `maximum`, or is a single command.
   mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, maximum: Int) {
-    while batches.isEmpty || !batches[batches.count - 1].append(command, caller, tasks, maximum: maximum)
+    while batches.isEmpty
+      || !batches[batches.count - 1].append(command, caller, tasks, maximum: maximum)
     {
       batches.append(Batch())
     }

@@ -53,8 +53,7 @@ extension Checks {
         for (field, failure) in failures { add(field, failure.reason, failure.message) }
       }
     }
-    if version >= .v9, case .array(let items) = tree["capabilities"]?["events"]?["emitters"]
-    {
+    if version >= .v9, case .array(let items) = tree["capabilities"]?["events"]?["emitters"] {
       for (index, emitter) in items.prefix(ManifestCheck.maxItems).enumerated() {
         guard let schema = emitter["schema"], schema != .null else { continue }
         let failure = PayloadSchema(eventType: "", source: Bytes(schema.encoded.utf8))

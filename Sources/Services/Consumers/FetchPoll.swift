@@ -32,7 +32,8 @@ final class FetchPoll: GroupMember {
       ).clientFailure
     }
     guard wait >= .zero, wait <= FetchPoll.maxWait else {
-      throw Refusal.durationOutOfRange("wait", value: wait, maximum: FetchPoll.maxWait).clientFailure
+      throw Refusal.durationOutOfRange("wait", value: wait, maximum: FetchPoll.maxWait)
+        .clientFailure
     }
   }
 
@@ -53,8 +54,9 @@ final class FetchPoll: GroupMember {
     let left = call.deadline - node.turn.now
     let limit = max(left - .milliseconds(500), .microseconds(left.microseconds / 2))
     let duration = min(wait == .zero ? FetchPoll.maxSearch : wait, limit)
-    timer = node.turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(duration.microseconds))
-    {
+    timer = node.turn.eventLoop.assumeIsolated().scheduleTask(
+      in: .microseconds(duration.microseconds)
+    ) {
       [self] in
       isExpired = true
       // However short the wait, the call gets what there is.

@@ -57,7 +57,8 @@ struct SecretService {
     let secret = request[keyPath: field] ?? Secret()
     guard secret.value.count <= SealedValue.maxValueBytes else {
       throw Refusal.tooLarge(
-        "secret.value", bytes: UInt64(secret.value.count), maximum: UInt64(SealedValue.maxValueBytes)
+        "secret.value", bytes: UInt64(secret.value.count),
+        maximum: UInt64(SealedValue.maxValueBytes)
       ).clientFailure
     }
     let plain = call.request

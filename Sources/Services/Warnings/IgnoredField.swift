@@ -120,7 +120,8 @@ extension UpdateJobRequest: HasIdleFields {
 
 extension Hello: HasIdleFields {
   static let idleFields = [
-    IgnoredField<Hello>("unanswered", "send those changes again, which applies none of them twice") {
+    IgnoredField<Hello>("unanswered", "send those changes again, which applies none of them twice")
+    {
       !$0.unanswered.isEmpty
     }
   ]

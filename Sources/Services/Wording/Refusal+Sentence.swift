@@ -43,8 +43,10 @@ extension Refusal {
       "\(quoted(text)) is no JSON pointer: it begins with '/', as '/vm/name', and writes '~' as '~0'"
     case .unreadable:
       "the request cannot be decoded: it is cut, or a text in it is no UTF-8 or holds a NUL character"
-    case .textTooLong(_, let bytes, let maximum): "it has \(bytes) bytes, at most \(maximum) are allowed"
-    case .tooLarge(_, let bytes, let maximum): "it has \(bytes) bytes, at most \(maximum) are allowed"
+    case .textTooLong(_, let bytes, let maximum):
+      "it has \(bytes) bytes, at most \(maximum) are allowed"
+    case .tooLarge(_, let bytes, let maximum):
+      "it has \(bytes) bytes, at most \(maximum) are allowed"
     case .tooMany(_, let count, let maximum): "\(count) are given, at most \(maximum) may be"
     case .outOfRange(let field, let value, let minimum, let maximum)
     where Refusal.isDurationSetting(field) || field.hasSuffix("rate.period"):

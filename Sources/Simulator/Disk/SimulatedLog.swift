@@ -214,14 +214,16 @@ struct SimulatedLog {
     var entries: [LoggedEntry] = []
     var total = 0
     while true {
-      guard let kind = EntryKind(rawValue: position.header.kind), let payload = payload(of: position)
+      guard let kind = EntryKind(rawValue: position.header.kind),
+        let payload = payload(of: position)
       else {
         throw .damaged(position.header.index)
       }
       entries.append(
         LoggedEntry(
           header: EntryHeader(
-            term: position.header.term, index: position.header.index, kind: kind, size: position.header.size),
+            term: position.header.term, index: position.header.index, kind: kind,
+            size: position.header.size),
           payload: payload))
       total += Int(position.header.size)
       let index = position.header.index.next()

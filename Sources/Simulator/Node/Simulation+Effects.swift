@@ -10,7 +10,9 @@ extension Simulation {
     switch effect {
     case .persist(let persist, let payloads):
       oracle.checkAppend(persist, nodes[position])
-      if let first = persist.truncateFrom { nodes[position].damagedEntries.removeAll { $0 >= first } }
+      if let first = persist.truncateFrom {
+        nodes[position].damagedEntries.removeAll { $0 >= first }
+      }
       nodes[position].disk.persist(persist, payloads)
       wakeLog(position)
     case .readLog(let id, let from, let through, let bytes):
@@ -27,7 +29,8 @@ extension Simulation {
       nodes[position].disk.repair(entries)
       wakeLog(position)
     case .requestEntries(let positions, let peer):
-      sendReplicaMessage(.entriesWanted(from: nodes[position].id, positions), from: position, to: peer)
+      sendReplicaMessage(
+        .entriesWanted(from: nodes[position].id, positions), from: position, to: peer)
     case .sendEntries(let entries, let peer):
       sendReplicaMessage(.entriesFound(from: nodes[position].id, entries), from: position, to: peer)
     case .contents(let index, _): deliverLater(position, .contents(index, nil), 100...4_000)

@@ -10,7 +10,9 @@ extension StateMachine {
     var state = ApprovalState(decision: .waiting)
     (state.role, state.notSelf) = (rule.by == .admin ? .admin : .operator, rule.notSelf)
     if !requester.isEmpty { state.requesters = [requester] }
-    if let duration = rule.expiresAfter, duration > .zero { state.expireTime = live.notBefore + duration }
+    if let duration = rule.expiresAfter, duration > .zero {
+      state.expireTime = live.notBefore + duration
+    }
     live.options.approval = state
     live.blocks.insert(.approval)
     report(JobNotice(kind: .approvalWanted), live.job, live, ending: [], &output)

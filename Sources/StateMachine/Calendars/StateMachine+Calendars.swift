@@ -87,7 +87,8 @@ extension StateMachine {
   /// For the audit event of a request that may give an id.
   func scope(calendar text: String) -> CommandScope {
     .cluster(
-      calendars.index(nameOrID: text).map { calendars[$0].name } ?? text.prefix(bytes: Names.maximum))
+      calendars.index(nameOrID: text).map { calendars[$0].name }
+        ?? text.prefix(bytes: Names.maximum))
   }
 
   // MARK: The schedules that name one

@@ -8,7 +8,8 @@ public enum WindowCheck {
   private static let maxNoteBytes = 256
 
   static let manifestKeys = [
-    ManifestKey("cron", .text(maximum: ScheduleValidation.maxExpressionBytes), "", "when it begins"),
+    ManifestKey(
+      "cron", .text(maximum: ScheduleValidation.maxExpressionBytes), "", "when it begins"),
     ManifestKey("span", .duration(maximum: maxDuration), "", "how long it lasts"),
     ManifestKey("timezone", .text(maximum: 255), "the schedule's", "in which `cron` is read"),
     ManifestKey("note", .text(maximum: maxNoteBytes), "none", "for people"),

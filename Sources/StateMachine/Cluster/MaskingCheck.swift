@@ -7,7 +7,9 @@ public enum MaskingCheck {
   public static let maxRuleBytes = 1_024
 
   static func check(rules: [String], _ field: String) throws(Refusal) {
-    guard rules.count <= maxRules else { throw .tooMany(field, count: rules.count, maximum: maxRules) }
+    guard rules.count <= maxRules else {
+      throw .tooMany(field, count: rules.count, maximum: maxRules)
+    }
     for (index, rule) in rules.enumerated() {
       try Bounds.check(text: rule, "\(field)[\(index)]", maxRuleBytes)
     }

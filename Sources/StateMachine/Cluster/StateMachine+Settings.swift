@@ -60,7 +60,8 @@ extension Rendering {
     // What follows another setting is left out, or a client that sends it back would fix its value.
     func rule(_ age: UInt64, _ bound: Volume) -> Retention.Rule? {
       guard age > 0 || !bound.isZero else { return nil }
-      return Retention.Rule(age: age > 0 ? duration(age) : nil, count: bound.count, bytes: bound.bytes)
+      return Retention.Rule(
+        age: age > 0 ? duration(age) : nil, count: bound.count, bytes: bound.bytes)
     }
     settings.retention = Retention(
       completed: rule(own.keepCompleted, own.completedBound),

@@ -51,7 +51,9 @@ extension Rendering {
 }
 
 extension StateMachine {
-  public func consumerStatistics() -> [ConsumerStatistics] { consumers.resources.all.map(statistics) }
+  public func consumerStatistics() -> [ConsumerStatistics] {
+    consumers.resources.all.map(statistics)
+  }
 
   /// The newest offset, if a plan that delivers nothing means that the consumer has read all events.
   public func liveOffset(ofConsumer id: RecordID) -> UInt64? {

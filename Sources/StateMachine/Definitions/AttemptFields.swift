@@ -27,11 +27,14 @@ extension FieldTable<Job> {
 
   private static let timeLimits: [JobField] = [
     row(
-      "timeouts.total", \.timeouts.orEmpty.total, "totalTimeout", .duration(max: AttemptCheck.maxTotal),
-      "none", "how long an execution [may take](../guides/retries.md#timeouts), with waits and retries",
+      "timeouts.total", \.timeouts.orEmpty.total, "totalTimeout",
+      .duration(max: AttemptCheck.maxTotal),
+      "none",
+      "how long an execution [may take](../guides/retries.md#timeouts), with waits and retries",
       check: durationCheck(max: AttemptCheck.maxTotal)),
     row(
-      "timeouts.progress", \.timeouts.orEmpty.progress, "progressTimeout", .duration(max: maxDuration),
+      "timeouts.progress", \.timeouts.orEmpty.progress, "progressTimeout",
+      .duration(max: maxDuration),
       "none", "how long an attempt may show neither output nor progress",
       check: durationCheck(max: maxDuration)),
     row(

@@ -30,7 +30,8 @@ extension FieldTable<Job> {
       .durationOrZero(max: maxDuration), "5m", "how long a host may be away when it has its turn"),
     flowRow(
       "target.seen_within", \.target.orEmpty.seenWithin, "target/seenWithin",
-      .durationOrZero(max: maxDuration), "24h", "a host without a worker counts if it had one this recently"
+      .durationOrZero(max: maxDuration), "24h",
+      "a host without a worker counts if it had one this recently"
     ),
   ]
 
@@ -77,7 +78,8 @@ extension ManifestPart {
     ManifestKey("name", .text(maximum: 255), "", "of the step"),
     ManifestKey("job", .text(maximum: 255), "the step's name", "the job that it runs"),
     ManifestKey("needs", .texts, "none", "steps that complete first, and whose results it gets"),
-    ManifestKey("payload", .json(maximum: FlowCheck.maxStepPayloadBytes), "the flow's", "for its job"),
+    ManifestKey(
+      "payload", .json(maximum: FlowCheck.maxStepPayloadBytes), "the flow's", "for its job"),
   ]
 }
 

@@ -60,7 +60,8 @@ extension FieldTable<Job> {
       manifest: .init("retry/delay", .durationOrZero(max: maxDuration), "1s", "the first wait")),
     JobField(
       "retry.max_delay", \.retry.orEmpty.maxDelay, since: .v9,
-      manifest: .init("retry/maxDelay", .durationOrZero(max: maxDuration), "300s", "the longest wait")),
+      manifest: .init(
+        "retry/maxDelay", .durationOrZero(max: maxDuration), "300s", "the longest wait")),
     JobField(
       "retry.jitter_percent", \.retry.orEmpty.jitterPercent, since: .v9,
       manifest: .init(
@@ -79,7 +80,8 @@ extension FieldTable<Job> {
     JobField(
       "timeouts.attempt", \.timeouts.orEmpty.attempt, since: .v6,
       manifest: .init(
-        "timeout", .duration(max: maxDuration), "300s; a command: none", "how long an attempt may run")),
+        "timeout", .duration(max: maxDuration), "300s; a command: none",
+        "how long an attempt may run")),
     JobField(
       "timeouts.start_within", \.timeouts.orEmpty.startWithin, since: .v9,
       manifest: .init(
@@ -91,7 +93,8 @@ extension FieldTable<Job> {
         "withoutContact", .duration(max: maxDuration), "none",
         "how much longer an attempt [goes on](../operate/workers.md#long-jobs) without the cluster",
         since: .v9),
-      check: { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxDuration) }),
+      check: { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxDuration) }
+    ),
   ]
 
   private static let concurrency: [JobField] = [
@@ -129,7 +132,8 @@ extension FieldTable<Job> {
     JobField(
       "resources.cpu_time", \.resources.orEmpty.cpuTime, since: .v9,
       manifest: .init(
-        "resources/cpuMilliseconds", .duration(max: maxDuration), "no limit", "CPU time of each process")),
+        "resources/cpuMilliseconds", .duration(max: maxDuration), "no limit",
+        "CPU time of each process")),
     JobField(
       "resources.processes", \.resources.orEmpty.processes, since: .v9,
       manifest: .init(
@@ -170,7 +174,8 @@ extension FieldTable<Job> {
       "payload_schema", \.payloadSchema, since: .v6,
       manifest: .init(
         "payloadSchema", .json(max: JobValidation.maxSchemaBytes), "none",
-        "the [JSON Schema](../guides/jobs.md#payload-schemas) that each payload has to satisfy", since: .v6)),
+        "the [JSON Schema](../guides/jobs.md#payload-schemas) that each payload has to satisfy",
+        since: .v6)),
     JobField(
       "indexed_labels", \.indexedLabels, since: .v6,
       manifest: .init(

@@ -8,7 +8,8 @@ extension FieldTable<Job> {
   private static let process: [JobField] = [
     row(
       "command", \.command, "command", .text(max: LaunchCheck.maxTextBytes), "none",
-      "instead of `handler`: a [command line or a script](../guides/jobs.md#commands)", check: LaunchCheck.command),
+      "instead of `handler`: a [command line or a script](../guides/jobs.md#commands)",
+      check: LaunchCheck.command),
     row(
       "shell", \.shell, "shell", .text(max: LaunchCheck.maxPathBytes), "/bin/sh",
       "what runs the command", check: LaunchCheck.path),
@@ -98,7 +99,8 @@ extension FieldTable<Job> {
   private static var notify: JobField {
     var field = row(
       "notify", \.notify, "notify", .object(.notify), "nobody",
-      "who is [notified](../guides/notifications.md) when it is unhealthy", check: NotifyCheck.check(_:_:))
+      "who is [notified](../guides/notifications.md) when it is unhealthy",
+      check: NotifyCheck.check(_:_:))
     field.earlierCheck = (
       .v10, { job, path throws(Refusal) in try NotifyCheck.checkUpToVersion9(job.notify, path) }
     )
@@ -123,7 +125,8 @@ extension FieldTable<Job> {
       "15m", "for `did-not-start`: how long an execution may wait"),
     row(
       "notify.success_within", \.notify.orEmpty.successWithin, "notify/successWithin",
-      .duration(max: NotifyCheck.maxLimit), "never", "for `no-success`: how old the last success may be"
+      .duration(max: NotifyCheck.maxLimit), "never",
+      "for `no-success`: how old the last success may be"
     ),
     row(
       "notify.remind_every", \.notify.orEmpty.remindEvery, "notify/remindEvery",

@@ -51,7 +51,8 @@ extension FieldTable<Job> {
       "rate.permits", \.rate.orEmpty.permits, "rate/permits", .number(1...maxLimit), "",
       "starts in each period, evenly spaced"),
     row(
-      "rate.period", \.rate.orEmpty.period, "rate/period", .duration(max: LimitCheck.maxPeriod), "1s",
+      "rate.period", \.rate.orEmpty.period, "rate/period", .duration(max: LimitCheck.maxPeriod),
+      "1s",
       "the period"),
     row(
       "rate.burst", \.rate.orEmpty.burst, "rate/burst", .number(0...maxLimit),
@@ -64,7 +65,8 @@ extension FieldTable<Job> {
 
   private static let pools = row(
     "pools", \.pools, "pools", .claims, "none",
-    "what each attempt takes of up to eight [pools](../guides/concurrency.md#pools)", check: LimitCheck.claims)
+    "what each attempt takes of up to eight [pools](../guides/concurrency.md#pools)",
+    check: LimitCheck.claims)
 }
 
 extension ManifestValue<[PoolClaim]> {

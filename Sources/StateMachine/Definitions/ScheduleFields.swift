@@ -89,7 +89,9 @@ extension FieldTable<Schedule> {
     ScheduleField(
       "calendars", \.calendars, since: .v9,
       manifest: .init(
-        "calendars", .texts, "none", "the [calendars](../guides/schedules.md#calendars-and-windows) on whose days it does not fire"),
+        "calendars", .texts, "none",
+        "the [calendars](../guides/schedules.md#calendars-and-windows) on whose days it does not fire"
+      ),
       check: checkCalendars),
     ScheduleField(
       "exclusions", \.exclusions, since: .v9,

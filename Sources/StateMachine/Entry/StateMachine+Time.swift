@@ -16,7 +16,9 @@ extension StateMachine {
   static let pauseBetweenSteps = TimeSpan.milliseconds(5)
 
   /// Whether work that is split over several entries is unfinished.
-  var hasUnfinishedSteps: Bool { !jobCancellations.isEmpty || !batches.isEmpty || !removals.isEmpty }
+  var hasUnfinishedSteps: Bool {
+    !jobCancellations.isEmpty || !batches.isEmpty || !removals.isEmpty
+  }
 
   /// The soonest time at which something becomes due by itself; nil if nothing waits for time. O(1).
   public var soonestWakeUp: Instant? {

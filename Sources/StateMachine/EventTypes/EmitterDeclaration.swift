@@ -16,7 +16,8 @@ struct EmitterDeclaration: Sendable, Hashable {
       "retention", .object(.retentionRule), "the cluster's",
       "how long these events are kept, and how many", since: .v9),
     ManifestKey(
-      "owner", .text(maximum: EventTypeValidation.maxOwnerBytes), "the module", "whom to ask about it",
+      "owner", .text(maximum: EventTypeValidation.maxOwnerBytes), "the module",
+      "whom to ask about it",
       since: .v9),
   ]
 

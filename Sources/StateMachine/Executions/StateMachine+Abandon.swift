@@ -26,7 +26,8 @@ extension StateMachine {
     let attempt = record(
       of: slot, .lost, fault: fault, details: AttemptDetails(nil, reason: "ABANDONED"))
     let cancelReason = executions[slot].cancelNote ?? ""
-    output.leaderEffects.append(.leaseEnded(session: before.session, execution: id, token: before.token))
+    output.leaderEffects.append(
+      .leaseEnded(session: before.session, execution: id, token: before.token))
     if executions[slot].cancelling != nil {
       endCancelled(slot, attempt, &output)
     } else {

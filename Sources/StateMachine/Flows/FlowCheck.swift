@@ -42,7 +42,9 @@ enum FlowCheck {
     if job.isCommand { throw .exclusive(path, other: "command") }
     if job.target?.isSpread == true { throw .exclusive(path, other: "target") }
     if job.atBoot { throw .exclusive(path, other: "at_boot") }
-    guard steps.count <= maxSteps else { throw .tooMany(path, count: steps.count, maximum: maxSteps) }
+    guard steps.count <= maxSteps else {
+      throw .tooMany(path, count: steps.count, maximum: maxSteps)
+    }
     var names: Set<Bytes> = []
     for (index, step) in steps.enumerated() {
       if let refusal = Names.refuse(step.name, field(path, index, "name")) { throw refusal }

@@ -91,8 +91,7 @@ extension StateMachine {
     put(freeze, "freeze.ended", by: principal, &output)
     let ended = freezes.all.filter { $0.ended != nil }
     // By its end and not its id, since a long freeze may still have due times to leave out.
-    if ended.count > StateMachine.maxEndedFreezes, let oldest = ended.min(by: { $0.end < $1.end })
-    {
+    if ended.count > StateMachine.maxEndedFreezes, let oldest = ended.min(by: { $0.end < $1.end }) {
       freezes.remove(oldest.id)
       output.delete(Keys.key(.freeze, oldest.id))
     }

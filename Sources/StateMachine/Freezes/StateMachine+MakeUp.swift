@@ -14,7 +14,9 @@ extension StateMachine {
     var kept = schedules[position].leftOut
     var covering: [RecordID] = []
     for index in freezes.all.indices
-    where freezes.all[index].leavesOut(command.due) && covers(freezes.all[index], schedule: position) {
+    where freezes.all[index].leavesOut(command.due)
+      && covers(freezes.all[index], schedule: position)
+    {
       let id = freezes.all[index].id
       covering.append(id)
       freezes.count(count, of: command.schedule, at: index)

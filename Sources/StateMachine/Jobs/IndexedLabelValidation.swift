@@ -11,7 +11,9 @@ enum IndexedLabelValidation {
   static func check(
     _ labels: [IndexedLabel], _ field: String, member: (Int, String) -> String
   ) throws(Refusal) {
-    guard labels.count <= maximum else { throw .tooMany(field, count: labels.count, maximum: maximum) }
+    guard labels.count <= maximum else {
+      throw .tooMany(field, count: labels.count, maximum: maximum)
+    }
     for (index, label) in labels.enumerated() {
       guard (1...Bounds.labelKey).contains(label.key.utf8.count) else {
         throw .badLabelKey(member(index, "key"), key: label.key)

@@ -45,7 +45,9 @@ enum LaunchCheck {
   static func environment(_ variables: [Label], _ field: String) throws(Refusal) {
     try check(count: variables.count, field, max: maxVariables)
     let bytes = variables.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
-    guard bytes <= maxTextBytes else { throw .textTooLong(field, bytes: bytes, maximum: maxTextBytes) }
+    guard bytes <= maxTextBytes else {
+      throw .textTooLong(field, bytes: bytes, maximum: maxTextBytes)
+    }
     for variable in variables {
       try check(variable: variable.key, field)
       try check(variable.value, field, max: maxTextBytes)

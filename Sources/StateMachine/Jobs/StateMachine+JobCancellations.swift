@@ -47,7 +47,8 @@ extension StateMachine {
     }
     if let last = jobCancellations[position].left.last, id < last {
       let index = jobCancellations[position].left.firstIndex { id < $0 }
-      jobCancellations[position].left.insert(id, at: index ?? jobCancellations[position].left.endIndex)
+      jobCancellations[position].left.insert(
+        id, at: index ?? jobCancellations[position].left.endIndex)
     } else if jobCancellations[position].left.count >= JobCancellation.maximum {
       jobCancellations[position].isComplete = false
     } else if jobCancellations[position].isComplete {
@@ -63,7 +64,9 @@ extension StateMachine {
 
   mutating func removeJobCancellation(of job: RecordID) {
     let index = cancellationIndex(of: job)
-    if index < jobCancellations.count, jobCancellations[index].job == job { jobCancellations.remove(at: index) }
+    if index < jobCancellations.count, jobCancellations[index].job == job {
+      jobCancellations.remove(at: index)
+    }
   }
 
   /// The index of the job's sweep, or the index at which to insert it.

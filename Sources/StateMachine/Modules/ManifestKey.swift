@@ -134,7 +134,8 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
 
   private static let secretKeys = [
     ManifestKey(
-      "name", .text(maximum: 255), "", "without another key, the value is in `$CARILLON_SECRETS/NAME`"),
+      "name", .text(maximum: 255), "",
+      "without another key, the value is in `$CARILLON_SECRETS/NAME`"),
     ManifestKey("environment", .text(maximum: 255), "none", "a variable that has the value"),
     ManifestKey(
       "file", .text(maximum: 255), "none", "a variable that has the path of a file with the value"),

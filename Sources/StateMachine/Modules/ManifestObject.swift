@@ -167,15 +167,22 @@ struct ManifestObject {
 
   /// A whole number of milliseconds, or a text with its unit: `60s`.
   func duration(_ name: String, min: TimeSpan) throws(Refusal) -> TimeSpan? {
-    guard case .duration(let maximum) = part.value(of: name), let value = value(name) else { return nil }
-    let duration = value.integer.map { .milliseconds($0) } ?? value.text.flatMap { TimeSpan(text: $0) }
+    guard case .duration(let maximum) = part.value(of: name), let value = value(name) else {
+      return nil
+    }
+    let duration =
+      value.integer.map { .milliseconds($0) } ?? value.text.flatMap { TimeSpan(text: $0) }
     guard let duration, duration >= min else { throw .wrongType(field(name), expected: .duration) }
-    guard duration <= maximum else { throw .durationOutOfRange(field(name), value: duration, maximum: maximum) }
+    guard duration <= maximum else {
+      throw .durationOutOfRange(field(name), value: duration, maximum: maximum)
+    }
     return duration
   }
 
   func json(_ name: String) throws(Refusal) -> Bytes {
-    guard case .json(let maximum) = part.value(of: name), let value = member(name) else { return [] }
+    guard case .json(let maximum) = part.value(of: name), let value = member(name) else {
+      return []
+    }
     var writer = JSONWriter()
     value.write(to: &writer)
     guard writer.bytes.count <= maximum else {

@@ -38,7 +38,8 @@ struct ModuleRoute: Sendable, Hashable {
   ]
   static let dedupKeys = [
     ManifestKey("by", .pointers(max: 8), "the whole body", "the values that a repeat has too"),
-    ManifestKey("window", .duration(maximum: .hours(24)), "5m", "for how long after the first call"),
+    ManifestKey(
+      "window", .duration(maximum: .hours(24)), "5m", "for how long after the first call"),
   ]
 
   init(_ item: ManifestObject) throws(Refusal) {

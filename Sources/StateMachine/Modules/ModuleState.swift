@@ -230,7 +230,7 @@ struct ModuleTable: Sendable {
 
   /// Looks for a name first and for an id second, because a name may look like another module's id.
   func index(nameOrID text: String) -> Int? {
-    place(ofName: text)
+    index(ofName: text)
       ?? RecordID(text: text).flatMap { id in modules.firstIndex { $0.id == id } }
   }
 

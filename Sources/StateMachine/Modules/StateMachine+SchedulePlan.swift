@@ -59,7 +59,8 @@ extension StateMachine {
   }
 
   private func definition(of declared: Schedule) -> ScheduleState {
-    guard let schedule = try? ScheduleValidation.definition(declared, settings.forManifests, "") else {
+    guard let schedule = try? ScheduleValidation.definition(declared, settings.forManifests, "")
+    else {
       preconditionFailure(
         "a manifest has the schedule '\(declared.name)', which a request could not")
     }

@@ -40,7 +40,9 @@ enum NotifyCheck {
   static func check(
     list: [String], _ field: String, maxCount: Int, _ refuse: (String, String) -> Refusal?
   ) throws(Refusal) {
-    guard list.count <= maxCount else { throw .tooMany(field, count: list.count, maximum: maxCount) }
+    guard list.count <= maxCount else {
+      throw .tooMany(field, count: list.count, maximum: maxCount)
+    }
     for (index, item) in list.enumerated() {
       if let refusal = refuse(item, "\(field)[\(index)]") { throw refusal }
     }

@@ -104,8 +104,10 @@ extension StateMachine {
       tally.isComplete = result.next == .none
       return then(tally)
     }
-    return plan(selection, among: tally.ids(after: tally.counted), isDescending: false, maximum: maximum)
-      .begin(goal)
+    return plan(
+      selection, among: tally.ids(after: tally.counted), isDescending: false, maximum: maximum
+    )
+    .begin(goal)
   }
 
   // MARK: Steps
@@ -137,8 +139,10 @@ extension StateMachine {
 
   /// An execution that goes into the middle of a long ready queue moves thousands of others.
   private func movable(_ candidates: [Candidate], to priority: UInt8) -> Int {
-    let maximum = candidates.prefix(StateMachine.maxPerStep).compactMap { executions.slot(of: $0.id) }
-      .map { jobs.displaced(by: executions[$0], priority: priority) }.max()
+    let maximum = candidates.prefix(StateMachine.maxPerStep).compactMap {
+      executions.slot(of: $0.id)
+    }
+    .map { jobs.displaced(by: executions[$0], priority: priority) }.max()
     return max(1, min(StateMachine.maxPerStep, StateMachine.maxDisplaced / max(1, maximum ?? 0)))
   }
 

@@ -106,7 +106,8 @@ extension StateMachine {
 
   /// For the audit event of a request that may give an id.
   func scope(pool text: String) -> CommandScope {
-    .cluster(pools.index(nameOrID: text).map { pools[$0].name } ?? text.prefix(bytes: Names.maximum))
+    .cluster(
+      pools.index(nameOrID: text).map { pools[$0].name } ?? text.prefix(bytes: Names.maximum))
   }
 
   private func merge(_ given: Pool, into base: Pool, mask: [String]) throws(Refusal) -> Pool {

@@ -13,7 +13,9 @@ extension Refusal {
     case 6:
       self = .outOfRange(
         record.text(), value: record.signed(), minimum: record.signed(), maximum: record.signed())
-    case 7: self = .durationOutOfRange(record.text(), value: record.duration(), maximum: record.duration())
+    case 7:
+      self = .durationOutOfRange(
+        record.text(), value: record.duration(), maximum: record.duration())
     case 8: self = .unknownValue(record.text(), value: record.int32())
     case 9: self = .badName(record.text(), kind: record.value(), name: record.text())
     case 10: self = .badID(record.text(), text: record.text())
@@ -30,7 +32,8 @@ extension Refusal {
     case 22: self = .wrongType(record.text(), expected: record.value())
     case 23: self = .unknownMember(record.text(), allowed: record.texts())
     case 24: self = .meaningless(record.text())
-    case 25: self = .numberExpected(record.text(), minimum: record.signed(), maximum: record.signed())
+    case 25:
+      self = .numberExpected(record.text(), minimum: record.signed(), maximum: record.signed())
     case 27: self = .unsupportedHere(record.text(), instead: record.texts())
     case 26: self = .noTiming(record.text())
     case 30: self = .notFound(record.value(), name: record.text())
@@ -75,7 +78,8 @@ extension Refusal {
     case 92:
       self = .definitionGone(record.id(), version: record.number(), newest: record.number())
     case 90: self = .moduleDisabled(job: record.text(), module: record.text())
-    case 87: self = .chainTooLong(root: record.id(), made: record.number(), maximum: record.number())
+    case 87:
+      self = .chainTooLong(root: record.id(), made: record.number(), maximum: record.number())
     case 100: self = .lastAdmin
     case 101: self = .belongsToAnother(record.value(), principal: record.text())
     case 102: self = .badSecretHash(bytes: record.integer())

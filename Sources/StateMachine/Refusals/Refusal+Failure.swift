@@ -20,7 +20,8 @@ extension Refusal {
 
   private var status: (StatusCode, Reason) {
     switch self {
-    case .required, .tooMany, .textTooLong, .outOfRange, .durationOutOfRange, .unknownValue, .badHash,
+    case .required, .tooMany, .textTooLong, .outOfRange, .durationOutOfRange, .unknownValue,
+      .badHash,
       .badPath, .badLabelKey, .givenTwice, .exclusive, .endsBeforeStart, .notUpdatable,
       .reservedSource, .wrongType, .unknownMember, .meaningless, .numberExpected, .noTiming,
       .ambiguous, .chunkSize, .rerunNotConfirmed, .badSecretHash, .publisherScope, .badPointer,

@@ -101,7 +101,8 @@ enum ScheduleValidation {
       schedule.expression = expression
     case .interval(let interval):
       guard interval.every > 0 else {
-        throw .outOfRange("\(path).interval.every", value: 0, minimum: 1, maximum: Int64(UInt32.max))
+        throw .outOfRange(
+          "\(path).interval.every", value: 0, minimum: 1, maximum: Int64(UInt32.max))
       }
       guard let unit = interval.unit.ending else {
         throw .unknownValue("\(path).interval.unit", value: interval.unit.rawValue)

@@ -94,7 +94,8 @@ extension StateMachine {
     let index = try scheduleIndex(request.schedule)
     let overlap = try ScheduleValidation.overlap(request.overlap, "overlap")
     guard UInt64(request.payload.count) <= settings.payloadLimit else {
-      throw .tooLarge("payload", bytes: UInt64(request.payload.count), maximum: settings.payloadLimit)
+      throw .tooLarge(
+        "payload", bytes: UInt64(request.payload.count), maximum: settings.payloadLimit)
     }
     try Bounds.check(text: request.contentType, "content_type", 255)
     entry.triggeredBy = command.principal

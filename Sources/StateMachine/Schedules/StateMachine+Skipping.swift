@@ -41,7 +41,9 @@ extension StateMachine {
       count = request.count
     } else {
       times = Set(times + request.dueTimes).sorted()
-      guard times.count <= maximum else { throw .tooMany("due_times", count: times.count, maximum: maximum) }
+      guard times.count <= maximum else {
+        throw .tooMany("due_times", count: times.count, maximum: maximum)
+      }
     }
     if times != schedules[index].skipTimes || count != schedules[index].skipNext {
       schedules[index].skipTimes = times

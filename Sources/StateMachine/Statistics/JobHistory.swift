@@ -90,7 +90,8 @@ struct JobHistory: Sendable, Hashable {
       id &+= UInt64(bitPattern: record.signed())
       let state: ExecutionState = record.value()
       time = time + record.duration()
-      runs.append(Run(execution: RecordID(id), state: state, ended: time, duration: record.duration()))
+      runs.append(
+        Run(execution: RecordID(id), state: state, ended: time, duration: record.duration()))
     }
   }
 }

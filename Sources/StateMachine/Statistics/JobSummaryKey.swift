@@ -60,7 +60,8 @@ struct JobSummaryKey {
       return module.isEmpty ? nil : (0, module)
     case .urgency: number = Int64(problems.first?.rank ?? (deadLetters > 0 ? 100 : 101))
     case .lastRun: number = Rendering.time(machine.jobs[job: slot].counts.lastStarted)?.microseconds
-    case .usualDuration: number = machine.jobs[job: slot].counts.statistics.usualDuration?.microseconds
+    case .usualDuration:
+      number = machine.jobs[job: slot].counts.statistics.usualDuration?.microseconds
     case .failingSince: number = failingSince?.microseconds
     case .nextRun:
       let places =

@@ -58,7 +58,9 @@ package struct WorkStatistics: Sendable {
 
 extension StateMachine {
   /// O(queues + sessions + groups of the ready index + `limits.pairs`).
-  package func workStatistics(_ limits: WorkStatistics.Limits = WorkStatistics.Limits()) -> WorkStatistics {
+  package func workStatistics(_ limits: WorkStatistics.Limits = WorkStatistics.Limits())
+    -> WorkStatistics
+  {
     var statistics = WorkStatistics(
       queues: queueStatistics(limits), queueCount: queues.queues.count, counts: counts,
       deadLetters: deadLetters.count, jobs: jobs.count - jobs.hiddenCount,
@@ -85,7 +87,8 @@ extension StateMachine {
     return statistics
   }
 
-  private func queueStatistics(_ limits: WorkStatistics.Limits) -> [WorkStatistics.QueueStatistics] {
+  private func queueStatistics(_ limits: WorkStatistics.Limits) -> [WorkStatistics.QueueStatistics]
+  {
     let slots = queues.queues.indices
       .map { (-queues.queues[$0].waiting - queues.queues[$0].running, Int32($0)) }
       .sorted(by: <).map(\.1)
@@ -107,7 +110,9 @@ extension StateMachine {
         sum.depths.append(
           WorkStatistics.Depth(reason: QueueDepths.unclassified, count: pending, oldest: first))
       }
-      if delayed > 0 { sum.depths.append(WorkStatistics.Depth(reason: "NOT_BEFORE", count: delayed)) }
+      if delayed > 0 {
+        sum.depths.append(WorkStatistics.Depth(reason: "NOT_BEFORE", count: delayed))
+      }
       for depth in QueueDepths.blocked(in: slots.map { queues[$0] }) {
         sum.depths.append(WorkStatistics.Depth(reason: depth.reason, count: Int(depth.count)))
       }
@@ -120,7 +125,9 @@ extension StateMachine {
       one.limit = queues[slot].depth == 0 ? settings.queueDepth : queues[slot].depth
       return one
     }
-    if slots.count > limits.queues { all.append(statistics(of: slots[limits.queues...], depths: nil)) }
+    if slots.count > limits.queues {
+      all.append(statistics(of: slots[limits.queues...], depths: nil))
+    }
     return all
   }
 

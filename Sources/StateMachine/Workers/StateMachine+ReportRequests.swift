@@ -62,7 +62,8 @@ extension StateMachine {
     report.token = lease.token
     report.error =
       version >= .v4
-      ? message.error.prefix(bytes: FailureReport.maxErrorBytes) : FailureReport.truncate(message.error)
+      ? message.error.prefix(bytes: FailureReport.maxErrorBytes)
+      : FailureReport.truncate(message.error)
     report.details = AttemptDetails(message.report, signal: message.signal, reason: message.reason)
     // A signal is also an exit code, as in shells.
     report.exitCode =

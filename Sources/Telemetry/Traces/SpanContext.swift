@@ -52,7 +52,9 @@ public struct SpanContext: Hashable, Sendable {
     self.init(trace: trace, span: span, flags: UInt8(flags) & SpanContext.knownFlags)
   }
 
-  public var traceparent: String { "00-\(trace)-\(durationText)-\(Hex.text(UInt64(flags), digits: 2))" }
+  public var traceparent: String {
+    "00-\(trace)-\(durationText)-\(Hex.text(UInt64(flags), digits: 2))"
+  }
   public var isSampled: Bool { flags & SpanContext.sampledFlag != 0 }
 
   /// The fields by which a log line is joined with its trace.

@@ -112,7 +112,8 @@ enum HandlerLine: Hashable, Sendable {
   private static func readEvent(
     _ name: JSON, _ line: JSON, _ number: Int
   ) throws(Problem) -> EmittedEvent {
-    var event = EmittedEvent(name: try readText(name, "name", maximum: ReportRules.maxEventNameBytes))
+    var event = EmittedEvent(
+      name: try readText(name, "name", maximum: ReportRules.maxEventNameBytes))
     guard ReportRules.isEventName(event.name) else {
       throw Problem(
         "'\(event.name)' is no event name: dotted parts of letters, digits, '_' and '-', as "

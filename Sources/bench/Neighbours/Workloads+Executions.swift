@@ -87,7 +87,9 @@ struct Imports: Workload {
   let about = "every ten seconds 32 batches of 500 executions at the same time"
 
   /// A queue of its own: in an hour with other habits, a common one would be full.
-  func prepare(_ client: WorkloadClient) async throws { try await client.makeJob(name, queue: name) }
+  func prepare(_ client: WorkloadClient) async throws {
+    try await client.makeJob(name, queue: name)
+  }
 
   func act(_ client: WorkloadClient) async throws {
     let batch = client.batch(name, client.extent.of(500))

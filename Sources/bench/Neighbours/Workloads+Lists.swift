@@ -28,14 +28,18 @@ struct FrequentLists: Workload {
     }
   }
 
-  func cleanUp(_ client: WorkloadClient) async throws { try await population(client).delete(client) }
+  func cleanUp(_ client: WorkloadClient) async throws {
+    try await population(client).delete(client)
+  }
 }
 
 struct Purges: Workload {
   let name = "purges"
   let about = "every five seconds a queue with 10,000 waiting executions is purged"
 
-  func prepare(_ client: WorkloadClient) async throws { try await client.makeJob(name, queue: name) }
+  func prepare(_ client: WorkloadClient) async throws {
+    try await client.makeJob(name, queue: name)
+  }
 
   func act(_ client: WorkloadClient) async throws {
     // In small batches, so that the purge is the demanding part.

@@ -4,7 +4,8 @@ import Units
 /// Changes of the members and of the leader. Each is refused if the members have changed since the form
 /// was shown.
 enum MemberForms {
-  private static func form(_ title: String, _ fields: [Field] = [], _ visit: RequestContext) async throws
+  private static func form(_ title: String, _ fields: [Field] = [], _ visit: RequestContext)
+    async throws
     -> Form
   {
     let list: ListMembersResponse = try await visit.read(

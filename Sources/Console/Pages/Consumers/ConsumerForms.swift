@@ -82,7 +82,8 @@ enum ConsumerForms {
   }
 
   static func requeue(_ visit: RequestContext) async throws -> Form {
-    var form = deadLetters("Requeue", CLICommand("consumer dead-letters requeue", visit.name), visit)
+    var form = deadLetters(
+      "Requeue", CLICommand("consumer dead-letters requeue", visit.name), visit)
     form.about = "They are delivered again, also if later events of their key are done."
     return try await BulkForms.counted(form, "Requeue", of: "dead letter", visit) {
       try await visit.write(
@@ -92,7 +93,8 @@ enum ConsumerForms {
   }
 
   static func discard(_ visit: RequestContext) async throws -> Form {
-    var form = deadLetters("Discard", CLICommand("consumer dead-letters discard", visit.name), visit)
+    var form = deadLetters(
+      "Discard", CLICommand("consumer dead-letters discard", visit.name), visit)
     form.about =
       "They leave the list of dead letters and the overview, and are not delivered again."
     form.destroys = true
@@ -107,7 +109,9 @@ enum ConsumerForms {
     Form("\(verb) the consumer \(visit.name)", fields, visit, back: .consumer(visit.name))
   }
 
-  private static func deadLetters(_ verb: String, _ command: CLICommand, _ visit: RequestContext) -> Form {
+  private static func deadLetters(_ verb: String, _ command: CLICommand, _ visit: RequestContext)
+    -> Form
+  {
     let field = Field("filter", "Filter", hint: #"Such as reason:"timeout". Empty is all."#)
     var form = form("\(verb) dead letters of", [field], visit)
     let filter = form.values.text("filter")

@@ -55,7 +55,8 @@ enum ConsumerPages {
         "Replay…", Link.replay.with("consumer", consumer.name)),
     ]
     let statistics = HTML.facts([
-      ("Lag", lag(consumer)), ("Oldest", .duration(consumer.oldestPendingTime.map { visit.now - $0 })),
+      ("Lag", lag(consumer)),
+      ("Oldest", .duration(consumer.oldestPendingTime.map { visit.now - $0 })),
       (consumer.job.isEmpty ? "Last event fetched" : "Last run enqueued", lastDelivery(consumer)),
       ("In flight", .text(consumer.inFlight.grouped)),
       ("Acknowledged", .text(consumer.acknowledged.grouped)),
@@ -106,7 +107,9 @@ enum ConsumerPages {
       table.isEmpty ? "" : table.html)
   }
 
-  private static func deadLetters(_ consumer: Consumer, _ visit: RequestContext) async throws -> HTML {
+  private static func deadLetters(_ consumer: Consumer, _ visit: RequestContext) async throws
+    -> HTML
+  {
     guard consumer.deadLetters > 0 else { return "" }
     var listing = Listing(visit, searching: "reason")
     let list: ListDeadLettersResponse

@@ -68,8 +68,9 @@ struct EventQuery {
     return FilterText.all(terms)
   }
 
-  private func seek(_ time: Instant, _ visit: RequestContext) async throws -> (before: UInt64, after: UInt64)
-  {
+  private func seek(_ time: Instant, _ visit: RequestContext) async throws -> (
+    before: UInt64, after: UInt64
+  ) {
     func first(from offset: UInt64) async throws -> ListEventsResponse {
       try await visit.read(
         Methods.EventService.listEvents,

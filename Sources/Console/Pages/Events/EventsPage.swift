@@ -68,7 +68,9 @@ enum EventsPage {
       ])
   }
 
-  private static func heading(_ query: EventQuery, _ shown: [Event], _ visit: RequestContext) -> HTML {
+  private static func heading(_ query: EventQuery, _ shown: [Event], _ visit: RequestContext)
+    -> HTML
+  {
     let replay = ReplayForm.link(for: query.selection)
       .with(
         "filter.include_system", shown.contains(where: \.system) ? "true" : visit.input["system"]
@@ -93,7 +95,9 @@ enum EventsPage {
     return .tabs("Events", all.map { ($0, $1, $1 == current) })
   }
 
-  private static func delayed(_ events: [Event], _ passwords: EventPasswords, _ visit: RequestContext)
+  private static func delayed(
+    _ events: [Event], _ passwords: EventPasswords, _ visit: RequestContext
+  )
     -> HTML
   {
     var table = Table(
@@ -150,7 +154,8 @@ enum EventsPage {
     ]
   }
 
-  private static func controls(_ query: EventQuery, _ listing: Listing, _ visit: RequestContext) async throws
+  private static func controls(_ query: EventQuery, _ listing: Listing, _ visit: RequestContext)
+    async throws
     -> HTML
   {
     let bar = SearchBar(visit.input)

@@ -66,7 +66,9 @@ enum ApprovalPages {
     }
   }
 
-  private static func form(_ verb: String, _ visit: RequestContext) async throws -> (Form, Execution) {
+  private static func form(_ verb: String, _ visit: RequestContext) async throws -> (
+    Form, Execution
+  ) {
     let execution = try await visit.execution(withPayload: true)
     let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
     let link = Link.execution(execution.id)

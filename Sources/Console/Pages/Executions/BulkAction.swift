@@ -147,7 +147,9 @@ enum BulkAction: String, CaseIterable, Sendable {
     }
   }
 
-  private func start(_ selection: Selection, _ values: FormValues, isDryRun: Bool, _ visit: RequestContext)
+  private func start(
+    _ selection: Selection, _ values: FormValues, isDryRun: Bool, _ visit: RequestContext
+  )
     async throws -> Operation
   {
     switch self {

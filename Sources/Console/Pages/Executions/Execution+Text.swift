@@ -98,7 +98,8 @@ extension RequestContext {
     try await read(
       Methods.ExecutionService.listExecutions,
       ListExecutionsRequest(
-        pageSize: maximum, filter: FilterText.all(terms), orderBy: oldestFirst ? "create_time asc" : ""
+        pageSize: maximum, filter: FilterText.all(terms),
+        orderBy: oldestFirst ? "create_time asc" : ""
       ))
   }
 

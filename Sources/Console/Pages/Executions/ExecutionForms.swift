@@ -24,7 +24,9 @@ enum ExecutionForms {
     let isEdited = form.values.changed.contains("payload")
     form.preview = isEdited ? Payload.difference(from: payload.initial, to: form["payload"]) : ""
     form.command =
-      CLICommand("execution requeue", execution.id).option("payload", isEdited ? form["payload"] : "")
+      CLICommand("execution requeue", execution.id).option(
+        "payload", isEdited ? form["payload"] : ""
+      )
       .flag("keep-definition", if: form.values.flag("keep_definition"))
     return form.submits("Requeue") { values in
       var request = RequeueExecutionsRequest(

@@ -25,7 +25,8 @@ enum ExecutionPage {
         * (flow.members.count > HostGrid.maxCells ? 5 : 1),
       [
         .heading(title, actions: actions), verdict(execution, visit.now),
-        #"<p class="about">\#(story(execution))</p>"#, try await WaitRemedy.callout(execution, visit),
+        #"<p class="about">\#(story(execution))</p>"#,
+        try await WaitRemedy.callout(execution, visit),
         AbandonForm.callout(execution, visit), try await flow.html(),
         attempts(execution, shown: attempt, visit),
         hasLog ? try await LogRequests.section(execution, attempt: attempt, visit) : "",
@@ -83,7 +84,9 @@ enum ExecutionPage {
       execution.requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(execution.requeuedAs))")
   }
 
-  private static func attempts(_ execution: Execution, shown: UInt32, _ visit: RequestContext) -> HTML {
+  private static func attempts(_ execution: Execution, shown: UInt32, _ visit: RequestContext)
+    -> HTML
+  {
     guard execution.attempt > 1 || execution.state == .delayed && execution.attempt > 0 else {
       return ""
     }

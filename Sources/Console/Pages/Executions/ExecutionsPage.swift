@@ -54,7 +54,9 @@ enum ExecutionsPage {
       ])
   }
 
-  private static func nothing(_ query: ExecutionQuery, _ listing: Listing, _ visit: RequestContext) -> HTML {
+  private static func nothing(_ query: ExecutionQuery, _ listing: Listing, _ visit: RequestContext)
+    -> HTML
+  {
     let first = visit.here.firstPage
     if listing.isRefused, query.search.isFilter, query.time.problem == nil {
       let quoted = first.with("filter", "\"\(listing.typed)\"")

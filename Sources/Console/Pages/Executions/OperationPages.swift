@@ -60,7 +60,10 @@ enum OperationPages {
           ("Filter", isOnEvents ? .code(filter) : .link(filter, .executions(where: filter))),
           ("Skipped", operation.skipped == 0 ? nil : .text(operation.skipped.grouped)),
           ("Failed", operation.failed == 0 ? nil : .text(operation.failed.grouped)),
-          ("Time left", isRunning && operation.kind != .backfill ? .duration(operation.estimate) : nil),
+          (
+            "Time left",
+            isRunning && operation.kind != .backfill ? .duration(operation.estimate) : nil
+          ),
           ("Started", "\(HTML.time(operation.createTime)) by \(HTML.excerpt(operation.creator))"),
           ("Ended", .time(operation.endTime)), ("Stopped by", .excerpt(operation.cancelledBy)),
         ]),

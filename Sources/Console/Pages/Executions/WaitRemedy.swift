@@ -49,7 +49,9 @@ enum WaitRemedy {
     }
   }
 
-  private static func details(_ reason: Waiting.Reason, _ execution: Execution, _ visit: RequestContext)
+  private static func details(
+    _ reason: Waiting.Reason, _ execution: Execution, _ visit: RequestContext
+  )
     async throws -> HTML
   {
     func running(_ term: String) async throws -> HTML {

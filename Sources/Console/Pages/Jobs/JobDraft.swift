@@ -183,7 +183,8 @@ struct JobDraft: Sendable {
     form.preview = form.preview.map { $0 + times }
   }
 
-  private static func dueTimes(_ values: FormValues, _ base: Job, _ visit: RequestContext) async throws
+  private static func dueTimes(_ values: FormValues, _ base: Job, _ visit: RequestContext)
+    async throws
     -> HTML
   {
     var schedule = Schedule(zone: values.text("zone"))

@@ -85,10 +85,12 @@ enum JobLayout {
       let items = list.secrets.filter { !$0.noJobs }.flatMap { secret in
         let modules: [String?] = secret.modules.isEmpty ? [nil] : secret.modules
         return modules.map {
-          Suggestions.Item(value: NewSecret.reference(to: secret.name), label: secret.name, module: $0)
+          Suggestions.Item(
+            value: NewSecret.reference(to: secret.name), label: secret.name, module: $0)
         }
       }
-      all["secrets"] = Suggestions(items: items, separator: "\n", isCut: !list.nextPageToken.isEmpty)
+      all["secrets"] = Suggestions(
+        items: items, separator: "\n", isCut: !list.nextPageToken.isEmpty)
     }
     return all
   }
@@ -98,6 +100,8 @@ enum JobLayout {
     let hosts = workers.map { $0.labels.first { $0.key == "host" }?.value ?? $0.host }
     let others = workers.flatMap(\.labels).filter { $0.key != "host" }
     return hosts.sorted().map { Suggestions.Item(value: FilterText.term("host", $0), label: $0) }
-      + others.map { FilterText.term($0.key, $0.value) }.sorted().map { Suggestions.Item(value: $0) }
+      + others.map { FilterText.term($0.key, $0.value) }.sorted().map {
+        Suggestions.Item(value: $0)
+      }
   }
 }

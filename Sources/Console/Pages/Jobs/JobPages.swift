@@ -64,7 +64,8 @@ enum JobPages {
       ])
   }
 
-  private static func alerts(_ job: Job, _ summary: JobSummary, _ visit: RequestContext) async throws -> HTML
+  private static func alerts(_ job: Job, _ summary: JobSummary, _ visit: RequestContext)
+    async throws -> HTML
   {
     var callouts = HTML()
     if !job.isEnabled {
@@ -94,7 +95,8 @@ enum JobPages {
     return "<b>\(String(name))\(if: since != nil, " since \(HTML.time(since))")</b>"
   }
 
-  private static func schedules(_ job: Job, _ summary: JobSummary, _ visit: RequestContext) async throws
+  private static func schedules(_ job: Job, _ summary: JobSummary, _ visit: RequestContext)
+    async throws
     -> HTML
   {
     let list: ListSchedulesResponse = try await visit.read(

@@ -68,7 +68,8 @@ extension FormRow<Job> {
     choice(
       "retry.backoff", \.retry.orEmpty.backoff, "backoff", "Waits between attempts",
       [.exponential: "Double each time", .fixed: "Stay the same"], usual: .exponential),
-    duration("retry.delay", \.retry.orEmpty.delay, "retry-delay", "First wait", hint: "Empty is 1s."),
+    duration(
+      "retry.delay", \.retry.orEmpty.delay, "retry-delay", "First wait", hint: "Empty is 1s."),
     number(
       "retry.multiplier_permille", \.retry.orEmpty.multiplierPermille, "retry-multiplier",
       "Factor in thousandths", hint: "Empty is 2000: each wait is twice the last."),

@@ -43,7 +43,9 @@ extension JobSummary {
       ? "" : .link(deadLetters.of("dead letter"), .executions(where: deadLetterFilter))
   }
 
-  func rights(_ visit: RequestContext) -> RequestContext { visit.over(module: module, queue: queue, name: name) }
+  func rights(_ visit: RequestContext) -> RequestContext {
+    visit.over(module: module, queue: queue, name: name)
+  }
 }
 
 extension SummarizeJobsResponse {

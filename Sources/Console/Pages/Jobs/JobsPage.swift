@@ -47,7 +47,8 @@ enum JobsPage {
       ])
   }
 
-  private static func table(_ jobs: [JobSummary], isOfFailing: Bool, _ visit: RequestContext) async throws
+  private static func table(_ jobs: [JobSummary], isOfFailing: Bool, _ visit: RequestContext)
+    async throws
     -> Table
   {
     var table = Table(

@@ -111,7 +111,9 @@ enum ModulePages {
       let about = HTML.line(
         .excerpt(route.description),
         route.keyPointer.isEmpty ? nil : "key from \(HTML.code(route.keyPointer))",
-        route.dedupWindow.map { "one event in \(HTML.duration($0)) for equal \(HTML.excerpt(equal))" })
+        route.dedupWindow.map {
+          "one event in \(HTML.duration($0)) for equal \(HTML.excerpt(equal))"
+        })
       table.add(
         route.route,
         [

@@ -28,7 +28,8 @@ enum ModuleUpload {
       back: .modules)
     form.about =
       "A tar or zip with <code>module.json</code> at its top. Nothing changes until you apply it."
-    form.command = CLICommand("module apply", "FOLDER").flag("enable", if: form.values.flag("enable"))
+    form.command = CLICommand("module apply", "FOLDER").flag(
+      "enable", if: form.values.flag("enable"))
     let manifest = ManifestText.strict(
       form.values.bytes("manifest"), name: form.values.text("name"))
     // A module that is new has not been disabled by anybody.
@@ -120,7 +121,8 @@ enum ModuleUpload {
     }
   }
 
-  private static func upload(_ archive: Bytes, _ hash: String, _ visit: RequestContext) async throws {
+  private static func upload(_ archive: Bytes, _ hash: String, _ visit: RequestContext) async throws
+  {
     let known: Bundle? = try await visit.readIfServed(
       Methods.ModuleService.getBundle, GetBundleRequest(hash: hash))
     guard known?.complete != true else { return }

@@ -84,9 +84,11 @@ enum FreezePages {
       wait.map {
         $0 > .zero ? "<p>That is in \(HTML.duration($0)).</p>" : "<p>That time has passed.</p>"
       } ?? ""
-    form.command = CLICommand("freeze").option("until", end?.stamp ?? "").option("note", form["note"])
-      .option("scope", form["scope"] == "EVERYTHING" ? "" : form["scope"].lowercased())
-      .option("filter", form["filter"])
+    form.command = CLICommand("freeze").option("until", end?.stamp ?? "").option(
+      "note", form["note"]
+    )
+    .option("scope", form["scope"] == "EVERYTHING" ? "" : form["scope"].lowercased())
+    .option("filter", form["filter"])
     return form.submits("Freeze", done: "") { values in
       try await visit.perform(
         Methods.QueueService.freeze,

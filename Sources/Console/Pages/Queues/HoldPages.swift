@@ -40,7 +40,9 @@ enum HoldPages {
   }
 
   /// For the page of a queue or a pool; empty unless it is held.
-  static func callout(_ scope: Hold.Scope, _ name: String, _ visit: RequestContext) async throws -> HTML {
+  static func callout(_ scope: Hold.Scope, _ name: String, _ visit: RequestContext) async throws
+    -> HTML
+  {
     let list: ListHoldsResponse? = try await visit.readIfServed(
       Methods.QueueService.listHolds,
       ListHoldsRequest(filter: "scope = \(scope.word) AND \(FilterText.term("name", name))"))

@@ -59,7 +59,8 @@ enum HostPages {
     let workers: ListWorkersResponse = try await visit.read(
       Methods.WorkerService.listWorkers,
       ListWorkersRequest(pageSize: 100, filter: FilterText.term("labels.host", host.name)))
-    let running = try await visit.executions(term, "state = RUNNING", maximum: 20, oldestFirst: true)
+    let running = try await visit.executions(
+      term, "state = RUNNING", maximum: 20, oldestFirst: true)
     let ended = try await visit.executions(term, "state != RUNNING", maximum: 20)
     let facts = HTML.facts([
       ("Jobs that name it", HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", ")),

@@ -67,8 +67,10 @@ enum QueuePages {
       depths.add(
         depth.reason, [.code(depth.reason), .text(depth.count.grouped), .time(depth.oldestTime)])
     }
-    let oldest = try await visit.executions(scope, FilterText.waiting, maximum: 10, oldestFirst: true)
-      .executions
+    let oldest = try await visit.executions(
+      scope, FilterText.waiting, maximum: 10, oldestFirst: true
+    )
+    .executions
     let front = ExecutionsPage.table(
       try await visit.withReasons(oldest), within: scope, changes: .shown, visit)
     let actions = [

@@ -20,7 +20,8 @@ struct ForecastDay {
   /// Set if there were too many: due times from then on are missing.
   private(set) var cutTime: Instant?
 
-  init(from start: Instant, _ catalog: inout ScheduleCatalog, _ visit: RequestContext) async throws {
+  init(from start: Instant, _ catalog: inout ScheduleCatalog, _ visit: RequestContext) async throws
+  {
     self.start = start
     guard !catalog.schedules.isEmpty else { return }
     var rates: [String: Int] = [:]

@@ -64,7 +64,8 @@ enum ForecastPage {
       ])
   }
 
-  private static func controls(_ listing: Listing, from: Instant?, _ visit: RequestContext) -> HTML {
+  private static func controls(_ listing: Listing, from: Instant?, _ visit: RequestContext) -> HTML
+  {
     let isWrong = from == nil && !visit.input["from"].isEmpty
     let problem: HTML =
       #"<p class="problem">Begin at: give a date and time within \#(maxDaysAhead.grouped) days.</p>"#

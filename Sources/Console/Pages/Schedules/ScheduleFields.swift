@@ -169,7 +169,8 @@ struct ScheduleFields: Sendable {
     }
     let duration = text.trimmingPrefix("@every ")
     guard let count = UInt32(duration.prefix(while: \.isNumber)),
-      let unit = ScheduleWords.units.first(where: { $0.value == duration.drop(while: \.isNumber) })?.key
+      let unit = ScheduleWords.units.first(where: { $0.value == duration.drop(while: \.isNumber) })?
+        .key
     else {
       throw .field(
         Self.anchor, .fieldInvalid, "it needs an interval with one unit, such as @every 90m")

@@ -3,7 +3,8 @@ import Units
 
 /// Actions on a schedule.
 enum ScheduleForms {
-  private static func form(_ verb: String, _ fields: [Field] = [], _ visit: RequestContext) -> Form {
+  private static func form(_ verb: String, _ fields: [Field] = [], _ visit: RequestContext) -> Form
+  {
     Form("\(verb) \(visit.schedulePath)", fields, visit, back: visit.scheduleLink)
   }
 
@@ -103,8 +104,9 @@ enum ScheduleForms {
     form.about =
       "Runs each due time of a past range, one after the other, whether it ran then or not."
     let times = range.map { ((try? form.values.moment($0.name)) ?? nil)?.stamp ?? "" }
-    form.command = CLICommand("schedule backfill", visit.schedulePath).option("from", times[0]).option(
-      "until", times[1])
+    form.command = CLICommand("schedule backfill", visit.schedulePath).option("from", times[0])
+      .option(
+        "until", times[1])
     return try await BulkForms.counted(form, "Run", of: "due time", visit) { values, isDryRun in
       let range = TimeRange(
         startTime: try values.moment("range.start_time"),

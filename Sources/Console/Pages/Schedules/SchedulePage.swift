@@ -100,12 +100,14 @@ enum SchedulePage {
     let forecast: ForecastResponse? = try await visit.readIfServed(
       Methods.ScheduleService.forecast,
       ForecastRequest(
-        range: TimeRange(endTime: visit.now + .hours(24 * 1_000)), filter: filter, pageSize: maximum))
+        range: TimeRange(endTime: visit.now + .hours(24 * 1_000)), filter: filter, pageSize: maximum
+      ))
     return forecast?.items ?? []
   }
 
   /// Newest first.
-  private static func past(_ schedule: Schedule, _ visit: RequestContext) async throws -> [Decision] {
+  private static func past(_ schedule: Schedule, _ visit: RequestContext) async throws -> [Decision]
+  {
     let runs = try await visit.executions(
       FilterText.term("job", schedule.job), FilterText.term("schedule", schedule.name),
       maximum: maxPast)

@@ -121,7 +121,9 @@ enum SchedulesPage {
     return .tabs("Views", views.map { ($0, $1, $1 == current) })
   }
 
-  static func table(_ schedules: [Schedule], _ visit: RequestContext, jobs: [String: JobSummary] = [:])
+  static func table(
+    _ schedules: [Schedule], _ visit: RequestContext, jobs: [String: JobSummary] = [:]
+  )
     -> Table
   {
     var table = Table(

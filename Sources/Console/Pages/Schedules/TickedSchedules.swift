@@ -5,9 +5,13 @@ import Units
 enum TickedSchedules {
   static let parameter = "schedule"
 
-  static func pause(_ visit: RequestContext) async throws -> Form { try await form(pauses: true, visit) }
+  static func pause(_ visit: RequestContext) async throws -> Form {
+    try await form(pauses: true, visit)
+  }
 
-  static func resume(_ visit: RequestContext) async throws -> Form { try await form(pauses: false, visit) }
+  static func resume(_ visit: RequestContext) async throws -> Form {
+    try await form(pauses: false, visit)
+  }
 
   private static func form(pauses: Bool, _ visit: RequestContext) async throws -> Form {
     let paths = visit.input.ticked(parameter)

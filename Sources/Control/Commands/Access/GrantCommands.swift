@@ -135,7 +135,8 @@ struct AccessRotate: ClusterCommand {
     }
     let new = NewToken()
     var request = RotateTokenRequest(
-      token: who, overlap: duration, lifetime: try NewToken.lifetime(days: days), secretHash: new.hash)
+      token: who, overlap: duration, lifetime: try NewToken.lifetime(days: days),
+      secretHash: new.hash)
     let caller: WhoAmIResponse = try await cluster.read(
       Methods.AccessService.whoAmI, WhoAmIRequest())
     // Of the caller's several tokens it is the one in use, which its end tells from the others.
@@ -146,7 +147,8 @@ struct AccessRotate: ClusterCommand {
     if who == caller.principal, let own { request.token = own.id }
     let made: CreateTokenResponse = try await new.sendAsItsHolder(
       Methods.AccessService.rotateToken, request, cluster, global)
-    let old = duration > .zero ? "the old one serves for at most \(overlap)" : "the old one has ended"
+    let old =
+      duration > .zero ? "the old one serves for at most \(overlap)" : "the old one has ended"
     new.print(made, as: cluster.output, text: new.lines(made.token) + [old])
     guard made.token?.id == own?.id, let logins = Logins.ofUser,
       try logins.read().contains(where: { $0.token == cluster.options.token })

@@ -97,7 +97,8 @@ struct ConsumerReject: ClusterCommand {
       Methods.ConsumerService.reject,
       RejectRequest(
         consumer: consumer, marks: try marks.map(DeliveryMark.init(text:)),
-        delay: try delay.map { try DurationText.read($0, "--delay") }, reason: reason, final: isFinal))
+        delay: try delay.map { try DurationText.read($0, "--delay") }, reason: reason,
+        final: isFinal))
     DeliveryMark.warn(unknown: answer.unknown)
     Printer(format: cluster.output).object(answer, name: consumer) {
       let count = UInt64(clamping: marks.count - answer.unknown.count)

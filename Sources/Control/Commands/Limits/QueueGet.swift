@@ -37,7 +37,9 @@ extension Queue {
     lines += FieldLine.all(["workers": "\(workers)", "running": NumberText.grouped(running)])
     return lines
       + depths.map { depth in
-        let age = depth.oldestTime.map { ", the oldest for \(TimeText.duration(max(.zero, now - $0)))" }
+        let age = depth.oldestTime.map {
+          ", the oldest for \(TimeText.duration(max(.zero, now - $0)))"
+        }
         return FieldLine.text("waiting", depth.text + (age ?? ""))
       }
   }

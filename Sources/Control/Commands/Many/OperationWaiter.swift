@@ -31,7 +31,8 @@ enum OperationWaiter {
       line.show(OperationText.progress(operation))
       if let limit = cluster.limit, TimeText.now() - start >= limit {
         throw Problem(
-          "operation \(id) has not ended within \(TimeText.duration(limit)), and goes on", hint: next,
+          "operation \(id) has not ended within \(TimeText.duration(limit)), and goes on",
+          hint: next,
           status: .tryAgain)
       }
       // WaitOperation would answer only at the end, without the progress on the way.

@@ -172,7 +172,8 @@ extension NoticeSettings {
         "digest": digestWindow.map { DurationText.exact($0) } ?? "",
         "timeout": timeout.map { DurationText.exact($0) } ?? "",
         "heartbeat": heartbeatTarget.isEmpty
-          ? "" : "\(heartbeatTarget), every \(DurationText.exact(heartbeatInterval ?? .minutes(1)))",
+          ? ""
+          : "\(heartbeatTarget), every \(DurationText.exact(heartbeatInterval ?? .minutes(1)))",
         "last beat": heartbeatTarget.isEmpty ? "" : heartbeatStatus,
       ])
   }

@@ -65,7 +65,8 @@ struct Setting {
     guard isZero, Setting.defaults[name] != nil else { return value }
     let minimum = max(1, Settings.range(of: name)?.values.lowerBound ?? 1)
     let smallest: FieldValue =
-      field.kind == .duration ? .duration(.milliseconds(Int64(clamping: minimum))) : .number(minimum)
+      field.kind == .duration
+      ? .duration(.milliseconds(Int64(clamping: minimum))) : .number(minimum)
     throw Problem(
       "\(name) cannot be \(text): zero stands for its default, \(defaultText)",
       hint:
