@@ -1,14 +1,15 @@
-# Prometheus' alerting rules for Carillon. docs/operate/alarms.md says what to do about each alarm.
+# Prometheus alerting rules for Carillon. docs/operate/alarms.md is the runbook for each alarm.
 #
-# Each cluster is one `job`, whose name begins with "carillon". Scrape at least every 30 s.
+# Scrape each cluster as a separate `job` whose name begins with "carillon", at least every 30 s.
 #
-# Gauges are read through last_over_time(…[2m]), so that a failed scrape or an election neither ends an
-# alarm nor starts its `for` again. What only the leader reports loses `instance` for the same reason.
-# Ages are written as minutes * 60: the tests shorten them by that form.
+# Gauges are read through last_over_time(…[2m]), so that a failed scrape or an election neither resolves
+# an alarm nor restarts its `for` timer. For the same reason, the rules drop the `instance` label from
+# metrics that only the leader reports. Write ages as MINUTES * 60, because the tests look for that form
+# to shorten them.
 groups:
   - name: carillon-cluster
     rules:
-      # Also fires if no node can be scraped; in a job of another name only while one can.
+      # Also fires if no node can be scraped, provided that the job's name begins with "carillon".
       - alert: CarillonNoLeader
         expr: |
           count by (job) (up{job=~"carillon.*"} or carillon_ready) unless on (job) carillon_ready == 1
@@ -16,10 +17,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }}: no node leads or reaches a leader, so nothing is accepted or fired"
+          summary: "{{ $labels.job }}: the cluster has no reachable leader, so it cannot accept or start work"
           runbook: docs/operate/alarms.md#carillonnoleader
 
-      # Without a leader no node is ready, which CarillonNoLeader says once for all of them.
+      # When there is no leader, no node is ready. CarillonNoLeader reports that case once per cluster.
       - alert: CarillonNodeDown
         expr: |
           up{job=~"carillon.*"} == 0
@@ -28,7 +29,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: {{ $labels.instance }} does not answer, or is cut off from the leader"
+          summary: "{{ $labels.job }}: node {{ $labels.instance }} is down or cannot reach the leader"
           runbook: docs/operate/alarms.md#carillonnodedown
 
       - alert: CarillonNoVoterToSpare
@@ -40,10 +41,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }}: the loss of one more voter stops the cluster"
+          summary: "{{ $labels.job }}: no redundancy, so the cluster will stop if one more voter fails"
           runbook: docs/operate/alarms.md#carillonnovotertospare
 
-      # A rolling restart of five nodes changes the leader five times at most.
+      # A rolling restart of five nodes causes at most five leader changes.
       - alert: CarillonFrequentElections
         expr: |
           max by (job) (increase(carillon_leader_changes_total[15m])) > 6
@@ -54,7 +55,7 @@ groups:
           summary: '{{ $labels.job }}: the leader changed {{ $value | printf "%.0f" }} times in 15 minutes'
           runbook: docs/operate/alarms.md#carillonfrequentelections
 
-      # The member lacks more than the last minute's entries, so no number has to fit the load.
+      # Compares the lag with the entries committed in the last minute, so the rule works at any load.
       - alert: CarillonMemberLags
         expr: |
           max by (job, member) (
@@ -67,11 +68,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: {{ $labels.member }} answers, but is more than a minute behind"
+          summary: "{{ $labels.job }}: member {{ $labels.member }} is more than a minute behind the leader"
           runbook: docs/operate/alarms.md#carillonmemberlags
 
-      # Only methods that have durations count: streams and long polls end at each election, or by their
-      # deadlines. A burst counts for the 5 minutes of the range, which is less than `for`.
+      # Counts only methods that have a duration metric, because streams and long polls normally end at an
+      # election or at their deadline. A single burst of errors stays in the range for 5 minutes, which is
+      # shorter than `for`, so it does not fire the alarm.
       - alert: CarillonCallsFail
         expr: |
           sum by (job) (
@@ -84,7 +86,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }}: {{ $value | humanizePercentage }} of the calls fail in the cluster"
+          summary: "{{ $labels.job }}: {{ $value | humanizePercentage }} of API calls are failing"
           runbook: docs/operate/alarms.md#carilloncallsfail
 
       - alert: CarillonMixedVersions
@@ -96,12 +98,12 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: "{{ $labels.job }}: the nodes run {{ $value }} different releases"
+          summary: "{{ $labels.job }}: the nodes are running {{ $value }} different releases"
           runbook: docs/operate/alarms.md#carillonmixedversions
 
   - name: carillon-node
     rules:
-      # A sync that hangs never reaches the histogram.
+      # The second condition catches a sync that hangs, which is never recorded in the histogram.
       - alert: CarillonSlowSyncs
         expr: |
           histogram_quantile(0.9, rate(carillon_log_sync_duration_seconds_bucket[5m])) > 0.25
@@ -110,7 +112,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: a sync takes {{ $value | humanizeDuration }} on {{ $labels.instance }}"
+          summary: "{{ $labels.job }}: disk syncs on {{ $labels.instance }} take {{ $value | humanizeDuration }}"
           runbook: docs/operate/alarms.md#carillonslowsyncs
 
       - alert: CarillonDiskFillsUp
@@ -121,10 +123,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: {{ $labels.instance }} has {{ $value | humanize1024 }}B free"
+          summary: "{{ $labels.job }}: {{ $labels.instance }} has only {{ $value | humanize1024 }}B of disk space left"
           runbook: docs/operate/alarms.md#carillondiskfillsup
 
-      # The maximum, because a full node rises above the mark again with each file that it frees.
+      # Uses the maximum, because a full node briefly rises above the threshold whenever it deletes a file.
       - alert: CarillonDiskFull
         expr: |
           max_over_time(carillon_disk_level[2m]) > 0
@@ -132,10 +134,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }}: the free space of {{ $labels.instance }} is below disk.low"
+          summary: "{{ $labels.job }}: free disk space on {{ $labels.instance }} is below the disk.low threshold"
           runbook: docs/operate/alarms.md#carillondiskfull
 
-      # Issuers that renew short certificates by themselves do so before the last sixth of the term.
+      # Short-lived certificates are renewed automatically before the last sixth of their lifetime, so the
+      # rule ignores them until then.
       - alert: CarillonCertificateEnds
         expr: |
           last_over_time(carillon_certificate_end_timestamp_seconds[2m]) - time() < 14 * 86400
@@ -150,7 +153,7 @@ groups:
         annotations:
           summary: >-
             {{ $labels.job }}: the {{ $labels.certificate }} certificate of {{ $labels.instance }}
-            {{ if gt $value 0.0 }}ends in {{ $value | humanizeDuration }}{{ else }}has ended{{ end }}
+            {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}
           runbook: docs/operate/alarms.md#carilloncertificateends
 
       - alert: CarillonClockSkew
@@ -160,7 +163,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: the clock of {{ $labels.member }} is {{ $value | humanizeDuration }} off"
+          summary: "{{ $labels.job }}: the clock of {{ $labels.member }} is off by {{ $value | humanizeDuration }}"
           runbook: docs/operate/alarms.md#carillonclockskew
 
   - name: carillon-work
@@ -172,7 +175,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }}: a due time passed {{ $value | humanizeDuration }} ago and has not fired"
+          summary: "{{ $labels.job }}: a scheduled run is overdue by {{ $value | humanizeDuration }}"
           runbook: docs/operate/alarms.md#carillonscheduleslate
 
       - alert: CarillonNoWorker
@@ -182,10 +185,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }}: no worker can run {{ $value }} of the executions in {{ $labels.queue }}"
+          summary: "{{ $labels.job }}: no worker can run {{ $value }} of the executions in queue {{ $labels.queue }}"
           runbook: docs/operate/alarms.md#carillonnoworker
 
-      # The other reasons are somebody's decision: a pause, a disabled job, a freeze, a delay.
+      # The other reasons for waiting are deliberate: a pause, a disabled job, a freeze or a delay.
       - alert: CarillonWorkWaits
         expr: |
           max by (job, queue) (
@@ -195,10 +198,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: work in {{ $labels.queue }} has waited {{ $value | humanizeDuration }}"
+          summary: >-
+            {{ $labels.job }}: an execution in queue {{ $labels.queue }} has been waiting for
+            {{ $value | humanizeDuration }}
           runbook: docs/operate/alarms.md#carillonworkwaits
 
-      # Above 2.5 is three failures: increase() extrapolates, and gives no whole numbers.
+      # "> 2.5" means at least three failures, because increase() extrapolates and returns fractions.
       - alert: CarillonExecutionsFail
         expr: |
           sum by (job, job_name) (increase(carillon_executions_total{outcome=~"failed|timeout"}[15m]))
@@ -210,11 +215,11 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $labels.job }}: {{ $value | humanizePercentage }} of the executions of {{ $labels.job_name }}
-            fail after all their retries
+            {{ $labels.job }}: {{ $value | humanizePercentage }} of the executions of job {{ $labels.job_name }}
+            failed after all retries
           runbook: docs/operate/alarms.md#carillonexecutionsfail
 
-      # The cluster decides a job's health. A pause is somebody's decision, and raises no alarm.
+      # The cluster computes each job's health. A pause is deliberate, so it does not raise an alarm.
       - alert: CarillonJobUnhealthy
         expr: |
           max by (job, job_name, state) (last_over_time(carillon_job_unhealthy{reason!="paused"}[2m])) > 0
@@ -222,7 +227,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: the job {{ $labels.job_name }} is {{ $labels.state }}"
+          summary: "{{ $labels.job }}: job {{ $labels.job_name }} is {{ $labels.state }}"
           runbook: docs/operate/alarms.md#carillonjobunhealthy
 
       - alert: CarillonHostAway
@@ -232,7 +237,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: {{ $labels.host }} has been away for {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.job }}: host {{ $labels.host }} has had no worker for {{ $value | humanizeDuration }}"
           runbook: docs/operate/alarms.md#carillonhostaway
 
       - alert: CarillonTokenExpires
@@ -242,7 +247,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: tokens that expire soon or have just expired: {{ $value }}"
+          summary: "{{ $labels.job }}: access tokens that expire soon or expired recently: {{ $value }}"
           runbook: docs/operate/alarms.md#carillontokenexpires
 
       - alert: CarillonIdempotencyKeysFill
@@ -253,7 +258,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: the table of idempotency keys is {{ $value | humanizePercentage }} full"
+          summary: "{{ $labels.job }}: the idempotency key table is {{ $value | humanizePercentage }} full"
           runbook: docs/operate/alarms.md#carillonidempotencykeysfill
 
       - alert: CarillonDeadLetters
@@ -263,7 +268,7 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: "{{ $labels.job }}: failed executions wait to be requeued or discarded: {{ $value }}"
+          summary: "{{ $labels.job }}: failed executions waiting to be requeued or discarded: {{ $value }}"
           runbook: docs/operate/alarms.md#carillondeadletters
 
   - name: carillon-notices
@@ -274,12 +279,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: a notice has been undelivered for {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.job }}: a notification has been undelivered for {{ $value | humanizeDuration }}"
           runbook: docs/operate/alarms.md#carillonnoticesundelivered
 
   - name: carillon-consumers
     rules:
-      # The cluster decides which consumers are lagging. The age is only the value for the summary.
+      # The cluster decides which consumers are lagging. The age only supplies the value in the summary.
       - alert: CarillonConsumerLags
         expr: |
           max by (job, consumer) (last_over_time(carillon_consumer_oldest_age_seconds[2m]))
@@ -288,10 +293,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: an event has waited {{ $value | humanizeDuration }} for {{ $labels.consumer }}"
+          summary: "{{ $labels.job }}: consumer {{ $labels.consumer }} is {{ $value | humanizeDuration }} behind"
           runbook: docs/operate/alarms.md#carillonconsumerlags
 
-      # Half of the event's time is over. The times of (other) may be those of different consumers.
+      # Fires when the oldest pending event is halfway to deletion. In the "(other)" series, the two values
+      # may come from different consumers.
       - alert: CarillonConsumerNearsCut
         expr: |
           min by (job, consumer) (last_over_time(carillon_consumer_time_to_cut_seconds[2m]))
@@ -300,10 +306,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: {{ $labels.consumer }} loses events in {{ $value | humanizeDuration }}"
+          summary: >-
+            {{ $labels.job }}: consumer {{ $labels.consumer }} will start losing events in
+            {{ $value | humanizeDuration }}
           runbook: docs/operate/alarms.md#carillonconsumernearscut
 
-      # The total moves with the leadership, and increase() would miss a loss during the move.
+      # Only the leader reports this total, so increase() would miss events lost during a leader change.
       - alert: CarillonConsumerLosesEvents
         expr: |
           min by (job, consumer) (last_over_time(carillon_consumer_lost_events[2m]))
@@ -312,7 +320,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }}: retention removed events that {{ $labels.consumer }} still needed: {{ $value }}"
+          summary: "{{ $labels.job }}: events deleted before consumer {{ $labels.consumer }} processed them: {{ $value }}"
           runbook: docs/operate/alarms.md#carillonconsumerlosesevents
 
       - alert: CarillonConsumerDeadLetters
@@ -322,5 +330,7 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: "{{ $labels.job }}: events of {{ $labels.consumer }} wait to be requeued or discarded: {{ $value }}"
+          summary: >-
+            {{ $labels.job }}: failed events of consumer {{ $labels.consumer }} waiting to be requeued or
+            discarded: {{ $value }}
           runbook: docs/operate/alarms.md#carillonconsumerdeadletters

@@ -1,4 +1,5 @@
-# An example of Prometheus' configuration. Start every node with `--metrics ADDRESS` (docs/operate/monitoring.md).
+# An example Prometheus configuration. Start every node with `--metrics ADDRESS`
+# (see docs/operate/monitoring.md).
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -6,7 +7,7 @@ global:
 rule_files:
   - alarms.yml
 
-# One job for each cluster, with all of its nodes. The rules expect names that begin with "carillon".
+# Use one job per cluster, and list all of its nodes. The rules expect job names that begin with "carillon".
 scrape_configs:
   - job_name: carillon
     static_configs:
@@ -16,7 +17,7 @@ scrape_configs:
     static_configs:
       - targets: ["staging.example.org:7690"]
 
-# Prometheus only shows the alarms. To be told of them, name an Alertmanager:
+# Prometheus only displays the alarms. To receive notifications, configure an Alertmanager:
 #
 # alerting:
 #   alertmanagers:

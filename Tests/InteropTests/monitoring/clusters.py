@@ -1,4 +1,4 @@
-"""Real nodes with metrics, and what a test does to them."""
+"""Starts real nodes with metrics, and injects faults into them."""
 
 import glob
 import json
@@ -12,13 +12,13 @@ from rest_api import API
 from shipped import commands
 
 MIB = 1 << 20
-# Marks that any machine's temporary directory stays above, and files that fit a small tmpfs.
+# Thresholds low enough for any machine's temporary directory, and files that fit on a small tmpfs.
 DISK = {"segment": 9 * MIB, "low": 64 * MIB, "critical": 8 * MIB, "reserve": MIB}
 OWN_MOUNTS = ["unshare", "--mount"] + (["--map-root-user"] if os.geteuid() else [])
 
 
 class Target:
-    """A node that Prometheus scrapes, and the faults that it can be given."""
+    """A node that Prometheus scrapes, with methods that inject faults."""
 
     def __init__(self, node):
         self.node, self.name, self.directory = node, node.name, node.cluster.directory
@@ -38,12 +38,12 @@ class Target:
 
     def use_fake_clock(self):
         libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
-        assert libraries, "there is no libfaketime: tools/setup --tests installs it"
+        assert libraries, "libfaketime is missing: run tools/setup --tests"
         options = ["FAKETIME_CACHE_DURATION=1", "FAKETIME_DONT_FAKE_MONOTONIC=1"]
         return self.preload(libraries[0], "+0", "FAKETIME_TIMESTAMP_FILE", *options)
 
     def use_small_disk(self, size):
-        """Puts the data on a tmpfs that ends with the node. Returns whether this user may mount."""
+        """Puts the data on a tmpfs private to the node. Returns False if this user cannot mount."""
         disk = self.directory / "disk"
         disk.mkdir()
         mount = f'mount -t tmpfs -o size={size} carillon "$0" && exec "$@"'
@@ -64,7 +64,7 @@ class Target:
                 os.posix_fallocate(filler.fileno(), 0, size)
 
     def use_other_release(self):
-        """No other release with metrics is at hand, so this is a copy with another number."""
+        """Simulates another release by copying the program and patching its version number."""
         version = subprocess.check_output([self.node.program, "--version"]).strip()
         other = (b"8" if version.startswith(b"9") else b"9") + version[1:]
         copy = self.directory / "other" / "clusterd"
@@ -77,12 +77,12 @@ class Target:
 
 
 class Story:
-    """A cluster that is one job of Prometheus. Subclasses prepare its nodes, and cause faults."""
+    """A cluster scraped as one Prometheus job. Subclasses prepare its nodes and inject faults."""
 
     size = 3
     # The alarms that the story causes.
     alarms = ()
-    # Why the story cannot be told here.
+    # The reason why the story cannot run on this machine, if any.
     obstacle = None
 
     def __init__(self, directory):
@@ -100,7 +100,7 @@ class Story:
         self.nodes = [Target(node) for node in self.cluster.nodes.values()]
         self.stopped = threading.Event()
         self.prometheus = None
-        # The labels of the alarms that have fired as they should, and the names of those that ended.
+        # The labels of the alarms that fired as expected, and the names of those that resolved.
         self.fired, self.ended = [], set()
 
     def prepare(self):
@@ -110,10 +110,10 @@ class Story:
         """Runs before Prometheus starts."""
 
     def story(self):
-        """Causes each fault and mends it."""
+        """Injects each fault and then fixes it."""
 
     def meanwhile(self):
-        """Runs again and again while the story waits."""
+        """Runs repeatedly while the story waits."""
 
     def start(self):
         (self.directory / "clusterd.json").write_text(json.dumps({"disk": DISK}))
@@ -135,11 +135,11 @@ class Story:
         self.cluster.ctl(*arguments)
 
     def use_certificates(self, days):
-        # They are valid for a year, of which these days are left.
+        # The certificates are valid for a year, so backdate them to leave `days` days.
         self.cluster.use_tls(prefix=["faketime", "-f", f"-{365 - days}d", "env"])
 
     def apply_module(self, **scripts):
-        """One job without retries for each script."""
+        """Applies a module that has one job, without retries, for each script."""
         folder = self.directory / "module"
         folder.mkdir(exist_ok=True)
         for name, script in scripts.items():
@@ -176,7 +176,7 @@ class Story:
         return next((one for one in alerts if wanted.items() <= one["labels"].items()), None)
 
     def fires(self, alarm, **labels):
-        """Waits for the alarm, and then runs the commands that confirm it by the page."""
+        """Waits for the alarm to fire, then runs the runbook's commands for confirming it."""
 
         def firing():
             alert = self.alert(alarm, labels)
@@ -188,10 +188,10 @@ class Story:
         assert "<" not in summary and "%!" not in summary, summary
         self.fired.append(labels | {"alertname": alarm})
         for line in commands(alarm)[0].splitlines():
-            # 1 is a check that finds the fault, and 2 a cluster without a leader.
+            # Exit status 1 means that a check found the fault, and 2 that there is no leader.
             self.run(["sh", "-c", line], statuses=(0, 1, 2))
 
-    def mend_by_page(self, alarm):
+    def fix_by_page(self, alarm):
         self.run(["sh", "-ec", commands(alarm)[1]])
 
     def ends(self, *alarms):

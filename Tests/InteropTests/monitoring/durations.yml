@@ -1,5 +1,5 @@
-# For `promtool test rules`: the edges of the rules, at their real durations. A series has one value each
-# minute; `1x9` is ten values, `_` a failed scrape, and `stale` a series that a scrape no longer has.
+# Edge cases of the rules at their real durations, for `promtool test rules`. A series has one value per
+# minute. `1x9` is ten values, `_` is a failed scrape, and `stale` marks a series that has disappeared.
 rule_files: [../../../cluster/monitoring/alarms.yml]
 evaluation_interval: 30s
 tests:
@@ -26,7 +26,7 @@ tests:
         expr: *firing
         exp_samples: [{labels: '{alertname="CarillonNoLeader", job="carillon"}', value: 1}]
 
-  - name: a node that is by turns dead and cut off is one alarm, and a restart is none
+  - name: a node that alternates between down and partitioned fires one alarm, and a restart fires none
     interval: 1m
     input_series:
       - {series: 'carillon_ready{job="carillon", instance="n1"}', values: 1x6}
@@ -39,7 +39,7 @@ tests:
         expr: *firing
         exp_samples: [{labels: '{alertname="CarillonNodeDown", job="carillon", instance="n2"}', value: 1}]
 
-  - name: a minute without a leader neither starts an alarm again nor ends it
+  - name: a minute without a leader neither restarts nor resolves an alarm
     interval: 1m
     input_series:
       - {series: 'carillon_voters{job="carillon", instance="n1"}', values: &n1 3x4 stale _x7 3x3}
@@ -55,7 +55,7 @@ tests:
       - {series: 'carillon_member_clock_offset_seconds{job="carillon", instance="n1", member="n3"}', values: *n1}
       - {series: 'carillon_member_clock_offset_seconds{job="carillon", instance="n2", member="n3"}', values: *n2}
     promql_expr_test:
-      # Evaluations in which each has fired, from the end of its `for`.
+      # Counts the evaluations in which each alarm has fired since its `for` elapsed.
       - eval_time: 16m
         expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
         exp_samples:
@@ -64,7 +64,7 @@ tests:
           - {labels: '{alertname="CarillonNoWorker"}', value: 13}
           - {labels: '{alertname="CarillonDeadLetters"}', value: 3}
 
-  - name: a single node has no voter to spare by choice, and five with one down have one
+  - name: neither a single node nor five nodes with one down count as having lost redundancy
     interval: 1m
     input_series:
       - {series: 'carillon_voters{job="carillon-one"}', values: 1x20}
@@ -168,7 +168,7 @@ tests:
         expr: *firing
         exp_samples: [{labels: '{alertname="CarillonDiskFull", job="carillon", instance="n1"}', value: 1}]
 
-  - name: a cluster without a leader is found in the job that annotations of pods get
+  - name: a cluster without a leader is detected under the job name that pod annotations produce
     interval: 1m
     input_series:
       - {series: 'up{job="kubernetes-pods", instance="p1"}', values: 1x9}
@@ -178,8 +178,8 @@ tests:
         eval_time: 9m
         exp_samples: [{labels: '{alertname="CarillonNoLeader", job="kubernetes-pods"}', value: 1}]
 
-  # Time begins at 0, and a day has 86400 s. An older release reports no start.
-  - name: a short certificate has its alarm in the last sixth of its term, and others 14 days ahead
+  # Time starts at 0, and a day has 86400 s. Older releases do not report the start of validity.
+  - name: a short-lived certificate fires in the last sixth of its lifetime, and others 14 days ahead
     interval: 1m
     input_series:
       - {series: 'carillon_certificate_start_timestamp_seconds{instance="third"}', values: -115200+0x9}
@@ -199,7 +199,7 @@ tests:
           - {labels: '{instance="13 days"}', value: 1}
           - {labels: '{instance="older"}', value: 1}
 
-  - name: the alarm of an ended certificate names it
+  - name: the alarm of an expired certificate names the certificate
     interval: 1m
     input_series:
       - series: 'carillon_certificate_end_timestamp_seconds{job="j", instance="a1", certificate="console"}'
@@ -210,7 +210,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: j, instance: a1, certificate: console}
             exp_annotations:
-              summary: "j: the console certificate of a1 has ended"
+              summary: "j: the console certificate of a1 has expired"
               runbook: docs/operate/alarms.md#carilloncertificateends
 
   - name: keys that pass 70 % across a change of leader, and keys that stay below
@@ -279,7 +279,7 @@ tests:
         exp_samples: [{labels: '{alertname="CarillonConsumerNearsCut", consumer="a"}', value: 1}]
       - {eval_time: 6m, expr: *firing}
 
-  - name: a loss during a change of leader is new, and a total that only moves or begins again is not
+  - name: a loss during a leader change fires, but a total that only moves to another node or resets does not
     interval: 1m
     input_series:
       - {series: 'carillon_consumer_lost_events{consumer="loses", instance="n1"}', values: 5x2 stale}
@@ -295,7 +295,7 @@ tests:
         exp_samples: [{labels: '{alertname="CarillonConsumerLosesEvents", consumer="loses"}', value: 1}]
       - {eval_time: 13m, expr: *firing}
 
-  - name: a recipient of notices that stays unreachable
+  - name: a notification recipient that stays unreachable
     interval: 1m
     input_series:
       - {series: 'carillon_blocked_notice_age_seconds{instance="n1"}', values: 0+60x20}

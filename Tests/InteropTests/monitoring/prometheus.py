@@ -72,7 +72,7 @@ class Prometheus:
         return self.ask("query", query=expression)["result"]
 
     def alerts(self, job):
-        """Those that are pending or firing."""
+        """Returns the job's pending and firing alerts."""
         return [alert for alert in self.ask("alerts")["alerts"] if alert["labels"]["job"] == job]
 
     def ever_fired(self, job):

@@ -18,7 +18,7 @@ SECTIONS = dict(re.findall(r"^## (Carillon\w+)\n(.*?)(?=^## |\Z)", PAGE, re.M | 
 
 
 def commands(alarm):
-    """The `sh` blocks of an alarm's section: one that confirms it, and perhaps one that mends it."""
+    """Returns the `sh` blocks of an alarm's section: one to confirm it, and optionally a fix."""
     return re.findall(r"^```sh\n(.*?)^```", SECTIONS[alarm], re.M | re.S)
 
 

@@ -5,7 +5,7 @@ from nodes import BIN
 
 
 class Healthy(Story):
-    """Work, and all that operators and clients do on purpose."""
+    """Normal work and deliberate actions by operators and clients. No alarm may fire."""
 
     def prepare(self):
         self.use_certificates(days=365)
@@ -31,7 +31,7 @@ class Healthy(Story):
             self.lead(node)
         self.nodes[1].kill()
         self.nodes[1].start()
-        # Longer than any rule needs for what has waited since the start.
+        # Wait long enough for any rule to fire on work that has been waiting since the start.
         expression = f'count_over_time(up{{job="{self.job}"}}[1h]) > 45'
         self.wait("45 scrapes", lambda: self.prometheus.query(expression))
 
@@ -57,7 +57,7 @@ class Quorum(Story):
             self.lead(node)
         n3.kill()
 
-        # What only the leader reports has to outlast the leader.
+        # An alarm on a metric that only the leader reports must survive a leader change.
         pending = self.wait("no voter to spare", lambda: self.alert("CarillonNoVoterToSpare", {}))
         self.lead(n2)
         self.fires("CarillonFrequentElections")
@@ -119,7 +119,7 @@ class Members(Story):
 
 
 class Disk(Story):
-    """Another program fills the disk, and due times wait."""
+    """Another program fills the disk, and scheduled runs are delayed."""
 
     size = 1
     alarms = ("CarillonDiskFillsUp", "CarillonDiskFull", "CarillonSchedulesLate")
@@ -146,8 +146,8 @@ class Disk(Story):
 
 
 class Work(Story):
-    """A job fails, one occupies the only slot, a queue has no worker, the certificate ends, and the
-    table of idempotency keys is full."""
+    """A job fails, another occupies the only slot, a queue has no worker, the certificate is about to
+    expire, and the idempotency key table is full."""
 
     size = 1
     alarms = (
@@ -179,7 +179,7 @@ class Work(Story):
 
         self.fires("CarillonExecutionsFail", job_name="report")
         self.fires("CarillonCertificateEnds", instance=n1.instance, certificate="node")
-        self.mend_by_page("CarillonCertificateEnds")
+        self.fix_by_page("CarillonCertificateEnds")
         self.fires("CarillonNoWorker", queue="nightly")
         self.fires("CarillonWorkWaits", queue="default")
         self.fires("CarillonJobUnhealthy", job_name="report", state="failing")
@@ -190,14 +190,14 @@ class Work(Story):
 
         self.apply_module(report="true", long="sleep 200", short="true")
         self.spawn("worker", ["clusterd", "worker", "--data", "worker", "--name", "w1"])
-        self.mend_by_page("CarillonDeadLetters")
+        self.fix_by_page("CarillonDeadLetters")
         self.ends(*self.alarms)
 
 
 class Consumers(Story):
     """One consumer's program rejects an event and dies. Another is paused beyond its retention.
 
-    A notice has no mail server."""
+    A notification cannot be sent, because there is no mail server."""
 
     size = 1
     alarms = (
@@ -229,8 +229,8 @@ class Consumers(Story):
         self.fires("CarillonConsumerDeadLetters", consumer="cmdb")
         self.fires("CarillonNoticesUndelivered")
         self.fires("CarillonJobUnhealthy", job_name="unheard", state="stale")
-        self.mend_by_page("CarillonNoticesUndelivered")
-        self.mend_by_page("CarillonConsumerDeadLetters")
+        self.fix_by_page("CarillonNoticesUndelivered")
+        self.fix_by_page("CarillonConsumerDeadLetters")
         self.ctl("consumer", "follow", "cmdb", "-n", "2")
         self.ends(*self.alarms)
 
@@ -253,7 +253,7 @@ class Fleet(Story):
         self.fires("CarillonTokenExpires")
         self.ctl("access", "rotate", "ci", "--days", "90")
         self.fires("CarillonHostAway", host="db1")
-        self.mend_by_page("CarillonHostAway")
+        self.fix_by_page("CarillonHostAway")
         self.ends(*self.alarms)
 
 

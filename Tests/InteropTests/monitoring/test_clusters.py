@@ -1,4 +1,4 @@
-"""Each rule fires from its real fault and ends with it, and nothing else fires."""
+"""Each rule fires on a real fault and resolves when it is fixed, and no other rule fires."""
 
 import math
 import re
@@ -87,7 +87,7 @@ class ClusterTests(unittest.TestCase):
         for panel in PANELS:
             for target in panel["targets"]:
                 with self.subTest(panel=panel["title"], query=target["expr"]):
-                    # The others have what a healthy cluster lacks: alarms and failures.
+                    # Only the faulty clusters have data for the panels on alarms and failures.
                     found = (self.plotted(target["expr"], cluster) for cluster in self.clusters)
                     series = next(filter(None, found), [])
                     self.assertTrue(series, "no data")

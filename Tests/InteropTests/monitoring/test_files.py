@@ -38,7 +38,9 @@ class FileTests(unittest.TestCase):
     def test_each_rule_points_to_its_section_of_the_page(self):
         self.assertCountEqual(SECTIONS, RULES)
         for name, rule in RULES.items():
-            self.assertEqual(rule["annotations"]["runbook"], f"docs/operate/alarms.md#{name.lower()}")
+            self.assertEqual(
+                rule["annotations"]["runbook"], f"docs/operate/alarms.md#{name.lower()}"
+            )
             self.assertIn(len(commands(name)), (1, 2), name)
 
     def test_the_table_of_the_page_has_each_severity_and_duration(self):
@@ -49,7 +51,9 @@ class FileTests(unittest.TestCase):
         )
 
     def test_rules_and_dashboard_use_documented_metrics(self):
-        documented = re.findall(r"^\| `(\w+)`", (ROOT / "docs/operate/monitoring.md").read_text(), re.M)
+        documented = re.findall(
+            r"^\| `(\w+)`", (ROOT / "docs/operate/monitoring.md").read_text(), re.M
+        )
         queries = [rule["expr"] for rule in RULES.values()]
         queries += [target["expr"] for panel in PANELS for target in panel["targets"]]
         for name in re.findall(r"\b(?:carillon|process)_\w+", " ".join(queries)):
