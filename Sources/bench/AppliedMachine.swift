@@ -12,8 +12,8 @@ struct AppliedMachine {
   }
 
   /// Applies the commands in one entry, then ticks until all executions exist, since large batches
-  /// are created over several entries. Returns the CPU seconds of all entries and of the slowest
-  /// one.
+  /// are created over several entries. Returns the total CPU seconds and the CPU seconds of the
+  /// slowest entry.
   @discardableResult
   mutating func apply(
     _ commands: [(kind: CommandKind, body: Bytes)]
@@ -43,7 +43,9 @@ struct AppliedMachine {
       index: machine.index.next(), term: Term(1), batch: batch.bytes, into: &output)
     let took = threadCPU() - begun
     for outcome in output.outcomes {
-      guard case .success = outcome else { throw BenchFailure("refused: \(outcome)") }
+      guard case .success = outcome else {
+        throw BenchFailure("the state machine rejected a command: \(outcome)")
+      }
     }
     return took
   }

@@ -7,20 +7,21 @@ import Units
 struct ApplyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "apply",
-    abstract: "The state machine alone: executions enqueued a second, in one thread.",
+    abstract: "Measure how many enqueues per second the state machine applies in one thread.",
     discussion: """
-      No log, network or disks. Counted is the CPU time of the one thread that applies the entries; \
-      `slowest` is the entry that took longest, which is how long a node's event loop is held.
+      Runs the state machine without a log, network or disks, and measures the CPU time of the \
+      thread that applies the entries. The column `slowest` shows the entry that took longest, \
+      which is how long a node's event loop would be blocked.
       """)
 
-  @Option(help: "Executions of each run.") var executions = 200_000
-  @Option(help: "Executions of a batch, comma-separated; 1 is an enqueue each, 64 to an entry.")
+  @Option(help: "Number of executions per run.") var executions = 200_000
+  @Option(help: "Batch sizes, comma-separated. 1 means single enqueues, 64 per log entry.")
   var batch = "1,100,10000"
-  @Option(help: "Labels of each execution, comma-separated.") var labels = "0,64"
+  @Option(help: "Numbers of labels per execution, comma-separated.") var labels = "0,64"
 
   func validate() throws {
     guard (1...10_000_000).contains(executions) else {
-      throw ValidationError("--executions is 1 to 10000000")
+      throw ValidationError("--executions must be between 1 and 10000000")
     }
     _ = try list(batch, "--batch", 1...10_000)
     _ = try list(labels, "--labels", 0...64)
@@ -37,8 +38,10 @@ struct ApplyCommand: ParsableCommand {
     try text.split(separator: ",").map { word in
       guard let number = Int(word), range.contains(number) else {
         throw ValidationError(
-          "\(option) is a list of numbers from \(range.lowerBound) to \(range.upperBound), "
-            + "not '\(word)'")
+          """
+          invalid value '\(word)' for \(option): use numbers from \(range.lowerBound) to \
+          \(range.upperBound), separated by commas
+          """)
       }
       return number
     }

@@ -4,27 +4,33 @@ import Client
 import GRPC
 import Units
 
-/// How to connect to a cluster whose nodes have certificates.
+/// The TLS and token options for connecting to a cluster.
 struct ClientFlags: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "The authority of the nodes' certificates; else CARILLON_TLS_AUTHORITY, else plain text.",
+      """
+      The CA certificate that signed the nodes' certificates (default: CARILLON_TLS_AUTHORITY). \
+      Without a CA, connections are not encrypted.
+      """,
       valueName: "file"))
   var tlsAuthority: String?
 
   @Option(
     help: ArgumentHelp(
-      "A client's certificate; else CARILLON_TLS_CERTIFICATE, else none.", valueName: "file"))
+      "The client certificate, if any (default: CARILLON_TLS_CERTIFICATE).", valueName: "file"))
   var tlsCertificate: String?
 
   @Option(
-    help: ArgumentHelp("The key of that certificate; else CARILLON_TLS_KEY.", valueName: "file"))
+    help: ArgumentHelp(
+      "The client certificate's private key (default: CARILLON_TLS_KEY).", valueName: "file"))
   var tlsKey: String?
 
-  @Option(help: ArgumentHelp("A file with a token; else CARILLON_TOKEN.", valueName: "file"))
+  @Option(
+    help: ArgumentHelp(
+      "A file with an access token (default: the token in CARILLON_TOKEN).", valueName: "file"))
   var tokenFile: String?
 
-  /// Reads the files.
+  /// Reads the certificate and token files, and returns the connection options.
   func options() throws -> ClientOptions {
     do throws(CertificateProblem) {
       var options = try ClientOptions.reading(

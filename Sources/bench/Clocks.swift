@@ -7,7 +7,7 @@ func threadCPU() -> Double {
   return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
 }
 
-/// Formats a table cell, aligned to the right.
+/// Formats a right-aligned table cell.
 func column(_ value: some CustomStringConvertible, _ width: Int) -> String {
   let text = "\(value)"
   return String(repeating: " ", count: max(0, width - text.utf8.count)) + text

@@ -44,14 +44,14 @@ struct CoreCluster {
     while leader.map({ !cores[$0].isReady }) ?? true { turn(proposing: 0, ofSize: 0) }
   }
 
-  /// The lowest commit index of all cores. Reads them by index, because iterating would copy each
-  /// core.
+  /// The lowest commit index of all cores. The cores are read by index, because iterating would
+  /// copy them.
   var committed: UInt64 { cores.indices.map { cores[$0].commitIndex.rawValue }.min() ?? 0 }
 
   var elections: UInt64 { (cores.indices.map { cores[$0].term.rawValue }.max() ?? 2) - 2 }
 
-  /// Runs one turn: proposals at the leader (each in its own step, or all in one), messages, disks,
-  /// timers.
+  /// Runs one turn: proposals at the leader (one per step, or all in one step), then messages,
+  /// disks and timers.
   mutating func turn(proposing count: Int, ofSize size: UInt32, together: Bool = false) {
     swap(&sent, &arriving)
     if let leader {

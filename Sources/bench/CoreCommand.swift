@@ -5,25 +5,27 @@ import Units
 struct CoreCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "core",
-    abstract: "The consensus core alone: entries a second through a cluster in one thread.",
+    abstract: "Measure how many entries per second the Raft core commits in one thread.",
     discussion: """
-      Headers only: no payloads, network or disks. Counted is the CPU time of the one thread that \
-      runs all nodes, from the proposal to the commit on every node. `entries/turn` is how many \
-      entries go into one turn, which is about the time of one sync; `steps` says whether each is a \
-      proposal of its own, as the runtime proposes, or all are one.
+      Runs all nodes in one thread, with entry headers only: there are no payloads, network or \
+      disks. Measures the CPU time from the proposal until every node has committed the entry. \
+      The column `entries/turn` is the number of entries per turn, which lasts about as long as \
+      one disk sync. The column `steps` shows whether entries are proposed separately (each), \
+      as a real node does, or together (one).
       """)
 
-  @Option(help: "Nodes.") var nodes = 3
-  @Option(help: "Entries of each run.") var entries = 2_000_000
-  @Option(help: "Entries in a turn, comma-separated.") var batch = "1,16,64,256,1024"
-  @Option(help: "The size of each payload in bytes; only the size is simulated.")
+  @Option(help: "Number of nodes.") var nodes = 3
+  @Option(help: "Number of entries per run.") var entries = 2_000_000
+  @Option(help: "Numbers of entries per turn, comma-separated.") var batch = "1,16,64,256,1024"
+  @Option(help: "Payload size in bytes. Only the size is simulated.")
   var payload: UInt32 = 256
 
   func validate() throws {
     guard (1...7).contains(nodes), (1...1_000_000_000).contains(entries) else {
-      throw ValidationError("--nodes is 1 to 7, --entries 1 to 1000000000")
+      throw ValidationError(
+        "--nodes must be between 1 and 7, and --entries between 1 and 1000000000")
     }
-    guard payload <= 1_048_576 else { throw ValidationError("--payload is at most 1048576") }
+    guard payload <= 1_048_576 else { throw ValidationError("--payload must be at most 1048576") }
     _ = try batches()
   }
 
@@ -37,7 +39,8 @@ struct CoreCommand: ParsableCommand {
   private func batches() throws -> [Int] {
     try batch.split(separator: ",").map { word in
       guard let size = Int(word), (1...65_536).contains(size) else {
-        throw ValidationError("--batch is a list of numbers from 1 to 65536, not '\(word)'")
+        throw ValidationError(
+          "invalid value '\(word)' for --batch: use numbers from 1 to 65536, separated by commas")
       }
       return size
     }

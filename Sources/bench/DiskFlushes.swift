@@ -1,9 +1,9 @@
-/// Counts the flushes that a disk has completed, from the kernel's statistics of the device.
+/// Counts the flushes that a disk has completed, using the kernel's device statistics.
 struct DiskFlushes {
   let device: String
 
-  /// Finds the device of `directory` by the longest matching mount point. Nil if it is no block
-  /// device.
+  /// Finds the device of `directory` by the longest matching mount point. Returns nil if the
+  /// directory is not on a block device.
   init?(under directory: String) {
     guard let mounts = readFile("/proc/self/mounts") else { return nil }
     var best = (length: -1, device: "")
@@ -20,8 +20,8 @@ struct DiskFlushes {
     device = best.device
   }
 
-  /// Nil if the kernel does not count flushes (the 18th field of the statistics, Linux 5.5 and
-  /// later: Documentation/admin-guide/iostats.rst).
+  /// Returns the number of flushes so far, or nil if the kernel does not count them. The count is
+  /// the 18th field of the statistics since Linux 5.5 (Documentation/admin-guide/iostats.rst).
   func count() -> UInt64? {
     guard let table = readFile("/proc/diskstats") else { return nil }
     for line in table.split(separator: "\n") {

@@ -11,16 +11,16 @@ import Units
 struct DueCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "due",
-    abstract: "Many schedules that are due at once, and how late each is granted.",
+    abstract: "Measure how late executions start when many schedules are due at once.",
     discussion: """
-      A hundred jobs share the schedules, and one worker with credit for a thousand completes each \
-      execution as it comes. Late is how long after its due time the worker has it. The jobs are deleted \
-      at the end.
+      Spreads the schedules over 100 jobs. One worker with a capacity of 1,000 completes each \
+      execution as soon as it arrives. Lateness is measured from the scheduled time until the \
+      worker receives the execution. The jobs are deleted at the end.
       """)
 
-  @Option(help: "Addresses, separated by commas.") var endpoint: String
-  @Option(help: "How many schedules.") var schedules = 10_000
-  @Option(help: "Processes of the nodes, whose CPU time is counted, separated by commas.")
+  @Option(help: "Node addresses, comma-separated.") var endpoint: String
+  @Option(help: "Number of schedules.") var schedules = 10_000
+  @Option(help: "Process IDs of the nodes, comma-separated, to measure their CPU time.")
   var pids = ""
   @OptionGroup var clientFlags: ClientFlags
 
@@ -30,7 +30,7 @@ struct DueCommand: AsyncParsableCommand {
 
   func run() async throws {
     guard (1...100_000).contains(schedules) else {
-      throw ValidationError("--schedules is 1 to 100000")
+      throw ValidationError("--schedules must be between 1 and 100000")
     }
     let processes = ProcessCPU(
       pids: pids.isEmpty ? [] : try Target.list(pids, "--pids") { Int($0) })
@@ -49,7 +49,8 @@ struct DueCommand: AsyncParsableCommand {
         Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule).encoded())
     }
     guard WallClock.now < due else {
-      throw BenchFailure("the schedules were due before all were there")
+      throw BenchFailure(
+        "creating the schedules took past their scheduled time: use fewer --schedules")
     }
     let before = processes.seconds() ?? 0
     let late = try await lateness(client, due)
@@ -58,13 +59,16 @@ struct DueCommand: AsyncParsableCommand {
     await client.calls.close()
     func milliseconds(_ index: Int) -> String { "\(late[index].milliseconds) ms" }
     print(
-      "\(late.count) due at once: first \(milliseconds(0)) late, "
-        + "median \(milliseconds(late.count / 2)), last \(milliseconds(late.count - 1))"
+      """
+      \(late.count) schedules due at once; lateness: first \(milliseconds(0)), median \
+      \(milliseconds(late.count / 2)), last \(milliseconds(late.count - 1))
+      """
         + (pids.isEmpty
-          ? "" : "; \(Int(cpu * 1e6 / Double(late.count))) us of CPU each"))
+          ? "" : "; \(Int(cpu * 1e6 / Double(late.count))) us of CPU per execution"))
   }
 
-  /// The lateness of each execution, sorted. Throws if one is missing or arrives twice.
+  /// Returns the lateness of each execution, sorted. Throws if an execution is missing or arrives
+  /// twice.
   private func lateness(_ client: WorkloadClient, _ due: Instant) async throws -> [TimeSpan] {
     let loop = client.calls.eventLoop
     let done = loop.makePromise(of: [TimeSpan].self)
@@ -83,7 +87,7 @@ struct DueCommand: AsyncParsableCommand {
       }
       worker.onLease = { lease in
         late.append(WallClock.now - due)
-        if !seen.insert(lease.schedule).inserted { end("\(lease.schedule) came twice") }
+        if !seen.insert(lease.schedule).inserted { end("schedule \(lease.schedule) ran twice") }
       }
       worker.onCompleted = { _, error in
         if let error { return end(error) }
@@ -92,7 +96,7 @@ struct DueCommand: AsyncParsableCommand {
       worker.open { if let error = $0 { done.fail(BenchFailure(error)) } }
       loop.assumeIsolated().scheduleTask(
         in: .microseconds((due - WallClock.now + DueCommand.completionTimeout).microseconds)
-      ) { done.fail(BenchFailure("\(late.count) of \(wanted) came")) }
+      ) { done.fail(BenchFailure("only \(late.count) of \(wanted) executions arrived in time")) }
     }
     return try await done.futureResult.get()
   }

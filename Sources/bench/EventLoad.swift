@@ -3,7 +3,8 @@ import Messages
 import NIOCore
 import Units
 
-/// The calls of `bench events`. Each step checks its count, since a wrong result is no measurement.
+/// Makes the calls of `bench events`. Each step checks its count, because a wrong result would
+/// invalidate the measurement.
 actor EventLoad {
   private typealias Consumers = Methods.ConsumerService
 
@@ -12,10 +13,10 @@ actor EventLoad {
   private let options: ClientOptions
   private lazy var turn = Turn(eventLoop: eventLoop)
   private lazy var connection = ClientConnection(turn: turn, address: address, options: options)
-  /// Of the events and of the consumer.
+  /// The name of both the events and the consumer.
   private let name = "bench\(UInt32.random(in: 0...UInt32.max))"
   private var firstOffset: UInt64 = 0
-  /// Events that no member has asked for yet.
+  /// The number of events that no consumer member has requested yet.
   private var unclaimed = 0
 
   nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -29,7 +30,8 @@ actor EventLoad {
     self.eventLoop = eventLoop
   }
 
-  /// `size` counts from 0 to 99, and there are 10,000 keys.
+  /// Publishes `count` events. Their payload field `size` cycles from 0 to 99, and they use 10,000
+  /// keys.
   func publish(_ count: Int, bytes: Int) async throws {
     var random = SeededGenerator(seed: 1)
     for start in stride(from: 0, to: count, by: 500) {
@@ -48,7 +50,8 @@ actor EventLoad {
     }
   }
 
-  /// Counts messages without decoding them, so that the node is what is measured.
+  /// Reads the event history. Messages are counted without being decoded, so that the result
+  /// measures the node and not this client.
   func readHistory(_ predicate: String, expecting expected: Int) async throws {
     let request = SubscribeRequest(
       start: .offset(firstOffset), filter: EventFilter(names: [name], predicate: predicate),
@@ -63,11 +66,12 @@ actor EventLoad {
       stream.halfClose()
     }
     guard reply.status.isOK, count == expected else {
-      throw BenchFailure("the history had \(count) of \(expected) events: \(reply.status)")
+      throw BenchFailure(
+        "read \(count) events from the history, but expected \(expected): \(reply.status)")
     }
   }
 
-  /// Returns when the cluster has counted its lag.
+  /// Creates the consumer, and waits until the cluster has computed its lag.
   func createConsumer(lag: Int, maxInFlight: Int) async throws {
     var consumer = Consumer(name: name, filter: EventFilter(names: [name]))
     consumer.maxInFlight = UInt32(maxInFlight)
@@ -77,7 +81,9 @@ actor EventLoad {
       try await Task.sleep(for: .milliseconds(500))
       consumer = try await call(Consumers.getConsumer, GetConsumerRequest(consumer: name))
     }
-    guard consumer.lag == lag else { throw BenchFailure("the lag is \(consumer.lag), not \(lag)") }
+    guard consumer.lag == lag else {
+      throw BenchFailure("the consumer's lag is \(consumer.lag), but expected \(lag)")
+    }
   }
 
   func consume(_ count: Int, batch: Int, members: Int) async throws {
@@ -97,7 +103,7 @@ actor EventLoad {
       let marks = fetched.deliveries.map {
         DeliveryMark(offset: $0.event?.offset ?? 0, token: $0.token)
       }
-      guard !marks.isEmpty else { throw BenchFailure("nothing was delivered for 20 seconds") }
+      guard !marks.isEmpty else { throw BenchFailure("no event was delivered for 20 seconds") }
       unclaimed += wanted - marks.count
       let _: AcknowledgeResponse = try await call(
         Consumers.acknowledge, AcknowledgeRequest(consumer: name, marks: marks))
@@ -110,7 +116,11 @@ actor EventLoad {
     let _: Empty = try await call(Consumers.deleteConsumer, DeleteConsumerRequest(consumer: name))
     connection.close()
     guard consumer.acknowledged == acknowledged else {
-      throw BenchFailure("\(consumer.acknowledged) of \(acknowledged) events are acknowledged")
+      throw BenchFailure(
+        """
+        the cluster counts \(consumer.acknowledged) acknowledged events, but expected \
+        \(acknowledged)
+        """)
     }
   }
 

@@ -1,23 +1,27 @@
 import ArgumentParser
 import NIOPosix
 
-/// `bench events`: what it costs to read history, to consume, and to be behind.
+/// `bench events`: measures the cost of reading the event history, of consuming events, and of a
+/// lagging consumer.
 struct EventsCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "events", abstract: "Reads a history of events, and consumes it.",
+    commandName: "events", abstract: "Measure the cost of reading and consuming events.",
     discussion: """
-      Publishes events under a name of its own and leaves them there. Retention must keep all of them.
-      CPU is that of all the nodes together. Prints one JSON object.
+      Publishes events under a unique name and does not delete them. The cluster's retention \
+      settings must keep all of these events. CPU time is summed over all nodes. Prints one \
+      JSON object.
       """)
 
-  @Option(help: "Addresses, comma-separated.") var endpoints: String
-  @Option(help: "The process ids of the nodes, comma-separated.") var pids: String
-  @Option(help: "The length of the history, and the consumer's lag.") var events = 1_000_000
-  @Option(help: "How many of them are consumed, at most.") var consume = 200_000
-  @Option(help: "Bytes of each payload.") var payload = 256
-  @Option(help: "Events of a fetch and of an acknowledgement.") var batch = 16
-  @Option(help: "Clients that fetch at once.") var members = 4
-  @Option(help: "How long the life of executions is measured.") var seconds = 5.0
+  @Option(help: "Node addresses, comma-separated.") var endpoints: String
+  @Option(help: "Process IDs of the nodes, comma-separated.") var pids: String
+  @Option(help: "Number of events to publish, which is also the consumer's initial lag.")
+  var events = 1_000_000
+  @Option(help: "Maximum number of events to consume.") var consume = 200_000
+  @Option(help: "Payload size in bytes.") var payload = 256
+  @Option(help: "Number of events per fetch and per acknowledgement.") var batch = 16
+  @Option(help: "Number of clients that fetch concurrently.") var members = 4
+  @Option(help: "Seconds to measure jobs from enqueue to completion, for comparison.") var seconds =
+    5.0
   @OptionGroup var clientFlags: ClientFlags
 
   func validate() throws {
@@ -26,8 +30,11 @@ struct EventsCommand: AsyncParsableCommand {
       (0.1...3_600).contains(seconds)
     else {
       throw ValidationError(
-        "--events is 1 to 100000000, --consume above 0, --payload 32 to 4096, --batch 1 to 1000, "
-          + "--members times --batch 1 to 4096, --seconds 0.1 to 3600")
+        """
+        --events must be between 1 and 100000000, --consume at least 1, --payload between 32 \
+        and 4096, --batch between 1 and 1000, --members times --batch between 1 and 4096, and \
+        --seconds between 0.1 and 3600
+        """)
     }
   }
 
@@ -46,7 +53,9 @@ struct EventsCommand: AsyncParsableCommand {
       let (before, start) = (cpu.seconds(), ContinuousClock.now)
       try await body()
       let duration = (ContinuousClock.now - start) / .seconds(1)
-      guard let before, let after = cpu.seconds() else { throw BenchFailure("a node is gone") }
+      guard let before, let after = cpu.seconds() else {
+        throw BenchFailure("a node's process is not running: check --pids")
+      }
       report("\(name)_per_s", (Double(count) / duration).rounded(to: 0))
       report("\(name)_cpu_us", ((after - before) * 1e6 / Double(count)).rounded(to: 1))
     }
@@ -56,13 +65,14 @@ struct EventsCommand: AsyncParsableCommand {
     }
 
     try await measure("publish", events) { try await load.publish(events, bytes: payload) }
-    // The store is still writing.
+    // Wait for the store to finish writing.
     try await Task.sleep(for: .seconds(2))
     try await measure("history", events) { try await load.readHistory("", expecting: events) }
     try await measure("filtered_history", events) {
       try await load.readHistory("payload.size < 1", expecting: (events + 99) / 100)
     }
-    // The reads above share the processors with the compaction of what was just published.
+    // The reads above competed for CPU with the compaction of the new events, so measure again
+    // afterwards.
     try await Task.sleep(for: .milliseconds(min(events / 50, 60_000)))
     try await measure("settled_history", events) {
       try await load.readHistory("", expecting: events)

@@ -7,13 +7,14 @@ import NIOCore
 import NIOPosix
 import Units
 
-/// `bench fill`: creates a state of a given size.
+/// `bench fill`: fills a cluster with a given number of waiting executions.
 struct FillCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "fill", abstract: "Enqueues many executions that nobody runs, in batches.",
+    commandName: "fill", abstract: "Fill a cluster with executions that never run.",
     discussion: """
-      Makes a job of its own, whose queue is paused, and leaves all of it there. Payloads are JSON
-      strings of random letters, which compress by a quarter. Prints one JSON object.
+      Creates a job in a paused queue and enqueues the executions in batches. Nothing is \
+      deleted afterwards. Payloads are JSON strings of random letters, which compress by a \
+      quarter. Prints one JSON object.
       """)
 
   static let queue = "fill"
@@ -22,10 +23,10 @@ struct FillCommand: AsyncParsableCommand {
   static let letters = Array(
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
 
-  @Option(help: "Addresses, separated by commas.") var endpoint: String
-  @Option(help: "How many executions.") var executions = 100_000
-  @Option(help: "Bytes of each payload, 2 at least.") var payload = 256
-  @Option(help: "Concurrent batches.") var clients = 8
+  @Option(help: "Node addresses, comma-separated.") var endpoint: String
+  @Option(help: "Number of executions.") var executions = 100_000
+  @Option(help: "Payload size in bytes (at least 2).") var payload = 256
+  @Option(help: "Number of concurrent batches.") var clients = 8
   @OptionGroup var clientFlags: ClientFlags
 
   func run() async throws {
@@ -33,10 +34,15 @@ struct FillCommand: AsyncParsableCommand {
       (1...256).contains(clients)
     else {
       throw ValidationError(
-        "--executions is 1 to 100000000, --payload 2 to 8192, --clients 1 to 256")
+        """
+        --executions must be between 1 and 100000000, --payload between 2 and 8192, and \
+        --clients between 1 and 256
+        """)
     }
     let addresses = endpoint.split(separator: ",").compactMap { Address(String($0)) }
-    guard !addresses.isEmpty else { throw ValidationError("--endpoint names no host:port") }
+    guard !addresses.isEmpty else {
+      throw ValidationError("--endpoint has no valid address: use host:port")
+    }
     let client = try await Client.connect(
       to: addresses, options: try clientFlags.options(),
       on: MultiThreadedEventLoopGroup.singleton.any())
@@ -48,7 +54,7 @@ struct FillCommand: AsyncParsableCommand {
       keyed())
     _ = try await client.unary(
       Methods.QueueService.pauseQueue.path,
-      PauseQueueRequest(queue: FillCommand.queue, note: "only filled, never run").encoded(),
+      PauseQueueRequest(queue: FillCommand.queue, note: "paused by bench fill").encoded(),
       keyed())
     let began = ContinuousClock.now
     try await withThrowingTaskGroup(of: Void.self) { group in
@@ -83,7 +89,9 @@ struct FillCommand: AsyncParsableCommand {
         let answer = try await client.unary(
           Methods.ExecutionService.enqueueBatch.path, body, options)
         let made = try EnqueueBatchResponse(decoding: answer.message).responses.count
-        guard made == count else { throw BenchFailure("\(made) of \(count) were enqueued") }
+        guard made == count else {
+          throw BenchFailure("only \(made) of \(count) executions were enqueued")
+        }
         return
       } catch let error {
         guard attempt < 100, error is CallError else { throw error }

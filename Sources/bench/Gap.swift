@@ -9,22 +9,23 @@ import Units
 struct GapCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "gap",
-    abstract: "Kills the leader (SIGKILL) and measures until a write is acknowledged again.",
+    abstract: "Kill the leader (SIGKILL) and measure the time until writes succeed again.",
     discussion: """
-      Writes go to the other nodes, one every two milliseconds to each, from before the kill on. What
-      is printed, in milliseconds, is from the kill to the first answer to a write sent after it.
+      Starting before the kill, sends a write to each of the other nodes every two \
+      milliseconds. Prints the milliseconds from the kill until a write that was sent after the \
+      kill is acknowledged.
       """)
 
-  @Option(help: "Carillon's addresses, comma-separated.")
+  @Option(help: "Node addresses, comma-separated.")
   var endpoints: String
-  @Option(help: "The process ids of its nodes, in the same order.")
+  @Option(help: "Process IDs of the nodes, in the order of --endpoints.")
   var pids: String
   @OptionGroup var clientFlags: ClientFlags
 
   func run() async throws {
     let target = try Target(.carillon, endpoints, pids, client: try clientFlags.options())
     guard target.endpoints.count == target.pids.count else {
-      throw ValidationError("--endpoints and --pids name different numbers of nodes")
+      throw ValidationError("--endpoints and --pids must list the same number of nodes")
     }
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let gap = try await Runner(on: group.next(), disk: nil).gap(target)

@@ -4,28 +4,35 @@ import Glibc
 import Messages
 import NIOPosix
 
-/// `bench handlers`: compares executions that start a process with the starts alone.
+/// `bench handlers`: compares the rate of executions that start a process with the rate of starting
+/// processes directly.
 struct HandlersCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "handlers",
-    abstract: "Commands a second on real workers, beside bare process starts.",
+    abstract: "Compare command jobs on real workers with starting processes directly.",
     discussion: """
-      Both run sh -c /bin/true, in turns. The cluster's time runs from the first enqueue until it counts \
-      all as completed. Each rate is the median of the repeats.
+      The two kinds of run alternate, and both start sh -c /bin/true. A run on the cluster is \
+      timed from the first enqueue until the cluster reports all executions as completed. Each \
+      rate is the median of the repeats.
       """)
   private static let command = "/bin/true"
 
-  @Option(help: "Addresses, comma-separated.") var endpoints: String
-  @Option(help: "Processes in each run.") var processes = 2_000
-  @Option(help: "Bare processes at once: the slots of all workers together.") var slots = 12
-  @Option(help: "Runs of each kind.") var repeats = 3
-  @Option(name: .shortAndLong, help: "table or json.") var output = LoadCommand.Output.table
+  @Option(help: "Node addresses, comma-separated.") var endpoints: String
+  @Option(help: "Number of processes per run.") var processes = 2_000
+  @Option(help: "Concurrency of the direct starts. Use the total slots of all workers.") var slots =
+    12
+  @Option(help: "Number of runs of each kind.") var repeats = 3
+  @Option(name: .shortAndLong, help: "Output format.") var output = LoadCommand.Output.table
 
   func run() async throws {
     guard (1...1_000_000).contains(processes), (1...1_024).contains(slots),
       (1...100).contains(repeats)
     else {
-      throw ValidationError("--processes is 1 to 1000000, --slots 1 to 1024, --repeats 1 to 100")
+      throw ValidationError(
+        """
+        --processes must be between 1 and 1000000, --slots between 1 and 1024, and --repeats \
+        between 1 and 100
+        """)
     }
     let client = try await CarillonClient(endpoints)
     try await execute(slots * 4, client)
@@ -36,15 +43,18 @@ struct HandlersCommand: AsyncParsableCommand {
       try await Task.sleep(for: .seconds(1))
       starts.append(try await ContinuousClock().measure { try await startBare() })
     }
-    func rate(_ spans: [Duration]) -> Double {
-      Double(processes) / (spans.sorted()[repeats / 2] / .seconds(1))
+    func rate(_ durations: [Duration]) -> Double {
+      Double(processes) / (durations.sorted()[repeats / 2] / .seconds(1))
     }
     let (ours, bare) = (rate(executions).rounded(to: 0), rate(starts).rounded(to: 0))
     let ratio = (rate(executions) / rate(starts)).rounded(to: 3)
     print(
       output == .json
         ? #"{"slots":\#(slots),"handlers_per_s":\#(ours),"bare_per_s":\#(bare),"ratio":\#(ratio)}"#
-        : "\(slots) at once: \(ours) handlers/s, \(bare) bare starts/s, ratio \(ratio)")
+        : """
+        concurrency \(slots): \(ours) handlers/s, \(bare) direct process starts/s, ratio \
+        \(ratio)
+        """)
   }
 
   private func execute(_ count: Int, _ client: CarillonClient) async throws {
@@ -69,7 +79,8 @@ struct HandlersCommand: AsyncParsableCommand {
     }
   }
 
-  /// A thread for each slot, because posix_spawn blocks until the child runs its program.
+  /// Starts the processes directly. Each slot needs a thread, because posix_spawn blocks until the
+  /// child has executed its program.
   private func startBare() async throws {
     let pool = NIOThreadPool(numberOfThreads: slots)
     pool.start()
@@ -90,7 +101,7 @@ struct HandlersCommand: AsyncParsableCommand {
     for _ in 0..<count {
       var (status, child): (Int32, pid_t) = (0, 0)
       let error = unsafe posix_spawn(&child, "/bin/sh", nil, nil, arguments, [nil])
-      guard error == 0 else { throw BenchFailure("/bin/sh cannot be started (errno \(error))") }
+      guard error == 0 else { throw BenchFailure("cannot start /bin/sh (errno \(error))") }
       guard unsafe waitpid(child, &status, 0) == child, status == 0 else {
         throw BenchFailure("sh -c \(command) failed (wait status \(status))")
       }

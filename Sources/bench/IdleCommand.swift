@@ -7,42 +7,46 @@ import NIOCore
 import NIOPosix
 import Units
 
-/// `bench idle`: measures what connections that nobody uses cost the nodes.
+/// `bench idle`: measures what idle connections cost the nodes.
 struct IdleCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "idle", abstract: "Open idle connections, and print each node's memory.",
+    commandName: "idle", abstract: "Open idle connections and print each node's memory use.",
     discussion: """
-      The connections are spread evenly over the endpoints. With --reconnect all of them are then \
-      closed and opened again at once, as after a break of the network, and the terms before and \
-      after are printed: if they differ, the nodes were too busy to keep their leader.
-      Exit status: 0 all well; 1 a connection could not be made, or the term changed.
+      The connections are spread evenly over the endpoints. With --reconnect, they are then all \
+      closed and reopened at once, as after a network outage, and the Raft terms before and \
+      after are printed. If the terms differ, the nodes were too busy to keep their leader.
+
+      Exit status: 0 on success; 1 if a connection could not be opened or the term changed.
       """)
 
-  @Option(help: "Carillon's addresses, comma-separated.")
+  @Option(help: "Node addresses, comma-separated.")
   var endpoints: String
-  @Option(help: "The process ids of its nodes, in the same order.")
+  @Option(help: "Process IDs of the nodes, in the order of --endpoints.")
   var pids: String
-  @Option(help: "How many connections.")
+  @Option(help: "Number of connections.")
   var connections = 5_000
-  @Flag(help: "Then close all of them and open them again at once.")
+  @Flag(help: "Afterwards, close all connections and reopen them at once.")
   var reconnect = false
   @OptionGroup var clientFlags: ClientFlags
 
-  /// How long the nodes may take to free what the handshakes needed.
+  /// The time that the nodes get to free the memory used for handshakes.
   private static let pause = Duration.seconds(3)
-  /// Files that this process opens besides the connections.
+  /// The number of file descriptors reserved for other purposes than the connections.
   private static let otherFiles = 64
 
   func run() async throws {
     let target = try Target(.carillon, endpoints, pids, client: try clientFlags.options())
     guard target.endpoints.count == target.pids.count else {
-      throw ValidationError("--endpoints and --pids name different numbers of nodes")
+      throw ValidationError("--endpoints and --pids must list the same number of nodes")
     }
     let files = Int(clamping: carillon_raise_open_files())
     let maximum = min(60_000, files - IdleCommand.otherFiles)
     guard (1...max(1, maximum)).contains(connections) else {
       throw ValidationError(
-        "--connections is 1 to \(maximum) here, where \(files) files may be open (ulimit -Hn)")
+        """
+        --connections must be between 1 and \(maximum), because the limit on open files is \
+        \(files) (see ulimit -Hn)
+        """)
     }
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
     let calls = try await Client.connect(
@@ -57,8 +61,11 @@ struct IdleCommand: AsyncParsableCommand {
       let own = IdleClients.count(connections, at: index, of: target.endpoints.count)
       let grown = Double(after[index] - before[index]) / Double(max(own, 1))
       print(
-        "\(endpoint): \(IdleCommand.mebibytes(before[index])) MiB, with \(own) connections "
-          + "\(IdleCommand.mebibytes(after[index])) MiB: \(grown.rounded(to: 1)) KiB each")
+        """
+        \(endpoint): \(IdleCommand.mebibytes(before[index])) MiB before, \
+        \(IdleCommand.mebibytes(after[index])) MiB with \(own) connections \
+        (\(grown.rounded(to: 1)) KiB per connection)
+        """)
     }
     var isLed = true
     if reconnect { isLed = try await measureReconnect(clients, target, calls) }
@@ -67,18 +74,21 @@ struct IdleCommand: AsyncParsableCommand {
     if !isLed { throw ExitCode.failure }
   }
 
-  /// Returns whether the term stayed the same.
+  /// Closes and reopens all connections. Returns whether the term stayed the same.
   private func measureReconnect(
     _ clients: IdleClients, _ target: Target, _ calls: Client
   ) async throws -> Bool {
     let before = try await IdleCommand.term(calls)
     await clients.close()
     let duration = try await clients.open(connections, target)
-    // An election that the rush caused would begin within this time.
+    // If the burst of connections causes an election, it begins within this time.
     try await Task.sleep(for: IdleCommand.pause)
     let after = try await IdleCommand.term(calls)
     print(
-      "all connected again in \(duration.milliseconds) ms; term \(before) before, \(after) after")
+      """
+      all clients reconnected in \(duration.milliseconds) ms; term \(before) before, \(after) \
+      after
+      """)
     return before == after
   }
 
@@ -96,7 +106,7 @@ struct IdleCommand: AsyncParsableCommand {
     // `VmRSS:     41236 kB` (proc(5)).
     let words = lines.first { $0.hasPrefix("VmRSS:") }?.split(whereSeparator: \.isWhitespace) ?? []
     guard words.count > 1, let size = Int(words[1]) else {
-      throw BenchFailure("there is no process \(pid)")
+      throw BenchFailure("process \(pid) is not running: check --pids")
     }
     return size
   }
@@ -106,16 +116,16 @@ struct IdleCommand: AsyncParsableCommand {
   }
 }
 
-/// Connections without calls. Its executor is the event loop that they run on.
+/// A set of idle connections. The actor's executor is the event loop that they run on.
 actor IdleClients {
-  /// Waits for connections at most this long.
+  /// The maximum time to wait for all connections to open.
   private static let limit = TimeSpan.seconds(120)
 
   private let eventLoop: any EventLoop
   private lazy var turn = Turn(eventLoop: eventLoop)
   private var connections: [ClientConnection] = []
-  /// Why the last connection that could not be made was not.
-  private var lastFailure = "no answer"
+  /// The reason for the most recent connection failure.
+  private var lastFailure = "no response"
 
   nonisolated var unownedExecutor: UnownedSerialExecutor {
     // The actor keeps the loop alive, and with it the executor.
@@ -124,16 +134,16 @@ actor IdleClients {
 
   init(on eventLoop: any EventLoop) { self.eventLoop = eventLoop }
 
-  /// How many of `count` connections go to the endpoint at `place`.
+  /// Returns how many of `count` connections go to the endpoint at `index`.
   static func count(_ count: Int, at index: Int, of endpoints: Int) -> Int {
     (count - index + endpoints - 1) / endpoints
   }
 
-  /// Opens all of them at once. Returns how long that took.
+  /// Opens all connections at once, and returns how long that took.
   func open(_ count: Int, _ target: Target) async throws -> TimeSpan {
     let start = turn.now
     var options = target.client
-    // Each attempt counts, however long it waits for its handshake.
+    // Do not abandon a connection attempt just because its handshake is slow.
     options.connectTimeout = IdleClients.limit
     for number in 0..<count {
       let connection = ClientConnection(
@@ -148,7 +158,7 @@ actor IdleClients {
       let missing = connections.count { $0.state != .ready }
       if missing == 0 { return turn.now - start }
       guard turn.now - start < IdleClients.limit else {
-        throw BenchFailure("\(missing) of \(count) connections were not made: \(lastFailure)")
+        throw BenchFailure("cannot open \(missing) of \(count) connections: \(lastFailure)")
       }
       try await Task.sleep(for: .milliseconds(20))
     }

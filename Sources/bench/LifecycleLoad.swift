@@ -2,9 +2,10 @@ import GRPC
 import Messages
 import Units
 
-/// Closed-loop load of whole executions: a client enqueues one, and a worker in this process gets
-/// the lease and completes it at once. The operation ends with the answer to the completion. There
-/// is one worker per connection. Confined to one event loop.
+/// Closed-loop load that takes jobs from enqueue to completion: a client enqueues an execution, and
+/// a worker in this process receives the lease and completes it immediately. The operation ends
+/// when the completion is acknowledged. There is one worker per connection. Confined to one event
+/// loop.
 final class LifecycleLoad: Load {
   static let queue = "bench-life"
   static let handler = "bench"
@@ -24,8 +25,8 @@ final class LifecycleLoad: Load {
   private var workers: [LifecycleWorker] = []
   /// Executions that were enqueued and are not completed yet.
   private var running: [RecordID: Operation] = [:]
-  /// Executions that were completed before the enqueue was answered, which can happen because the
-  /// two use different streams.
+  /// Executions that completed before their enqueue response arrived. This can happen because the
+  /// two calls use different streams.
   private var early: Set<RecordID> = []
   private var isRunning = true
   private var open = 0
@@ -112,7 +113,7 @@ final class LifecycleLoad: Load {
     if open == 0 { idle() }
   }
 
-  /// Ends the run at once, since open operations cannot end without their worker.
+  /// Ends the run immediately, because operations in flight cannot finish without their worker.
   private func halt() {
     isRunning = false
     open = 0

@@ -8,13 +8,14 @@ final class LifecycleWorker {
   var onCompleted: ((RecordID, String?) -> Void)?
   var onEnd: ((Status) -> Void)?
   var onLease: ((Lease) -> Void)?
-  /// Set to open another session whenever one ends, as a change of leader makes it.
+  /// If set, the worker opens a new session whenever its session ends, as it does when the leader
+  /// changes.
   var reopensOn: (any EventLoop)?
 
   private let name: String
   private let queue: String
   private let connection: ClientConnection
-  /// The number of leases that it takes at a time.
+  /// The maximum number of concurrent leases.
   private let capacity: UInt32
   private var call: ClientCall?
   private var onWelcome: ((String?) -> Void)?
@@ -22,7 +23,7 @@ final class LifecycleWorker {
   private var sequence: UInt64 = 0
   private var beats: UInt64 = 0
   private var sinceCredit: UInt32 = 0
-  /// Executions whose `Complete` is not answered yet, by sequence number.
+  /// Maps the sequence number of each unacknowledged `Complete` to its execution.
   private var unanswered: [UInt64: RecordID] = [:]
 
   init(name: String, queue: String, connection: ClientConnection, capacity: UInt32) {
@@ -73,7 +74,8 @@ final class LifecycleWorker {
     send(.credit(WorkRequest.Credit(count: capacity)))
   }
 
-  /// Renews the session. A beat would have to name the leases that are still open.
+  /// Renews the session. While leases are open it sends credit instead, because a heartbeat would
+  /// have to list them.
   func beat() {
     guard onWelcome == nil else { return }
     guard unanswered.isEmpty else { return credit() }
@@ -96,7 +98,7 @@ final class LifecycleWorker {
       if onLease == nil { return }
     }
     guard let message = (try? WorkResponse(decoding: bytes))?.message else {
-      welcomed("a message of the stream cannot be read")
+      welcomed("cannot decode a message of the worker stream")
       return
     }
     switch message {
@@ -116,10 +118,10 @@ final class LifecycleWorker {
   private func complete(_ lease: ArraySlice<UInt8>) {
     var fields = LeadingFields(lease)
     let (execution, token) = (fields.execution(), fields.fixed64(2))
-    // These two fields are also the first of a `Complete`.
+    // A `Complete` begins with the same two fields, so their bytes can be reused.
     let complete = lease[..<fields.rest.startIndex]
     guard let execution, token != nil, let grant = fields.number(3) else {
-      onCompleted?(.none, "a lease does not begin with its execution, token and grant")
+      onCompleted?(.none, "invalid lease: it must begin with its execution, token and grant")
       return
     }
     lastGrant = max(lastGrant, grant)

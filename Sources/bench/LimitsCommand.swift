@@ -3,34 +3,41 @@ import Messages
 import StateMachine
 import Units
 
-/// `bench limits`: measures what blocked work costs other jobs, and how long a large target takes.
+/// `bench limits`: measures how blocked executions affect other jobs, and how long it takes to
+/// grant a job that targets many hosts.
 struct LimitsCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "limits",
     abstract:
-      "The state machine alone: a plain job beside blocked work, and a target of many hosts.",
+      "Measure the state machine's cost of blocked executions and of a target with many hosts.",
     discussion: """
-      A life is enqueue, matching, grant and completion, 16 to an entry. `ratio` is to a machine \
-      without blocked work, which takes turns with the measured one. `slowest` is the longest entry \
-      while the blocked work was enqueued, 10,000 to a batch.
+      Measures an unlimited job while many executions of another job are blocked by a limit. \
+      The column `ns/life` is the CPU time of one job from enqueue through matching and grant \
+      to completion, with 16 jobs per log entry. `ratio` compares that with a state machine \
+      that has no blocked executions; the two are measured alternately. `slowest` is the \
+      slowest entry while the blocked executions were enqueued, in batches of 10,000.
       """)
 
-  @Option(help: "Executions behind the limit, in ten thousands.") var blocked = 100
-  @Option(help: "Hosts of the target.") var hosts = 1_000
+  @Option(help: "Number of blocked executions, in units of 10,000.") var blocked = 100
+  @Option(help: "Number of hosts in the target.") var hosts = 1_000
 
   private static let rounds = 2_000
   private static let size = 16
 
   func validate() throws {
-    guard (1...500).contains(blocked) else { throw ValidationError("--blocked is 1 to 500") }
-    guard (1...5_000).contains(hosts) else { throw ValidationError("--hosts is 1 to 5000") }
+    guard (1...500).contains(blocked) else {
+      throw ValidationError("--blocked must be between 1 and 500")
+    }
+    guard (1...5_000).contains(hosts) else {
+      throw ValidationError("--hosts must be between 1 and 5000")
+    }
   }
 
   func run() throws {
     try measureTarget()
     let limits: KeyValuePairs<String, (inout Job) -> Void> = [
       "a pool": { $0.pools = [PoolClaim(pool: "one")] },
-      "a rate": { $0.rate = RateLimit(permits: 1, period: .hours(24)) },
+      "a rate limit": { $0.rate = RateLimit(permits: 1, period: .hours(24)) },
       "500 keys": { $0.concurrency = Concurrency(limitPerKey: 1, keyPointer: "/key") },
     ]
     print("ns/life  ratio  slowest ms  blocked by")
@@ -86,7 +93,7 @@ struct LimitsCommand: ParsableCommand {
     return try matching + node.apply([(.grant, GrantCommand(pairs: pairs).encoded())]).sum
   }
 
-  /// CPU seconds of one round of lives.
+  /// Takes one round of jobs from enqueue to completion, and returns the CPU seconds used.
   private func live(_ node: inout AppliedMachine) throws -> Double {
     let session = node.machine.allSessions[1].id
     let enqueue = (CommandKind.enqueue, EnqueueRequest(job: "plain").encoded())
@@ -94,7 +101,8 @@ struct LimitsCommand: ParsableCommand {
     seconds += try grant(&node, to: [session])
     let leases = node.machine.leases(of: session)
     guard leases.count == LimitsCommand.size else {
-      throw BenchFailure("\(leases.count) were granted")
+      throw BenchFailure(
+        "\(leases.count) executions were granted, but expected \(LimitsCommand.size)")
     }
     let reports = leases.map { Complete(execution: $0.execution.text, token: $0.token.rawValue) }
     return try seconds
@@ -115,7 +123,9 @@ struct LimitsCommand: ParsableCommand {
     var seconds = try node.apply([(.enqueue, EnqueueRequest(job: job.name).encoded())]).sum
     var entries = 1
     while node.machine.counts.running < hosts {
-      guard entries < 1_000 else { throw BenchFailure("the target is not granted") }
+      guard entries < 1_000 else {
+        throw BenchFailure("the target was not fully granted after 1000 entries")
+      }
       seconds += try grant(&node, to: sessions)
       entries += 1
     }

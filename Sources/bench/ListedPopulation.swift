@@ -2,10 +2,10 @@ import Client
 import Messages
 import Units
 
-/// Executions for lists to find: of a hundred jobs, and of a rare one that has only the oldest. Each
-/// has a label from its payload that about a hundred others share.
+/// Test data for list queries: executions of 100 jobs, plus a rare job that owns only the oldest
+/// executions. Each execution has a label, taken from its payload, that about 100 others share.
 struct ListedPopulation: Sendable {
-  /// Of the queue, and the beginning of the jobs' names.
+  /// The name of the queue, and the prefix of the job names.
   let name: String
   let count: Int
 
@@ -43,7 +43,8 @@ struct ListedPopulation: Sendable {
     }
   }
 
-  /// - Parameter state: that all executions are in.
+  /// Returns the filters to measure, each with a name for the report.
+  /// - Parameter state: the state of all executions.
   func filters(state: String, _ client: WorkloadClient) async throws -> [(
     name: String, text: String
   )] {
@@ -51,12 +52,12 @@ struct ListedPopulation: Sendable {
     let page = try ListExecutionsResponse(
       decoding: try await client.read(Methods.ExecutionService.listExecutions, oldest.encoded()))
     guard let early = page.executions.first?.createTime else {
-      throw BenchFailure("the job \(name)-7 has no execution")
+      throw BenchFailure("job \(name)-7 has no executions")
     }
     return [
-      ("no filter", ""), ("state of all", "state = \(state)"),
-      ("state of none", "state = FAILED OR state = DELAYED"),
-      ("job with the oldest", "job = \(name)-\(ListedPopulation.jobs)"),
+      ("no filter", ""), ("state matching all", "state = \(state)"),
+      ("state matching none", "state = FAILED OR state = DELAYED"),
+      ("job with the oldest executions", "job = \(name)-\(ListedPopulation.jobs)"),
       ("job and state", "job = \(name)-7 AND state = \(state)"), ("label", "labels.vm = vm-7"),
       ("time range", "create_time > \"\(early - .hours(1))\" AND create_time <= \"\(early)\""),
     ]

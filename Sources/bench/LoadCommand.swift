@@ -16,47 +16,58 @@ struct LoadCommand: AsyncParsableCommand {
   }
 
   static let configuration = CommandConfiguration(
-    commandName: "load", abstract: "Closed-loop load, ours and the peer's in turns.",
+    commandName: "load",
+    abstract: "Measure throughput and latency, optionally compared with etcd or NATS JetStream.",
     discussion: """
-      Each figure is the median of the repeats, which take turns between the systems. CPU is that of
-      all the nodes together. The life of an execution is enqueue, lease, complete; etcd's is three
-      durable writes to one key: Put, Put, DeleteRange. JetStream's is a publish, a pull, and a
-      confirmed acknowledgement. Their enqueue and publish are the first of these steps.
+      Each client starts its next operation when the previous one has finished (closed loop). \
+      Runs alternate between the systems, and each result is the median of the repeats. CPU \
+      time is summed over all nodes.
+
+      The workload `life` is a job from enqueue through lease to completion. On etcd, it is \
+      three durable writes to one key: Put, Put and DeleteRange. On JetStream, it is a publish, \
+      a pull and a confirmed acknowledgement. On those two systems, the workloads `enqueue` and \
+      `publish` perform only the first of these steps.
       """)
 
-  @Option(help: "Carillon's addresses, comma-separated.")
+  @Option(help: "Addresses of the Carillon nodes, comma-separated.")
   var endpoints: String
-  @Option(help: "The process ids of its nodes, comma-separated.")
+  @Option(help: "Process IDs of the Carillon nodes, comma-separated.")
   var pids: String
-  @Option(help: "etcd's addresses, comma-separated; none: no peer.")
+  @Option(help: "Addresses of an etcd cluster to compare with, comma-separated.")
   var etcdEndpoints: String?
-  @Option(help: "The process ids of etcd's nodes.")
+  @Option(help: "Process IDs of the etcd nodes, comma-separated.")
   var etcdPids: String?
-  @Option(help: "The addresses of the NATS servers j0, j1 and j2, as the peer instead of etcd.")
+  @Option(help: "Addresses of the NATS servers j0, j1 and j2, to compare with JetStream.")
   var jetstreamEndpoints: String?
-  @Option(help: "Their process ids.")
+  @Option(help: "Process IDs of the NATS servers, comma-separated.")
   var jetstreamPids: String?
-  @Flag(help: "JetStream deletes acknowledged messages.")
+  @Flag(help: "Make JetStream delete acknowledged messages.")
   var workQueue = false
-  @Flag(help: "Give each enqueue and publish an idempotency key, or a Nats-Msg-Id.")
+  @Flag(help: "Send an idempotency key (JetStream: a Nats-Msg-Id) with each enqueue and publish.")
   var keys = false
-  @Option(help: "Carillon's gRPC client: the product's, or prepared frames in plain text.")
+  @Option(
+    help: """
+      The gRPC client for Carillon: library is Carillon's own client, and lean sends prebuilt \
+      frames without TLS.
+      """)
   var client = ClientKind.library
-  @Option(help: "A directory on the disk of all nodes, whose flushes are counted.")
+  @Option(help: "Count the flushes of the disk that holds this directory and the nodes' data.")
   var disk: String?
-  @Option(help: "Clients at once, comma-separated.")
+  @Option(help: "Numbers of concurrent clients, comma-separated.")
   var clients = "1,16,64,256"
-  @Option(help: "What they do, comma-separated: enqueue, publish, life.")
+  @Option(
+    help:
+      "Workloads, comma-separated: enqueue, publish, or life (a job from enqueue to completion).")
   var work = "enqueue,life"
-  @Option(help: "How long each run is measured.")
+  @Option(help: "Seconds to measure in each run.")
   var seconds = 5.0
-  @Option(help: "Seconds of load before that.")
+  @Option(help: "Seconds of load before each measurement.")
   var warmUp = 1.0
-  @Option(help: "Runs of each setting and system.")
+  @Option(help: "Number of runs per setting and system.")
   var repeats = 3
-  @Option(help: "Bytes of each payload, 2 at least.")
+  @Option(help: "Payload size in bytes (at least 2).")
   var payload = 256
-  @Option(name: .shortAndLong, help: "table or json.")
+  @Option(name: .shortAndLong, help: "Output format.")
   var output = Output.table
   @OptionGroup var clientFlags: ClientFlags
 
@@ -69,7 +80,10 @@ struct LoadCommand: AsyncParsableCommand {
     guard (2...1_000_000).contains(payload), (1...100).contains(repeats), seconds > 0, warmUp >= 0
     else {
       throw ValidationError(
-        "--payload is 2 to 1000000, --repeats 1 to 100, --seconds above 0, --warm-up 0 or more")
+        """
+        --payload must be between 2 and 1000000, --repeats between 1 and 100, --seconds greater \
+        than 0, and --warm-up at least 0
+        """)
     }
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let runner = Runner(on: group.next(), disk: disk)
@@ -96,12 +110,13 @@ struct LoadCommand: AsyncParsableCommand {
     print(output == .json ? report.json : report.table)
     let errors = report.runs.map(\.errors).reduce(0, +)
     if errors > 0 {
-      BenchCommand.printError("\(errors) operations failed: these figures are no measurement")
+      BenchCommand.printError("\(errors) operations failed, so these results are not valid")
       throw ExitCode(1)
     }
   }
 
-  /// Makes a run and waits for its background work. It is made again if the other system did not rest.
+  /// Performs one run and waits for the background work that it causes. The run is repeated if the
+  /// other system was busy at the same time.
   private func measure(
     _ setting: Setting, beside other: Target?, _ runner: Runner
   ) async throws -> Statistics {
@@ -125,10 +140,14 @@ struct LoadCommand: AsyncParsableCommand {
         return statistics
       }
       BenchCommand.printError(
-        "\(statistics.system) runs again: the other system used \(cores.rounded(to: 2)) cores")
+        """
+        repeating the run on \(statistics.system), because the other system used \
+        \(cores.rounded(to: 2)) cores meanwhile
+        """)
       _ = try await waitForRest(other)
     }
-    throw BenchFailure("the other system was busy during four runs of \(setting.target.kind)")
+    throw BenchFailure(
+      "cannot measure \(setting.target.kind): the other system was busy during all four attempts")
   }
 
   private func targets() throws -> [Target] {
@@ -138,11 +157,15 @@ struct LoadCommand: AsyncParsableCommand {
         payload <= LeanCaller.maxPayload
       else {
         throw ValidationError(
-          "--client lean takes no TLS, no token, and payloads up to \(LeanCaller.maxPayload) bytes")
+          """
+          --client lean does not support TLS, tokens, or payloads above \
+          \(LeanCaller.maxPayload) bytes: use --client library
+          """)
       }
     }
     guard etcdEndpoints == nil || (jetstreamEndpoints == nil && !keys) else {
-      throw ValidationError("etcd goes with neither --keys nor another peer")
+      throw ValidationError(
+        "--etcd-endpoints cannot be combined with --keys or --jetstream-endpoints")
     }
     if let jetstreamEndpoints {
       return [ours, try Target(.jetstream, jetstreamEndpoints, jetstreamPids ?? "")]

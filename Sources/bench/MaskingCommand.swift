@@ -5,7 +5,7 @@ import Units
 struct MaskingCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "masking",
-    abstract: "Measures the CPU that masking takes for a log, without a cluster.")
+    abstract: "Measure the CPU cost of masking secrets in logs. Needs no cluster.")
 
   func run() {
     var random = SeededGenerator(seed: 1)
@@ -17,7 +17,7 @@ struct MaskingCommand: ParsableCommand {
       "+ 8 secrets": { Masker(secrets: small) },
       "+ a secret of 64 KiB": { Masker(secrets: large) },
       "+ a rule with fixed text": { Masker(rules: [#"ghp_\w+"#]) },
-      "+ a rule without": { Masker(rules: [#"\b\d{16}\b"#]) },
+      "+ a rule, no fixed text": { Masker(rules: [#"\b\d{16}\b"#]) },
     ]
     let chunk = (0..<600).flatMap {
       ("2027-03-01T08:00:00Z INFO copied the record id=\(random.below(1 << 30)) from "

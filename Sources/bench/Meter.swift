@@ -6,7 +6,7 @@ struct Meter {
   private var histogram = Histogram<UInt32>(
     highestTrackableValue: 600_000_000, numberOfSignificantValueDigits: .three)
   private(set) var operations: UInt64 = 0
-  /// Also those before and after the measurement.
+  /// The number of successful operations, including those before and after the measurement.
   private(set) var allOperations = 0
   private(set) var errors: UInt64 = 0
   private(set) var firstError: String?
@@ -28,19 +28,19 @@ struct Meter {
     if firstError == nil { firstError = what }
   }
 
-  /// The execution that an enqueue has created. If there is none, that is recorded as an error.
+  /// Returns the execution that an enqueue created. Records an error if there is none.
   mutating func execution(in result: Result<ArraySlice<UInt8>, BenchFailure>) -> RecordID? {
     do {
       var fields = LeadingFields(try result.get())
       if let id = fields.execution() { return id }
-      fail("the answer of Enqueue names no execution")
+      fail("the Enqueue response has no execution ID")
     } catch {
       fail("\(error)")
     }
     return nil
   }
 
-  /// In microseconds.
+  /// Returns the latency at a percentile, in microseconds.
   func percentile(_ percent: Double) -> Double {
     Double(histogram.valueAtPercentile(percent))
   }

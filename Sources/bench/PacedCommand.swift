@@ -2,25 +2,29 @@ import ArgumentParser
 internal import CLinux
 import NIOPosix
 
-/// `bench paced`: the load of the long runs of `tools/soak`.
+/// `bench paced`: generates the load for the long runs of `tools/soak`.
 struct PacedCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "paced", abstract: "Lives at a fixed rate, with a line of JSON for each interval.",
+    commandName: "paced",
+    abstract: "Run jobs at a fixed rate and print one line of JSON per interval.",
     discussion: """
-      The first line says that all workers are connected. Failed calls are counted. The end of a \
-      worker's stream, as by a change of leader, ends the run with status 1.
+      The first line is printed when all workers are connected. In the other lines, `lives` \
+      counts the jobs that went from enqueue to completion, and `errors` counts the failed \
+      calls. If a worker's stream ends, for example because the leader changes, the run exits \
+      with status 1.
       """)
 
-  @Option(help: "Addresses, comma-separated.") var endpoints: String
-  @Option(help: "The process ids of the nodes, comma-separated.") var pids: String
-  @Option(help: "Lives a second.") var rate = 500
-  @Option(help: "How many seconds.") var seconds = 10
-  @Option(help: "Seconds for each line.") var interval = 60
-  @Option(help: "Seconds without lives before that.") var idle = 0
-  @Option(help: "Workers, each with a connection of its own.") var workers = 1
-  @Option(help: "Bytes of each payload.") var payload = 256
-  @Option(help: "Also publish an event for so many lives.") var lifecyclesPerEvent: Int?
-  @Flag(help: "Give each call an idempotency key.") var keys = false
+  @Option(help: "Node addresses, comma-separated.") var endpoints: String
+  @Option(help: "Process IDs of the nodes, comma-separated.") var pids: String
+  @Option(help: "Jobs per second.") var rate = 500
+  @Option(help: "Duration of the run in seconds.") var seconds = 10
+  @Option(help: "Seconds per output line.") var interval = 60
+  @Option(help: "Seconds to stay idle before the load starts.") var idle = 0
+  @Option(help: "Number of workers, each with its own connection.") var workers = 1
+  @Option(help: "Payload size in bytes.") var payload = 256
+  @Option(name: .customLong("lives-per-event"), help: "Also publish one event per this many jobs.")
+  var lifecyclesPerEvent: Int?
+  @Flag(help: "Send an idempotency key with each call.") var keys = false
   @OptionGroup var clientFlags: ClientFlags
 
   func run() async throws {
@@ -29,8 +33,11 @@ struct PacedCommand: AsyncParsableCommand {
       (0...3_600).contains(idle), (2...8_192).contains(payload), (1...maxWorkers).contains(workers)
     else {
       throw ValidationError(
-        "--rate, --seconds, --interval and --lives-per-event are 1 to 1000000, --idle 0 to 3600, "
-          + "--payload 2 to 8192, --workers 1 to \(maxWorkers) (see ulimit -Hn)")
+        """
+        --rate, --seconds, --interval and --lives-per-event must be between 1 and 1000000, \
+        --idle between 0 and 3600, --payload between 2 and 8192, and --workers between 1 and \
+        \(maxWorkers) (see ulimit -Hn)
+        """)
     }
     let target = try Target(.carillon, endpoints, pids, client: try clientFlags.options())
     let loop = MultiThreadedEventLoopGroup.singleton.any()

@@ -3,11 +3,12 @@ import Messages
 import NIOCore
 import Units
 
-/// Lives and events at a fixed rate. A life's latency counts from its due time, so that stalls show.
+/// Runs jobs from enqueue to completion, and publishes events, at a fixed rate. Latency is measured
+/// from the time at which a job was scheduled to be enqueued, so that stalls show in the results.
 actor PacedLoad {
-  /// Beyond this many, lives that are due wait, and the rate falls.
+  /// The maximum number of jobs in flight. Further jobs wait, which lowers the rate.
   private static let maxOpenLifecycles = 2_048
-  /// As often as real workers renew a session of ten seconds.
+  /// The heartbeat interval that real workers use for a session of ten seconds.
   private static let beatMicroseconds = 3_333_333
 
   private let eventLoop: any EventLoop
@@ -19,7 +20,7 @@ actor PacedLoad {
   private var requests: [(enqueue: Bytes, publish: Bytes)] = []
   private var meter = Meter()
   private var dueTimes: [RecordID: Monotonic] = [:]
-  /// Executions that were completed before their enqueue was answered.
+  /// Executions that completed before their enqueue response arrived.
   private var early: Set<RecordID> = []
   private var (open, events, beats) = (0, 0, 0)
   private var lastBeat = Monotonic.zero
@@ -36,7 +37,7 @@ actor PacedLoad {
   }
 
   func run(at leader: Address, _ client: ClientOptions) async throws {
-    // Connections must end on their event loop, and the actor may be freed elsewhere.
+    // Connections must be closed on their event loop, and the actor may be freed on another thread.
     defer { for connection in connections { connection.close() } }
     let start = ContinuousClock.now
     try await connect(to: leader, client)
@@ -55,7 +56,7 @@ actor PacedLoad {
       return connection
     }
     var random = SeededGenerator(seed: 1)
-    // Enough different payloads that no block of the store has one twice.
+    // Use enough distinct payloads that no block of the store contains a duplicate.
     for _ in 0..<4_096 {
       let payload = FillCommand.payload(options.payload, &random)
       requests.append((Work.life.request(payload), Work.publish.request(payload)))
@@ -108,7 +109,9 @@ actor PacedLoad {
   private func waitForAnswers() async throws {
     let deadline = turn.now + .seconds(30)
     while open > 0 {
-      guard turn.now < deadline else { throw BenchFailure("\(open) answers did not come in 30 s") }
+      guard turn.now < deadline else {
+        throw BenchFailure("\(open) requests got no response within 30 s")
+      }
       try await tick()
     }
   }

@@ -8,18 +8,23 @@ struct PlacementCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "placement",
     abstract:
-      "The state machine alone: CPU time of a grant among many workers, with and without placement.",
+      "Measure the state machine's CPU time per grant, with and without placement rules.",
     discussion: """
-      There are as many jobs as workers, and each worker asks for work. Counted are the leader's \
-      matching and the apply of its grants. `ratio` is to the jobs without placement.
+      Creates as many jobs as workers, and every worker requests work. Measures the time that \
+      the leader spends on matching and on applying the grants. The column `ratio` compares \
+      with jobs that have no placement rules.
       """)
 
-  @Option(help: "Connected workers, twenty to a rack.") var workers = 1_000
-  @Option(help: "Rounds of matching for each line.") var rounds = 200
+  @Option(help: "Number of connected workers, with 20 per rack.") var workers = 1_000
+  @Option(help: "Rounds of matching per output row.") var rounds = 200
 
   func validate() throws {
-    guard (1...5_000).contains(workers) else { throw ValidationError("--workers is 1 to 5000") }
-    guard (1...1_000).contains(rounds) else { throw ValidationError("--rounds is 1 to 1000") }
+    guard (1...5_000).contains(workers) else {
+      throw ValidationError("--workers must be between 1 and 5000")
+    }
+    guard (1...1_000).contains(rounds) else {
+      throw ValidationError("--rounds must be between 1 and 1000")
+    }
   }
 
   func run() throws {
@@ -40,7 +45,7 @@ struct PlacementCommand: ParsableCommand {
     }
   }
 
-  /// CPU seconds of a grant.
+  /// Returns the mean CPU seconds per grant.
   private func measure(_ size: Int, _ placement: (Int) -> Placement?) throws -> Double {
     var node = try AppliedMachine()
     for number in 0..<workers {

@@ -7,8 +7,8 @@ struct ProcessCPU {
 
   let pids: [Int]
 
-  /// User and system seconds of all processes together, including ended threads. Nil if a process
-  /// is gone, because a sum without it would be too low.
+  /// Returns the user and system seconds of all processes together, including threads that have
+  /// exited. Returns nil if a process is gone, because the sum would be too low without it.
   func seconds() -> Double? {
     var ticks = 0.0
     for pid in pids {
@@ -26,11 +26,13 @@ struct ProcessCPU {
   }
 
   func requireSeconds() throws -> Double {
-    guard let seconds = seconds() else { throw BenchFailure("one of the nodes \(pids) has ended") }
+    guard let seconds = seconds() else {
+      throw BenchFailure("one of the node processes \(pids) is not running")
+    }
     return seconds
   }
 
-  /// Waits a second, and returns the CPU seconds of it.
+  /// Waits one second, and returns the CPU seconds used during that time.
   func coresInNextSecond() async throws -> Double {
     let before = try requireSeconds()
     try await Task.sleep(for: .seconds(1))
@@ -38,7 +40,8 @@ struct ProcessCPU {
   }
 }
 
-/// The text of a small file, such as those in /proc: at most 64 KiB. Nil if it cannot be read.
+/// Reads up to 64 KiB of a small file, such as those in /proc. Returns nil if the file cannot be
+/// read.
 func readFile(_ path: String) -> String? {
   let descriptor = unsafe open(path, O_RDONLY | O_CLOEXEC)
   guard descriptor >= 0 else { return nil }

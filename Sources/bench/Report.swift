@@ -1,4 +1,4 @@
-/// The medians of all runs and, if a peer system ran too, Carillon's figures divided by the peer's.
+/// The medians of all runs and, if a peer system ran too, Carillon's results divided by the peer's.
 struct Report {
   var runs: [Statistics] = []
   var ratios: [Statistics] = []
@@ -36,7 +36,7 @@ struct Report {
       var text = ""
       for (column, cell) in line.enumerated() {
         let space = String(repeating: " ", count: widths[column] - cell.count)
-        // Text to the left, numbers to the right.
+        // Align text to the left and numbers to the right.
         text += (column < 2 ? cell + space : space + cell) + "  "
       }
       return text.trimmingSuffix { $0 == " " }

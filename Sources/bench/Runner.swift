@@ -33,9 +33,10 @@ actor Runner {
     flushes = disk.flatMap { DiskFlushes(under: $0) }
   }
 
+  /// Runs one setting and returns its results.
   /// - Parameters:
   ///   - warmUp: seconds of load before the measurement.
-  ///   - seconds: seconds of the measurement.
+  ///   - seconds: the duration of the measurement.
   func run(_ setting: Setting, warmUp: Double, seconds: Double) async throws -> Statistics {
     runs += 1
     let leader =
@@ -64,20 +65,22 @@ actor Runner {
 
     let meter = load.meter
     guard let cpuBefore, let cpuAfter else {
-      throw BenchFailure("a process of \(setting.target.kind) ended under load")
+      throw BenchFailure("a \(setting.target.kind) process exited under load")
     }
     guard meter.operations > 0 else {
       throw BenchFailure(
-        "\(setting.target.kind) ended no operation of \(setting.work): "
-          + (meter.firstError ?? "no answer came"))
+        "\(setting.target.kind) completed no '\(setting.work)' operation: "
+          + (meter.firstError ?? "no response"))
     }
     if meter.errors == 0, let countBefore, let countAfter = try await count(setting, leader) {
       // Carillon publishes a few events of its own.
       let maxExtra = setting.target.kind == .carillon && setting.work == .publish ? 100 : 0
       guard (0...maxExtra).contains(countAfter - countBefore - meter.allOperations) else {
         throw BenchFailure(
-          "\(setting.target.kind) confirmed \(meter.allOperations) operations of \(setting.work), "
-            + "but counts \(countAfter - countBefore)")
+          """
+          \(setting.target.kind) acknowledged \(meter.allOperations) '\(setting.work)' \
+          operations, but its own count is \(countAfter - countBefore)
+          """)
       }
     }
     var flushesPerOperation: Double?
@@ -96,7 +99,7 @@ actor Runner {
       allOperations: meter.allOperations)
   }
 
-  /// The operations of this work so far, as the system counts them.
+  /// Returns the system's own count of the operations of this workload so far.
   private func count(_ setting: Setting, _ leader: Address) async throws -> Int? {
     func read<Response: WireMessage>(_ method: Messages.Method, _ request: Bytes) async throws
       -> Response
@@ -118,7 +121,8 @@ actor Runner {
     }
   }
 
-  /// The load has to outlive this, because its open calls end.
+  /// Closes all connections. The load is kept alive meanwhile, because closing completes its open
+  /// calls.
   private func closeConnections(of load: any Load) {
     withExtendedLifetime(load) {
       for caller in exchange(&callers, with: []) { caller.close() }
@@ -135,12 +139,12 @@ actor Runner {
     }
   }
 
-  /// Stops the load. Operations that take longer than ten seconds to end are an error.
+  /// Stops the load. Throws if the operations in flight take longer than ten seconds to finish.
   private func stop(_ load: any Load) async throws {
     var isIdle = false
     load.stop { isIdle = true }
     for _ in 0..<1_000 where !isIdle { try await Task.sleep(for: .milliseconds(10)) }
-    if !isIdle { throw BenchFailure("operations were not answered for ten seconds") }
+    if !isIdle { throw BenchFailure("some operations got no response within 10 s") }
   }
 
   // MARK: The loads
@@ -176,7 +180,7 @@ actor Runner {
       }
       if let error {
         closeConnections(of: load)
-        throw BenchFailure("a worker cannot work: \(error)")
+        throw BenchFailure("a worker cannot open its session: \(error)")
       }
       return load
     case (.etcd, let work):
@@ -200,7 +204,7 @@ actor Runner {
   func gap(_ target: Target) async throws -> TimeSpan {
     let leader = try await leader(of: target)
     guard let index = target.endpoints.firstIndex(of: leader) else {
-      throw BenchFailure("the leader is at \(leader), which is none of the endpoints given")
+      throw BenchFailure("the leader's address \(leader) is missing from --endpoints")
     }
     try await createJobs(target, leader)
     var others = target.endpoints
@@ -216,14 +220,14 @@ actor Runner {
       // Half a second of writes comes first, so that all connections are open and warm.
       if round == 250 {
         guard kill(pid_t(target.pids[index]), SIGKILL) == 0 else {
-          throw BenchFailure("process \(target.pids[index]) cannot be killed (errno \(errno))")
+          throw BenchFailure("cannot kill process \(target.pids[index]) (errno \(errno))")
         }
         probe.markKill()
       }
       probe.sendWrites()
       try await Task.sleep(until: start + .milliseconds(2 * (round + 1)), clock: clock)
     }
-    guard let gap = probe.gap else { throw BenchFailure("no write in twenty seconds") }
+    guard let gap = probe.gap else { throw BenchFailure("no write succeeded within 20 s") }
     return gap
   }
 
@@ -239,7 +243,7 @@ actor Runner {
       }
       try await Task.sleep(for: .milliseconds(200))
     }
-    throw BenchFailure("no leader of \(target.kind) in ten seconds; \(last)")
+    throw BenchFailure("found no \(target.kind) leader within 10 s; \(last)")
   }
 
   /// Creates a job for each kind of work. Jobs of an earlier run are reused.
@@ -249,7 +253,7 @@ actor Runner {
       let reply = await call(
         target, leader, Methods.JobService.createJob.path, CreateJobRequest(job: job).encoded())
       guard reply.status.isOK || reply.status.code == .alreadyExists else {
-        throw BenchFailure("the job \(job.name) cannot be made: \(reply.status)")
+        throw BenchFailure("cannot create job \(job.name): \(reply.status)")
       }
     }
     hasJobs = true
@@ -269,6 +273,6 @@ actor Runner {
 }
 
 extension Job {
-  /// Its executions in this state.
+  /// Returns the number of this job's executions in `state`.
   func count(_ state: String) -> Int { Int(counts.first { $0.name == state }?.count ?? 0) }
 }

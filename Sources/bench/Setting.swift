@@ -1,14 +1,15 @@
 import Messages
 import Units
 
-/// The kinds of operations that the clients perform; `bench load --help` has those of the peers.
+/// The kinds of operations that the clients perform. `bench load --help` describes their
+/// equivalents on the peer systems.
 enum Work: String, CaseIterable, Sendable {
   case enqueue
   case publish
-  /// Enqueue, lease and complete.
+  /// A job from enqueue through lease to completion.
   case life
 
-  /// Of its job and queue, its events, or its stream.
+  /// The name of the job and queue, the events, or the stream that this workload uses.
   var name: String { "bench-\(rawValue)" }
 
   var path: String {
@@ -31,12 +32,12 @@ struct Setting: Sendable {
   var payload: Int
   var hasKeys = false
   var isLean = false
-  /// Whether JetStream deletes what is acknowledged.
+  /// Whether JetStream deletes acknowledged messages.
   var usesWorkQueue = false
 
   var name: String { work.name }
   var connections: Int { max(1, clients / 64) }
 
-  /// A JSON string with the size of the payload, quotes included.
+  /// The payload: a JSON string of `payload` bytes, including the quotes.
   var body: Bytes { Bytes("\"\(String(repeating: "x", count: max(0, payload - 2)))\"".utf8) }
 }

@@ -14,14 +14,15 @@ struct Statistics {
   var flushesPerOperation: Double?
   var errors: Int
   var firstError: String?
-  /// CPU time of this program, which shares the processors with the nodes.
+  /// CPU time of this load generator, which shares the processors with the nodes.
   var loadMicrosecondsPerOperation = 0.0
-  /// CPU time of the system from the end of the load until it rests, as for compaction.
+  /// CPU time that the system uses after the load until it is idle again, for example for
+  /// compaction.
   var laterMicrosecondsPerOperation: Double?
-  /// The operations of the whole run, with its warm-up.
+  /// The number of operations in the whole run, including the warm-up.
   var allOperations = 0
 
-  /// The median of each figure over several runs.
+  /// Returns the median of each statistic over several runs.
   static func median(of runs: [Statistics]) -> Statistics? {
     guard var result = runs.first else { return nil }
     func middle(_ value: (Statistics) -> Double) -> Double {
@@ -34,7 +35,7 @@ struct Statistics {
     result.p99Microseconds = middle(\.p99Microseconds)
     result.cpuMicrosecondsPerOperation = middle(\.cpuMicrosecondsPerOperation)
     result.loadMicrosecondsPerOperation = middle(\.loadMicrosecondsPerOperation)
-    // The mean, because a compaction follows only some of the runs.
+    // Use the mean, because only some runs are followed by a compaction.
     result.laterMicrosecondsPerOperation =
       runs.compactMap(\.laterMicrosecondsPerOperation).reduce(0, +) / Double(runs.count)
     if runs.allSatisfy({ $0.flushesPerOperation != nil }) {
@@ -44,7 +45,7 @@ struct Statistics {
     return result
   }
 
-  /// Each of these figures divided by the peer's.
+  /// Divides each statistic by the peer's.
   func ratios(to peer: Statistics) -> Statistics {
     func over(_ ours: Double, _ theirs: Double) -> Double { theirs > 0 ? ours / theirs : 0 }
     var result = self
@@ -56,7 +57,7 @@ struct Statistics {
       cpuMicrosecondsPerOperation, peer.cpuMicrosecondsPerOperation)
     result.loadMicrosecondsPerOperation = over(
       loadMicrosecondsPerOperation, peer.loadMicrosecondsPerOperation)
-    // The peer's is mostly zero.
+    // No ratio is given, because the peer's value is usually zero.
     result.laterMicrosecondsPerOperation = nil
     result.flushesPerOperation = nil
     if let ours = flushesPerOperation, let theirs = peer.flushesPerOperation {
@@ -65,7 +66,7 @@ struct Statistics {
     return result
   }
 
-  /// One JSON object; numbers have `digits` decimals.
+  /// Formats the results as one JSON object, with `digits` decimals per number.
   func json(digits: Int) -> String {
     var fields = [
       "\"system\":\"\(system)\"", "\"work\":\"\(work)\"", "\"clients\":\(clients)",

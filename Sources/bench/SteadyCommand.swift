@@ -6,33 +6,41 @@ import NIOCore
 import NIOPosix
 import Units
 
-/// `bench steady`: sends requests at a fixed rate (open loop) and checks afterwards what became of
-/// each.
+/// `bench steady`: sends requests at a fixed rate (open loop), then checks the outcome of each.
 struct SteadyCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "steady",
-    abstract: "Enqueue at a fixed rate, then count: asked, acknowledged, lost, doubled.",
+    abstract: "Enqueue at a fixed rate, then check for lost and duplicated executions.",
     discussion: """
-      Makes a job of its own that no worker runs, and deletes it at the end. Prints one JSON object.
-      Exit status: 0 nothing lost, doubled or failed; 1 otherwise.
+      Creates a job that no worker runs, and deletes it at the end. Prints one JSON object, in \
+      which `asked` counts the requests and `doubled` counts the executions that exist without \
+      an acknowledgement, such as duplicates.
+
+      Exit status: 0 if no request was lost, was duplicated or failed; 1 otherwise.
       """)
 
   static let queue = "steady-load"
 
-  @Option(help: "Addresses, separated by commas.") var endpoint: String
-  @Option(help: "Requests a second.") var rate = 500
-  @Option(help: "How many seconds.") var seconds = 20
-  @Option(help: "Bytes of each payload.") var payload = 256
+  @Option(help: "Node addresses, comma-separated.") var endpoint: String
+  @Option(help: "Requests per second.") var rate = 500
+  @Option(help: "Duration of the run in seconds.") var seconds = 20
+  @Option(help: "Payload size in bytes.") var payload = 256
   @OptionGroup var clientFlags: ClientFlags
 
   func run() async throws {
     guard (1...100_000).contains(rate), (1...86_400).contains(seconds),
       (0...65_536).contains(payload)
     else {
-      throw ValidationError("--rate is 1 to 100000, --seconds 1 to 86400, --payload 0 to 65536")
+      throw ValidationError(
+        """
+        --rate must be between 1 and 100000, --seconds between 1 and 86400, and --payload \
+        between 0 and 65536
+        """)
     }
     let addresses = endpoint.split(separator: ",").compactMap { Address(String($0)) }
-    guard !addresses.isEmpty else { throw ValidationError("--endpoint names no host:port") }
+    guard !addresses.isEmpty else {
+      throw ValidationError("--endpoint has no valid address: use host:port")
+    }
     let loop = MultiThreadedEventLoopGroup.singleton.any()
     let options = try clientFlags.options()
     let client = try await Client.connect(to: addresses, options: options, on: loop)
@@ -42,10 +50,10 @@ struct SteadyCommand: AsyncParsableCommand {
       Methods.JobService.createJob.path,
       CreateJobRequest(job: Job(name: job, handler: "none", queue: SteadyCommand.queue)).encoded(),
       keyed())
-    // Paused, so that no worker spends time on these executions.
+    // Pause the queue, so that no worker spends time on these executions.
     _ = try await client.unary(
       Methods.QueueService.pauseQueue.path,
-      PauseQueueRequest(queue: SteadyCommand.queue, note: "only counted, never run").encoded(),
+      PauseQueueRequest(queue: SteadyCommand.queue, note: "paused by bench steady").encoded(),
       keyed())
     let outcome = try await load(addresses, options, job, on: loop)
     let stored = try await list(job, client)
@@ -59,7 +67,7 @@ struct SteadyCommand: AsyncParsableCommand {
     // An execution without an acknowledgement comes from a request that took effect twice, or from
     // one that took effect although the client received an error.
     let doubled = stored.count - acknowledged.intersection(stored).count
-    let gaps = outcome.gaps.map { "[\($0.span.milliseconds),\($0.start.milliseconds)]" }
+    let gaps = outcome.gaps.map { "[\($0.duration.milliseconds),\($0.start.milliseconds)]" }
     print(
       "{\"asked\":\(outcome.asked),\"acknowledged\":\(outcome.acknowledged.count),"
         + "\"executions\":\(stored.count),\"lost\":\(lost),\"doubled\":\(doubled),"

@@ -4,33 +4,33 @@ import Messages
 import NIOCore
 import Units
 
-/// Enqueues at a fixed rate, even if answers are late, so that stalls show in the results. Each
-/// request has a due time, from which its latency counts. Uses Carillon's own client with
-/// idempotency keys. Confined to one event loop.
+/// Enqueues at a fixed rate, even if responses are late, so that stalls show in the results.
+/// Latency is measured from the time at which a request was scheduled to be sent. Uses Carillon's
+/// own client with idempotency keys. Confined to one event loop.
 final class SteadyLoad {
   /// The results of the run.
   struct Outcome: Sendable {
     var asked = 0
-    /// The ids of the executions, in the order of their acknowledgement.
+    /// The IDs of the executions, in the order in which they were acknowledged.
     var acknowledged: [String] = []
     var errors: [String] = []
-    /// The longest time from a request's due time to its acknowledgement.
+    /// The longest time from a request's scheduled send time to its acknowledgement.
     var slowest = TimeSpan.zero
     /// The longest time without an acknowledgement, and when it began, counted from the start.
-    var maxGap: TimeSpan { gaps.first?.span ?? .zero }
+    var maxGap: TimeSpan { gaps.first?.duration ?? .zero }
     var gapStart: TimeSpan { gaps.first?.start ?? .zero }
-    /// The longest gaps, the longest first.
-    var gaps: [(span: TimeSpan, start: TimeSpan)] = []
+    /// The longest gaps, in descending order of duration.
+    var gaps: [(duration: TimeSpan, start: TimeSpan)] = []
 
     /// The number of gaps that are kept.
     static let maximum = 8
 
-    mutating func add(gap span: TimeSpan, at start: TimeSpan) {
+    mutating func add(gap duration: TimeSpan, at start: TimeSpan) {
       if gaps.count == Outcome.maximum, let last = gaps.last {
-        guard span > last.span else { return }
+        guard duration > last.duration else { return }
         gaps.removeLast()
       }
-      gaps.insert((span, start), at: gaps.firstIndex { $0.span < span } ?? gaps.count)
+      gaps.insert((duration, start), at: gaps.firstIndex { $0.duration < duration } ?? gaps.count)
     }
   }
 
@@ -97,7 +97,7 @@ final class SteadyLoad {
       if let answer = try? EnqueueResponse(decoding: reply.message) {
         outcome.acknowledged.append(answer.execution)
       } else {
-        outcome.errors.append("an answer cannot be read")
+        outcome.errors.append("cannot decode an Enqueue response")
       }
       outcome.slowest = max(outcome.slowest, now - due)
       outcome.add(gap: now - lastAnswer, at: lastAnswer - start)

@@ -5,7 +5,7 @@ import Units
 /// Closed-loop clients: each performs one operation after another, and an operation is one or more
 /// unary calls. Confined to one event loop.
 final class StepLoad: Load {
-  /// The call for a step, or nil if the operation has no such step.
+  /// Returns the call for a step, or nil if the operation has no such step.
   typealias Steps = (_ client: Int, _ operation: UInt64, _ step: Int) -> (String, Bytes)?
 
   private let turn: Turn
@@ -61,7 +61,7 @@ final class StepLoad: Load {
   private func end(_ client: Int) {
     open -= 1
     if isRunning {
-      // Stops after many errors, so that a system that refuses every call does not cause a busy
+      // Stop after many errors, so that a system that rejects every call does not cause a busy
       // loop.
       if meter.errors > 10_000 { isRunning = false } else { return begin(client) }
     }

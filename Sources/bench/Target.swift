@@ -4,7 +4,7 @@ import GRPC
 import Messages
 import Units
 
-/// A running cluster that is to be measured.
+/// A running cluster to measure.
 struct Target: Sendable {
   enum Kind: String, Sendable {
     case carillon
@@ -14,11 +14,11 @@ struct Target: Sendable {
 
   let kind: Kind
   let endpoints: [Address]
-  /// The process ids of all its nodes.
+  /// The process IDs of all nodes.
   let pids: [Int]
-  /// How its clients connect.
+  /// The options with which clients connect.
   let client: ClientOptions
-  /// How much CPU it uses without load.
+  /// The cluster's CPU use when it is idle.
   var rest = RestLevel.quiet
 
   mutating func measureRest() async throws {
@@ -29,8 +29,8 @@ struct Target: Sendable {
   var statusPath: String { kind == .etcd ? Etcd.status : Methods.ClusterService.getStatus.path }
   var statusRequest: Bytes { kind == .etcd ? [] : GetStatusRequest(local: true).encoded() }
 
-  /// The leader's address according to the answer of `endpoint`; nil if the answer does not name
-  /// it.
+  /// Returns the leader's address according to the response of `endpoint`, or nil if it names no
+  /// leader.
   func leader(by reply: Reply, from endpoint: Address) -> Address? {
     guard reply.status.isOK else { return nil }
     if kind == .etcd { return Etcd.isLeader(reply.message) == true ? endpoint : nil }
@@ -44,10 +44,10 @@ extension Target {
   ) throws {
     self.init(
       kind: kind, endpoints: try Target.list(endpoints, "the list of endpoints") { Address($0) },
-      pids: try Target.list(pids, "the list of process ids") { Int($0) }, client: client)
+      pids: try Target.list(pids, "the list of process IDs") { Int($0) }, client: client)
   }
 
-  /// Parses a list separated by commas.
+  /// Parses a comma-separated list. `option` names the list in error messages.
   static func list<Element>(
     _ text: String, _ option: String, _ read: (String) -> Element?
   ) throws -> [Element] {
@@ -55,7 +55,7 @@ extension Target {
     guard !words.isEmpty else { throw ValidationError("\(option) is empty") }
     return try words.map { word in
       guard let element = read(word) else {
-        throw ValidationError("\(option) takes no '\(word)'; see bench --help")
+        throw ValidationError("invalid value '\(word)' in \(option): see bench --help")
       }
       return element
     }

@@ -7,15 +7,19 @@ import Synchronization
 /// `bench worker`: measures how fast a worker of the Swift library empties a queue.
 struct WorkerCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "worker", abstract: "Empty jobs a second through one worker of the Swift library.",
+    commandName: "worker",
+    abstract: "Measure how many empty jobs per second one worker of the Swift library completes.",
     discussion:
-      "The time runs from the worker's start until the cluster has confirmed the last end.")
+      """
+      A run is timed from the worker's start until the cluster has confirmed the last \
+      completion.
+      """)
 
-  @Option(help: "Carillon's addresses, comma-separated.")
+  @Option(help: "Node addresses, comma-separated.")
   var endpoints: String
-  @Option(help: "How many jobs wait for the worker.")
+  @Option(help: "Number of jobs to enqueue before the worker starts.")
   var jobs = 100_000
-  @Option(help: "The worker's concurrency, comma-separated for several runs.")
+  @Option(help: "Worker concurrency. Give a comma-separated list for several runs.")
   var concurrency = "16,64,256"
 
   private final class Counter: Sendable {
@@ -23,7 +27,9 @@ struct WorkerCommand: AsyncParsableCommand {
   }
 
   func run() async throws {
-    guard (1...1_000_000).contains(jobs) else { throw ValidationError("--jobs is 1 to 1000000") }
+    guard (1...1_000_000).contains(jobs) else {
+      throw ValidationError("--jobs must be between 1 and 1000000")
+    }
     let client = try await CarillonClient(endpoints)
     for slots in try Target.list(concurrency, "--concurrency", { Int($0) }) {
       let name = "bench-worker-\(UInt32.random(in: 0 ... .max))"
@@ -36,11 +42,13 @@ struct WorkerCommand: AsyncParsableCommand {
       let cpu = clock()
       let elapsed = try await ContinuousClock().measure { try await work(name, slots) }
       for try await left in client.executions(job: name, filter: "state != COMPLETED") {
-        throw ValidationError("execution \(left.id) has not completed: this is no measurement")
+        throw ValidationError("execution \(left.id) did not complete, so the result is not valid")
       }
       print(
-        "concurrency \(slots): \(Int(Double(jobs) / (elapsed / .seconds(1)))) jobs/s, "
-          + "\((clock() - cpu) / jobs) µs of the worker's CPU each")
+        """
+        concurrency \(slots): \(Int(Double(jobs) / (elapsed / .seconds(1)))) jobs/s, \
+        \((clock() - cpu) / jobs) µs of worker CPU per job
+        """)
     }
   }
 

@@ -4,7 +4,8 @@ import Glibc
 /// Measures running clusters; `tools/bench` starts them.
 struct BenchCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "bench", abstract: "Measures clusters that run; tools/bench starts them.",
+    commandName: "bench",
+    abstract: "Benchmark a running cluster. Use tools/bench to start a cluster and measure it.",
     subcommands: [
       LoadCommand.self, GapCommand.self, SteadyCommand.self, FillCommand.self, CoreCommand.self,
       ApplyCommand.self, DueCommand.self, NeighboursCommand.self, IdleCommand.self,
@@ -17,7 +18,7 @@ struct BenchCommand: AsyncParsableCommand {
   /// Writes progress and errors to standard error, because standard output is only for the report.
   static func printError(_ line: String) { printAtOnce(line, to: STDERR_FILENO) }
 
-  /// Unlike `print`, it does not keep the line in a buffer.
+  /// Writes a line without buffering, unlike `print`.
   static func printAtOnce(_ line: String, to descriptor: Int32 = STDOUT_FILENO) {
     let bytes = Array((line + "\n").utf8)
     // If the message cannot be written, there is no other place to report it.

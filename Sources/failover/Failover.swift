@@ -3,7 +3,8 @@ import FaultLab
 import Glibc
 import Units
 
-/// The namespaces in which the process runs, and the owner of its ledger. Set before anything else.
+/// The namespaces in which the process runs, and the owner of its cleanup ledger. Both are
+/// determined before anything else runs.
 struct RunContext: Sendable {
   var namespaces: Namespaces
   var owner: CleanupLedger.Owner
@@ -13,17 +14,23 @@ struct RunContext: Sendable {
 struct Failover: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "failover",
-    abstract: "Injects faults into a cluster and checks what its clients saw.",
+    abstract: "Inject faults into a cluster and check what its clients observed.",
     discussion: """
       Examples:
         failover run leader-kill --tries 10
         failover run rolling-restart power-cut -o json --html report.html
         failover run transfer --endpoint 10.0.0.1:7600,10.0.0.2:7600
 
-      Exit status: 0 all limits and checkers hold, 1 one does not or a step could not be done, 64 usage,
-      65 a scenario is wrong, 66 no such scenario, 69 the cluster does not answer or a program is
-      missing, 71 a program such as ip or mount failed, 73 a file or directory cannot be created, 77 root
-      is needed.
+      Exit status:
+        0   all limits were met and all checkers passed
+        1   a limit was exceeded, a checker failed, or a step failed
+        64  invalid command line
+        65  invalid scenario
+        66  scenario not found
+        69  the cluster does not respond, or a required program is missing
+        71  a system program such as ip or mount failed
+        73  a file or directory cannot be created
+        77  root privileges are required
       """,
     version: Release.version,
     subcommands: [RunCommand.self, ListCommand.self, CleanCommand.self, WatchCommand.self])
@@ -39,7 +46,7 @@ struct Failover: AsyncParsableCommand {
       }
     } catch let error as LabError {
       Namespaces.waitForSignalExit()
-      // A message that cannot be written has nowhere else to go.
+      // If the message cannot be written, there is no other way to report it.
       _ = unsafe Array("failover: \(error)\n".utf8).withUnsafeBytes {
         unsafe write(2, $0.baseAddress, $0.count)
       }
@@ -52,7 +59,7 @@ struct Failover: AsyncParsableCommand {
   }
 }
 
-/// What is printed.
+/// The output format.
 enum Output: String, ExpressibleByArgument, CaseIterable {
   case table
   case json
@@ -60,56 +67,66 @@ enum Output: String, ExpressibleByArgument, CaseIterable {
 
 struct RunCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "run", abstract: "Run scenarios, each on a cluster of its own.",
+    commandName: "run", abstract: "Run scenarios, each on a new cluster.",
     discussion:
-      "docs/internals/fault-injection.md describes scenario files. A run removes everything that it made."
+      """
+      The format of scenario files is described in docs/internals/fault-injection.md in \
+      Carillon's source tree. A run removes everything that it created.
+      """
   )
 
-  @Argument(help: "Names in --scenarios, or paths of scenario files.") var scenario: [String]
-  @Option(help: ArgumentHelp("The folder of scenario files.", valueName: "directory"))
+  @Argument(help: "Names of scenarios in the --scenarios directory, or paths of scenario files.")
+  var scenario: [String]
+  @Option(help: ArgumentHelp("The directory of scenario files.", valueName: "directory"))
   var scenarios = Layout.current.scenarios
-  @Option(help: "How often to run the steps (default: as the scenario says).") var tries: Int?
-  @Option(help: "The seed of all random choices.") var seed: UInt64 = 1
-  @Option(name: .shortAndLong, help: "table, or json: one object per line.")
+  @Option(help: "How many times to run the steps (default: set by the scenario).") var tries: Int?
+  @Option(help: "The seed for all random choices.") var seed: UInt64 = 1
+  @Option(name: .shortAndLong, help: "Output format; json prints one object per line.")
   var output = Output.table
-  @Option(help: ArgumentHelp("Write a page with a timeline.", valueName: "file"))
+  @Option(help: ArgumentHelp("Write an HTML report with a timeline.", valueName: "file"))
   var html: String?
   @Option(help: ArgumentHelp("Write the history as JSON lines.", valueName: "file"))
   var history: String?
-  @Option(help: ArgumentHelp("The directory of clusterd.", valueName: "directory"))
+  @Option(help: ArgumentHelp("The directory that contains clusterd.", valueName: "directory"))
   var bin = Layout.current.programs
   @Option(
-    help: ArgumentHelp("The directory of the build to upgrade to.", valueName: "directory"))
+    help: ArgumentHelp(
+      "The directory that contains the clusterd to upgrade to.", valueName: "directory"))
   var nextBin: String?
   @Option(
-    help: ArgumentHelp("The directory for the nodes' data, on a disk.", valueName: "directory"))
+    help: ArgumentHelp(
+      "The directory for the nodes' data. It must be on a disk.", valueName: "directory"))
   var dir = ".build-failover"
   @Option(
     help: ArgumentHelp(
-      "Addresses of a running cluster to use, separated by commas.", valueName: "list"))
+      "Use the running cluster at these comma-separated addresses.", valueName: "list"))
   var endpoint: String?
   @Flag(help: "With --endpoint: skip faults that cannot be injected from outside.")
   var loadOnly = false
-  @Option(help: "Measure another system under the same kill -9, too: etcd.") var peer: String?
-  @Flag(help: "Keep data and logs.") var keep = false
-  @Flag(help: "Print no progress.") var quiet = false
+  @Option(help: "Also measure another system under the same kill -9. Only etcd is supported.")
+  var peer: String?
+  @Flag(help: "Keep the nodes' data and logs after the run.") var keep = false
+  @Flag(help: "Do not print progress.") var quiet = false
   @Option(help: .hidden) var python: String?
   @Option(help: .hidden) var pythonPath: String?
   @Option(help: .hidden) var stockClient = "tools/stock-client"
 
   func validate() throws {
-    if let peer, peer != "etcd" { throw ValidationError("the only peer is etcd, not '\(peer)'") }
+    if let peer, peer != "etcd" {
+      throw ValidationError("invalid value '\(peer)' for --peer: only etcd is supported")
+    }
     if let endpoint, !endpoint.contains(where: { $0 != "," }) {
-      throw ValidationError("--endpoint names no address: write host:port, as in 127.0.0.1:7600")
+      throw ValidationError("--endpoint has no address: use host:port, such as 127.0.0.1:7600")
     }
     if loadOnly, endpoint == nil {
-      throw ValidationError("--load-only is for a cluster given by --endpoint")
+      throw ValidationError("--load-only requires --endpoint")
     }
     if history != nil, scenario.count > 1 {
-      throw ValidationError("--history is of one scenario: there are \(scenario.count)")
+      throw ValidationError(
+        "--history requires a single scenario, but \(scenario.count) were given")
     }
     if let tries, !(1...100_000).contains(tries) {
-      throw ValidationError("--tries is 1 to 100000, not \(tries)")
+      throw ValidationError("--tries must be between 1 and 100000, but is \(tries)")
     }
   }
 
@@ -148,14 +165,14 @@ struct ListCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List the scenarios with their descriptions.")
 
-  @Option(help: ArgumentHelp("The folder of scenario files.", valueName: "directory"))
+  @Option(help: ArgumentHelp("The directory of scenario files.", valueName: "directory"))
   var scenarios = Layout.current.scenarios
 
   func run() throws {
     let found = Session.scenarios(in: scenarios)
     guard !found.isEmpty else {
       throw LabError(
-        .noInput, "there are no scenarios in '\(scenarios)': name their folder with --scenarios")
+        .noInput, "no scenarios found in '\(scenarios)': use --scenarios to name their directory")
     }
     for (name, path) in found {
       let scenario = try Scenario(path: path)
@@ -166,16 +183,16 @@ struct ListCommand: ParsableCommand {
 
 struct CleanCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "clean", abstract: "Remove what a killed run has left.")
+    commandName: "clean", abstract: "Remove anything that a killed run left behind.")
 
   func run() throws {
     let undone = CleanupLedger.clean()
-    for line in undone { print("undone: \(line)") }
-    if undone.isEmpty { print("nothing was left") }
+    for line in undone { print("cleaned up: \(line)") }
+    if undone.isEmpty { print("nothing to clean up") }
   }
 }
 
-/// Undoes what a killed run has left; `run` starts it.
+/// Waits for a run to exit, and cleans up after it if it was killed. `run` starts this command.
 struct WatchCommand: ParsableCommand {
   static let configuration = CommandConfiguration(commandName: "watch", shouldDisplay: false)
 

@@ -3,13 +3,14 @@ import NIOCore
 import NIOPosix
 import Units
 
-/// A TCP connection that makes one write in each turn of its event loop, to which it is confined.
+/// A TCP connection that combines all output of an event loop turn into one write. Confined to that
+/// event loop.
 final class BatchingSocket: ChannelInboundHandler {
   typealias InboundIn = ByteBuffer
 
-  /// Gets all unread bytes, and returns how many of them it has used.
+  /// Called with all unread bytes. Returns the number of bytes that it consumed.
   var onInput: ((Bytes) throws -> Int)?
-  /// Called at most once, and not after `close`.
+  /// Called at most once when the connection fails, and never after `close`.
   var onFailure: ((String) -> Void)?
 
   private let turn: Turn
@@ -61,7 +62,7 @@ final class BatchingSocket: ChannelInboundHandler {
     }
   }
 
-  func channelInactive(context: ChannelHandlerContext) { fail("the connection ended") }
+  func channelInactive(context: ChannelHandlerContext) { fail("the connection was closed") }
   func errorCaught(context: ChannelHandlerContext, error: any Error) { fail("\(error)") }
 
   private func flush() {

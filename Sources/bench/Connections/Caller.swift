@@ -1,7 +1,7 @@
 import GRPC
 import Units
 
-/// A connection for the unary calls of a load. Confined to one event loop.
+/// A connection on which a load generator makes unary calls. Confined to one event loop.
 protocol Caller: AnyObject {
   typealias Completion = (Result<ArraySlice<UInt8>, BenchFailure>) -> Void
 
@@ -9,7 +9,7 @@ protocol Caller: AnyObject {
   func close()
 }
 
-/// Calls through the gRPC client that the product uses.
+/// Makes calls through Carillon's own gRPC client.
 final class LibraryCaller: Caller {
   private let connection: ClientConnection
   private var keys: RandomKeys?

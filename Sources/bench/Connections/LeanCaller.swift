@@ -1,13 +1,15 @@
 import GRPC
 import Units
 
-/// Calls one method in plain text with prepared HTTP/2 frames (RFC 9113), so the load takes as little
-/// from the nodes' processors as that of a peer with a simpler protocol.
+/// Calls one method without TLS, using prebuilt HTTP/2 frames (RFC 9113). The load generator shares
+/// the processors with the nodes, so it should use as little CPU as the generator for a peer system
+/// with a simpler protocol.
 ///
-/// It does not decode headers: a call succeeds if a message comes before its trailers. `Runner` checks
-/// the number of successes against the cluster's.
+/// Headers are not decoded: a call succeeds if a message arrives before the trailers. `Runner`
+/// compares the number of successful calls with the cluster's own count.
 final class LeanCaller: Caller {
-  /// A request fits into one frame, and those of a connection's clients into the node's window.
+  /// Small enough that a request fits into one frame, and that the requests of all clients on a
+  /// connection fit into the node's flow-control window.
   static let maxPayload = 16_000
   private static let window = 1 << 24
   private static let endStream: UInt8 = 1, acknowledgement: UInt8 = 1, endHeaders: UInt8 = 4
@@ -24,9 +26,11 @@ final class LeanCaller: Caller {
   private var nextStream = 1
   private var unreturnedWindow = 0
   private var failure: BenchFailure?
-  /// The headers of every call but the first, as references to the node's table, up to the key's value.
+  /// The headers of every call after the first, encoded as references to the node's HPACK table.
+  /// They end just before the value of the idempotency key.
   private var indexedHeaders: Bytes?
-  /// Calls that wait for the node's settings, with which it also opens its window.
+  /// Calls that wait for the node's SETTINGS frame. The node opens its flow-control window at the
+  /// same time.
   private var waiting: [(String, Bytes, Completion)]? = []
 
   init(turn: Turn, address: Address, hasKeys: Bool) {
@@ -66,7 +70,8 @@ final class LeanCaller: Caller {
 
   func close() { socket.close() }
 
-  /// RFC 7541, 6.1 and 6.2, for texts below 127 bytes. The table's newest entry has the index 62.
+  /// Encodes the headers of the first call (RFC 7541, 6.1 and 6.2). Strings must be shorter than
+  /// 127 bytes. The newest entry of the dynamic table has index 62.
   private func firstHeaders(_ path: String) -> Bytes {
     func text(_ text: String) -> Bytes { [UInt8(clamping: text.utf8.count)] + text.utf8 }
     let fields = [
@@ -81,8 +86,8 @@ final class LeanCaller: Caller {
 
   private func read(_ input: Bytes) throws -> Int {
     var start = 0
-    func number(_ places: Range<Int>) -> Int {
-      places.reduce(0) { $0 << 8 | Int(input[start + $1]) }
+    func number(_ offsets: Range<Int>) -> Int {
+      offsets.reduce(0) { $0 << 8 | Int(input[start + $1]) }
     }
     while start + 9 <= input.count, case let end = start + 9 + number(0..<3), end <= input.count {
       if let frame = Frame(rawValue: input[start + 3]) {
@@ -105,7 +110,7 @@ final class LeanCaller: Caller {
       call.completion(
         frame == .headers && call.body.count >= 5
           ? .success(call.body[5...])
-          : .failure(BenchFailure("a call was refused; --client library shows why")))
+          : .failure(BenchFailure("a call failed: use --client library to see the reason")))
     case .settings where flags & Self.acknowledgement == 0:
       socket.write { Self.begin(.settings, length: 0, flags: Self.acknowledgement, in: &$0) }
       for (path, request, completion) in waiting.take() ?? [] {

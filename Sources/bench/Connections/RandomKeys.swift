@@ -1,6 +1,6 @@
 import Units
 
-/// Idempotency keys as long and as unordered as those of Carillon's clients.
+/// Generates idempotency keys with the same length and random order as those of Carillon's clients.
 struct RandomKeys {
   static let header = "idempotency-key"
   static let length = 26

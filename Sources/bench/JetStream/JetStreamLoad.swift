@@ -1,14 +1,17 @@
 import GRPC
 import Units
 
-/// Closed-loop clients that publish to a stream. For a life, workers pull and acknowledge each message,
-/// and the operation ends when the server has confirmed both. Confined to one event loop.
+/// Closed-loop clients that publish to a JetStream stream. For `Work.life`, workers also pull and
+/// acknowledge each message, and the operation ends when the server has confirmed both the publish
+/// and the acknowledgement. Confined to one event loop.
 final class JetStreamLoad: Load {
-  /// A worker asks for the next batch while it has another one to come, as `LifecycleWorker` does with credit.
+  /// The number of messages per pull. A worker requests the next batch while another is still
+  /// outstanding, as `LifecycleWorker` does with credit.
   private static let batch = 256
   private static let pullRequest = Bytes("{\"batch\":\(batch)}".utf8)
   private static let acknowledgement = Bytes("+ACK".utf8)
-  /// A refusal begins with `{"error"`. A duplicate would show in the stream's count.
+  /// The prefix of a successful response; an error begins with `{"error"`. Duplicates are detected
+  /// by checking the stream's message count.
   private static let stored = Bytes("{\"stream\"".utf8)
 
   private let turn: Turn
@@ -58,7 +61,7 @@ final class JetStreamLoad: Load {
 
   private func begin(_ client: Int) {
     operations[client] = (turn.now, workers.isEmpty ? 1 : 2)
-    // Tells the worker whose message it has.
+    // The first two bytes tell the worker which client sent the message.
     payload[0] = UInt8(client >> 8)
     payload[1] = UInt8(client & 255)
     producers[client % producers.count].request(subject, tag: client, payload)
@@ -70,13 +73,13 @@ final class JetStreamLoad: Load {
 
   private func published(_ message: NATSConnection.Message) {
     guard let client = message.tag, message.payload.starts(with: Self.stored) else {
-      return fail("publish: \(message.text)")
+      return fail("publish failed: \(message.text)")
     }
     answered(client)
   }
 
   private func received(_ message: NATSConnection.Message, by worker: Int) {
-    if message.isStatus { return fail("pull or acknowledgement: \(message.text)") }
+    if message.isStatus { return fail("pull or acknowledgement failed: \(message.text)") }
     if let client = message.tag { return answered(client) }
     let client = message.payload.prefix(2).reduce(0) { $0 << 8 | Int($1) }
     workers[worker].connection.request(message.reply, tag: client, Self.acknowledgement)
@@ -87,7 +90,7 @@ final class JetStreamLoad: Load {
   private func answered(_ client: Int) {
     guard meter.errors == 0 else { return }
     guard client < operations.count, operations[client].missingAnswers > 0 else {
-      return fail("an answer came that nobody waited for")
+      return fail("received a response that matches no request")
     }
     operations[client].missingAnswers -= 1
     guard operations[client].missingAnswers == 0 else { return }
@@ -97,7 +100,7 @@ final class JetStreamLoad: Load {
     if open == 0 { idle() }
   }
 
-  /// Ends the run, since it is not known which answers will still come.
+  /// Ends the run, because after a failure it is unknown which responses will still arrive.
   private func fail(_ reason: String) {
     meter.fail(reason)
     open = 0

@@ -1,16 +1,17 @@
 import GRPC
 import Units
 
-/// The NATS client protocol, as far as requests and their answers need it. Confined to one event loop.
+/// A minimal NATS client that supports only requests and responses. Confined to one event loop.
 final class NATSConnection {
   struct Message {
-    /// That of the request which it answers; nil for a delivery, which has its own subject.
+    /// The tag of the request that this message responds to. Nil for a delivery, which has its own
+    /// subject.
     var tag: Int?
     var reply: ArraySlice<UInt8>
     var headers: ArraySlice<UInt8>
     var payload: ArraySlice<UInt8>
 
-    /// Whether it is the server's status, such as `NATS/1.0 503`.
+    /// Whether this is a status message from the server, such as `NATS/1.0 503`.
     var isStatus: Bool { headers.dropFirst("NATS/1.0".utf8.count).first == UInt8(ascii: " ") }
     var text: String {
       String(decoding: isStatus ? headers.prefix { $0 >= 32 } : payload, as: UTF8.self)
@@ -87,7 +88,7 @@ final class NATSConnection {
       guard words.count >= minWords, let size = Self.number(input[words[words.count - 1]]),
         let headerSize = hasHeaders ? Self.number(input[words[words.count - 2]]) : 0,
         headerSize <= size
-      else { throw BenchFailure("'\(line)' is no message of NATS") }
+      else { throw BenchFailure("invalid NATS message '\(line)'") }
       guard body + size + 2 <= input.count else { break }
       let subject = input[words[1]]
       deliver(
@@ -101,7 +102,8 @@ final class NATSConnection {
     return start
   }
 
-  /// Fills `words`, and returns where the next line begins; nil if this one is incomplete.
+  /// Splits a line into `words`. Returns the start of the next line, or nil if this line is
+  /// incomplete.
   private func splitLine(_ input: Bytes, from start: Int) -> Int? {
     words.removeAll(keepingCapacity: true)
     var word = start

@@ -2,7 +2,7 @@ import FoundationEssentials
 import GRPC
 import Units
 
-/// What is needed of any answer of JetStream's API.
+/// The fields that the benchmark reads from responses of the JetStream API.
 private struct Answer: Decodable {
   struct Problem: Decodable { var description: String }
   struct Replica: Decodable { var current: Bool }
@@ -19,15 +19,17 @@ private struct Answer: Decodable {
   var delivered: Position?
   var numAckPending: Int?
 
-  /// Nil until both other replicas are up to date.
+  /// The leader's name, or nil until both other replicas are up to date.
   var leader: String? { cluster?.replicas?.count(where: \.current) == 2 ? cluster?.leader : nil }
 }
 
-/// Streams and consumers. The servers are named `j0`, `j1` and `j2`, in the order of their endpoints.
+/// Manages JetStream streams and consumers. The servers are named `j0`, `j1` and `j2`, in the order
+/// of their endpoints.
 extension Runner {
   static let consumer = "workers"
 
-  /// Creates what is missing, and returns the server that leads the stream and its consumer.
+  /// Creates the stream and its consumer if they are missing, and returns the server that leads
+  /// both.
   func prepareStream(_ setting: Setting) async throws -> Address {
     let deadline = ContinuousClock.now + .seconds(60)
     while true {
@@ -38,15 +40,19 @@ extension Runner {
     }
   }
 
-  /// The messages stored so far. For a life, each must have been delivered once, and acknowledged.
+  /// Returns the number of messages stored so far. For `Work.life`, also checks that each message
+  /// was delivered once and acknowledged.
   func streamCount(_ setting: Setting) async throws -> Int {
     let stored = try await ask(setting, "STREAM.INFO.\(setting.name)").state?.lastSeq ?? 0
     guard setting.work == .life else { return stored }
     let info = try await ask(setting, "CONSUMER.INFO.\(setting.name).\(Self.consumer)")
     guard info.delivered?.consumerSeq == stored, info.numAckPending == 0 else {
       throw BenchFailure(
-        "jetstream has \(stored) messages, \(info.delivered?.consumerSeq ?? 0) deliveries, "
-          + "and \(info.numAckPending ?? 0) without an acknowledgement")
+        """
+        JetStream's counts do not match: \(stored) messages, \
+        \(info.delivered?.consumerSeq ?? 0) deliveries, \(info.numAckPending ?? 0) \
+        unacknowledged
+        """)
     }
     return stored
   }
@@ -59,7 +65,9 @@ extension Runner {
       #"{"name":"\#(name)","storage":"file","num_replicas":3,"retention":"\#(retention)"}"#)
     guard let leader = try await ask(setting, "STREAM.INFO.\(name)").leader,
       let index = setting.target.endpoints.indices.first(where: { leader == "j\($0)" })
-    else { throw BenchFailure("the stream \(name) is not current on the servers j0, j1 and j2") }
+    else {
+      throw BenchFailure("stream \(name) is not up to date on all of the servers j0, j1 and j2")
+    }
     if setting.work == .life {
       let path = "\(name).\(Self.consumer)"
       let config =
@@ -68,12 +76,12 @@ extension Runner {
         setting, "CONSUMER.CREATE.\(path)", #"{"stream_name":"\#(name)","config":\#(config)}"#)
       let current = try await ask(setting, "CONSUMER.INFO.\(path)").leader
       if current != nil, current != leader {
-        // Elsewhere it would learn of each message one hop later.
+        // Move the consumer to the stream's leader, which saves one network hop per message.
         try await ask(
           setting, "CONSUMER.LEADER.STEPDOWN.\(path)", #"{"placement":{"preferred":"\#(leader)"}}"#)
       }
       guard current == leader else {
-        throw BenchFailure("\(leader) does not lead the consumer \(path)")
+        throw BenchFailure("the stream's leader \(leader) is not the leader of consumer \(path)")
       }
     }
     return setting.target.endpoints[index]
@@ -95,6 +103,9 @@ extension Runner {
     let answer = text.flatMap { try? decoder.decode(Answer.self, from: Data($0.utf8)) }
     if let answer, answer.error == nil { return answer }
     throw BenchFailure(
-      "jetstream, \(subject): \(answer?.error?.description ?? text ?? "no answer in 5 s")")
+      """
+      JetStream request \(subject) failed: \
+      \(answer?.error?.description ?? text ?? "no response in 5 s")
+      """)
   }
 }

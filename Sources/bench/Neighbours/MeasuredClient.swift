@@ -4,9 +4,9 @@ import Messages
 import NIOCore
 import Units
 
-/// The client whose latency is measured. It enqueues at a fixed rate, even if answers are late, and
-/// its own worker completes each execution at once. Latencies count from the time at which the
-/// request was due. Confined to one event loop.
+/// The client whose latency is measured. It enqueues at a fixed rate, even if responses are late,
+/// and its own worker completes each execution immediately. Latency is measured from the time at
+/// which a request was scheduled to be sent. Confined to one event loop.
 final class MeasuredClient {
   static let job = "measured"
 
@@ -23,14 +23,15 @@ final class MeasuredClient {
   private var start = Monotonic.zero
   private var asked = 0
   private var answered = 0
-  /// The due times of executions that were enqueued and are not completed yet.
+  /// The scheduled send times of executions that were enqueued and have not completed yet.
   private var running: [RecordID: Monotonic] = [:]
-  /// Executions that were completed before the enqueue was answered, which can happen because the
-  /// two use different streams.
+  /// Executions that completed before their enqueue response arrived. This can happen because the
+  /// two calls use different streams.
   private var early: [RecordID: Monotonic] = [:]
   private var hasEnded = false
 
-  /// An execution that has not ended this long after the last due time is an error.
+  /// It is an error if an execution has not completed this long after the last request was
+  /// scheduled.
   private static let completionTimeout = TimeSpan.seconds(30)
 
   /// - Parameter leader: the address that the worker connects to.
@@ -54,7 +55,7 @@ final class MeasuredClient {
     worker.onEnd = { [self] status in lifecycleMeter.fail("the worker's stream ended: \(status)") }
     worker.open { [self] error in
       if let error {
-        lifecycleMeter.fail("the worker cannot work: \(error)")
+        lifecycleMeter.fail("the worker cannot open its session: \(error)")
         return end()
       }
       worker.reopensOn = channel.turn.eventLoop
@@ -85,7 +86,7 @@ final class MeasuredClient {
     worker.credit()
     let last = start + .microseconds(Int64(total) * interval) + MeasuredClient.completionTimeout
     if channel.turn.now > last {
-      lifecycleMeter.fail("\(running.count) executions were not completed")
+      lifecycleMeter.fail("\(running.count) executions did not complete in time")
       return end()
     }
     channel.turn.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(500)) {
@@ -107,7 +108,7 @@ final class MeasuredClient {
         guard let text = (try? EnqueueResponse(decoding: reply.message))?.execution,
           let id = RecordID(text: text)
         else {
-          enqueueMeter.fail("an answer cannot be read")
+          enqueueMeter.fail("cannot decode an Enqueue response")
           break
         }
         if let then = early.removeValue(forKey: id) {
@@ -167,7 +168,7 @@ extension Latency {
 /// The results of the measured client.
 struct Latencies: Sendable, Equatable {
   var enqueue = Latency()
-  /// From the due time to the completion.
+  /// The latency from the scheduled time of the enqueue to the completion.
   var life = Latency()
 
   var errors: UInt64 { enqueue.errors + life.errors }

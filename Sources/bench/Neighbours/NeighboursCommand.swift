@@ -7,59 +7,68 @@ import NIOCore
 import NIOPosix
 import Units
 
-/// `bench neighbours`: measures how one client's habits affect another client's latency.
+/// `bench neighbours`: measures how one client's workloads affect another client's latency.
 struct NeighboursCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "neighbours",
     abstract: "Measure how one client's load affects another client's latency.",
     discussion: """
-      A well-behaved client enqueues at a fixed rate, and its worker completes each execution. That is
-      measured alone, then beside each habit, and the p99 of both are compared.
-      Habits:
+      A well-behaved client enqueues at a fixed rate, and its worker completes each execution. \
+      Its latency is measured alone, then while another client runs each workload, and the two \
+      p99 values are compared. In the report, `life` is a job from enqueue to completion.
+
+      Workloads (select them with --habits):
       \(Workloads.all.map { "  \($0.name): \($0.about)" }.joined(separator: "\n"))
-      Exit status: 0 all well; 1 the leader changed, something failed, a median was above --limit, or
-      with --together an enqueue took more than \(maxTogether.rounded(to: 0)) s.
+
+      Exit status: 0 on success; 1 if the leader changed, a call failed, a median exceeded \
+      --limit, or (with --together) an enqueue took more than \(maxTogether.rounded(to: 0)) s.
       """)
 
-  @Option(help: "Addresses, separated by commas.") var endpoint = ""
-  @Option(help: "Which habits, separated by commas (default: all).") var habits = ""
-  @Option(help: "The seconds of each measurement.") var seconds = 10
-  @Option(help: "Executions a second of the well-behaved client.") var rate = 200
-  @Option(help: "full, or short: a tenth of everything.") var extent = Extent.full
+  @Option(help: "Node addresses, comma-separated.") var endpoint = ""
+  @Option(help: "Workloads to run, comma-separated (default: all).") var habits = ""
+  @Option(help: "Seconds per measurement.") var seconds = 10
+  @Option(help: "Executions per second that the well-behaved client enqueues.") var rate = 200
+  @Option(help: "Size of the workloads; short is a tenth of full.") var extent = Extent.full
   @Option(
     help: """
-      The highest accepted median, as a multiple of the undisturbed one (default: 5; none with \
-      --together).
+      Maximum median latency, as a multiple of the median without a workload (default: 5, or no \
+      limit with --together).
       """)
   var limit: Double?
-  @Option(help: "The most accepted changes of leader beside a habit.") var changes = 0
-  @Flag(help: "All habits at once instead of one after the other.") var together = false
-  @Flag(help: "Only print the names of the habits.") var list = false
-  @Option(name: .shortAndLong, help: "table or json.") var output = LoadCommand.Output.table
+  @Option(help: "Maximum number of leader changes during a workload.") var changes = 0
+  @Flag(help: "Run all workloads at once instead of one after another.") var together = false
+  @Flag(help: "Print the names of the workloads and exit.") var list = false
+  @Option(name: .shortAndLong, help: "Output format.") var output = LoadCommand.Output.table
   @OptionGroup var clientFlags: ClientFlags
 
-  /// All habits together saturate a small machine, so the median shows only its size. A stall of the
-  /// cluster shows in the slowest call.
+  /// The maximum enqueue latency in seconds with `--together`. All workloads together saturate a
+  /// small machine, so the median only reflects the machine's size, whereas the slowest call
+  /// reveals a stall.
   private static let maxTogether = 2.0
 
   func run() async throws {
     guard (1...86_400).contains(seconds), (1...10_000).contains(rate), limit ?? 1 >= 1, changes >= 0
     else {
       throw ValidationError(
-        "--seconds is 1 to 86400, --rate 1 to 10000, --limit 1 or more, "
-          + "--changes 0 or more")
+        """
+        --seconds must be between 1 and 86400, --rate between 1 and 10000, --limit at least 1, \
+        and --changes at least 0
+        """)
     }
     let chosen = try habits.split(separator: ",").map { name in
       guard let habit = Workloads.all.first(where: { $0.name == name }) else {
         throw ValidationError(
-          "there is no habit '\(name)': \(Workloads.all.map(\.name).joined(separator: ", "))")
+          """
+          unknown workload '\(name)': use one of \
+          \(Workloads.all.map(\.name).joined(separator: ", "))
+          """)
       }
       return habit
     }
     let all = chosen.isEmpty ? Workloads.all : chosen
     if list { return print(all.map(\.name).joined(separator: "\n")) }
     guard !endpoint.isEmpty else {
-      throw ValidationError("--endpoint must name the cluster's nodes")
+      throw ValidationError("--endpoint is required: give the addresses of the cluster's nodes")
     }
     let run = NeighboursRun(
       addresses: try Target.list(endpoint, "--endpoint") { Address($0) },
@@ -71,12 +80,15 @@ struct NeighboursCommand: AsyncParsableCommand {
       report.rows.append(row)
       faults += row.faults(
         limit: together ? limit : limit ?? 5,
-        longest: together ? NeighboursCommand.maxTogether : nil, changes: UInt64(changes)
-      ).map { "beside \(row.habit): \($0)" }
+        maxSeconds: together ? NeighboursCommand.maxTogether : nil, changes: UInt64(changes)
+      ).map { "during \(row.habit): \($0)" }
       BenchCommand.printError(
-        "\(row.habit): enqueue p99 \(row.beside.enqueue.p99.rounded(to: 1)) ms, "
-          + "\(row.enqueueRatio.rounded(to: 1)) times; life \(row.beside.life.p99.rounded(to: 1)) ms, "
-          + "\(row.lifecycleRatio.rounded(to: 1)) times; \(row.leaderChanges) changes of leader")
+        """
+        \(row.habit): enqueue p99 \(row.beside.enqueue.p99.rounded(to: 1)) ms \
+        (\(row.enqueueRatio.rounded(to: 1))× baseline); enqueue to completion p99 \
+        \(row.beside.life.p99.rounded(to: 1)) ms (\(row.lifecycleRatio.rounded(to: 1))× \
+        baseline); \(row.leaderChanges) leader changes
+        """)
     }
     print(output == .json ? report.json : report.table)
     for fault in faults { BenchCommand.printError(fault) }
@@ -86,7 +98,8 @@ struct NeighboursCommand: AsyncParsableCommand {
 
 extension Extent: ExpressibleByArgument {}
 
-/// Measures one cluster. The measured client and the client with the habits have a thread each.
+/// Measures one cluster. The measured client and the client that runs the workloads have one thread
+/// each.
 struct NeighboursRun: Sendable {
   let addresses: [Address]
   let options: ClientOptions
@@ -116,23 +129,27 @@ struct NeighboursRun: Sendable {
       try await client(calls).makeJob(
         MeasuredClient.job, queue: MeasuredClient.job, handler: LifecycleLoad.handler)
     } catch let error as CallError where error.status.code == .alreadyExists {}
-    // Lets the disks finish what the habit before has left, which would flatter the ratio.
+    // Wait for the disks to finish the previous workload's writes, which would inflate the
+    // baseline.
     if extent == .full { try await Task.sleep(for: .seconds(5)) }
-    // A minute is enough for the undisturbed latency.
+    // A minute is enough to measure the baseline.
     let alone = try await latencies(try await leader(calls), on: loop, seconds: min(seconds, 60))
     let before = try await status(calls)
     let first = try await client(calls)
     for habit in habits { try await habit.prepare(first) }
-    // Lets the disks finish what the preparation wrote.
+    // Wait for the disks to finish the preparation's writes.
     try await Task.sleep(for: .seconds(extent == .full ? 5 : 1))
     let second = try await client(calls)
-    // A client each: a thousand subscriptions take all streams of their connection.
+    // Each workload gets its own client, because 1,000 subscriptions use up all streams of a
+    // connection.
     var actors = [second]
     for _ in habits.dropFirst() {
       let own = try await Client.connect(to: addresses, options: options, on: calls.eventLoop)
       actors.append(try await client(own))
     }
-    if habits.count > 1 { BenchCommand.printError("all is prepared; \(habits.count) habits begin") }
+    if habits.count > 1 {
+      BenchCommand.printError("preparation finished; starting \(habits.count) workloads")
+    }
     let acting = Task { [actors] in
       try await withThrowingTaskGroup(of: Void.self) { group in
         for (habit, actor) in zip(habits, actors) {
@@ -155,13 +172,14 @@ struct NeighboursRun: Sendable {
       beside: beside, leaderChanges: after.term - before.term, habitError: habitError)
   }
 
-  /// Says at once if a habit fails, since the others may go on for an hour.
+  /// Runs a workload. A failure is printed immediately, because the other workloads may continue
+  /// for an hour.
   private static func act(_ habit: any Workload, _ client: WorkloadClient) async throws {
     let began = ContinuousClock.now
     do { try await habit.act(client) } catch {
       if error is CancellationError { throw error }
       let seconds = (.now - began).components.seconds
-      let failure = BenchFailure("\(habit.name), after \(seconds) s: \(error)")
+      let failure = BenchFailure("\(habit.name) failed after \(seconds) s: \(error)")
       BenchCommand.printError("\(failure)")
       throw failure
     }
@@ -197,8 +215,8 @@ struct NeighboursRun: Sendable {
       ).message)
   }
 
-  /// Waits until the cluster has processed what the habits left, so that the next measurement
-  /// starts undisturbed.
+  /// Waits until the cluster has processed the work that the workloads left behind, so that the
+  /// next measurement starts undisturbed.
   private func waitUntilProcessed(_ client: Client, waiting: UInt64, atMost limit: Duration)
     async throws -> ClusterStatus
   {
@@ -219,7 +237,7 @@ struct NeighboursRun: Sendable {
     let status = try await status(client)
     guard let member = status.members.first(where: { $0.name == status.leader }),
       let address = Address(member.clientAddress.isEmpty ? member.address : member.clientAddress)
-    else { throw BenchFailure("the cluster names no leader") }
+    else { throw BenchFailure("the cluster reports no leader") }
     return address
   }
 }

@@ -1,38 +1,43 @@
 import Units
 
-/// The measured client's latencies beside one habit, and without it just before.
+/// The measured client's latencies during one workload, and its baseline latencies just before.
 struct NeighbourRow: Sendable {
   var habit: String
   var alone: Latencies
   var beside: Latencies
   var leaderChanges: UInt64
-  /// Why the habit itself failed.
+  /// The error of the workload itself, if it failed.
   var habitError: String?
 
   var enqueueRatio: Double { beside.enqueue.p99 / max(alone.enqueue.p99, 0.001) }
   var lifecycleRatio: Double { beside.life.p99 / max(alone.life.p99, 0.001) }
 
-  /// What is wrong with this result. A median may be at most `limit` times the undisturbed one;
-  /// medians are compared because a busy machine affects them less than the tail. Medians below ten
-  /// milliseconds are always accepted. No enqueue may take more than `longest` seconds.
-  func faults(limit: Double?, longest: Double?, changes: UInt64) -> [String] {
+  /// Returns the limits that this result violates. A median may be at most `limit` times the
+  /// baseline; medians are compared because a busy machine affects them less than the tail. Medians
+  /// below ten milliseconds are always accepted. No enqueue may take more than `maxSeconds`.
+  func faults(limit: Double?, maxSeconds: Double?, changes: UInt64) -> [String] {
     var faults: [String] = []
-    if let longest, beside.enqueue.slowest > longest * 1_000 {
+    if let maxSeconds, beside.enqueue.slowest > maxSeconds * 1_000 {
       faults.append("an enqueue took \(beside.enqueue.slowest.rounded(to: 0)) ms")
     }
     if leaderChanges > changes { faults.append("the leader changed \(leaderChanges) times") }
     // A permitted change of leader ends streams, so errors are expected then.
     if leaderChanges == 0 {
-      if let error = alone.firstError ?? beside.firstError { faults.append("an error: \(error)") }
-      if let habitError { faults.append("the habit itself failed: \(habitError)") }
+      if let error = alone.firstError ?? beside.firstError {
+        faults.append("a call failed: \(error)")
+      }
+      if let habitError { faults.append("the workload itself failed: \(habitError)") }
     }
     guard let limit else { return faults }
     for (what, alone, beside) in [
-      ("an enqueue", alone.enqueue.p50, beside.enqueue.p50),
-      ("a whole life", alone.life.p50, beside.life.p50),
+      ("enqueue", alone.enqueue.p50, beside.enqueue.p50),
+      ("enqueue-to-completion", alone.life.p50, beside.life.p50),
     ] where beside > 10 && beside > alone * limit {
       faults.append(
-        "\(what) took \(beside.rounded(to: 1)) ms in the median, \(alone.rounded(to: 1)) without it"
+        """
+        the median \(what) latency was \(beside.rounded(to: 1)) ms, against a baseline of \
+        \(alone.rounded(to: 1)) ms
+        """
       )
     }
     return faults
@@ -54,7 +59,7 @@ struct NeighboursReport: Sendable {
       lines.append(NeighboursReport.cells(row.habit, row.beside, row))
     }
     var widths = lines[0].indices.map { column in lines.map { $0[column].count }.max() ?? 0 }
-    // The same for all habits, so that the rows of several runs make one table.
+    // Use the same width for all workloads, so that the rows of several runs line up in one table.
     widths[0] = Workloads.all.map(\.name.count).reduce(widths[0], max)
     return lines.map { line in
       line.enumerated().map { column, cell in

@@ -5,28 +5,28 @@ protocol Workload: Sendable {
   /// The name on the command line, such as `labelled-batches`.
   var name: String { get }
   var about: String { get }
-  /// Creates the state that the habit needs. Not measured.
+  /// Creates the state that the workload needs. This step is not measured.
   func prepare(_ client: WorkloadClient) async throws
-  /// Acts until the task is cancelled. Measured.
+  /// Runs the workload until the task is cancelled. Latency is measured during this step.
   func act(_ client: WorkloadClient) async throws
-  /// Removes everything that the habit created.
+  /// Removes everything that the workload created.
   func cleanUp(_ client: WorkloadClient) async throws
 }
 
 extension Workload {
   func prepare(_ client: WorkloadClient) async throws {}
-  /// Does nothing, for habits that consist only of their state.
+  /// Does nothing, for workloads that consist only of their prepared state.
   func act(_ client: WorkloadClient) async throws {}
   func cleanUp(_ client: WorkloadClient) async throws {}
 }
 
-/// The scale of the habits.
+/// The size of the workloads.
 enum Extent: String, CaseIterable, Sendable {
   case full
-  /// A tenth, for a quick test.
+  /// A tenth of the full size, for a quick test.
   case short
 
-  /// `count` at this scale.
+  /// Scales `count` to this size.
   func of(_ count: Int) -> Int { self == .full ? count : count / 10 }
 }
 

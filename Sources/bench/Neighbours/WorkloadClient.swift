@@ -4,19 +4,19 @@ import Messages
 import NIOCore
 import Units
 
-/// The client that runs a habit, with operations that several habits share.
+/// The client that runs a workload, with operations that several workloads share.
 struct WorkloadClient: Sendable {
   let calls: Client
   let addresses: [Address]
   let leader: Address
-  /// How `calls` connects, for further connections.
+  /// The connection options of `calls`, for opening further connections.
   let options: ClientOptions
   let extent: Extent
 
-  /// The most concurrent calls of `each`.
+  /// The maximum number of concurrent calls in `each`.
   private static let window = 64
 
-  /// Another connection, which belongs to the event loop of `turn`.
+  /// Creates another connection, confined to the event loop of `turn`.
   func connection(to address: Address, _ turn: Turn) -> ClientConnection {
     ClientConnection(turn: turn, address: address, options: options)
   }

@@ -6,7 +6,7 @@ import Units
 /// Many jobs wait in a queue that no worker serves, while a worker idles elsewhere.
 struct WaitingWork: Workload {
   let name = "waiting-work"
-  let about = "10,000 jobs with 100 waiting executions each, in a queue that nobody serves"
+  let about = "10,000 jobs with 100 waiting executions each, in a queue that has no worker"
 
   func prepare(_ client: WorkloadClient) async throws {
     try await client.each(0..<client.extent.of(10_000)) { number in
@@ -25,7 +25,7 @@ struct WaitingWork: Workload {
 
 struct LabelledBatches: Workload {
   let name = "labelled-batches"
-  let about = "every five seconds a batch of 10,000 executions with 64 labels each"
+  let about = "a batch of 10,000 executions with 64 labels each, every five seconds"
 
   func prepare(_ client: WorkloadClient) async throws { try await client.makeJob(name) }
 
@@ -41,7 +41,7 @@ struct LabelledBatches: Workload {
 
 struct TooManyLabels: Workload {
   let name = "too-many-labels"
-  let about = "every second an enqueue with 250,000 labels, which is refused"
+  let about = "an enqueue with 250,000 labels, which is rejected, every second"
 
   func prepare(_ client: WorkloadClient) async throws { try await client.makeJob(name) }
 
@@ -52,7 +52,7 @@ struct TooManyLabels: Workload {
     try await client.again(every: .seconds(1)) {
       do {
         try await client.write(Methods.ExecutionService.enqueue, bytes)
-        throw BenchFailure("250,000 labels were taken")
+        throw BenchFailure("the cluster accepted an enqueue with 250,000 labels")
       } catch let error as CallError where error.status.code == .invalidArgument {}
     }
   }
@@ -62,16 +62,17 @@ struct TooManyLabels: Workload {
 
 struct CancelledBatches: Workload {
   let name = "cancelled-batches"
-  let about = "every five seconds a job is deleted that has 10,000 waiting executions"
+  let about = "deletes a job with 10,000 waiting executions every five seconds"
 
   func act(_ client: WorkloadClient) async throws {
     var round = 0
     try await client.again(every: .seconds(5)) {
-      // The last job keeps its name until all of its executions are cancelled.
+      // Use a new name, because the previous job keeps its name until all its executions are
+      // cancelled.
       round += 1
       let name = "\(name)-\(round)"
       try await client.makeJob(name)
-      // In small batches, so that the deletion is the demanding part.
+      // Enqueue in small batches, so that the deletion is the demanding part.
       let batch = client.batch(name, 100)
       for _ in 0..<client.extent.of(100) {
         try await client.write(Methods.ExecutionService.enqueueBatch, batch)
@@ -81,12 +82,12 @@ struct CancelledBatches: Workload {
   }
 }
 
-/// Sends many batches without waiting for the answers, as a script does that loads a backlog.
+/// Sends many batches without waiting for the responses, like a script that imports a backlog.
 struct Imports: Workload {
   let name = "imports"
-  let about = "every ten seconds 32 batches of 500 executions at the same time"
+  let about = "32 concurrent batches of 500 executions, every ten seconds"
 
-  /// A queue of its own: in an hour with other habits, a common one would be full.
+  /// Uses a separate queue, because a shared one would fill up during an hour with other workloads.
   func prepare(_ client: WorkloadClient) async throws {
     try await client.makeJob(name, queue: name)
   }
@@ -107,7 +108,7 @@ struct Imports: Workload {
 /// rows.
 struct SmallPages: Workload {
   let name = "small-pages"
-  let about = "lists by a label that none of 100,000 executions has, one row a page"
+  let about = "searches 100,000 executions for a label that none has, one row per page"
 
   func prepare(_ client: WorkloadClient) async throws {
     try await client.makeJob(name)
@@ -132,7 +133,7 @@ struct SmallPages: Workload {
 
 struct LargePayloads: Workload {
   let name = "large-payloads"
-  let about = "ten executions a second with payloads of 500 KiB"
+  let about = "ten executions per second with payloads of 500 KiB"
 
   func prepare(_ client: WorkloadClient) async throws { try await client.makeJob(name) }
 

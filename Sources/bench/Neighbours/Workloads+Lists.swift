@@ -2,10 +2,10 @@ import Client
 import Messages
 import Units
 
-/// What a few consoles and dashboards ask for.
+/// The list requests that a few consoles and dashboards would make.
 struct FrequentLists: Workload {
   let name = "frequent-lists"
-  let about = "a hundred pages a second of 100,000 ended executions, by state, job, label and time"
+  let about = "100 pages per second from 100,000 finished executions, by state, job, label and time"
 
   private func population(_ client: WorkloadClient) -> ListedPopulation {
     ListedPopulation(name: name, count: client.extent.of(100_000))
@@ -35,14 +35,14 @@ struct FrequentLists: Workload {
 
 struct Purges: Workload {
   let name = "purges"
-  let about = "every five seconds a queue with 10,000 waiting executions is purged"
+  let about = "purges a queue with 10,000 waiting executions every five seconds"
 
   func prepare(_ client: WorkloadClient) async throws {
     try await client.makeJob(name, queue: name)
   }
 
   func act(_ client: WorkloadClient) async throws {
-    // In small batches, so that the purge is the demanding part.
+    // Enqueue in small batches, so that the purge is the demanding part.
     let batch = client.batch(name, 100)
     try await client.again(every: .seconds(5)) {
       for _ in 0..<client.extent.of(100) {
@@ -56,7 +56,7 @@ struct Purges: Workload {
 }
 
 extension WorkloadClient {
-  /// Cancels what waits in a queue, and waits for the end.
+  /// Cancels the waiting executions of a queue, and waits for the operation to finish.
   func purge(_ queue: String) async throws {
     var operation = try Operation(
       decoding: try await write(
@@ -67,7 +67,7 @@ extension WorkloadClient {
         decoding: try await read(Methods.OperationService.waitOperation, wait.encoded()))
     }
     guard operation.state == .succeeded else {
-      throw BenchFailure("the purge of \(queue) ended \(operation.state)")
+      throw BenchFailure("purging queue \(queue) ended in state \(operation.state)")
     }
   }
 }

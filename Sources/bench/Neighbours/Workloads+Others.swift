@@ -6,7 +6,7 @@ import Units
 
 struct ManySchedules: Workload {
   let name = "many-schedules"
-  let about = "one job has 30,000 schedules, and gets one after the other more"
+  let about = "keeps adding schedules to a job that already has 30,000"
 
   private func make(_ number: Int, _ client: WorkloadClient) async throws {
     let schedule = Schedule(name: "s\(number)", job: name, timing: .cron("0 3 1 1 *"))
@@ -32,7 +32,7 @@ struct ManySchedules: Workload {
 
 struct EmptySubscriptions: Workload {
   let name = "empty-subscriptions"
-  let about = "1,000 subscriptions to events that never come"
+  let about = "1,000 subscriptions to events that are never published"
 
   func act(_ client: WorkloadClient) async throws {
     var options = CallOptions()
@@ -44,7 +44,7 @@ struct EmptySubscriptions: Workload {
     defer { for stream in streams { stream.cancel() } }
     try await withThrowingTaskGroup(of: Void.self) { group in
       for stream in streams { group.addTask { for try await _ in stream {} } }
-      // The streams end only if one fails or the habit is cancelled.
+      // The streams end only if one fails or the workload is cancelled.
       try await group.waitForAll()
     }
   }
@@ -53,7 +53,7 @@ struct EmptySubscriptions: Workload {
 /// Enqueues a thousand small executions per second, for a worker that takes a thousand at a time.
 struct EagerWorker: Workload {
   let name = "eager-worker"
-  let about = "a worker with credit for 1,000 works off 1,000 small executions a second"
+  let about = "a worker with a capacity of 1,000 completes 1,000 small executions per second"
 
   func prepare(_ client: WorkloadClient) async throws {
     try await client.makeJob(name, queue: name, handler: LifecycleLoad.handler)
@@ -69,7 +69,7 @@ struct EagerWorker: Workload {
       worker.reopensOn = loop
       worker.open { error in
         guard let error else { return welcome.succeed() }
-        welcome.fail(BenchFailure("the eager worker cannot work: \(error)"))
+        welcome.fail(BenchFailure("the eager worker cannot open its session: \(error)"))
       }
       return NIOLoopBound((worker, connection), eventLoop: loop)
     }.get()
@@ -96,7 +96,7 @@ struct EagerWorker: Workload {
 
 struct ManyConnections: Workload {
   let name = "many-connections"
-  let about = "every ten seconds 1,000 connections, closed after a call on each"
+  let about = "opens 1,000 connections every ten seconds, and closes them after one call each"
 
   func act(_ client: WorkloadClient) async throws {
     let loop = client.calls.eventLoop
@@ -118,7 +118,9 @@ struct ManyConnections: Workload {
           ) { answered.succeed($0.status) }
         }
         let status = try await answered.futureResult.get()
-        guard status.isOK else { throw BenchFailure("a call on a new connection: \(status)") }
+        guard status.isOK else {
+          throw BenchFailure("a call on a new connection failed: \(status)")
+        }
       }
       try await loop.submit { for connection in connections.value { connection.close() } }.get()
     }
