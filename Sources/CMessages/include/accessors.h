@@ -67,6 +67,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__p
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__protobuf__timestamp(void) { return &google__protobuf__timestamp__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__selection(void) { return &carillon__v1__selection__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__count(void) { return &carillon__v1__count__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__warning(void) { return &carillon__v1__warning__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_note(void) { return &carillon__v1__list_note__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__time_range(void) { return &carillon__v1__time_range__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__retry_policy(void) { return &carillon__v1__retry_policy__descriptor; }

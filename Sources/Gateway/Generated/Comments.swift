@@ -8,6 +8,9 @@ enum Comments {
     carillon.v1.Access Who may do what. A binding gives a role over modules or names.
     carillon.v1.Selection What a bulk action touches: a filter, or ids, not both.
     carillon.v1.Count How many records are in a state (or wait for a reason), from counters, never by scanning.
+    carillon.v1.Warning A warning in a form for programs. Match `code` and `subjects`: the wording of `message` may change in any release. Codes below 40 are about jobs and modules, and the others are about the cluster's status.
+    carillon.v1.Warning.subjects The names that the warning is about. Each code says what they are.
+    carillon.v1.Warning.message The same text as in `warnings`.
     carillon.v1.ListNote What a list says about itself beside its records.
     carillon.v1.ListNote.stopped_early A term of the filter had no index and the bounded scan stopped before the end.
     carillon.v1.TimeRange A time range: from `start_time` (inclusive) to `end_time` (exclusive).
@@ -192,6 +195,7 @@ enum Comments {
     carillon.v1.Waiting.on What it waits for: executions, a pool, a queue, a freeze.
     carillon.v1.Waiting.behind How many are before it.
     carillon.v1.Waiting.estimate It would be a guess: use `behind` and `until_time`.
+    carillon.v1.Waiting.subject The kind of resource to change in order to end the wait. It is set for JOB_DISABLED, JOB_LIMIT, QUEUE_PAUSED, QUEUE_LIMIT, WINDOW, KEY_LIMIT, RATE and POOL, and for HELD if a handler set the hold.
     carillon.v1.Attempt.token The fencing token of its lease.
     carillon.v1.Attempt.log_start The log of each attempt begins at 0.
     carillon.v1.Attempt.retry_delay The wait before the next attempt, after one that failed or timed out.
@@ -472,6 +476,7 @@ enum Comments {
     carillon.v1.ClusterStatus.idempotency_keys How many idempotency keys are remembered, and how many may be.
     carillon.v1.ClusterStatus.alerts At most ten of each kind, if the request asks for them.
     carillon.v1.ClusterStatus.alert_counts The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is empty if the request does not ask for alerts, or if the node's release is older than 0.4.0.
+    carillon.v1.ClusterStatus.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
     carillon.v1.AddMemberRequest.learner It stays without a vote until it is promoted by hand.
     carillon.v1.AddMemberRequest.expected_configuration_index Refused where another configuration is in force; zero asks for none.
     carillon.v1.PromoteMemberRequest.member By name, or `#4`.
@@ -632,6 +637,7 @@ enum Comments {
     carillon.v1.Job.next_run_skipped The due time in `next_run_time` will be left out: SkipDueTimes.
     carillon.v1.Job.owner The `owner` of the ApplyJobs that made it.
     carillon.v1.Job.health Set by GetJob and ListJobs.
+    carillon.v1.Job.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
     carillon.v1.FlowStep.job A job's name; empty is `name`.
     carillon.v1.FlowStep.needs Names of steps. Their results are in its lease.
     carillon.v1.FlowStep.payload JSON; empty is the payload of the flow.
@@ -712,6 +718,7 @@ enum Comments {
     carillon.v1.ApplyModuleRequest.functions The leader reads this from the bundle. What a client says counts only in a dry run before the upload.
     carillon.v1.BundleFunctions Present if the bundle has `.ts`, `.mts` or `.mjs` files whose default export is called.
     carillon.v1.BundleFunctions.scripts The files with these endings that run as scripts instead: they are executable and begin with `#!`.
+    carillon.v1.ApplyModuleResponse.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
     carillon.v1.ApplyModuleResponse.Change.kind `job`, `schedule`, `listener`, `route`, `event_type`.
     carillon.v1.ApplyModuleResponse.Change.change `created`, `updated`, `unchanged`, `deleted`; of a listener `registered`.
     carillon.v1.ApplyModuleResponse.Change.changed_fields Which differ from before.

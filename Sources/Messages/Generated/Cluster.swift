@@ -464,8 +464,10 @@ public struct ClusterStatus: WireMessage {
   /// The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is empty if
   /// the request does not ask for alerts, or if the node's release is older than 0.4.0.
   public var alertCounts: [Count] = []
+  /// The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+  public var warningDetails: [Warning] = []
 
-  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = []) {
+  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = [], warningDetails: [Warning] = []) {
     self.cluster = cluster
     self.clusterName = clusterName
     self.leader = leader
@@ -496,6 +498,7 @@ public struct ClusterStatus: WireMessage {
     self.maxIdempotencyKeys = maxIdempotencyKeys
     self.alerts = alerts
     self.alertCounts = alertCounts
+    self.warningDetails = warningDetails
   }
 
   public init() {}
@@ -870,7 +873,7 @@ public struct ZoneData: WireMessage {
 extension ClusterMember: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterMember
   public static var typeName: String { "carillon.v1.ClusterMember" }
-  public static var rules: MessageRules { MessageRules(208) }
+  public static var rules: MessageRules { MessageRules(209) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_member()
   }
@@ -1061,7 +1064,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
 extension CertificateTerm: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CertificateTerm
   public static var typeName: String { "carillon.v1.CertificateTerm" }
-  public static var rules: MessageRules { MessageRules(209) }
+  public static var rules: MessageRules { MessageRules(210) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__certificate_term()
   }
@@ -1113,7 +1116,7 @@ extension CertificateTerm: @unsafe ProtobufCBacked {
 extension GetStatusRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetStatusRequest
   public static var typeName: String { "carillon.v1.GetStatusRequest" }
-  public static var rules: MessageRules { MessageRules(210) }
+  public static var rules: MessageRules { MessageRules(211) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_status_request()
   }
@@ -1156,7 +1159,7 @@ extension GetStatusRequest: @unsafe ProtobufCBacked {
 extension Alert: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Alert
   public static var typeName: String { "carillon.v1.Alert" }
-  public static var rules: MessageRules { MessageRules(211) }
+  public static var rules: MessageRules { MessageRules(212) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__alert()
   }
@@ -1220,7 +1223,7 @@ extension Alert: @unsafe ProtobufCBacked {
 extension ClusterStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
-  public static var rules: MessageRules { MessageRules(212) }
+  public static var rules: MessageRules { MessageRules(213) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_status()
   }
@@ -1281,6 +1284,9 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.n_alert_counts > 0 {
       self.alertCounts = try unsafe Reading.messages(c.pointee.n_alert_counts, c.pointee.alert_counts, "alert_counts")
+    }
+    if unsafe c.pointee.n_warning_details > 0 {
+      self.warningDetails = try unsafe Reading.messages(c.pointee.n_warning_details, c.pointee.warning_details, "warning_details")
     }
   }
 
@@ -1354,6 +1360,10 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_alert_counts = alertCounts.count
       unsafe c.pointee.alert_counts = Writing.messages(alertCounts)
     }
+    if !warningDetails.isEmpty {
+      unsafe c.pointee.n_warning_details = warningDetails.count
+      unsafe c.pointee.warning_details = Writing.messages(warningDetails)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1388,6 +1398,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     writer.field("maxIdempotencyKeys", maxIdempotencyKeys)
     writer.field("alerts", alerts)
     writer.field("alertCounts", alertCounts)
+    writer.field("warningDetails", warningDetails)
     writer.endObject()
   }
 }
@@ -1395,7 +1406,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
 extension ListMembersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
-  public static var rules: MessageRules { MessageRules(213) }
+  public static var rules: MessageRules { MessageRules(214) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_request()
   }
@@ -1429,7 +1440,7 @@ extension ListMembersRequest: @unsafe ProtobufCBacked {
 extension ListMembersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
-  public static var rules: MessageRules { MessageRules(214) }
+  public static var rules: MessageRules { MessageRules(215) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_response()
   }
@@ -1477,7 +1488,7 @@ extension ListMembersResponse: @unsafe ProtobufCBacked {
 extension AddMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(215) }
+  public static var rules: MessageRules { MessageRules(216) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -1530,7 +1541,7 @@ extension AddMemberRequest: @unsafe ProtobufCBacked {
 extension PromoteMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(216) }
+  public static var rules: MessageRules { MessageRules(217) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -1575,7 +1586,7 @@ extension PromoteMemberRequest: @unsafe ProtobufCBacked {
 extension RemoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(217) }
+  public static var rules: MessageRules { MessageRules(218) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -1620,7 +1631,7 @@ extension RemoveMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(218) }
+  public static var rules: MessageRules { MessageRules(219) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -1675,7 +1686,7 @@ extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(219) }
+  public static var rules: MessageRules { MessageRules(220) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -1722,7 +1733,7 @@ extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
 extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(220) }
+  public static var rules: MessageRules { MessageRules(221) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -1761,7 +1772,7 @@ extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
 extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(221) }
+  public static var rules: MessageRules { MessageRules(222) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -1808,7 +1819,7 @@ extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(222) }
+  public static var rules: MessageRules { MessageRules(223) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -1845,7 +1856,7 @@ extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(223) }
+  public static var rules: MessageRules { MessageRules(224) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -1893,7 +1904,7 @@ extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(224) }
+  public static var rules: MessageRules { MessageRules(225) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -1950,7 +1961,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
 extension ReleaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(225) }
+  public static var rules: MessageRules { MessageRules(226) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -1993,7 +2004,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
 extension ReleaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(226) }
+  public static var rules: MessageRules { MessageRules(227) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -2053,7 +2064,7 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(227) }
+  public static var rules: MessageRules { MessageRules(228) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -2098,7 +2109,7 @@ extension UpdateZonesRequest: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(228) }
+  public static var rules: MessageRules { MessageRules(229) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -2147,7 +2158,7 @@ extension UpdateZonesResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(229) }
+  public static var rules: MessageRules { MessageRules(230) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2196,7 +2207,7 @@ extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
 extension GetZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(230) }
+  public static var rules: MessageRules { MessageRules(231) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2230,7 +2241,7 @@ extension GetZonesRequest: @unsafe ProtobufCBacked {
 extension ZoneData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(231) }
+  public static var rules: MessageRules { MessageRules(232) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

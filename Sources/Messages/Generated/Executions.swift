@@ -477,6 +477,51 @@ public struct Waiting: WireMessage {
     public static let allCases: [Self] = [.unspecified, .notBefore, .parents, .approval, .queuePaused, .jobDisabled, .jobLimit, .keyLimit, .pool, .rate, .window, .held, .noWorker, .noCapacity, .behind, .frozen, .queueLimit, .predecessor, .children]
   }
 
+  public enum Subject: WireEnum {
+    case unspecified
+    case job
+    case module
+    case queue
+    case sharedPool
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .job
+      case 2: self = .module
+      case 3: self = .queue
+      case 4: self = .sharedPool
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .job: 1
+      case .module: 2
+      case .queue: 3
+      case .sharedPool: 4
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "SUBJECT_UNSPECIFIED"
+      case .job: "JOB"
+      case .module: "MODULE"
+      case .queue: "QUEUE"
+      case .sharedPool: "SHARED_POOL"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .job, .module, .queue, .sharedPool]
+  }
+
   public var reason: Waiting.Reason = .unspecified
   /// One sentence for people.
   public var detail: String = ""
@@ -487,14 +532,18 @@ public struct Waiting: WireMessage {
   public var untilTime: Instant?
   /// It would be a guess: use `behind` and `until_time`.
   public var estimate: TimeSpan?
+  /// The kind of resource to change in order to end the wait. It is set for JOB_DISABLED, JOB_LIMIT,
+  /// QUEUE_PAUSED, QUEUE_LIMIT, WINDOW, KEY_LIMIT, RATE and POOL, and for HELD if a handler set the hold.
+  public var subject: Waiting.Subject = .unspecified
 
-  public init(reason: Waiting.Reason = .unspecified, detail: String = "", on: [String] = [], behind: UInt64 = 0, untilTime: Instant? = nil, estimate: TimeSpan? = nil) {
+  public init(reason: Waiting.Reason = .unspecified, detail: String = "", on: [String] = [], behind: UInt64 = 0, untilTime: Instant? = nil, estimate: TimeSpan? = nil, subject: Waiting.Subject = .unspecified) {
     self.reason = reason
     self.detail = detail
     self.on = on
     self.behind = behind
     self.untilTime = untilTime
     self.estimate = estimate
+    self.subject = subject
   }
 
   public init() {}
@@ -1446,7 +1495,7 @@ public struct RefuseExecutionRequest: WireMessage {
 extension Execution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Execution
   public static var typeName: String { "carillon.v1.Execution" }
-  public static var rules: MessageRules { MessageRules(63) }
+  public static var rules: MessageRules { MessageRules(64) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution()
   }
@@ -1826,7 +1875,7 @@ extension Execution: @unsafe ProtobufCBacked {
 extension Waiting: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Waiting
   public static var typeName: String { "carillon.v1.Waiting" }
-  public static var rules: MessageRules { MessageRules(64) }
+  public static var rules: MessageRules { MessageRules(65) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__waiting()
   }
@@ -1852,6 +1901,7 @@ extension Waiting: @unsafe ProtobufCBacked {
     self.behind = unsafe c.pointee.behind
     if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
     if unsafe c.pointee.estimate != nil { self.estimate = try unsafe Reading.timeout(c.pointee.estimate, "estimate") }
+    self.subject = Waiting.Subject(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.subject.rawValue))
   }
 
   @inline(never)
@@ -1872,6 +1922,7 @@ extension Waiting: @unsafe ProtobufCBacked {
     if let estimate {
       unsafe c.pointee.estimate = Writing.timeout(estimate)
     }
+    unsafe c.pointee.subject = .init(rawValue: .init(truncatingIfNeeded: subject.rawValue))
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1882,6 +1933,7 @@ extension Waiting: @unsafe ProtobufCBacked {
     writer.field("behind", behind)
     writer.field("untilTime", untilTime)
     writer.field("estimate", estimate)
+    writer.field("subject", subject)
     writer.endObject()
   }
 }
@@ -1889,7 +1941,7 @@ extension Waiting: @unsafe ProtobufCBacked {
 extension Attempt: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Attempt
   public static var typeName: String { "carillon.v1.Attempt" }
-  public static var rules: MessageRules { MessageRules(65) }
+  public static var rules: MessageRules { MessageRules(66) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt()
   }
@@ -2026,7 +2078,7 @@ extension Attempt: @unsafe ProtobufCBacked {
 extension DueTime: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DueTime
   public static var typeName: String { "carillon.v1.DueTime" }
-  public static var rules: MessageRules { MessageRules(66) }
+  public static var rules: MessageRules { MessageRules(67) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__due_time()
   }
@@ -2111,7 +2163,7 @@ extension DueTime: @unsafe ProtobufCBacked {
 extension ExecutionProgress: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionProgress
   public static var typeName: String { "carillon.v1.ExecutionProgress" }
-  public static var rules: MessageRules { MessageRules(67) }
+  public static var rules: MessageRules { MessageRules(68) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_progress()
   }
@@ -2158,7 +2210,7 @@ extension ExecutionProgress: @unsafe ProtobufCBacked {
 extension ApprovalState: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApprovalState
   public static var typeName: String { "carillon.v1.ApprovalState" }
-  public static var rules: MessageRules { MessageRules(68) }
+  public static var rules: MessageRules { MessageRules(69) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approval_state()
   }
@@ -2232,7 +2284,7 @@ extension ApprovalState: @unsafe ProtobufCBacked {
 extension EnqueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueRequest
   public static var typeName: String { "carillon.v1.EnqueueRequest" }
-  public static var rules: MessageRules { MessageRules(69) }
+  public static var rules: MessageRules { MessageRules(70) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_request()
@@ -2412,7 +2464,7 @@ extension EnqueueRequest: @unsafe ProtobufCBacked {
 extension EnqueueResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueResponse
   public static var typeName: String { "carillon.v1.EnqueueResponse" }
-  public static var rules: MessageRules { MessageRules(70) }
+  public static var rules: MessageRules { MessageRules(71) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_response()
@@ -2474,7 +2526,7 @@ extension EnqueueResponse: @unsafe ProtobufCBacked {
 extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchRequest
   public static var typeName: String { "carillon.v1.EnqueueBatchRequest" }
-  public static var rules: MessageRules { MessageRules(71) }
+  public static var rules: MessageRules { MessageRules(72) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_request()
@@ -2517,7 +2569,7 @@ extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
 extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchResponse
   public static var typeName: String { "carillon.v1.EnqueueBatchResponse" }
-  public static var rules: MessageRules { MessageRules(72) }
+  public static var rules: MessageRules { MessageRules(73) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_response()
@@ -2560,7 +2612,7 @@ extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
 extension GetExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionRequest
   public static var typeName: String { "carillon.v1.GetExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(73) }
+  public static var rules: MessageRules { MessageRules(74) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_request()
   }
@@ -2605,7 +2657,7 @@ extension GetExecutionRequest: @unsafe ProtobufCBacked {
 extension ListExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsRequest
   public static var typeName: String { "carillon.v1.ListExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(74) }
+  public static var rules: MessageRules { MessageRules(75) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_request()
   }
@@ -2681,7 +2733,7 @@ extension ListExecutionsRequest: @unsafe ProtobufCBacked {
 extension ListExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsResponse
   public static var typeName: String { "carillon.v1.ListExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(75) }
+  public static var rules: MessageRules { MessageRules(76) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_response()
   }
@@ -2743,7 +2795,7 @@ extension ListExecutionsResponse: @unsafe ProtobufCBacked {
 extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AwaitExecutionRequest
   public static var typeName: String { "carillon.v1.AwaitExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(76) }
+  public static var rules: MessageRules { MessageRules(77) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__await_execution_request()
   }
@@ -2782,7 +2834,7 @@ extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionRequest
   public static var typeName: String { "carillon.v1.CancelExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(77) }
+  public static var rules: MessageRules { MessageRules(78) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_execution_request()
   }
@@ -2834,7 +2886,7 @@ extension CancelExecutionRequest: @unsafe ProtobufCBacked {
 extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AbandonExecutionRequest
   public static var typeName: String { "carillon.v1.AbandonExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(78) }
+  public static var rules: MessageRules { MessageRules(79) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__abandon_execution_request()
   }
@@ -2887,7 +2939,7 @@ extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
 extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteExecutionRequest
   public static var typeName: String { "carillon.v1.DeleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(79) }
+  public static var rules: MessageRules { MessageRules(80) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_execution_request()
   }
@@ -2929,7 +2981,7 @@ extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
 extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsRequest
   public static var typeName: String { "carillon.v1.RequeueExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(80) }
+  public static var rules: MessageRules { MessageRules(81) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_request()
   }
@@ -2989,7 +3041,7 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(81) }
+  public static var rules: MessageRules { MessageRules(82) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response()
   }
@@ -3049,7 +3101,7 @@ extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(82) }
+  public static var rules: MessageRules { MessageRules(83) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response__item()
   }
@@ -3111,7 +3163,7 @@ extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
 extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(83) }
+  public static var rules: MessageRules { MessageRules(84) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_executions_request()
   }
@@ -3155,7 +3207,7 @@ extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(84) }
+  public static var rules: MessageRules { MessageRules(85) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_executions_request()
   }
@@ -3209,7 +3261,7 @@ extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
 extension LogLine: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
-  public static var rules: MessageRules { MessageRules(85) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_line()
   }
@@ -3265,7 +3317,7 @@ extension LogLine: @unsafe ProtobufCBacked {
 extension ListLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
-  public static var rules: MessageRules { MessageRules(86) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_request()
   }
@@ -3321,7 +3373,7 @@ extension ListLogsRequest: @unsafe ProtobufCBacked {
 extension ListLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
-  public static var rules: MessageRules { MessageRules(87) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_response()
   }
@@ -3387,7 +3439,7 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
 extension FollowExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(88) }
+  public static var rules: MessageRules { MessageRules(89) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -3437,7 +3489,7 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
 extension FollowExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(89) }
+  public static var rules: MessageRules { MessageRules(90) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -3519,7 +3571,7 @@ extension FollowExecutionResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
-  public static var rules: MessageRules { MessageRules(90) }
+  public static var rules: MessageRules { MessageRules(91) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
   }
@@ -3563,7 +3615,7 @@ extension ListOutcomesRequest: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
-  public static var rules: MessageRules { MessageRules(91) }
+  public static var rules: MessageRules { MessageRules(92) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
   }
@@ -3605,7 +3657,7 @@ extension ListOutcomesResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
-  public static var rules: MessageRules { MessageRules(92) }
+  public static var rules: MessageRules { MessageRules(93) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
   }
@@ -3659,7 +3711,7 @@ extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
 extension GetFlowRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(93) }
+  public static var rules: MessageRules { MessageRules(94) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -3709,7 +3761,7 @@ extension GetFlowRequest: @unsafe ProtobufCBacked {
 extension FlowNode: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(94) }
+  public static var rules: MessageRules { MessageRules(95) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -3791,7 +3843,7 @@ extension FlowNode: @unsafe ProtobufCBacked {
 extension GetFlowResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(95) }
+  public static var rules: MessageRules { MessageRules(96) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -3838,7 +3890,7 @@ extension GetFlowResponse: @unsafe ProtobufCBacked {
 extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(96) }
+  public static var rules: MessageRules { MessageRules(97) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -3885,7 +3937,7 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
 extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(97) }
+  public static var rules: MessageRules { MessageRules(98) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }

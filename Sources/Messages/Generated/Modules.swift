@@ -367,11 +367,14 @@ public struct ApplyModuleResponse: WireMessage {
   public var module: Module?
   public var changes: [ApplyModuleResponse.Change] = []
   public var warnings: [String] = []
+  /// The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+  public var warningDetails: [Warning] = []
 
-  public init(module: Module? = nil, changes: [ApplyModuleResponse.Change] = [], warnings: [String] = []) {
+  public init(module: Module? = nil, changes: [ApplyModuleResponse.Change] = [], warnings: [String] = [], warningDetails: [Warning] = []) {
     self.module = module
     self.changes = changes
     self.warnings = warnings
+    self.warningDetails = warningDetails
   }
 
   public init() {}
@@ -544,7 +547,7 @@ public struct CallHookRequest: WireMessage {
 extension Bundle: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Bundle
   public static var typeName: String { "carillon.v1.Bundle" }
-  public static var rules: MessageRules { MessageRules(327) }
+  public static var rules: MessageRules { MessageRules(328) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__bundle()
   }
@@ -597,7 +600,7 @@ extension Bundle: @unsafe ProtobufCBacked {
 extension UploadBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UploadBundleRequest
   public static var typeName: String { "carillon.v1.UploadBundleRequest" }
-  public static var rules: MessageRules { MessageRules(328) }
+  public static var rules: MessageRules { MessageRules(329) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__upload_bundle_request()
   }
@@ -650,7 +653,7 @@ extension UploadBundleRequest: @unsafe ProtobufCBacked {
 extension UploadBundleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UploadBundleResponse
   public static var typeName: String { "carillon.v1.UploadBundleResponse" }
-  public static var rules: MessageRules { MessageRules(329) }
+  public static var rules: MessageRules { MessageRules(330) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__upload_bundle_response()
   }
@@ -691,7 +694,7 @@ extension UploadBundleResponse: @unsafe ProtobufCBacked {
 extension GetBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetBundleRequest
   public static var typeName: String { "carillon.v1.GetBundleRequest" }
-  public static var rules: MessageRules { MessageRules(330) }
+  public static var rules: MessageRules { MessageRules(331) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_bundle_request()
   }
@@ -730,7 +733,7 @@ extension GetBundleRequest: @unsafe ProtobufCBacked {
 extension DownloadBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DownloadBundleRequest
   public static var typeName: String { "carillon.v1.DownloadBundleRequest" }
-  public static var rules: MessageRules { MessageRules(331) }
+  public static var rules: MessageRules { MessageRules(332) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__download_bundle_request()
   }
@@ -772,7 +775,7 @@ extension DownloadBundleRequest: @unsafe ProtobufCBacked {
 extension DownloadBundleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DownloadBundleResponse
   public static var typeName: String { "carillon.v1.DownloadBundleResponse" }
-  public static var rules: MessageRules { MessageRules(332) }
+  public static var rules: MessageRules { MessageRules(333) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__download_bundle_response()
   }
@@ -820,7 +823,7 @@ extension DownloadBundleResponse: @unsafe ProtobufCBacked {
 extension Module: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module
   public static var typeName: String { "carillon.v1.Module" }
-  public static var rules: MessageRules { MessageRules(333) }
+  public static var rules: MessageRules { MessageRules(334) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module()
   }
@@ -980,7 +983,7 @@ extension Module: @unsafe ProtobufCBacked {
 extension Module.Handler: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Handler
   public static var typeName: String { "carillon.v1.Module.Handler" }
-  public static var rules: MessageRules { MessageRules(334) }
+  public static var rules: MessageRules { MessageRules(335) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__handler()
   }
@@ -1052,7 +1055,7 @@ extension Module.Handler: @unsafe ProtobufCBacked {
 extension Module.Listener: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Listener
   public static var typeName: String { "carillon.v1.Module.Listener" }
-  public static var rules: MessageRules { MessageRules(335) }
+  public static var rules: MessageRules { MessageRules(336) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__listener()
   }
@@ -1112,7 +1115,7 @@ extension Module.Listener: @unsafe ProtobufCBacked {
 extension Module.Emitter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Emitter
   public static var typeName: String { "carillon.v1.Module.Emitter" }
-  public static var rules: MessageRules { MessageRules(336) }
+  public static var rules: MessageRules { MessageRules(337) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__emitter()
   }
@@ -1161,7 +1164,7 @@ extension Module.Emitter: @unsafe ProtobufCBacked {
 extension Module.Route: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Route
   public static var typeName: String { "carillon.v1.Module.Route" }
-  public static var rules: MessageRules { MessageRules(337) }
+  public static var rules: MessageRules { MessageRules(338) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__route()
   }
@@ -1241,7 +1244,7 @@ extension Module.Route: @unsafe ProtobufCBacked {
 extension Module.Version: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Version
   public static var typeName: String { "carillon.v1.Module.Version" }
-  public static var rules: MessageRules { MessageRules(338) }
+  public static var rules: MessageRules { MessageRules(339) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__version()
   }
@@ -1295,7 +1298,7 @@ extension Module.Version: @unsafe ProtobufCBacked {
 extension ApplyModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleRequest
   public static var typeName: String { "carillon.v1.ApplyModuleRequest" }
-  public static var rules: MessageRules { MessageRules(339) }
+  public static var rules: MessageRules { MessageRules(340) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_request()
   }
@@ -1360,7 +1363,7 @@ extension ApplyModuleRequest: @unsafe ProtobufCBacked {
 extension BundleFunctions: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BundleFunctions
   public static var typeName: String { "carillon.v1.BundleFunctions" }
-  public static var rules: MessageRules { MessageRules(340) }
+  public static var rules: MessageRules { MessageRules(341) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__bundle_functions()
   }
@@ -1402,7 +1405,7 @@ extension BundleFunctions: @unsafe ProtobufCBacked {
 extension ApplyModuleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleResponse
   public static var typeName: String { "carillon.v1.ApplyModuleResponse" }
-  public static var rules: MessageRules { MessageRules(341) }
+  public static var rules: MessageRules { MessageRules(342) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response()
   }
@@ -1429,6 +1432,9 @@ extension ApplyModuleResponse: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_warnings > 0 {
       self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
     }
+    if unsafe c.pointee.n_warning_details > 0 {
+      self.warningDetails = try unsafe Reading.messages(c.pointee.n_warning_details, c.pointee.warning_details, "warning_details")
+    }
   }
 
   @inline(never)
@@ -1445,6 +1451,10 @@ extension ApplyModuleResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
+    if !warningDetails.isEmpty {
+      unsafe c.pointee.n_warning_details = warningDetails.count
+      unsafe c.pointee.warning_details = Writing.messages(warningDetails)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1452,6 +1462,7 @@ extension ApplyModuleResponse: @unsafe ProtobufCBacked {
     writer.field("module", module)
     writer.field("changes", changes)
     writer.field("warnings", warnings)
+    writer.field("warningDetails", warningDetails)
     writer.endObject()
   }
 }
@@ -1459,7 +1470,7 @@ extension ApplyModuleResponse: @unsafe ProtobufCBacked {
 extension ApplyModuleResponse.Change: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleResponse__Change
   public static var typeName: String { "carillon.v1.ApplyModuleResponse.Change" }
-  public static var rules: MessageRules { MessageRules(342) }
+  public static var rules: MessageRules { MessageRules(343) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response__change()
   }
@@ -1537,7 +1548,7 @@ extension ApplyModuleResponse.Change: @unsafe ProtobufCBacked {
 extension GetModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetModuleRequest
   public static var typeName: String { "carillon.v1.GetModuleRequest" }
-  public static var rules: MessageRules { MessageRules(343) }
+  public static var rules: MessageRules { MessageRules(344) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_module_request()
   }
@@ -1576,7 +1587,7 @@ extension GetModuleRequest: @unsafe ProtobufCBacked {
 extension ListModulesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListModulesRequest
   public static var typeName: String { "carillon.v1.ListModulesRequest" }
-  public static var rules: MessageRules { MessageRules(344) }
+  public static var rules: MessageRules { MessageRules(345) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_request()
   }
@@ -1628,7 +1639,7 @@ extension ListModulesRequest: @unsafe ProtobufCBacked {
 extension ListModulesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListModulesResponse
   public static var typeName: String { "carillon.v1.ListModulesResponse" }
-  public static var rules: MessageRules { MessageRules(345) }
+  public static var rules: MessageRules { MessageRules(346) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_response()
   }
@@ -1683,7 +1694,7 @@ extension ListModulesResponse: @unsafe ProtobufCBacked {
 extension EnableModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableModuleRequest
   public static var typeName: String { "carillon.v1.EnableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(346) }
+  public static var rules: MessageRules { MessageRules(347) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_module_request()
   }
@@ -1725,7 +1736,7 @@ extension EnableModuleRequest: @unsafe ProtobufCBacked {
 extension DisableModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableModuleRequest
   public static var typeName: String { "carillon.v1.DisableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(348) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_module_request()
   }
@@ -1772,7 +1783,7 @@ extension DisableModuleRequest: @unsafe ProtobufCBacked {
 extension RollbackModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RollbackModuleRequest
   public static var typeName: String { "carillon.v1.RollbackModuleRequest" }
-  public static var rules: MessageRules { MessageRules(348) }
+  public static var rules: MessageRules { MessageRules(349) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_module_request()
   }
@@ -1822,7 +1833,7 @@ extension RollbackModuleRequest: @unsafe ProtobufCBacked {
 extension DeleteModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteModuleRequest
   public static var typeName: String { "carillon.v1.DeleteModuleRequest" }
-  public static var rules: MessageRules { MessageRules(349) }
+  public static var rules: MessageRules { MessageRules(350) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_module_request()
   }
@@ -1867,7 +1878,7 @@ extension DeleteModuleRequest: @unsafe ProtobufCBacked {
 extension ValidateManifestRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestRequest
   public static var typeName: String { "carillon.v1.ValidateManifestRequest" }
-  public static var rules: MessageRules { MessageRules(350) }
+  public static var rules: MessageRules { MessageRules(351) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_request()
   }
@@ -1911,7 +1922,7 @@ extension ValidateManifestRequest: @unsafe ProtobufCBacked {
 extension ValidateManifestResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestResponse
   public static var typeName: String { "carillon.v1.ValidateManifestResponse" }
-  public static var rules: MessageRules { MessageRules(351) }
+  public static var rules: MessageRules { MessageRules(352) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response()
   }
@@ -1960,7 +1971,7 @@ extension ValidateManifestResponse: @unsafe ProtobufCBacked {
 extension ValidateManifestResponse.Problem: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestResponse__Problem
   public static var typeName: String { "carillon.v1.ValidateManifestResponse.Problem" }
-  public static var rules: MessageRules { MessageRules(352) }
+  public static var rules: MessageRules { MessageRules(353) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response__problem()
   }
@@ -2018,7 +2029,7 @@ extension ValidateManifestResponse.Problem: @unsafe ProtobufCBacked {
 extension CallHookRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CallHookRequest
   public static var typeName: String { "carillon.v1.CallHookRequest" }
-  public static var rules: MessageRules { MessageRules(353) }
+  public static var rules: MessageRules { MessageRules(354) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__call_hook_request()
   }

@@ -482,7 +482,7 @@ public struct TestNoticeResponse: WireMessage {
 extension NoticeSettings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeSettings
   public static var typeName: String { "carillon.v1.NoticeSettings" }
-  public static var rules: MessageRules { MessageRules(354) }
+  public static var rules: MessageRules { MessageRules(355) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_settings()
   }
@@ -605,7 +605,7 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
 extension NoticeChannel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeChannel
   public static var typeName: String { "carillon.v1.NoticeChannel" }
-  public static var rules: MessageRules { MessageRules(355) }
+  public static var rules: MessageRules { MessageRules(356) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_channel()
   }
@@ -757,7 +757,7 @@ extension NoticeChannel: @unsafe ProtobufCBacked {
 extension JobNotice: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobNotice
   public static var typeName: String { "carillon.v1.JobNotice" }
-  public static var rules: MessageRules { MessageRules(356) }
+  public static var rules: MessageRules { MessageRules(357) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_notice()
   }
@@ -907,7 +907,7 @@ extension JobNotice: @unsafe ProtobufCBacked {
 extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.GetNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(357) }
+  public static var rules: MessageRules { MessageRules(358) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_settings_request()
   }
@@ -941,7 +941,7 @@ extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(358) }
+  public static var rules: MessageRules { MessageRules(359) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_settings_request()
   }
@@ -993,7 +993,7 @@ extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.CreateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(359) }
+  public static var rules: MessageRules { MessageRules(360) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_notice_channel_request()
   }
@@ -1037,7 +1037,7 @@ extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeChannelRequest
   public static var typeName: String { "carillon.v1.GetNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(360) }
+  public static var rules: MessageRules { MessageRules(361) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_channel_request()
   }
@@ -1076,7 +1076,7 @@ extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsRequest
   public static var typeName: String { "carillon.v1.ListNoticeChannelsRequest" }
-  public static var rules: MessageRules { MessageRules(361) }
+  public static var rules: MessageRules { MessageRules(362) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_request()
   }
@@ -1118,7 +1118,7 @@ extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsResponse
   public static var typeName: String { "carillon.v1.ListNoticeChannelsResponse" }
-  public static var rules: MessageRules { MessageRules(362) }
+  public static var rules: MessageRules { MessageRules(363) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_response()
   }
@@ -1165,7 +1165,7 @@ extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
 extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(363) }
+  public static var rules: MessageRules { MessageRules(364) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_channel_request()
   }
@@ -1217,7 +1217,7 @@ extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteNoticeChannelRequest
   public static var typeName: String { "carillon.v1.DeleteNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(364) }
+  public static var rules: MessageRules { MessageRules(365) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_notice_channel_request()
   }
@@ -1262,7 +1262,7 @@ extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesRequest
   public static var typeName: String { "carillon.v1.ListNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(365) }
+  public static var rules: MessageRules { MessageRules(366) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_request()
   }
@@ -1317,7 +1317,7 @@ extension ListNoticesRequest: @unsafe ProtobufCBacked {
 extension ListNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesResponse
   public static var typeName: String { "carillon.v1.ListNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(366) }
+  public static var rules: MessageRules { MessageRules(367) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_response()
   }
@@ -1364,7 +1364,7 @@ extension ListNoticesResponse: @unsafe ProtobufCBacked {
 extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesRequest
   public static var typeName: String { "carillon.v1.DiscardNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(367) }
+  public static var rules: MessageRules { MessageRules(368) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_request()
   }
@@ -1406,7 +1406,7 @@ extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
 extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesResponse
   public static var typeName: String { "carillon.v1.DiscardNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(368) }
+  public static var rules: MessageRules { MessageRules(369) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_response()
   }
@@ -1443,7 +1443,7 @@ extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
 extension TestNoticeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeRequest
   public static var typeName: String { "carillon.v1.TestNoticeRequest" }
-  public static var rules: MessageRules { MessageRules(369) }
+  public static var rules: MessageRules { MessageRules(370) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_request()
   }
@@ -1482,7 +1482,7 @@ extension TestNoticeRequest: @unsafe ProtobufCBacked {
 extension TestNoticeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeResponse
   public static var typeName: String { "carillon.v1.TestNoticeResponse" }
-  public static var rules: MessageRules { MessageRules(370) }
+  public static var rules: MessageRules { MessageRules(371) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_response()
   }

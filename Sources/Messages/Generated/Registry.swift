@@ -413,6 +413,7 @@ public enum Registry {
     ValidateManifestResponse.Problem.self,
     WaitOperationRequest.self,
     Waiting.self,
+    Warning.self,
     Welcome.self,
     WhoAmIRequest.self,
     WhoAmIResponse.self,

@@ -507,6 +507,52 @@ public struct ForecastRequest: WireMessage {
 }
 
 public struct ForecastResponse: WireMessage {
+  /// Whether a scheduled run will be created, unless it is `skipped`.
+  public enum Outlook: WireEnum {
+    /// The node's release is older than 0.4.0.
+    case unspecified
+    /// The run is expected, although it may have to wait.
+    case expected
+    /// A calendar or an exclusion omits the run.
+    case excluded
+    /// The run is omitted because the schedule is paused or disabled, or the job is disabled or frozen.
+    case suspended
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .expected
+      case 2: self = .excluded
+      case 3: self = .suspended
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .expected: 1
+      case .excluded: 2
+      case .suspended: 3
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "OUTLOOK_UNSPECIFIED"
+      case .expected: "EXPECTED"
+      case .excluded: "EXCLUDED"
+      case .suspended: "SUSPENDED"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .expected, .excluded, .suspended]
+  }
+
   public struct Item: WireMessage {
     public var schedule: String = ""
     public var job: String = ""
@@ -518,8 +564,9 @@ public struct ForecastResponse: WireMessage {
     public var skipped: Bool = false
     /// The schedule's zone.
     public var zone: String = ""
+    public var outlook: ForecastResponse.Outlook = .unspecified
 
-    public init(schedule: String = "", job: String = "", dueTime: Instant? = nil, usualDuration: TimeSpan? = nil, note: String = "", skipped: Bool = false, zone: String = "") {
+    public init(schedule: String = "", job: String = "", dueTime: Instant? = nil, usualDuration: TimeSpan? = nil, note: String = "", skipped: Bool = false, zone: String = "", outlook: ForecastResponse.Outlook = .unspecified) {
       self.schedule = schedule
       self.job = job
       self.dueTime = dueTime
@@ -527,6 +574,7 @@ public struct ForecastResponse: WireMessage {
       self.note = note
       self.skipped = skipped
       self.zone = zone
+      self.outlook = outlook
     }
 
     public init() {}
@@ -869,7 +917,7 @@ public struct DeleteCalendarRequest: WireMessage {
 extension Schedule: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Schedule
   public static var typeName: String { "carillon.v1.Schedule" }
-  public static var rules: MessageRules { MessageRules(98) }
+  public static var rules: MessageRules { MessageRules(99) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__schedule()
   }
@@ -1153,7 +1201,7 @@ extension Schedule: @unsafe ProtobufCBacked {
 extension Interval: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Interval
   public static var typeName: String { "carillon.v1.Interval" }
-  public static var rules: MessageRules { MessageRules(99) }
+  public static var rules: MessageRules { MessageRules(100) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__interval()
   }
@@ -1198,7 +1246,7 @@ extension Interval: @unsafe ProtobufCBacked {
 extension Pause: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Pause
   public static var typeName: String { "carillon.v1.Pause" }
-  public static var rules: MessageRules { MessageRules(100) }
+  public static var rules: MessageRules { MessageRules(101) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause()
   }
@@ -1252,7 +1300,7 @@ extension Pause: @unsafe ProtobufCBacked {
 extension CreateScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateScheduleRequest
   public static var typeName: String { "carillon.v1.CreateScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(101) }
+  public static var rules: MessageRules { MessageRules(102) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_schedule_request()
   }
@@ -1296,7 +1344,7 @@ extension CreateScheduleRequest: @unsafe ProtobufCBacked {
 extension GetScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetScheduleRequest
   public static var typeName: String { "carillon.v1.GetScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(102) }
+  public static var rules: MessageRules { MessageRules(103) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_schedule_request()
   }
@@ -1335,7 +1383,7 @@ extension GetScheduleRequest: @unsafe ProtobufCBacked {
 extension ListSchedulesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSchedulesRequest
   public static var typeName: String { "carillon.v1.ListSchedulesRequest" }
-  public static var rules: MessageRules { MessageRules(103) }
+  public static var rules: MessageRules { MessageRules(104) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_schedules_request()
   }
@@ -1392,7 +1440,7 @@ extension ListSchedulesRequest: @unsafe ProtobufCBacked {
 extension ListSchedulesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSchedulesResponse
   public static var typeName: String { "carillon.v1.ListSchedulesResponse" }
-  public static var rules: MessageRules { MessageRules(104) }
+  public static var rules: MessageRules { MessageRules(105) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_schedules_response()
   }
@@ -1454,7 +1502,7 @@ extension ListSchedulesResponse: @unsafe ProtobufCBacked {
 extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateScheduleRequest
   public static var typeName: String { "carillon.v1.UpdateScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(105) }
+  public static var rules: MessageRules { MessageRules(106) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_schedule_request()
   }
@@ -1506,7 +1554,7 @@ extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
 extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteScheduleRequest
   public static var typeName: String { "carillon.v1.DeleteScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(106) }
+  public static var rules: MessageRules { MessageRules(107) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_schedule_request()
   }
@@ -1551,7 +1599,7 @@ extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
 extension PauseScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseScheduleRequest
   public static var typeName: String { "carillon.v1.PauseScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(107) }
+  public static var rules: MessageRules { MessageRules(108) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_schedule_request()
   }
@@ -1600,7 +1648,7 @@ extension PauseScheduleRequest: @unsafe ProtobufCBacked {
 extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeScheduleRequest
   public static var typeName: String { "carillon.v1.ResumeScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(108) }
+  public static var rules: MessageRules { MessageRules(109) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_schedule_request()
   }
@@ -1639,7 +1687,7 @@ extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
 extension TriggerScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TriggerScheduleRequest
   public static var typeName: String { "carillon.v1.TriggerScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(109) }
+  public static var rules: MessageRules { MessageRules(110) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trigger_schedule_request()
   }
@@ -1691,7 +1739,7 @@ extension TriggerScheduleRequest: @unsafe ProtobufCBacked {
 extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TriggerScheduleResponse
   public static var typeName: String { "carillon.v1.TriggerScheduleResponse" }
-  public static var rules: MessageRules { MessageRules(110) }
+  public static var rules: MessageRules { MessageRules(111) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trigger_schedule_response()
   }
@@ -1738,7 +1786,7 @@ extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
 extension SkipDueTimesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SkipDueTimesRequest
   public static var typeName: String { "carillon.v1.SkipDueTimesRequest" }
-  public static var rules: MessageRules { MessageRules(111) }
+  public static var rules: MessageRules { MessageRules(112) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__skip_due_times_request()
   }
@@ -1791,7 +1839,7 @@ extension SkipDueTimesRequest: @unsafe ProtobufCBacked {
 extension ForecastRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastRequest
   public static var typeName: String { "carillon.v1.ForecastRequest" }
-  public static var rules: MessageRules { MessageRules(112) }
+  public static var rules: MessageRules { MessageRules(113) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_request()
   }
@@ -1845,7 +1893,7 @@ extension ForecastRequest: @unsafe ProtobufCBacked {
 extension ForecastResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastResponse
   public static var typeName: String { "carillon.v1.ForecastResponse" }
-  public static var rules: MessageRules { MessageRules(113) }
+  public static var rules: MessageRules { MessageRules(114) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_response()
   }
@@ -1892,7 +1940,7 @@ extension ForecastResponse: @unsafe ProtobufCBacked {
 extension ForecastResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastResponse__Item
   public static var typeName: String { "carillon.v1.ForecastResponse.Item" }
-  public static var rules: MessageRules { MessageRules(114) }
+  public static var rules: MessageRules { MessageRules(115) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_response__item()
   }
@@ -1917,6 +1965,7 @@ extension ForecastResponse.Item: @unsafe ProtobufCBacked {
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
     self.skipped = unsafe c.pointee.skipped != 0
     if unsafe c.pointee.zone.len > 0 { self.zone = try unsafe Reading.text(c.pointee.zone, "zone") }
+    self.outlook = ForecastResponse.Outlook(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.outlook.rawValue))
   }
 
   @inline(never)
@@ -1941,6 +1990,7 @@ extension ForecastResponse.Item: @unsafe ProtobufCBacked {
     if !zone.isEmpty {
       unsafe c.pointee.zone = Writing.bytes(zone)
     }
+    unsafe c.pointee.outlook = .init(rawValue: .init(truncatingIfNeeded: outlook.rawValue))
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1952,6 +2002,7 @@ extension ForecastResponse.Item: @unsafe ProtobufCBacked {
     writer.field("note", note)
     writer.field("skipped", skipped)
     writer.field("zone", zone)
+    writer.field("outlook", outlook)
     writer.endObject()
   }
 }
@@ -1959,7 +2010,7 @@ extension ForecastResponse.Item: @unsafe ProtobufCBacked {
 extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BackfillScheduleRequest
   public static var typeName: String { "carillon.v1.BackfillScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(115) }
+  public static var rules: MessageRules { MessageRules(116) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__backfill_schedule_request()
   }
@@ -2023,7 +2074,7 @@ extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
 extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleRequest
   public static var typeName: String { "carillon.v1.PreviewScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(116) }
+  public static var rules: MessageRules { MessageRules(117) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_request()
   }
@@ -2077,7 +2128,7 @@ extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
 extension PreviewScheduleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse" }
-  public static var rules: MessageRules { MessageRules(117) }
+  public static var rules: MessageRules { MessageRules(118) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_response()
   }
@@ -2135,7 +2186,7 @@ extension PreviewScheduleResponse: @unsafe ProtobufCBacked {
 extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse__Item
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse.Item" }
-  public static var rules: MessageRules { MessageRules(118) }
+  public static var rules: MessageRules { MessageRules(119) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_response__item()
   }
@@ -2189,7 +2240,7 @@ extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
 extension Skip: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Skip
   public static var typeName: String { "carillon.v1.Skip" }
-  public static var rules: MessageRules { MessageRules(119) }
+  public static var rules: MessageRules { MessageRules(120) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__skip()
   }
@@ -2261,7 +2312,7 @@ extension Skip: @unsafe ProtobufCBacked {
 extension ListSkipsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSkipsRequest
   public static var typeName: String { "carillon.v1.ListSkipsRequest" }
-  public static var rules: MessageRules { MessageRules(120) }
+  public static var rules: MessageRules { MessageRules(121) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_skips_request()
   }
@@ -2318,7 +2369,7 @@ extension ListSkipsRequest: @unsafe ProtobufCBacked {
 extension ListSkipsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSkipsResponse
   public static var typeName: String { "carillon.v1.ListSkipsResponse" }
-  public static var rules: MessageRules { MessageRules(121) }
+  public static var rules: MessageRules { MessageRules(122) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_skips_response()
   }
@@ -2365,7 +2416,7 @@ extension ListSkipsResponse: @unsafe ProtobufCBacked {
 extension Calendar: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Calendar
   public static var typeName: String { "carillon.v1.Calendar" }
-  public static var rules: MessageRules { MessageRules(122) }
+  public static var rules: MessageRules { MessageRules(123) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__calendar()
   }
@@ -2473,7 +2524,7 @@ extension Calendar: @unsafe ProtobufCBacked {
 extension CreateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateCalendarRequest
   public static var typeName: String { "carillon.v1.CreateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(123) }
+  public static var rules: MessageRules { MessageRules(124) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_calendar_request()
   }
@@ -2517,7 +2568,7 @@ extension CreateCalendarRequest: @unsafe ProtobufCBacked {
 extension GetCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetCalendarRequest
   public static var typeName: String { "carillon.v1.GetCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(124) }
+  public static var rules: MessageRules { MessageRules(125) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_calendar_request()
   }
@@ -2556,7 +2607,7 @@ extension GetCalendarRequest: @unsafe ProtobufCBacked {
 extension ListCalendarsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsRequest
   public static var typeName: String { "carillon.v1.ListCalendarsRequest" }
-  public static var rules: MessageRules { MessageRules(125) }
+  public static var rules: MessageRules { MessageRules(126) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_request()
   }
@@ -2608,7 +2659,7 @@ extension ListCalendarsRequest: @unsafe ProtobufCBacked {
 extension ListCalendarsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsResponse
   public static var typeName: String { "carillon.v1.ListCalendarsResponse" }
-  public static var rules: MessageRules { MessageRules(126) }
+  public static var rules: MessageRules { MessageRules(127) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_response()
   }
@@ -2655,7 +2706,7 @@ extension ListCalendarsResponse: @unsafe ProtobufCBacked {
 extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateCalendarRequest
   public static var typeName: String { "carillon.v1.UpdateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(127) }
+  public static var rules: MessageRules { MessageRules(128) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_calendar_request()
   }
@@ -2707,7 +2758,7 @@ extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
 extension DeleteCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteCalendarRequest
   public static var typeName: String { "carillon.v1.DeleteCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(128) }
+  public static var rules: MessageRules { MessageRules(129) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_calendar_request()
   }

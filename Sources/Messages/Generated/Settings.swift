@@ -173,7 +173,7 @@ public struct ListSettingsHistoryResponse: WireMessage {
 extension Settings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Settings
   public static var typeName: String { "carillon.v1.Settings" }
-  public static var rules: MessageRules { MessageRules(388) }
+  public static var rules: MessageRules { MessageRules(389) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__settings()
   }
@@ -377,7 +377,7 @@ extension Settings: @unsafe ProtobufCBacked {
 extension GetSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(389) }
+  public static var rules: MessageRules { MessageRules(390) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_settings_request()
   }
@@ -411,7 +411,7 @@ extension GetSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(390) }
+  public static var rules: MessageRules { MessageRules(391) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_settings_request()
   }
@@ -463,7 +463,7 @@ extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
-  public static var rules: MessageRules { MessageRules(391) }
+  public static var rules: MessageRules { MessageRules(392) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_request()
   }
@@ -505,7 +505,7 @@ extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
-  public static var rules: MessageRules { MessageRules(392) }
+  public static var rules: MessageRules { MessageRules(393) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_response()
   }

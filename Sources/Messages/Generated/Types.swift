@@ -30,6 +30,241 @@ public struct Count: WireMessage {
   public init() {}
 }
 
+/// A warning in a form for programs. Match `code` and `subjects`: the wording of `message` may change in any
+/// release. Codes below 40 are about jobs and modules, and the others are about the cluster's status.
+public struct Warning: WireMessage {
+  public enum Code: WireEnum {
+    /// The warning comes from a node whose release is older than 0.4.0.
+    case unspecified
+    /// A field is set but has no effect. The subject is the field's path.
+    case fieldWithoutEffect
+    /// The job's command has Windows line endings.
+    case windowsLineEndings
+    /// The job's time zone is unknown. The subject is the zone.
+    case unknownZone
+    /// A secret does not exist or may not be used. The subject is the secret.
+    case secretUnavailable
+    /// The module's bundle lacks the handler's file. The subject is the handler.
+    case handlerNotInBundle
+    /// The handler is an absolute path or has arguments. The subject is the handler.
+    case handlerInvalid
+    /// The handler is a script that defines a function but never calls it. The subject is the handler.
+    case handlerNotCalled
+    /// The bundle could not be read to check the handler. The subject is the handler.
+    case handlerNotChecked
+    /// A recipient is neither an address nor a channel, and no mail domain is set. The subject is the
+    /// recipient.
+    case noMailDomain
+    /// Notifications cannot be sent for another reason, such as a missing mail server.
+    case notificationsBlocked
+    /// No worker matches the job's placement.
+    case noWorker
+    /// The job does not run because its module is disabled. The subject is the module.
+    case moduleDisabled
+    /// The job is deleted but still has live executions.
+    case jobDeleted
+    /// A job of an earlier release does not follow its module yet. The subject is the module.
+    case moduleOutOfSync
+    /// The request enables the job because it replaces the whole job and omits `enabled`.
+    case enabledByOmission
+    /// The request deletes the schedule because it replaces the whole job and omits `schedule`.
+    case scheduleDeletedByOmission
+    /// The job's new placement affects its live executions.
+    case placementChanged
+    /// The job passes to another owner. The subject is the previous owner.
+    case ownerChanged
+    /// The response omits further warnings.
+    case moreWarnings
+    /// A connected member did not report its status. The subject is the member.
+    case memberNotReporting
+    /// A voter responds to clients, but the leader does not hear from it. The subject is the voter.
+    case memberSilent
+    /// A node cannot connect to a member. The subject is that member.
+    case memberUnreachable
+    /// The cluster is held after a restore.
+    case clusterHeld
+    /// The machine version cannot be raised. The subjects are the members that prevent it.
+    case upgradeIncomplete
+    /// The voters' states differ, and no majority agrees. The subject is the reporting node.
+    case stateDisputed
+    /// A certificate is not valid, or expires soon. The subject is the node that uses it.
+    case certificateValidity
+    /// A node's certificate files need attention. The subject is the node.
+    case certificateFiles
+    /// A node with certificates still accepts plain text. The subject is the node.
+    case plaintextAllowed
+    /// A node cannot decrypt secrets. The subject is the node.
+    case secretKeyUnavailable
+    /// A node's built-in worker takes no jobs. The subject is the node.
+    case nodeWorkerFailed
+    /// The cluster is about to have no valid admin token.
+    case adminTokenExpiring
+    /// The heartbeat URL cannot be reached.
+    case heartbeatFailing
+    /// A worker has free slots but requests no work while executions wait. The subject is the worker.
+    case workerIdle
+    /// Silent workers hold attempts that may continue without contact. The subjects are the workers.
+    case workersSilent
+    /// Like WORKERS_SILENT, for workers whose host has an ABSENT_HOST alert. Omitted if the request
+    /// asks for alerts.
+    case workersOnAbsentHosts
+    /// Workers are draining. The subjects are the first eight of them.
+    case workersDraining
+    /// The table of idempotency keys is full or nearly full.
+    case idempotencyKeysHigh
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .fieldWithoutEffect
+      case 2: self = .windowsLineEndings
+      case 3: self = .unknownZone
+      case 4: self = .secretUnavailable
+      case 5: self = .handlerNotInBundle
+      case 6: self = .handlerInvalid
+      case 7: self = .handlerNotCalled
+      case 8: self = .handlerNotChecked
+      case 9: self = .noMailDomain
+      case 10: self = .notificationsBlocked
+      case 11: self = .noWorker
+      case 12: self = .moduleDisabled
+      case 13: self = .jobDeleted
+      case 14: self = .moduleOutOfSync
+      case 15: self = .enabledByOmission
+      case 16: self = .scheduleDeletedByOmission
+      case 17: self = .placementChanged
+      case 18: self = .ownerChanged
+      case 19: self = .moreWarnings
+      case 40: self = .memberNotReporting
+      case 41: self = .memberSilent
+      case 42: self = .memberUnreachable
+      case 43: self = .clusterHeld
+      case 44: self = .upgradeIncomplete
+      case 45: self = .stateDisputed
+      case 46: self = .certificateValidity
+      case 47: self = .certificateFiles
+      case 48: self = .plaintextAllowed
+      case 49: self = .secretKeyUnavailable
+      case 50: self = .nodeWorkerFailed
+      case 51: self = .adminTokenExpiring
+      case 52: self = .heartbeatFailing
+      case 53: self = .workerIdle
+      case 54: self = .workersSilent
+      case 55: self = .workersOnAbsentHosts
+      case 56: self = .workersDraining
+      case 57: self = .idempotencyKeysHigh
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .fieldWithoutEffect: 1
+      case .windowsLineEndings: 2
+      case .unknownZone: 3
+      case .secretUnavailable: 4
+      case .handlerNotInBundle: 5
+      case .handlerInvalid: 6
+      case .handlerNotCalled: 7
+      case .handlerNotChecked: 8
+      case .noMailDomain: 9
+      case .notificationsBlocked: 10
+      case .noWorker: 11
+      case .moduleDisabled: 12
+      case .jobDeleted: 13
+      case .moduleOutOfSync: 14
+      case .enabledByOmission: 15
+      case .scheduleDeletedByOmission: 16
+      case .placementChanged: 17
+      case .ownerChanged: 18
+      case .moreWarnings: 19
+      case .memberNotReporting: 40
+      case .memberSilent: 41
+      case .memberUnreachable: 42
+      case .clusterHeld: 43
+      case .upgradeIncomplete: 44
+      case .stateDisputed: 45
+      case .certificateValidity: 46
+      case .certificateFiles: 47
+      case .plaintextAllowed: 48
+      case .secretKeyUnavailable: 49
+      case .nodeWorkerFailed: 50
+      case .adminTokenExpiring: 51
+      case .heartbeatFailing: 52
+      case .workerIdle: 53
+      case .workersSilent: 54
+      case .workersOnAbsentHosts: 55
+      case .workersDraining: 56
+      case .idempotencyKeysHigh: 57
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "CODE_UNSPECIFIED"
+      case .fieldWithoutEffect: "FIELD_WITHOUT_EFFECT"
+      case .windowsLineEndings: "WINDOWS_LINE_ENDINGS"
+      case .unknownZone: "UNKNOWN_ZONE"
+      case .secretUnavailable: "SECRET_UNAVAILABLE"
+      case .handlerNotInBundle: "HANDLER_NOT_IN_BUNDLE"
+      case .handlerInvalid: "HANDLER_INVALID"
+      case .handlerNotCalled: "HANDLER_NOT_CALLED"
+      case .handlerNotChecked: "HANDLER_NOT_CHECKED"
+      case .noMailDomain: "NO_MAIL_DOMAIN"
+      case .notificationsBlocked: "NOTIFICATIONS_BLOCKED"
+      case .noWorker: "NO_WORKER"
+      case .moduleDisabled: "MODULE_DISABLED"
+      case .jobDeleted: "JOB_DELETED"
+      case .moduleOutOfSync: "MODULE_OUT_OF_SYNC"
+      case .enabledByOmission: "ENABLED_BY_OMISSION"
+      case .scheduleDeletedByOmission: "SCHEDULE_DELETED_BY_OMISSION"
+      case .placementChanged: "PLACEMENT_CHANGED"
+      case .ownerChanged: "OWNER_CHANGED"
+      case .moreWarnings: "MORE_WARNINGS"
+      case .memberNotReporting: "MEMBER_NOT_REPORTING"
+      case .memberSilent: "MEMBER_SILENT"
+      case .memberUnreachable: "MEMBER_UNREACHABLE"
+      case .clusterHeld: "CLUSTER_HELD"
+      case .upgradeIncomplete: "UPGRADE_INCOMPLETE"
+      case .stateDisputed: "STATE_DISPUTED"
+      case .certificateValidity: "CERTIFICATE_VALIDITY"
+      case .certificateFiles: "CERTIFICATE_FILES"
+      case .plaintextAllowed: "PLAINTEXT_ALLOWED"
+      case .secretKeyUnavailable: "SECRET_KEY_UNAVAILABLE"
+      case .nodeWorkerFailed: "NODE_WORKER_FAILED"
+      case .adminTokenExpiring: "ADMIN_TOKEN_EXPIRING"
+      case .heartbeatFailing: "HEARTBEAT_FAILING"
+      case .workerIdle: "WORKER_IDLE"
+      case .workersSilent: "WORKERS_SILENT"
+      case .workersOnAbsentHosts: "WORKERS_ON_ABSENT_HOSTS"
+      case .workersDraining: "WORKERS_DRAINING"
+      case .idempotencyKeysHigh: "IDEMPOTENCY_KEYS_HIGH"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh]
+  }
+
+  public var code: Warning.Code = .unspecified
+  /// The names that the warning is about. Each code says what they are.
+  public var subjects: [String] = []
+  /// The same text as in `warnings`.
+  public var message: String = ""
+
+  public init(code: Warning.Code = .unspecified, subjects: [String] = [], message: String = "") {
+    self.code = code
+    self.subjects = subjects
+    self.message = message
+  }
+
+  public init() {}
+}
+
 /// What a list says about itself beside its records.
 public struct ListNote: WireMessage {
   /// A term of the filter had no index and the bounded scan stopped before the end.
@@ -1052,10 +1287,60 @@ extension Count: @unsafe ProtobufCBacked {
   }
 }
 
+extension Warning: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Warning
+  public static var typeName: String { "carillon.v1.Warning" }
+  public static var rules: MessageRules { MessageRules(4) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__warning()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.code = Warning.Code(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.code.rawValue))
+    if unsafe c.pointee.n_subjects > 0 {
+      self.subjects = try unsafe Reading.texts(c.pointee.n_subjects, c.pointee.subjects, "subjects")
+    }
+    if unsafe c.pointee.message.len > 0 { self.message = try unsafe Reading.text(c.pointee.message, "message") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__warning__init(c)
+    unsafe c.pointee.code = .init(rawValue: .init(truncatingIfNeeded: code.rawValue))
+    if !subjects.isEmpty {
+      unsafe c.pointee.n_subjects = subjects.count
+      unsafe c.pointee.subjects = Writing.all(subjects)
+    }
+    if !message.isEmpty {
+      unsafe c.pointee.message = Writing.bytes(message)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("code", code)
+    writer.field("subjects", subjects)
+    writer.field("message", message)
+    writer.endObject()
+  }
+}
+
 extension ListNote: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNote
   public static var typeName: String { "carillon.v1.ListNote" }
-  public static var rules: MessageRules { MessageRules(4) }
+  public static var rules: MessageRules { MessageRules(5) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_note()
   }
@@ -1095,7 +1380,7 @@ extension ListNote: @unsafe ProtobufCBacked {
 extension TimeRange: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TimeRange
   public static var typeName: String { "carillon.v1.TimeRange" }
-  public static var rules: MessageRules { MessageRules(5) }
+  public static var rules: MessageRules { MessageRules(6) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__time_range()
   }
@@ -1139,7 +1424,7 @@ extension TimeRange: @unsafe ProtobufCBacked {
 extension RetryPolicy: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RetryPolicy
   public static var typeName: String { "carillon.v1.RetryPolicy" }
-  public static var rules: MessageRules { MessageRules(6) }
+  public static var rules: MessageRules { MessageRules(7) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__retry_policy()
   }
@@ -1214,7 +1499,7 @@ extension RetryPolicy: @unsafe ProtobufCBacked {
 extension Timeouts: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Timeouts
   public static var typeName: String { "carillon.v1.Timeouts" }
-  public static var rules: MessageRules { MessageRules(7) }
+  public static var rules: MessageRules { MessageRules(8) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__timeouts()
   }
@@ -1283,7 +1568,7 @@ extension Timeouts: @unsafe ProtobufCBacked {
 extension Concurrency: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Concurrency
   public static var typeName: String { "carillon.v1.Concurrency" }
-  public static var rules: MessageRules { MessageRules(8) }
+  public static var rules: MessageRules { MessageRules(9) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__concurrency()
   }
@@ -1328,7 +1613,7 @@ extension Concurrency: @unsafe ProtobufCBacked {
 extension RateLimit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RateLimit
   public static var typeName: String { "carillon.v1.RateLimit" }
-  public static var rules: MessageRules { MessageRules(9) }
+  public static var rules: MessageRules { MessageRules(10) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rate_limit()
   }
@@ -1378,7 +1663,7 @@ extension RateLimit: @unsafe ProtobufCBacked {
 extension Deduplication: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Deduplication
   public static var typeName: String { "carillon.v1.Deduplication" }
-  public static var rules: MessageRules { MessageRules(10) }
+  public static var rules: MessageRules { MessageRules(11) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__deduplication()
   }
@@ -1425,7 +1710,7 @@ extension Deduplication: @unsafe ProtobufCBacked {
 extension Placement: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Placement
   public static var typeName: String { "carillon.v1.Placement" }
-  public static var rules: MessageRules { MessageRules(11) }
+  public static var rules: MessageRules { MessageRules(12) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__placement()
   }
@@ -1469,7 +1754,7 @@ extension Placement: @unsafe ProtobufCBacked {
 extension Target: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Target
   public static var typeName: String { "carillon.v1.Target" }
-  public static var rules: MessageRules { MessageRules(12) }
+  public static var rules: MessageRules { MessageRules(13) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__target()
   }
@@ -1530,7 +1815,7 @@ extension Target: @unsafe ProtobufCBacked {
 extension PoolClaim: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PoolClaim
   public static var typeName: String { "carillon.v1.PoolClaim" }
-  public static var rules: MessageRules { MessageRules(13) }
+  public static var rules: MessageRules { MessageRules(14) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pool_claim()
   }
@@ -1572,7 +1857,7 @@ extension PoolClaim: @unsafe ProtobufCBacked {
 extension ResourceLimits: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResourceLimits
   public static var typeName: String { "carillon.v1.ResourceLimits" }
-  public static var rules: MessageRules { MessageRules(14) }
+  public static var rules: MessageRules { MessageRules(15) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resource_limits()
   }
@@ -1635,7 +1920,7 @@ extension ResourceLimits: @unsafe ProtobufCBacked {
 extension Approval: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Approval
   public static var typeName: String { "carillon.v1.Approval" }
-  public static var rules: MessageRules { MessageRules(15) }
+  public static var rules: MessageRules { MessageRules(16) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approval()
   }
@@ -1680,7 +1965,7 @@ extension Approval: @unsafe ProtobufCBacked {
 extension Retention: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Retention
   public static var typeName: String { "carillon.v1.Retention" }
-  public static var rules: MessageRules { MessageRules(16) }
+  public static var rules: MessageRules { MessageRules(17) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__retention()
   }
@@ -1743,7 +2028,7 @@ extension Retention: @unsafe ProtobufCBacked {
 extension Retention.Rule: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Retention__Rule
   public static var typeName: String { "carillon.v1.Retention.Rule" }
-  public static var rules: MessageRules { MessageRules(17) }
+  public static var rules: MessageRules { MessageRules(18) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__retention__rule()
   }
@@ -1788,7 +2073,7 @@ extension Retention.Rule: @unsafe ProtobufCBacked {
 extension SecretReference: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretReference
   public static var typeName: String { "carillon.v1.SecretReference" }
-  public static var rules: MessageRules { MessageRules(18) }
+  public static var rules: MessageRules { MessageRules(19) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_reference()
   }
@@ -1857,7 +2142,7 @@ extension SecretReference: @unsafe ProtobufCBacked {
 extension Isolation: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Isolation
   public static var typeName: String { "carillon.v1.Isolation" }
-  public static var rules: MessageRules { MessageRules(19) }
+  public static var rules: MessageRules { MessageRules(20) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__isolation()
   }
@@ -1891,7 +2176,7 @@ extension Isolation: @unsafe ProtobufCBacked {
 extension MaskingPolicy: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__MaskingPolicy
   public static var typeName: String { "carillon.v1.MaskingPolicy" }
-  public static var rules: MessageRules { MessageRules(20) }
+  public static var rules: MessageRules { MessageRules(21) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__masking_policy()
   }
@@ -1941,7 +2226,7 @@ extension MaskingPolicy: @unsafe ProtobufCBacked {
 extension NotifyPolicy: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NotifyPolicy
   public static var typeName: String { "carillon.v1.NotifyPolicy" }
-  public static var rules: MessageRules { MessageRules(21) }
+  public static var rules: MessageRules { MessageRules(22) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notify_policy()
   }
@@ -2011,7 +2296,7 @@ extension NotifyPolicy: @unsafe ProtobufCBacked {
 extension JobHealth: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobHealth
   public static var typeName: String { "carillon.v1.JobHealth" }
-  public static var rules: MessageRules { MessageRules(22) }
+  public static var rules: MessageRules { MessageRules(23) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_health()
   }
@@ -2104,7 +2389,7 @@ extension JobHealth: @unsafe ProtobufCBacked {
 extension LogPolicy: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogPolicy
   public static var typeName: String { "carillon.v1.LogPolicy" }
-  public static var rules: MessageRules { MessageRules(23) }
+  public static var rules: MessageRules { MessageRules(24) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_policy()
   }
@@ -2144,7 +2429,7 @@ extension LogPolicy: @unsafe ProtobufCBacked {
 extension ExclusionWindow: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExclusionWindow
   public static var typeName: String { "carillon.v1.ExclusionWindow" }
-  public static var rules: MessageRules { MessageRules(24) }
+  public static var rules: MessageRules { MessageRules(25) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__exclusion_window()
   }
@@ -2198,7 +2483,7 @@ extension ExclusionWindow: @unsafe ProtobufCBacked {
 extension TraceContext: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceContext
   public static var typeName: String { "carillon.v1.TraceContext" }
-  public static var rules: MessageRules { MessageRules(25) }
+  public static var rules: MessageRules { MessageRules(26) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_context()
   }
@@ -2242,7 +2527,7 @@ extension TraceContext: @unsafe ProtobufCBacked {
 extension EventDraft: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EventDraft
   public static var typeName: String { "carillon.v1.EventDraft" }
-  public static var rules: MessageRules { MessageRules(26) }
+  public static var rules: MessageRules { MessageRules(27) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event_draft()
   }
@@ -2328,7 +2613,7 @@ extension EventDraft: @unsafe ProtobufCBacked {
 extension ItemError: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ItemError
   public static var typeName: String { "carillon.v1.ItemError" }
-  public static var rules: MessageRules { MessageRules(27) }
+  public static var rules: MessageRules { MessageRules(28) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__item_error()
   }

@@ -46,6 +46,54 @@ class Count(_Message):
         name: _b.str | None = ...,
         count: _b.int | None = ...,
     ) -> None: ...
+class Warning(_Message):
+    Code: _Enum
+    CODE_UNSPECIFIED: _b.int
+    FIELD_WITHOUT_EFFECT: _b.int
+    WINDOWS_LINE_ENDINGS: _b.int
+    UNKNOWN_ZONE: _b.int
+    SECRET_UNAVAILABLE: _b.int
+    HANDLER_NOT_IN_BUNDLE: _b.int
+    HANDLER_INVALID: _b.int
+    HANDLER_NOT_CALLED: _b.int
+    HANDLER_NOT_CHECKED: _b.int
+    NO_MAIL_DOMAIN: _b.int
+    NOTIFICATIONS_BLOCKED: _b.int
+    NO_WORKER: _b.int
+    MODULE_DISABLED: _b.int
+    JOB_DELETED: _b.int
+    MODULE_OUT_OF_SYNC: _b.int
+    ENABLED_BY_OMISSION: _b.int
+    SCHEDULE_DELETED_BY_OMISSION: _b.int
+    PLACEMENT_CHANGED: _b.int
+    OWNER_CHANGED: _b.int
+    MORE_WARNINGS: _b.int
+    MEMBER_NOT_REPORTING: _b.int
+    MEMBER_SILENT: _b.int
+    MEMBER_UNREACHABLE: _b.int
+    CLUSTER_HELD: _b.int
+    UPGRADE_INCOMPLETE: _b.int
+    STATE_DISPUTED: _b.int
+    CERTIFICATE_VALIDITY: _b.int
+    CERTIFICATE_FILES: _b.int
+    PLAINTEXT_ALLOWED: _b.int
+    SECRET_KEY_UNAVAILABLE: _b.int
+    NODE_WORKER_FAILED: _b.int
+    ADMIN_TOKEN_EXPIRING: _b.int
+    HEARTBEAT_FAILING: _b.int
+    WORKER_IDLE: _b.int
+    WORKERS_SILENT: _b.int
+    WORKERS_ON_ABSENT_HOSTS: _b.int
+    WORKERS_DRAINING: _b.int
+    IDEMPOTENCY_KEYS_HIGH: _b.int
+    code: _b.int
+    subjects: _containers.RepeatedScalarFieldContainer[_b.str]
+    message: _b.str
+    def __init__(_self, *,
+        code: _b.int | _b.str | None = ...,
+        subjects: _t.Iterable[_b.str] | None = ...,
+        message: _b.str | None = ...,
+    ) -> None: ...
 class ListNote(_Message):
     stopped_early: _b.bool
     scanned: _b.int
@@ -974,17 +1022,25 @@ class Waiting(_Message):
     QUEUE_LIMIT: _b.int
     PREDECESSOR: _b.int
     CHILDREN: _b.int
+    Subject: _Enum
+    SUBJECT_UNSPECIFIED: _b.int
+    JOB: _b.int
+    MODULE: _b.int
+    QUEUE: _b.int
+    SHARED_POOL: _b.int
     reason: _b.int
     detail: _b.str
     on: _containers.RepeatedScalarFieldContainer[_b.str]
     behind: _b.int
     until_time: _timestamp.Timestamp
+    subject: _b.int
     def __init__(_self, *,
         reason: _b.int | _b.str | None = ...,
         detail: _b.str | None = ...,
         on: _t.Iterable[_b.str] | None = ...,
         behind: _b.int | None = ...,
         until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        subject: _b.int | _b.str | None = ...,
     ) -> None: ...
 class Attempt(_Message):
     Outcome: _Enum
@@ -1728,6 +1784,11 @@ class ForecastRequest(_Message):
         page_token: _b.str | None = ...,
     ) -> None: ...
 class ForecastResponse(_Message):
+    Outlook: _Enum
+    OUTLOOK_UNSPECIFIED: _b.int
+    EXPECTED: _b.int
+    EXCLUDED: _b.int
+    SUSPENDED: _b.int
     class Item(_Message):
         schedule: _b.str
         job: _b.str
@@ -1736,6 +1797,7 @@ class ForecastResponse(_Message):
         note: _b.str
         skipped: _b.bool
         zone: _b.str
+        outlook: _b.int
         def __init__(_self, *,
             schedule: _b.str | None = ...,
             job: _b.str | None = ...,
@@ -1744,6 +1806,7 @@ class ForecastResponse(_Message):
             note: _b.str | None = ...,
             skipped: _b.bool | None = ...,
             zone: _b.str | None = ...,
+            outlook: _b.int | _b.str | None = ...,
         ) -> None: ...
     items: _containers.RepeatedCompositeFieldContainer[_api.ForecastResponse.Item]
     next_page_token: _b.str
@@ -3142,6 +3205,7 @@ class ClusterStatus(_Message):
     max_idempotency_keys: _b.int
     alerts: _containers.RepeatedCompositeFieldContainer[_api.Alert]
     alert_counts: _containers.RepeatedCompositeFieldContainer[_api.Count]
+    warning_details: _containers.RepeatedCompositeFieldContainer[_api.Warning]
     def __init__(_self, *,
         cluster: _b.str | None = ...,
         leader: _b.str | None = ...,
@@ -3172,6 +3236,7 @@ class ClusterStatus(_Message):
         max_idempotency_keys: _b.int | None = ...,
         alerts: _t.Iterable[_api.Alert | _b.dict[_b.str, _t.Any]] | None = ...,
         alert_counts: _t.Iterable[_api.Count | _b.dict[_b.str, _t.Any]] | None = ...,
+        warning_details: _t.Iterable[_api.Warning | _b.dict[_b.str, _t.Any]] | None = ...,
     ) -> None: ...
 class ListMembersRequest(_Message):
     def __init__(_self
@@ -4164,6 +4229,7 @@ class Job(_Message):
     next_run_skipped: _b.bool
     owner: _b.str
     health: _api.JobHealth
+    warning_details: _containers.RepeatedCompositeFieldContainer[_api.Warning]
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -4230,6 +4296,7 @@ class Job(_Message):
         next_run_skipped: _b.bool | None = ...,
         owner: _b.str | None = ...,
         health: _api.JobHealth | _b.dict[_b.str, _t.Any] | None = ...,
+        warning_details: _t.Iterable[_api.Warning | _b.dict[_b.str, _t.Any]] | None = ...,
     ) -> None: ...
 class FlowStep(_Message):
     name: _b.str
@@ -4840,10 +4907,12 @@ class ApplyModuleResponse(_Message):
     module: _api.Module
     changes: _containers.RepeatedCompositeFieldContainer[_api.ApplyModuleResponse.Change]
     warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    warning_details: _containers.RepeatedCompositeFieldContainer[_api.Warning]
     def __init__(_self, *,
         module: _api.Module | _b.dict[_b.str, _t.Any] | None = ...,
         changes: _t.Iterable[_api.ApplyModuleResponse.Change | _b.dict[_b.str, _t.Any]] | None = ...,
         warnings: _t.Iterable[_b.str] | None = ...,
+        warning_details: _t.Iterable[_api.Warning | _b.dict[_b.str, _t.Any]] | None = ...,
     ) -> None: ...
 class GetModuleRequest(_Message):
     module: _b.str

@@ -1130,7 +1130,7 @@ const ProtobufCMessageDescriptor carillon__v1__alert__descriptor =
   (ProtobufCMessageInit) carillon__v1__alert__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[30] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[31] =
 {
   {
     "cluster",
@@ -1492,6 +1492,18 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warning_details",
+    31,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ClusterStatus, n_warning_details),
+    offsetof(Carillon__V1__ClusterStatus, warning_details),
+    &carillon__v1__warning__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   29,   /* field[29] = alert_counts */
@@ -1521,6 +1533,7 @@ static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   8,   /* field[8] = tolerates */
   6,   /* field[6] = voters */
   7,   /* field[7] = voters_up */
+  30,   /* field[30] = warning_details */
   20,   /* field[20] = warnings */
   24,   /* field[24] = workers */
   16,   /* field[16] = zones */
@@ -1528,7 +1541,7 @@ static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__cluster_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 30 }
+  { 0, 31 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
 {
@@ -1538,7 +1551,7 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
   "Carillon__V1__ClusterStatus",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterStatus),
-  30,
+  31,
   carillon__v1__cluster_status__field_descriptors,
   carillon__v1__cluster_status__field_indices_by_name,
   1,  carillon__v1__cluster_status__number_ranges,

@@ -1388,7 +1388,41 @@ const ProtobufCEnumDescriptor carillon__v1__waiting__reason__descriptor =
   carillon__v1__waiting__reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__waiting__field_descriptors[6] =
+static const ProtobufCEnumValue carillon__v1__waiting__subject__enum_values_by_number[5] =
+{
+  { "SUBJECT_UNSPECIFIED", "CARILLON__V1__WAITING__SUBJECT__SUBJECT_UNSPECIFIED", 0 },
+  { "JOB", "CARILLON__V1__WAITING__SUBJECT__JOB", 1 },
+  { "MODULE", "CARILLON__V1__WAITING__SUBJECT__MODULE", 2 },
+  { "QUEUE", "CARILLON__V1__WAITING__SUBJECT__QUEUE", 3 },
+  { "SHARED_POOL", "CARILLON__V1__WAITING__SUBJECT__SHARED_POOL", 4 },
+};
+static const ProtobufCIntRange carillon__v1__waiting__subject__value_ranges[] = {
+{0, 0},{0, 5}
+};
+static const ProtobufCEnumValueIndex carillon__v1__waiting__subject__enum_values_by_name[5] =
+{
+  { "JOB", 1 },
+  { "MODULE", 2 },
+  { "QUEUE", 3 },
+  { "SHARED_POOL", 4 },
+  { "SUBJECT_UNSPECIFIED", 0 },
+};
+const ProtobufCEnumDescriptor carillon__v1__waiting__subject__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.Waiting.Subject",
+  "Subject",
+  "Carillon__V1__Waiting__Subject",
+  "carillon.v1",
+  5,
+  carillon__v1__waiting__subject__enum_values_by_number,
+  5,
+  carillon__v1__waiting__subject__enum_values_by_name,
+  1,
+  carillon__v1__waiting__subject__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__waiting__field_descriptors[7] =
 {
   {
     "reason",
@@ -1462,6 +1496,18 @@ static const ProtobufCFieldDescriptor carillon__v1__waiting__field_descriptors[6
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "subject",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Waiting, subject),
+    &carillon__v1__waiting__subject__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__waiting__field_indices_by_name[] = {
   3,   /* field[3] = behind */
@@ -1469,12 +1515,13 @@ static const unsigned carillon__v1__waiting__field_indices_by_name[] = {
   5,   /* field[5] = estimate */
   2,   /* field[2] = on */
   0,   /* field[0] = reason */
+  6,   /* field[6] = subject */
   4,   /* field[4] = until_time */
 };
 static const ProtobufCIntRange carillon__v1__waiting__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__waiting__descriptor =
 {
@@ -1484,7 +1531,7 @@ const ProtobufCMessageDescriptor carillon__v1__waiting__descriptor =
   "Carillon__V1__Waiting",
   "carillon.v1",
   sizeof(Carillon__V1__Waiting),
-  6,
+  7,
   carillon__v1__waiting__field_descriptors,
   carillon__v1__waiting__field_indices_by_name,
   1,  carillon__v1__waiting__number_ranges,

@@ -265,7 +265,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descripto
   (ProtobufCMessageInit) carillon__v1__job__environment_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[65] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[66] =
 {
   {
     "name",
@@ -1047,6 +1047,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[65] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warning_details",
+    66,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Job, n_warning_details),
+    offsetof(Carillon__V1__Job, warning_details),
+    &carillon__v1__warning__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1111,6 +1123,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   45,   /* field[45] = usual_duration */
   2,   /* field[2] = version */
   54,   /* field[54] = wait_for_background */
+  65,   /* field[65] = warning_details */
   46,   /* field[46] = warnings */
   57,   /* field[57] = writable_paths */
   14,   /* field[14] = zone */
@@ -1118,7 +1131,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__job__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 65 }
+  { 0, 66 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1128,7 +1141,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  65,
+  66,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   1,  carillon__v1__job__number_ranges,

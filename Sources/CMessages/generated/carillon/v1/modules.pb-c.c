@@ -1711,7 +1711,7 @@ const ProtobufCMessageDescriptor carillon__v1__apply_module_response__change__de
   (ProtobufCMessageInit) carillon__v1__apply_module_response__change__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__apply_module_response__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__apply_module_response__field_descriptors[4] =
 {
   {
     "module",
@@ -1749,16 +1749,29 @@ static const ProtobufCFieldDescriptor carillon__v1__apply_module_response__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warning_details",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ApplyModuleResponse, n_warning_details),
+    offsetof(Carillon__V1__ApplyModuleResponse, warning_details),
+    &carillon__v1__warning__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__apply_module_response__field_indices_by_name[] = {
   1,   /* field[1] = changes */
   0,   /* field[0] = module */
+  3,   /* field[3] = warning_details */
   2,   /* field[2] = warnings */
 };
 static const ProtobufCIntRange carillon__v1__apply_module_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__apply_module_response__descriptor =
 {
@@ -1768,7 +1781,7 @@ const ProtobufCMessageDescriptor carillon__v1__apply_module_response__descriptor
   "Carillon__V1__ApplyModuleResponse",
   "carillon.v1",
   sizeof(Carillon__V1__ApplyModuleResponse),
-  3,
+  4,
   carillon__v1__apply_module_response__field_descriptors,
   carillon__v1__apply_module_response__field_indices_by_name,
   1,  carillon__v1__apply_module_response__number_ranges,

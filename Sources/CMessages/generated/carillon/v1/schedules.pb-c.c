@@ -1965,7 +1965,7 @@ const ProtobufCMessageDescriptor carillon__v1__forecast_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__forecast_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__forecast_response__item__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__forecast_response__item__field_descriptors[8] =
 {
   {
     "schedule",
@@ -2051,11 +2051,24 @@ static const ProtobufCFieldDescriptor carillon__v1__forecast_response__item__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "outlook",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ForecastResponse__Item, outlook),
+    &carillon__v1__forecast_response__outlook__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__forecast_response__item__field_indices_by_name[] = {
   2,   /* field[2] = due_time */
   1,   /* field[1] = job */
   4,   /* field[4] = note */
+  7,   /* field[7] = outlook */
   0,   /* field[0] = schedule */
   5,   /* field[5] = skipped */
   3,   /* field[3] = usual_duration */
@@ -2064,7 +2077,7 @@ static const unsigned carillon__v1__forecast_response__item__field_indices_by_na
 static const ProtobufCIntRange carillon__v1__forecast_response__item__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__forecast_response__item__descriptor =
 {
@@ -2074,12 +2087,44 @@ const ProtobufCMessageDescriptor carillon__v1__forecast_response__item__descript
   "Carillon__V1__ForecastResponse__Item",
   "carillon.v1",
   sizeof(Carillon__V1__ForecastResponse__Item),
-  7,
+  8,
   carillon__v1__forecast_response__item__field_descriptors,
   carillon__v1__forecast_response__item__field_indices_by_name,
   1,  carillon__v1__forecast_response__item__number_ranges,
   (ProtobufCMessageInit) carillon__v1__forecast_response__item__init,
   NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__forecast_response__outlook__enum_values_by_number[4] =
+{
+  { "OUTLOOK_UNSPECIFIED", "CARILLON__V1__FORECAST_RESPONSE__OUTLOOK__OUTLOOK_UNSPECIFIED", 0 },
+  { "EXPECTED", "CARILLON__V1__FORECAST_RESPONSE__OUTLOOK__EXPECTED", 1 },
+  { "EXCLUDED", "CARILLON__V1__FORECAST_RESPONSE__OUTLOOK__EXCLUDED", 2 },
+  { "SUSPENDED", "CARILLON__V1__FORECAST_RESPONSE__OUTLOOK__SUSPENDED", 3 },
+};
+static const ProtobufCIntRange carillon__v1__forecast_response__outlook__value_ranges[] = {
+{0, 0},{0, 4}
+};
+static const ProtobufCEnumValueIndex carillon__v1__forecast_response__outlook__enum_values_by_name[4] =
+{
+  { "EXCLUDED", 2 },
+  { "EXPECTED", 1 },
+  { "OUTLOOK_UNSPECIFIED", 0 },
+  { "SUSPENDED", 3 },
+};
+const ProtobufCEnumDescriptor carillon__v1__forecast_response__outlook__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.ForecastResponse.Outlook",
+  "Outlook",
+  "Carillon__V1__ForecastResponse__Outlook",
+  "carillon.v1",
+  4,
+  carillon__v1__forecast_response__outlook__enum_values_by_number,
+  4,
+  carillon__v1__forecast_response__outlook__enum_values_by_name,
+  1,
+  carillon__v1__forecast_response__outlook__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__forecast_response__field_descriptors[2] =
 {

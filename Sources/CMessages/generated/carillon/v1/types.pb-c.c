@@ -19,6 +19,12 @@ void   carillon__v1__count__init
   static const Carillon__V1__Count init_value = CARILLON__V1__COUNT__INIT;
   *message = init_value;
 }
+void   carillon__v1__warning__init
+                     (Carillon__V1__Warning         *message)
+{
+  static const Carillon__V1__Warning init_value = CARILLON__V1__WARNING__INIT;
+  *message = init_value;
+}
 void   carillon__v1__list_note__init
                      (Carillon__V1__ListNote         *message)
 {
@@ -269,6 +275,170 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   carillon__v1__count__field_indices_by_name,
   1,  carillon__v1__count__number_ranges,
   (ProtobufCMessageInit) carillon__v1__count__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[38] =
+{
+  { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
+  { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
+  { "WINDOWS_LINE_ENDINGS", "CARILLON__V1__WARNING__CODE__WINDOWS_LINE_ENDINGS", 2 },
+  { "UNKNOWN_ZONE", "CARILLON__V1__WARNING__CODE__UNKNOWN_ZONE", 3 },
+  { "SECRET_UNAVAILABLE", "CARILLON__V1__WARNING__CODE__SECRET_UNAVAILABLE", 4 },
+  { "HANDLER_NOT_IN_BUNDLE", "CARILLON__V1__WARNING__CODE__HANDLER_NOT_IN_BUNDLE", 5 },
+  { "HANDLER_INVALID", "CARILLON__V1__WARNING__CODE__HANDLER_INVALID", 6 },
+  { "HANDLER_NOT_CALLED", "CARILLON__V1__WARNING__CODE__HANDLER_NOT_CALLED", 7 },
+  { "HANDLER_NOT_CHECKED", "CARILLON__V1__WARNING__CODE__HANDLER_NOT_CHECKED", 8 },
+  { "NO_MAIL_DOMAIN", "CARILLON__V1__WARNING__CODE__NO_MAIL_DOMAIN", 9 },
+  { "NOTIFICATIONS_BLOCKED", "CARILLON__V1__WARNING__CODE__NOTIFICATIONS_BLOCKED", 10 },
+  { "NO_WORKER", "CARILLON__V1__WARNING__CODE__NO_WORKER", 11 },
+  { "MODULE_DISABLED", "CARILLON__V1__WARNING__CODE__MODULE_DISABLED", 12 },
+  { "JOB_DELETED", "CARILLON__V1__WARNING__CODE__JOB_DELETED", 13 },
+  { "MODULE_OUT_OF_SYNC", "CARILLON__V1__WARNING__CODE__MODULE_OUT_OF_SYNC", 14 },
+  { "ENABLED_BY_OMISSION", "CARILLON__V1__WARNING__CODE__ENABLED_BY_OMISSION", 15 },
+  { "SCHEDULE_DELETED_BY_OMISSION", "CARILLON__V1__WARNING__CODE__SCHEDULE_DELETED_BY_OMISSION", 16 },
+  { "PLACEMENT_CHANGED", "CARILLON__V1__WARNING__CODE__PLACEMENT_CHANGED", 17 },
+  { "OWNER_CHANGED", "CARILLON__V1__WARNING__CODE__OWNER_CHANGED", 18 },
+  { "MORE_WARNINGS", "CARILLON__V1__WARNING__CODE__MORE_WARNINGS", 19 },
+  { "MEMBER_NOT_REPORTING", "CARILLON__V1__WARNING__CODE__MEMBER_NOT_REPORTING", 40 },
+  { "MEMBER_SILENT", "CARILLON__V1__WARNING__CODE__MEMBER_SILENT", 41 },
+  { "MEMBER_UNREACHABLE", "CARILLON__V1__WARNING__CODE__MEMBER_UNREACHABLE", 42 },
+  { "CLUSTER_HELD", "CARILLON__V1__WARNING__CODE__CLUSTER_HELD", 43 },
+  { "UPGRADE_INCOMPLETE", "CARILLON__V1__WARNING__CODE__UPGRADE_INCOMPLETE", 44 },
+  { "STATE_DISPUTED", "CARILLON__V1__WARNING__CODE__STATE_DISPUTED", 45 },
+  { "CERTIFICATE_VALIDITY", "CARILLON__V1__WARNING__CODE__CERTIFICATE_VALIDITY", 46 },
+  { "CERTIFICATE_FILES", "CARILLON__V1__WARNING__CODE__CERTIFICATE_FILES", 47 },
+  { "PLAINTEXT_ALLOWED", "CARILLON__V1__WARNING__CODE__PLAINTEXT_ALLOWED", 48 },
+  { "SECRET_KEY_UNAVAILABLE", "CARILLON__V1__WARNING__CODE__SECRET_KEY_UNAVAILABLE", 49 },
+  { "NODE_WORKER_FAILED", "CARILLON__V1__WARNING__CODE__NODE_WORKER_FAILED", 50 },
+  { "ADMIN_TOKEN_EXPIRING", "CARILLON__V1__WARNING__CODE__ADMIN_TOKEN_EXPIRING", 51 },
+  { "HEARTBEAT_FAILING", "CARILLON__V1__WARNING__CODE__HEARTBEAT_FAILING", 52 },
+  { "WORKER_IDLE", "CARILLON__V1__WARNING__CODE__WORKER_IDLE", 53 },
+  { "WORKERS_SILENT", "CARILLON__V1__WARNING__CODE__WORKERS_SILENT", 54 },
+  { "WORKERS_ON_ABSENT_HOSTS", "CARILLON__V1__WARNING__CODE__WORKERS_ON_ABSENT_HOSTS", 55 },
+  { "WORKERS_DRAINING", "CARILLON__V1__WARNING__CODE__WORKERS_DRAINING", 56 },
+  { "IDEMPOTENCY_KEYS_HIGH", "CARILLON__V1__WARNING__CODE__IDEMPOTENCY_KEYS_HIGH", 57 },
+};
+static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
+{0, 0},{40, 20},{0, 38}
+};
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[38] =
+{
+  { "ADMIN_TOKEN_EXPIRING", 31 },
+  { "CERTIFICATE_FILES", 27 },
+  { "CERTIFICATE_VALIDITY", 26 },
+  { "CLUSTER_HELD", 23 },
+  { "CODE_UNSPECIFIED", 0 },
+  { "ENABLED_BY_OMISSION", 15 },
+  { "FIELD_WITHOUT_EFFECT", 1 },
+  { "HANDLER_INVALID", 6 },
+  { "HANDLER_NOT_CALLED", 7 },
+  { "HANDLER_NOT_CHECKED", 8 },
+  { "HANDLER_NOT_IN_BUNDLE", 5 },
+  { "HEARTBEAT_FAILING", 32 },
+  { "IDEMPOTENCY_KEYS_HIGH", 37 },
+  { "JOB_DELETED", 13 },
+  { "MEMBER_NOT_REPORTING", 20 },
+  { "MEMBER_SILENT", 21 },
+  { "MEMBER_UNREACHABLE", 22 },
+  { "MODULE_DISABLED", 12 },
+  { "MODULE_OUT_OF_SYNC", 14 },
+  { "MORE_WARNINGS", 19 },
+  { "NODE_WORKER_FAILED", 30 },
+  { "NOTIFICATIONS_BLOCKED", 10 },
+  { "NO_MAIL_DOMAIN", 9 },
+  { "NO_WORKER", 11 },
+  { "OWNER_CHANGED", 18 },
+  { "PLACEMENT_CHANGED", 17 },
+  { "PLAINTEXT_ALLOWED", 28 },
+  { "SCHEDULE_DELETED_BY_OMISSION", 16 },
+  { "SECRET_KEY_UNAVAILABLE", 29 },
+  { "SECRET_UNAVAILABLE", 4 },
+  { "STATE_DISPUTED", 25 },
+  { "UNKNOWN_ZONE", 3 },
+  { "UPGRADE_INCOMPLETE", 24 },
+  { "WINDOWS_LINE_ENDINGS", 2 },
+  { "WORKERS_DRAINING", 36 },
+  { "WORKERS_ON_ABSENT_HOSTS", 35 },
+  { "WORKERS_SILENT", 34 },
+  { "WORKER_IDLE", 33 },
+};
+const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.Warning.Code",
+  "Code",
+  "Carillon__V1__Warning__Code",
+  "carillon.v1",
+  38,
+  carillon__v1__warning__code__enum_values_by_number,
+  38,
+  carillon__v1__warning__code__enum_values_by_name,
+  2,
+  carillon__v1__warning__code__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__warning__field_descriptors[3] =
+{
+  {
+    "code",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Warning, code),
+    &carillon__v1__warning__code__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "subjects",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Warning, n_subjects),
+    offsetof(Carillon__V1__Warning, subjects),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "message",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Warning, message),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__warning__field_indices_by_name[] = {
+  0,   /* field[0] = code */
+  2,   /* field[2] = message */
+  1,   /* field[1] = subjects */
+};
+static const ProtobufCIntRange carillon__v1__warning__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__warning__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Warning",
+  "Warning",
+  "Carillon__V1__Warning",
+  "carillon.v1",
+  sizeof(Carillon__V1__Warning),
+  3,
+  carillon__v1__warning__field_descriptors,
+  carillon__v1__warning__field_indices_by_name,
+  1,  carillon__v1__warning__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__warning__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__list_note__field_descriptors[2] =

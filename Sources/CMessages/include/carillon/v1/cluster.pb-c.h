@@ -241,10 +241,12 @@ struct  Carillon__V1__ClusterStatus
   Carillon__V1__Alert **alerts;
   size_t n_alert_counts;
   Carillon__V1__Count **alert_counts;
+  size_t n_warning_details;
+  Carillon__V1__Warning **warning_details;
 };
 #define CARILLON__V1__CLUSTER_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_status__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL, 0,NULL }
 
 
 struct  Carillon__V1__ListMembersRequest

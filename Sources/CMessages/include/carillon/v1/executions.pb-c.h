@@ -118,6 +118,14 @@ typedef enum _Carillon__V1__Waiting__Reason {
   CARILLON__V1__WAITING__REASON__CHILDREN = 20
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WAITING__REASON)
 } Carillon__V1__Waiting__Reason;
+typedef enum _Carillon__V1__Waiting__Subject {
+  CARILLON__V1__WAITING__SUBJECT__SUBJECT_UNSPECIFIED = 0,
+  CARILLON__V1__WAITING__SUBJECT__JOB = 1,
+  CARILLON__V1__WAITING__SUBJECT__MODULE = 2,
+  CARILLON__V1__WAITING__SUBJECT__QUEUE = 3,
+  CARILLON__V1__WAITING__SUBJECT__SHARED_POOL = 4
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WAITING__SUBJECT)
+} Carillon__V1__Waiting__Subject;
 typedef enum _Carillon__V1__Attempt__Outcome {
   CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED = 0,
   CARILLON__V1__ATTEMPT__OUTCOME__COMPLETED = 1,
@@ -262,10 +270,11 @@ struct  Carillon__V1__Waiting
   uint64_t behind;
   Google__Protobuf__Timestamp *until_time;
   Google__Protobuf__Duration *estimate;
+  Carillon__V1__Waiting__Subject subject;
 };
 #define CARILLON__V1__WAITING__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__waiting__descriptor) \
-    , CARILLON__V1__WAITING__REASON__REASON_UNSPECIFIED, {0,NULL}, 0,NULL, 0, NULL, NULL }
+    , CARILLON__V1__WAITING__REASON__REASON_UNSPECIFIED, {0,NULL}, 0,NULL, 0, NULL, NULL, CARILLON__V1__WAITING__SUBJECT__SUBJECT_UNSPECIFIED }
 
 
 typedef enum {
@@ -1041,6 +1050,7 @@ extern const ProtobufCEnumDescriptor    carillon__v1__execution__child_policy__d
 extern const ProtobufCEnumDescriptor    carillon__v1__execution__origin__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__waiting__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__waiting__reason__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__waiting__subject__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__attempt__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__attempt__outcome__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__due_time__descriptor;

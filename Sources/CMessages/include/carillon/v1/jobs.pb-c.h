@@ -176,6 +176,8 @@ struct  Carillon__V1__Job
   protobuf_c_boolean next_run_skipped;
   ProtobufCBinaryData owner;
   Carillon__V1__JobHealth *health;
+  size_t n_warning_details;
+  Carillon__V1__Warning **warning_details;
   Carillon__V1__Job__EnabledPresenceCase enabled_presence_case;
   union {
     protobuf_c_boolean enabled;
@@ -183,7 +185,7 @@ struct  Carillon__V1__Job
 };
 #define CARILLON__V1__JOB__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__FlowStep

@@ -321,10 +321,12 @@ struct  Carillon__V1__ApplyModuleResponse
   Carillon__V1__ApplyModuleResponse__Change **changes;
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
+  size_t n_warning_details;
+  Carillon__V1__Warning **warning_details;
 };
 #define CARILLON__V1__APPLY_MODULE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__apply_module_response__descriptor) \
-    , NULL, 0,NULL, 0,NULL }
+    , NULL, 0,NULL, 0,NULL, 0,NULL }
 
 
 struct  Carillon__V1__GetModuleRequest

@@ -88,6 +88,13 @@ typedef enum _Carillon__V1__Interval__Unit {
   CARILLON__V1__INTERVAL__UNIT__YEAR = 7
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__INTERVAL__UNIT)
 } Carillon__V1__Interval__Unit;
+typedef enum _Carillon__V1__ForecastResponse__Outlook {
+  CARILLON__V1__FORECAST_RESPONSE__OUTLOOK__OUTLOOK_UNSPECIFIED = 0,
+  CARILLON__V1__FORECAST_RESPONSE__OUTLOOK__EXPECTED = 1,
+  CARILLON__V1__FORECAST_RESPONSE__OUTLOOK__EXCLUDED = 2,
+  CARILLON__V1__FORECAST_RESPONSE__OUTLOOK__SUSPENDED = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FORECAST_RESPONSE__OUTLOOK)
+} Carillon__V1__ForecastResponse__Outlook;
 typedef enum _Carillon__V1__Skip__Reason {
   CARILLON__V1__SKIP__REASON__REASON_UNSPECIFIED = 0,
   CARILLON__V1__SKIP__REASON__OVERLAP = 1,
@@ -383,10 +390,11 @@ struct  Carillon__V1__ForecastResponse__Item
   ProtobufCBinaryData note;
   protobuf_c_boolean skipped;
   ProtobufCBinaryData zone;
+  Carillon__V1__ForecastResponse__Outlook outlook;
 };
 #define CARILLON__V1__FORECAST_RESPONSE__ITEM__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__forecast_response__item__descriptor) \
-    , {0,NULL}, {0,NULL}, NULL, NULL, {0,NULL}, 0, {0,NULL} }
+    , {0,NULL}, {0,NULL}, NULL, NULL, {0,NULL}, 0, {0,NULL}, CARILLON__V1__FORECAST_RESPONSE__OUTLOOK__OUTLOOK_UNSPECIFIED }
 
 
 struct  Carillon__V1__ForecastResponse
@@ -834,6 +842,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__skip_due_times_request__de
 extern const ProtobufCMessageDescriptor carillon__v1__forecast_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__forecast_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__forecast_response__item__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__forecast_response__outlook__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__backfill_schedule_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__preview_schedule_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__preview_schedule_response__descriptor;

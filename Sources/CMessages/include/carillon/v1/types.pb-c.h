@@ -20,6 +20,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Carillon__V1__Selection Carillon__V1__Selection;
 typedef struct Carillon__V1__Count Carillon__V1__Count;
+typedef struct Carillon__V1__Warning Carillon__V1__Warning;
 typedef struct Carillon__V1__ListNote Carillon__V1__ListNote;
 typedef struct Carillon__V1__TimeRange Carillon__V1__TimeRange;
 typedef struct Carillon__V1__RetryPolicy Carillon__V1__RetryPolicy;
@@ -49,6 +50,47 @@ typedef struct Carillon__V1__ItemError Carillon__V1__ItemError;
 
 /* --- enums --- */
 
+typedef enum _Carillon__V1__Warning__Code {
+  CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED = 0,
+  CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT = 1,
+  CARILLON__V1__WARNING__CODE__WINDOWS_LINE_ENDINGS = 2,
+  CARILLON__V1__WARNING__CODE__UNKNOWN_ZONE = 3,
+  CARILLON__V1__WARNING__CODE__SECRET_UNAVAILABLE = 4,
+  CARILLON__V1__WARNING__CODE__HANDLER_NOT_IN_BUNDLE = 5,
+  CARILLON__V1__WARNING__CODE__HANDLER_INVALID = 6,
+  CARILLON__V1__WARNING__CODE__HANDLER_NOT_CALLED = 7,
+  CARILLON__V1__WARNING__CODE__HANDLER_NOT_CHECKED = 8,
+  CARILLON__V1__WARNING__CODE__NO_MAIL_DOMAIN = 9,
+  CARILLON__V1__WARNING__CODE__NOTIFICATIONS_BLOCKED = 10,
+  CARILLON__V1__WARNING__CODE__NO_WORKER = 11,
+  CARILLON__V1__WARNING__CODE__MODULE_DISABLED = 12,
+  CARILLON__V1__WARNING__CODE__JOB_DELETED = 13,
+  CARILLON__V1__WARNING__CODE__MODULE_OUT_OF_SYNC = 14,
+  CARILLON__V1__WARNING__CODE__ENABLED_BY_OMISSION = 15,
+  CARILLON__V1__WARNING__CODE__SCHEDULE_DELETED_BY_OMISSION = 16,
+  CARILLON__V1__WARNING__CODE__PLACEMENT_CHANGED = 17,
+  CARILLON__V1__WARNING__CODE__OWNER_CHANGED = 18,
+  CARILLON__V1__WARNING__CODE__MORE_WARNINGS = 19,
+  CARILLON__V1__WARNING__CODE__MEMBER_NOT_REPORTING = 40,
+  CARILLON__V1__WARNING__CODE__MEMBER_SILENT = 41,
+  CARILLON__V1__WARNING__CODE__MEMBER_UNREACHABLE = 42,
+  CARILLON__V1__WARNING__CODE__CLUSTER_HELD = 43,
+  CARILLON__V1__WARNING__CODE__UPGRADE_INCOMPLETE = 44,
+  CARILLON__V1__WARNING__CODE__STATE_DISPUTED = 45,
+  CARILLON__V1__WARNING__CODE__CERTIFICATE_VALIDITY = 46,
+  CARILLON__V1__WARNING__CODE__CERTIFICATE_FILES = 47,
+  CARILLON__V1__WARNING__CODE__PLAINTEXT_ALLOWED = 48,
+  CARILLON__V1__WARNING__CODE__SECRET_KEY_UNAVAILABLE = 49,
+  CARILLON__V1__WARNING__CODE__NODE_WORKER_FAILED = 50,
+  CARILLON__V1__WARNING__CODE__ADMIN_TOKEN_EXPIRING = 51,
+  CARILLON__V1__WARNING__CODE__HEARTBEAT_FAILING = 52,
+  CARILLON__V1__WARNING__CODE__WORKER_IDLE = 53,
+  CARILLON__V1__WARNING__CODE__WORKERS_SILENT = 54,
+  CARILLON__V1__WARNING__CODE__WORKERS_ON_ABSENT_HOSTS = 55,
+  CARILLON__V1__WARNING__CODE__WORKERS_DRAINING = 56,
+  CARILLON__V1__WARNING__CODE__IDEMPOTENCY_KEYS_HIGH = 57
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WARNING__CODE)
+} Carillon__V1__Warning__Code;
 typedef enum _Carillon__V1__RetryPolicy__Backoff {
   CARILLON__V1__RETRY_POLICY__BACKOFF__BACKOFF_UNSPECIFIED = 0,
   CARILLON__V1__RETRY_POLICY__BACKOFF__FIXED = 1,
@@ -147,6 +189,19 @@ struct  Carillon__V1__Count
 #define CARILLON__V1__COUNT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__count__descriptor) \
     , {0,NULL}, 0 }
+
+
+struct  Carillon__V1__Warning
+{
+  ProtobufCMessage base;
+  Carillon__V1__Warning__Code code;
+  size_t n_subjects;
+  ProtobufCBinaryData *subjects;
+  ProtobufCBinaryData message;
+};
+#define CARILLON__V1__WARNING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__warning__descriptor) \
+    , CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__ListNote
@@ -532,6 +587,9 @@ void   carillon__v1__selection__init
 /* Carillon__V1__Count methods */
 void   carillon__v1__count__init
                      (Carillon__V1__Count         *message);
+/* Carillon__V1__Warning methods */
+void   carillon__v1__warning__init
+                     (Carillon__V1__Warning         *message);
 /* Carillon__V1__ListNote methods */
 void   carillon__v1__list_note__init
                      (Carillon__V1__ListNote         *message);
@@ -614,6 +672,9 @@ typedef void (*Carillon__V1__Selection_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__Count_Closure)
                  (const Carillon__V1__Count *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Warning_Closure)
+                 (const Carillon__V1__Warning *message,
                   void *closure_data);
 typedef void (*Carillon__V1__ListNote_Closure)
                  (const Carillon__V1__ListNote *message,
@@ -698,6 +759,8 @@ typedef void (*Carillon__V1__ItemError_Closure)
 
 extern const ProtobufCMessageDescriptor carillon__v1__selection__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__count__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__warning__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__warning__code__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_note__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__time_range__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__retry_policy__descriptor;
