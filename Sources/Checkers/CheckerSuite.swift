@@ -2,17 +2,19 @@ public import Units
 
 /// Runs all checkers on one recording.
 public struct CheckerSuite: Sendable {
-  /// The schedules' time zones, and the outages in which nothing could be decided.
+  /// The schedules' time zones, and the outages during which the cluster could not decide scheduled
+  /// runs.
   public var schedules: ScheduleReconstruction
-  /// The stamped time up to which schedules are checked; nil skips them.
+  /// The log time up to which schedules are checked. If nil, schedules are not checked.
   public var end: Instant?
-  /// Whether all executions must have ended, since the run had time to drain.
+  /// Whether all executions must have ended. Set this if the run had time to drain.
   public var mustHaveEnded: Bool
-  /// Executions created after this index need not have ended; nil: all must.
+  /// Executions created after this index need not have ended. If nil, all executions must have
+  /// ended.
   public var mustHaveEndedThrough: LogIndex?
   /// Whether all workers recorded what they ran.
   public var hasAllWorkers = false
-  /// Most steps of the black-box search for each record.
+  /// The maximum number of steps of the black-box search for each record.
   public var limit: Int
 
   public init(
@@ -30,9 +32,9 @@ public struct CheckerSuite: Sendable {
   public struct Finding: Hashable, Sendable {
     public var violations: [Violation] = []
     /// The number of undecided cases: records that were too hard for a checker, and schedules whose
-    /// due times do not follow from the recording.
+    /// scheduled times cannot be derived from the recording.
     public var undecided = 0
-    /// The names of those schedules.
+    /// The names of the schedules that could not be checked.
     public var uncheckedSchedules: [String] = []
 
     public init() {}

@@ -1,8 +1,8 @@
 internal import Units
 
-/// Promise 6: events have one total order without gaps. Every subscriber sees a contiguous part of
-/// it, with the same event at each offset. Stamped times never go back in it. An acknowledged event
-/// appears in it once, at the acknowledged offset.
+/// Checks promise 6: events have one total order without gaps. Every subscriber sees a contiguous
+/// part of that order, with the same event at each offset, and timestamps never decrease along it.
+/// An acknowledged event appears exactly once, at the acknowledged offset.
 ///
 /// - Complexity: O(n log n) in the history's length.
 public struct EventOrder: Sendable {
@@ -15,8 +15,8 @@ public struct EventOrder: Sendable {
     return found + checkStamps(order) + checkPublishes(history, order) + checkPrecedence(history)
   }
 
-  /// The log stamps each entry later than the previous ones, and all events of an entry share its
-  /// stamp.
+  /// Checks that timestamps never decrease. The log stamps each entry later than the previous ones,
+  /// and all events of an entry share its timestamp.
   private func checkStamps(_ order: Order) -> [Violation] {
     var found: [Violation] = []
     var last: (offset: UInt64, time: Instant)?
@@ -55,22 +55,30 @@ public struct EventOrder: Sendable {
         // Going back repeats events, which at-least-once delivery allows. Going forward leaves a
         // gap.
         if let expected = next, offset > expected {
-          found.append(violation("\(subscriber.name) went on at \(offset) instead of \(expected)"))
+          found.append(
+            violation(
+              "subscriber \(subscriber.name) resumed at offset \(offset) instead of \(expected)"))
         }
         next = offset
         last = nil
       case .skipped(let first, let through):
         if let expected = next, first != expected {
-          found.append(violation("\(subscriber.name) skipped from \(first), expected \(expected)"))
+          found.append(
+            violation(
+              "subscriber \(subscriber.name) skipped from offset \(first) instead of \(expected)"))
         }
         next = through + 1
       case .end(let offset):
         if let expected = next, expected <= offset {
-          found.append(violation("\(subscriber.name) read up to \(offset) and lacks \(expected)"))
+          found.append(
+            violation(
+              "subscriber \(subscriber.name) read up to offset \(offset), but missed \(expected)"))
         }
       case .event(let offset, let id, let marker, let digest, let details):
         if let expected = next, offset != expected {
-          found.append(violation("\(subscriber.name) got \(offset) instead of \(expected)"))
+          found.append(
+            violation(
+              "subscriber \(subscriber.name) received offset \(offset) instead of \(expected)"))
         } else if let last, id <= last.id {
           found.append(violation("event \(offset) is older than event \(last.offset)"))
         }
@@ -78,13 +86,15 @@ public struct EventOrder: Sendable {
         last = (offset, id)
         let record = Order.Record(id: id, marker: marker, digest: digest, details: details)
         if let known = order.records[offset], known != record {
-          found.append(violation("\(subscriber.name) saw another event at \(offset)"))
+          found.append(
+            violation("subscriber \(subscriber.name) saw a different event at offset \(offset)"))
         }
         order.records[offset] = record
         if let marker, let other = order.offsets.updateValue(offset, forKey: marker),
           other != offset
         {
-          found.append(violation("event \(marker) is at \(other) and at \(offset)"))
+          found.append(
+            violation("the event with marker \(marker) appears at offsets \(other) and \(offset)"))
         }
       }
     }
@@ -100,19 +110,26 @@ public struct EventOrder: Sendable {
       case .acknowledged(let offset):
         if let seen, seen != offset {
           found.append(
-            violation("event \(publish.marker) is at \(seen), acknowledged at \(offset)"))
+            violation(
+              """
+              the event with marker \(publish.marker) is at offset \(seen), but was \
+              acknowledged at \(offset)
+              """))
         } else if seen == nil, isSeenWhole {
-          found.append(violation("acknowledged event \(publish.marker) is lost"))
+          found.append(violation("the acknowledged event with marker \(publish.marker) is lost"))
         }
       case .refused:
-        if let seen { found.append(violation("refused event \(publish.marker) is at \(seen)")) }
+        if let seen {
+          found.append(
+            violation("the rejected event with marker \(publish.marker) appears at offset \(seen)"))
+        }
       case .unknown: break
       }
     }
     return found
   }
 
-  /// An event that was acknowledged before another was sent has the smaller offset.
+  /// Checks that an event that was acknowledged before another was sent has the lower offset.
   private func checkPrecedence(_ history: History) -> [Violation] {
     var found: [Violation] = []
     let byEnd = history.publishes.sorted { $0.ended < $1.ended }
@@ -128,7 +145,10 @@ public struct EventOrder: Sendable {
       if case .acknowledged(let offset) = publish.outcome, let highest, offset < highest.offset {
         found.append(
           violation(
-            "event \(publish.marker) is at \(offset), before \(highest.marker) at \(highest.offset)"
+            """
+            marker \(publish.marker) at offset \(offset) precedes the earlier marker \
+            \(highest.marker) at \(highest.offset)
+            """
           ))
       }
     }

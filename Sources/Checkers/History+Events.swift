@@ -18,11 +18,12 @@ extension History {
     }
   }
 
-  /// What one subscriber received, in order, over all its connections.
+  /// The records that one subscriber received, in order, across all its connections.
   public struct Subscriber: Hashable, Sendable {
     public var name: String
     public var records: [Received]
-    /// Whether it read everything from its first offset to the end of the run, without a filter.
+    /// Whether the subscriber read everything from its first offset to the end of the run, without
+    /// a filter.
     public var isComplete: Bool
 
     public init(name: String, records: [Received], isComplete: Bool) {
@@ -33,24 +34,24 @@ extension History {
   }
 
   public enum Received: Hashable, Sendable {
-    /// A connection began; what follows starts at this offset.
+    /// A new connection began, and the following records start at this offset.
     case resumed(from: UInt64)
     /// `marker` is nil for an event of the runtime itself. `digest` covers at least the payload,
     /// and `details` has the event's other members.
     case event(
       offset: UInt64, id: RecordID, marker: UInt64?, digest: UInt64,
       details: EventDetails = EventDetails())
-    /// Reported by the cluster: offsets that a filter left out or that retention has deleted.
+    /// The cluster reported that these offsets were filtered out or deleted by retention.
     case skipped(first: UInt64, last: UInt64)
-    /// Reported by the subscriber: it has read everything up to here.
+    /// The subscriber reported that it has read everything up to this offset.
     case end(offset: UInt64)
   }
 
-  /// An event's other members.
+  /// The members of an event besides its ID and payload.
   public struct EventDetails: Hashable, Sendable {
     public var name: String
     public var key: String
-    /// The stamped time; nil if the history lacks it.
+    /// The event's timestamp, or nil if the history lacks it.
     public var time: Instant?
     public var cause: RecordID
 

@@ -8,7 +8,7 @@ extension History {
     /// The fencing token: the grant's position in the log.
     public var token: RecordID
     public var worker: String
-    /// The number in the lease, from 1; 0 if it is unknown.
+    /// The attempt number in the lease, starting at 1, or 0 if it is unknown.
     public var attempt: UInt32
 
     public init(
@@ -22,15 +22,15 @@ extension History {
     }
   }
 
-  /// A worker's report that an attempt has ended, and the cluster's answer.
+  /// A worker's report that an attempt has ended, and the cluster's response.
   public struct Report: Hashable, Sendable {
-    /// When the call began, and when its answer came.
+    /// The positions at which the call began and at which its response arrived.
     public var began: UInt64
     public var ended: UInt64
     public var execution: RecordID
     public var token: RecordID
     public var isSuccess: Bool
-    /// The cluster's answer: the execution's state after the report.
+    /// The cluster's response: the execution's state after the report.
     public var outcome: Outcome<State>
 
     public init(
@@ -50,7 +50,8 @@ extension History {
   public struct Effect: Hashable, Sendable {
     public var execution: RecordID
     public var token: RecordID
-    /// Whether the resource accepted it; it refuses tokens older than the newest it has seen.
+    /// Whether the resource accepted the effect. It rejects tokens older than the newest it has
+    /// seen.
     public var isAccepted: Bool
     public var worker: String
 

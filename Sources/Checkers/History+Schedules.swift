@@ -1,19 +1,22 @@
 public import Units
 
 extension History {
-  /// What a schedule should have done: its due times according to a second implementation, from the
-  /// acknowledgement of its creation to that of its deletion or pause, or to the end of the run.
+  /// The expected behaviour of a schedule: its scheduled times according to an independent
+  /// implementation. They cover the period from the acknowledgement of its creation to the
+  /// acknowledgement of its deletion or pause, or to the end of the run.
   public struct Schedule: Hashable, Sendable {
     public var name: String
-    /// Strictly increasing. Due times too close to either end to be certain are left out.
+    /// The scheduled times, strictly increasing. Times too close to either end to be certain are
+    /// omitted.
     public var due: [Instant]
-    /// Due times that may have been decided or not, because of a concurrent edit or pause.
+    /// Scheduled times that may or may not have been decided, because of a concurrent edit or
+    /// pause.
     public var uncertain: Set<Instant>
-    /// How long after its due time an execution may be created at the latest; during an outage,
-    /// this counts from the end of the outage.
+    /// The maximum delay from a scheduled time to the creation of its execution. After an outage,
+    /// the delay counts from the end of the outage.
     public var lateness: TimeSpan
-    /// Outages, in increasing order. Due times in an outage may be decided late, be skipped, or be
-    /// covered by one execution for several of them.
+    /// Outages, in increasing order. Scheduled times during an outage may be decided late, be
+    /// skipped, or share one execution.
     public var outages: [ClosedRange<Instant>]
 
     public init(
@@ -27,7 +30,7 @@ extension History {
       self.outages = outages
     }
 
-    /// The latest time at which a due time must be decided, and whether an outage postponed it.
+    /// Returns the deadline for deciding a scheduled time, and whether an outage postponed it.
     static func latest(
       for due: Instant, lateness: TimeSpan, outages: [ClosedRange<Instant>]
     ) -> (instant: Instant, wasOut: Bool) {
@@ -41,16 +44,17 @@ extension History {
     }
   }
 
-  /// A schedule whose due times do not follow from the recording.
+  /// A schedule whose scheduled times cannot be derived from the recording.
   public struct UncheckedSchedule: Hashable, Sendable {
     public enum Reason: Hashable, Sendable {
-      /// The recording lacks one of its versions, or its zone or expression cannot be read.
+      /// The recording lacks one of the schedule's versions, or its zone or expression cannot be
+      /// parsed.
       case uncertain
-      /// Created before the recording began, by a client that is not in it.
+      /// The schedule was created before the recording began, by a client that is not recorded.
       case older
-      /// Created during the recording, although no client in it asked for it.
+      /// The schedule was created during the recording, although no recorded client requested it.
       case undefined
-      /// Its creation was acknowledged, but no event reports it.
+      /// The schedule's creation was acknowledged, but no event reports it.
       case withoutEvents
     }
     public var name: String
@@ -62,11 +66,11 @@ extension History {
     }
   }
 
-  /// What the cluster decided about one due time, or about a range of missed ones.
+  /// The cluster's decision about one scheduled time, or about a range of missed ones.
   public struct Decision: Hashable, Sendable {
     public enum Kind: Hashable, Sendable {
       case execution(RecordID)
-      /// One execution that covers every due time in the range.
+      /// One execution that covers every scheduled time in the range.
       case madeUp(RecordID)
       /// Skipped by policy.
       case skipped
@@ -74,10 +78,10 @@ extension History {
     public var schedule: String
     public var first: Instant
     public var last: Instant
-    /// How many due times the cluster says it covers.
+    /// The number of scheduled times that the decision covers, according to the cluster.
     public var count: UInt64
     public var kind: Kind
-    /// The stamped time of the log entry that decided.
+    /// The timestamp of the log entry that made the decision.
     public var decided: Instant
 
     public init(
@@ -91,7 +95,7 @@ extension History {
       self.decided = decided
     }
 
-    /// A decision about one due time.
+    /// Creates a decision about a single scheduled time.
     public init(schedule: String, due: Instant, kind: Kind, decided: Instant) {
       self.init(
         schedule: schedule, first: due, last: due, count: 1, kind: kind, decided: decided)

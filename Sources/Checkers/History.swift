@@ -1,17 +1,17 @@
 public import Units
 
-/// What clients, workers and subscribers of one cluster saw in one run. The recorder appends to it,
-/// and the checkers check it as a whole. It is plain data, independent of where and how it was
-/// recorded.
+/// Everything that the clients, workers and subscribers of one cluster observed in one run. The
+/// recorder appends to the history, and the checkers check it as a whole. It is plain data,
+/// independent of where and how it was recorded.
 ///
-/// `order` is the recorder's sequence number, one sequence for the whole run: an answer seen before
-/// a call began has the smaller number.
+/// `order` is the recorder's sequence number, with one sequence for the whole run: a response that
+/// arrived before a call began has the lower number.
 public struct History: Sendable {
   public var enqueues: [Enqueue] = []
-  /// Linearizable reads of executions, in any number and any sequence.
+  /// Linearizable reads of executions, in any order.
   public var executionReads: [ExecutionRead] = []
-  /// The final sweep: every execution that the cluster has after the run, for all jobs that
-  /// somebody in the history enqueued, scheduled or worked on.
+  /// The final sweep: every execution that exists after the run, for all jobs that a process in the
+  /// history enqueued, scheduled or worked on.
   public var finals: [Final] = []
   /// Events that report the end of an execution.
   public var endings: [Ending] = []
@@ -19,10 +19,11 @@ public struct History: Sendable {
   public var hasAllEndings = false
   public var grants: [Grant] = []
   public var reports: [Report] = []
-  /// The handlers' effects as a resource outside the cluster saw them, in its own order.
+  /// The handlers' effects on a resource outside the cluster, in the order in which the resource
+  /// saw them.
   public var effects: [Effect] = []
   public var schedules: [Schedule] = []
-  /// Schedules that are missing in `schedules`, and why.
+  /// Schedules that are missing from `schedules`, each with the reason.
   public var uncheckedSchedules: [UncheckedSchedule] = []
   public var decisions: [Decision] = []
   public var publishes: [Publish] = []
@@ -33,13 +34,14 @@ public struct History: Sendable {
   /// The result of a call, as far as its caller knows it.
   public enum Outcome<Answer: Hashable & Sendable>: Hashable, Sendable {
     case acknowledged(Answer)
-    /// The cluster refused the call, so it must have had no effect.
+    /// The cluster rejected the call, so it must have had no effect.
     case refused
-    /// No answer, or one that leaves the result open: the call took effect once or not at all.
+    /// There was no response, or an inconclusive one. The call took effect once or not at all.
     case unknown
   }
 
-  /// A client's call to enqueue one execution; retries under one idempotency key are one call each.
+  /// A client's call to enqueue one execution. Each retry under the same idempotency key is a
+  /// separate call.
   public struct Enqueue: Hashable, Sendable {
     /// A number in the payload, unique for each requested execution.
     public var marker: UInt64
@@ -65,7 +67,7 @@ public struct History: Sendable {
 
   /// A read of an execution.
   public struct ExecutionRead: Hashable, Sendable {
-    /// When the read began, and when its answer came.
+    /// The positions at which the read began and at which its response arrived.
     public var began: UInt64
     public var order: UInt64
     public var execution: RecordID
@@ -82,10 +84,11 @@ public struct History: Sendable {
   /// One execution at the end of the run.
   public struct Final: Hashable, Sendable {
     public var execution: RecordID
-    /// Nil if no client enqueued it, but a schedule, a listener or a requeue created it.
+    /// Nil if the execution was created by a schedule, a listener or a requeue, and not by a
+    /// client's enqueue.
     public var marker: UInt64?
     public var state: State
-    /// Its attempts, in the order in which the cluster lists them.
+    /// The attempts, in the order in which the cluster lists them.
     public var attempts: [Attempt]
 
     public init(execution: RecordID, marker: UInt64?, state: State, attempts: [Attempt]) {
@@ -100,7 +103,7 @@ public struct History: Sendable {
   public struct Ending: Hashable, Sendable {
     public var execution: RecordID
     public var state: State
-    /// The event's id.
+    /// The event's ID.
     public var event: RecordID
 
     public init(execution: RecordID, state: State, event: RecordID) {
@@ -111,7 +114,7 @@ public struct History: Sendable {
   }
 
   public struct Attempt: Hashable, Sendable {
-    /// From 1.
+    /// The attempt number, starting at 1.
     public var number: UInt32
     public var isSuccess: Bool
 

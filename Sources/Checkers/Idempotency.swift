@@ -1,7 +1,7 @@
 internal import Units
 
-/// Promise 2: repeating a request under its idempotency key returns the first answer, and a dedup
-/// key leads to one execution.
+/// Checks promise 2: repeating a request under its idempotency key returns the first response, and
+/// a deduplication key leads to one execution.
 ///
 /// - Complexity: O(n) in the history's length.
 public struct Idempotency: Sendable {
@@ -17,7 +17,7 @@ public struct Idempotency: Sendable {
     var first: [Recording.Name: Call] = [:]
     var found: [Violation] = []
     for call in recording.calls where !call.key.isEmpty {
-      // A request that was not admitted, for example because of a full disk, has no answer to
+      // A request that was not admitted, for example because of a full disk, has no response to
       // compare.
       guard let answer = call.answer else { continue }
       let name = Recording.Name(process: call.process, key: call.key)
@@ -27,14 +27,18 @@ public struct Idempotency: Sendable {
       }
       if let before = known.answer, before != answer {
         found.append(
-          violation("key '\(call.key)' of \(call.process) was answered \(before), then \(answer)"))
+          violation(
+            """
+            key '\(call.key)' of process \(call.process) got two responses: \(before), then \
+            \(answer)
+            """))
       }
     }
     return found
   }
 
-  /// A request that was refused under a key stays refused: no repetition creates the execution
-  /// after all.
+  /// Checks that a request that was rejected under a key stays rejected: no retry may create the
+  /// execution later.
   private func checkRefused(_ recording: Recording) -> [Violation] {
     var refused: [Recording.Name: Answer.Refusal] = [:]
     var asked: [UInt64: Set<Recording.Name>] = [:]
@@ -50,13 +54,15 @@ public struct Idempotency: Sendable {
         let name = names.first, let refusal = refused[name]
       else { return nil }
       return violation(
-        "job \(marker) was refused as \(refusal.rawValue) under the key '\(name.key)' of "
-          + "\(name.process), and is \(final.execution)")
+        """
+        marker \(marker) was rejected with \(refusal.rawValue) under key '\(name.key)' of \
+        process \(name.process), but exists as \(final.execution)
+        """)
     }
   }
 
-  /// If a dedup key is taken, the answer names the execution that holds it, and this execution must
-  /// have the key.
+  /// Checks that if a deduplication key is taken, the response names an execution that really has
+  /// the key.
   private func checkDedup(_ recording: Recording) -> [Violation] {
     var markers: [UInt64: String] = [:]
     var holders: [String: Set<RecordID>] = [:]
@@ -70,7 +76,7 @@ public struct Idempotency: Sendable {
       guard case .execution(let id, let isNew)? = call.answer else { continue }
       if isNew { holders[name, default: []].insert(id) } else { kept.append((name, id, marker)) }
     }
-    // Adds executions whose acknowledgement was lost.
+    // Add the executions whose acknowledgement was lost.
     var isSwept = false
     for entry in recording.observations {
       guard case .final(let final) = entry.observation else { continue }
@@ -81,12 +87,16 @@ public struct Idempotency: Sendable {
     }
     guard isSwept else { return [] }
     return kept.filter { !(holders[$0.name] ?? []).contains($0.id) }.map {
-      violation("job \($0.marker) was kept for \($0.id), which has not the key '\($0.name)'")
+      violation(
+        """
+        marker \($0.marker) was deduplicated to \($0.id), which does not have the key \
+        '\($0.name)'
+        """)
     } + checkOverlaps(recording, holders)
   }
 
-  /// Two executions under one dedup key are never live at the same time. An event shows when the
-  /// older one ended.
+  /// Checks that two executions with the same deduplication key are never live at the same time. An
+  /// event shows when the older one ended.
   private func checkOverlaps(
     _ recording: Recording, _ holders: [String: Set<RecordID>]
   ) -> [Violation] {
@@ -101,12 +111,12 @@ public struct Idempotency: Sendable {
       let ids = (holders[name] ?? []).sorted()
       for (older, newer) in zip(ids, ids.dropFirst()) {
         guard let end = ends[older] else {
-          found.append(violation("\(older) and \(newer) live under one key '\(name)'"))
+          found.append(violation("\(older) and \(newer) are both live with the key '\(name)'"))
           continue
         }
         if end > newer {
           found.append(
-            violation("\(newer) was made under the key '\(name)' while \(older) lived"))
+            violation("\(newer) was created with the key '\(name)' while \(older) was live"))
         }
       }
     }

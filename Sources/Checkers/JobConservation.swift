@@ -1,19 +1,20 @@
 public import Units
 
-/// Promises 1, 2 and 3 of the runtime for executions. An acknowledged enqueue is exactly one
-/// execution, and a refused one is none. An execution ends in exactly one way, which is also what
-/// its worker was told. Executions that a schedule fired or that have ended are not lost. Attempts
-/// are numbered without gaps and stop after the first success.
+/// Checks promises 1, 2 and 3 for executions. An acknowledged enqueue creates exactly one
+/// execution, and a rejected enqueue creates none. An execution ends in exactly one state, which
+/// matches the response to its worker. Executions that a schedule fired or that have ended are not
+/// lost. Attempts are numbered without gaps and stop after the first success.
 ///
 /// - Complexity: O(n log n) in the history's length.
 public struct JobConservation: Sendable {
-  /// Whether all executions must have ended, since the run had time to drain.
+  /// Whether all executions must have ended. Set this if the run had time to drain.
   public var mustHaveEnded: Bool
 
-  /// Executions created after this index had no time to end.
+  /// Executions created after this index had no time to end, and are exempt.
   public var mustHaveEndedThrough: LogIndex?
 
-  /// Whether the history has all workers, so that one of them must have run each success.
+  /// Whether the history includes all workers, so that one of them must have run each successful
+  /// execution.
   public var hasAllWorkers: Bool
 
   public init(
@@ -29,7 +30,7 @@ public struct JobConservation: Sendable {
       + checkReports(history) + checkEndings(history) + checkFired(history) + checkRuns(history)
   }
 
-  /// Every execution that succeeded was run by a worker.
+  /// Checks that every successful execution was run by a worker.
   private func checkRuns(_ history: History) -> [Violation] {
     guard hasAllWorkers else { return [] }
     let run = Set(history.effects.map(\.execution))
@@ -37,7 +38,7 @@ public struct JobConservation: Sendable {
       guard final.attempts.contains(where: \.isSuccess), !run.contains(final.execution) else {
         return nil
       }
-      return violation("\(final.execution) succeeded, and no worker ran it")
+      return violation("\(final.execution) succeeded, but no worker ran it")
     }
   }
 
@@ -49,12 +50,12 @@ public struct JobConservation: Sendable {
     var known: Set<RecordID> = []
     for final in history.finals {
       if !known.insert(final.execution).inserted {
-        found.append(violation("execution \(final.execution) is there twice"))
+        found.append(violation("execution \(final.execution) is listed twice"))
       }
       if let marker = final.marker { byMarker[marker, default: []].append(final.execution) }
     }
     var asked: Set<UInt64> = []
-    // Another call for the same job may have succeeded.
+    // Another call with the same marker may have succeeded.
     let tried = Set(history.enqueues.lazy.filter { $0.outcome != .refused }.map(\.marker))
     for enqueue in history.enqueues {
       let isFirst = asked.insert(enqueue.marker).inserted
@@ -62,24 +63,26 @@ public struct JobConservation: Sendable {
       switch enqueue.outcome {
       case .acknowledged(let id):
         if executions.isEmpty {
-          found.append(violation("acknowledged \(id) of job \(enqueue.marker) is lost"))
+          found.append(
+            violation("acknowledged execution \(id) with marker \(enqueue.marker) is lost"))
         } else if !executions.contains(id) {
           found.append(
-            violation("job \(enqueue.marker) was acknowledged as \(id), it is \(executions[0])"))
+            violation(
+              "marker \(enqueue.marker) was acknowledged as \(id), but exists as \(executions[0])"))
         }
       case .refused:
         if !tried.contains(enqueue.marker), let id = executions.first {
-          found.append(violation("refused job \(enqueue.marker) is execution \(id)"))
+          found.append(violation("marker \(enqueue.marker) was rejected, but exists as \(id)"))
         }
       case .unknown: break
       }
       if isFirst, executions.count > 1 {
-        found.append(violation("job \(enqueue.marker) is \(executions.count) executions"))
+        found.append(violation("marker \(enqueue.marker) has \(executions.count) executions"))
       }
     }
     for final in history.finals {
       if let marker = final.marker, !asked.contains(marker) {
-        found.append(violation("nobody asked for \(final.execution) of job \(marker)"))
+        found.append(violation("no client requested \(final.execution) with marker \(marker)"))
       }
     }
     return found
@@ -94,23 +97,27 @@ public struct JobConservation: Sendable {
     }
     for (index, attempt) in final.attempts.enumerated() where attempt.number != UInt32(index + 1) {
       found.append(
-        violation("attempt \(attempt.number) of \(final.execution) stands at place \(index + 1)"))
+        violation(
+          "attempt \(attempt.number) of \(final.execution) is listed at position \(index + 1)"))
       break
     }
     if let success = final.attempts.firstIndex(where: \.isSuccess) {
       if success != final.attempts.count - 1 {
-        found.append(violation("\(final.execution) went on after attempt \(success + 1) succeeded"))
+        found.append(
+          violation("\(final.execution) ran again after attempt \(success + 1) succeeded"))
       }
       if final.state.isTerminal, final.state != .completed {
-        found.append(violation("\(final.execution) succeeded and is \(final.state.rawValue)"))
+        found.append(
+          violation("\(final.execution) succeeded, but its state is \(final.state.rawValue)"))
       }
     } else if final.state == .completed {
-      found.append(violation("\(final.execution) is completed without a success"))
+      found.append(violation("\(final.execution) is completed without a successful attempt"))
     }
     return found
   }
 
-  /// Terminal states never change: a read that began after one was known returns the same state.
+  /// Checks that terminal states never change: a read that began after a terminal state was
+  /// observed must return the same state.
   private func checkReads(_ history: History) -> [Violation] {
     var found: [Violation] = []
     let ends = history.executionReads.filter(\.state.isTerminal).sorted { $0.order < $1.order }
@@ -124,7 +131,7 @@ public struct JobConservation: Sendable {
       if let state = ended[read.execution], state != read.state {
         found.append(
           violation(
-            "\(read.execution) was \(state.rawValue), later \(read.state.rawValue)"))
+            "\(read.execution) was \(state.rawValue), but later \(read.state.rawValue)"))
       }
     }
     var seen: [RecordID: Set<History.State>] = [:]
@@ -133,14 +140,19 @@ public struct JobConservation: Sendable {
       for state in History.State.allCases
       where state != final.state && seen[final.execution]?.contains(state) == true {
         found.append(
-          violation("\(final.execution) was \(state.rawValue), at last \(final.state.rawValue)"))
+          violation(
+            """
+            \(final.execution) was \(state.rawValue), but its final state is \
+            \(final.state.rawValue)
+            """))
       }
     }
     return found
   }
 
-  /// If the answer to a worker's report has a terminal state, this is the execution's final state.
-  /// Any other state may repeat the answer to an earlier attempt, so it is not checked.
+  /// Checks that a terminal state in the response to a worker's report is the execution's final
+  /// state. Other states are not checked, because they may repeat the response to an earlier
+  /// attempt.
   private func checkReports(_ history: History) -> [Violation] {
     var finals: [RecordID: History.State] = [:]
     for final in history.finals { finals[final.execution] = final.state }
@@ -149,20 +161,21 @@ public struct JobConservation: Sendable {
     var found: [Violation] = []
     for report in history.reports {
       guard case .acknowledged(let reported) = report.outcome, reported.isTerminal else { continue }
-      let words = "\(report.execution) was told to be \(reported.rawValue) under \(report.token)"
+      let words =
+        "\(report.execution) was confirmed as \(reported.rawValue) under token \(report.token)"
       if let state = finals[report.execution], state != reported {
-        found.append(violation("\(words), at last \(state.rawValue)"))
+        found.append(violation("\(words), but its final state is \(state.rawValue)"))
       } else if finals[report.execution] == nil, !finals.isEmpty {
-        found.append(violation("\(words), and is lost"))
+        found.append(violation("\(words), but is lost"))
       }
       if let state = events[report.execution], state != reported {
-        found.append(violation("\(words), its event says \(state.rawValue)"))
+        found.append(violation("\(words), but its event says \(state.rawValue)"))
       }
     }
     return found
   }
 
-  /// No execution that a schedule of the history has fired is lost.
+  /// Checks that no execution that a schedule of the history fired is lost.
   private func checkFired(_ history: History) -> [Violation] {
     guard !history.finals.isEmpty else { return [] }
     let known = Set(history.finals.map(\.execution))
@@ -181,17 +194,20 @@ public struct JobConservation: Sendable {
     return found
   }
 
-  /// Each execution ends once, and its event reports how.
+  /// Checks that each execution ends once, and that its event reports the right state.
   private func checkEndings(_ history: History) -> [Violation] {
     var found: [Violation] = []
     var ended: [RecordID: History.Ending] = [:]
     for ending in history.endings {
       guard let known = ended.updateValue(ending, forKey: ending.execution) else { continue }
-      // Two subscribers may see the same event, but two events mean two ends.
+      // Two subscribers may see the same event, but two different events mean that it ended twice.
       if known.event != ending.event {
         found.append(
           violation(
-            "\(ending.execution) ended \(known.state.rawValue), then \(ending.state.rawValue)"))
+            """
+            \(ending.execution) ended twice: \(known.state.rawValue), then \
+            \(ending.state.rawValue)
+            """))
       }
     }
     guard history.hasAllEndings else { return found }
@@ -201,9 +217,9 @@ public struct JobConservation: Sendable {
       case let state?:
         found.append(
           violation(
-            "\(final.execution) is \(final.state.rawValue), its event says \(state.rawValue)"))
+            "\(final.execution) is \(final.state.rawValue), but its event says \(state.rawValue)"))
       case nil:
-        found.append(violation("no event tells that \(final.execution) ended"))
+        found.append(violation("no event reports that \(final.execution) ended"))
       }
     }
     return found

@@ -1,8 +1,8 @@
 internal import Units
 
-/// Promise 3: an execution never has two live leases, tokens only grow, and a report with an old
-/// token changes nothing. The checker looks at what the cluster accepted and not at overlap in real
-/// time, since a frozen machine cannot know that it has lost its lease.
+/// Checks promise 3: an execution never has two live leases, tokens only increase, and a report
+/// with an old token changes nothing. The checker looks at what the cluster accepted and not at
+/// overlap in real time, since a frozen machine cannot know that it has lost its lease.
 ///
 /// - Complexity: O(n log n) in the history's length.
 public struct LeaseExclusion: Sendable {
@@ -15,8 +15,8 @@ public struct LeaseExclusion: Sendable {
 
   private func violation(_ text: String) -> Violation { Violation(.leaseExclusion, text) }
 
-  /// A token belongs to one worker and is granted only once. The tokens order the grants and not
-  /// their arrival, since a worker may learn of a grant after a newer one.
+  /// Checks that a token belongs to one worker and is granted only once. Grants are ordered by
+  /// token and not by arrival, since a worker may learn of a grant after a newer one was made.
   private func checkTokens(_ history: History) -> [Violation] {
     var found: [Violation] = []
     var holders: [RecordID: (execution: RecordID, worker: String)] = [:]
@@ -25,14 +25,14 @@ public struct LeaseExclusion: Sendable {
         if holder.execution != grant.execution || holder.worker != grant.worker {
           found.append(
             violation(
-              "token \(grant.token) is held by \(holder.worker) and by \(grant.worker)"))
+              "token \(grant.token) is held by both \(holder.worker) and \(grant.worker)"))
         }
       } else {
         holders[grant.token] = (grant.execution, grant.worker)
       }
       if grant.token.index <= grant.execution.index {
         found.append(
-          violation("token \(grant.token) is no younger than execution \(grant.execution)"))
+          violation("token \(grant.token) is not newer than execution \(grant.execution)"))
       }
     }
     return found
@@ -57,18 +57,18 @@ public struct LeaseExclusion: Sendable {
       }
       guard case .acknowledged(let state) = report.outcome else { continue }
       if let token = newest[report.execution], token > report.token {
-        // A repeated report gets its first answer again; only a new decision is a violation.
+        // A repeated report gets its first response again, so only a new decision is a violation.
         if !isRepeat {
           found.append(
             violation(
-              "\(report.execution) took token \(report.token) after \(token) was granted"))
+              "\(report.execution) accepted token \(report.token) after \(token) was granted"))
         }
       }
       guard state.isTerminal else { continue }
       if let winner = winners[report.execution], winner.token != report.token {
         found.append(
           violation(
-            "\(report.execution) was ended under \(winner.token) and under \(report.token)"))
+            "\(report.execution) ended under two tokens, \(winner.token) and \(report.token)"))
       } else {
         winners[report.execution] = report
       }
@@ -77,7 +77,7 @@ public struct LeaseExclusion: Sendable {
     for grant in grants {
       if let winner = winners[grant.execution], grant.token > winner.token {
         found.append(
-          violation("\(grant.execution) was granted again under \(grant.token) after its end"))
+          violation("\(grant.execution) was granted again under \(grant.token) after it ended"))
       }
     }
     return found
@@ -88,8 +88,8 @@ public struct LeaseExclusion: Sendable {
     var isSuccess: Bool
   }
 
-  /// A worker can end an attempt only after it has received the lease. Workers record their grants;
-  /// a history without any grant cannot be checked.
+  /// Checks that a worker ends an attempt only after it has received the lease. Workers record
+  /// their grants, so a history without any grant cannot be checked.
   private func checkSource(_ history: History) -> [Violation] {
     guard !history.grants.isEmpty else { return [] }
     var received: [Lease: UInt64] = [:]
@@ -103,7 +103,8 @@ public struct LeaseExclusion: Sendable {
       let order = received[Lease(execution: report.execution, token: report.token)]
       if order ?? .max > report.began {
         found.append(
-          violation("\(report.execution) took token \(report.token), granted to nobody before"))
+          violation(
+            "\(report.execution) accepted token \(report.token), which had not been granted"))
       }
     }
     return found
@@ -114,10 +115,11 @@ public struct LeaseExclusion: Sendable {
     var token: RecordID
   }
 
-  /// Attempt numbers never fall as tokens grow. A number may be granted again, if its lease did not
-  /// arrive or was given back. Grants may be missing in the history, so consecutive ones may be any
-  /// number of attempts apart. The final record limits them: attempt n is granted when n - 1
-  /// attempts have ended, and the record lists all that ended.
+  /// Checks that attempt numbers never decrease as tokens increase. A number may be granted again
+  /// if its lease did not arrive or was given back. Grants may be missing from the history, so
+  /// consecutive grants may be any number of attempts apart. The final record sets an upper bound:
+  /// attempt n is granted when n - 1 attempts have ended, and the record lists all attempts that
+  /// ended.
   private func checkAttempts(_ history: History) -> [Violation] {
     var found: [Violation] = []
     var last: [RecordID: History.Grant] = [:]
@@ -127,21 +129,26 @@ public struct LeaseExclusion: Sendable {
       if let before = last[grant.execution], before.attempt > grant.attempt {
         found.append(
           violation(
-            "\(grant.execution) is at attempt \(grant.attempt) under \(grant.token), it was at "
-              + "\(before.attempt) under \(before.token)"))
+            """
+            \(grant.execution) is at attempt \(grant.attempt) under \(grant.token), but was at \
+            attempt \(before.attempt) under \(before.token)
+            """))
       }
       if let ended = ended[grant.execution], Int(grant.attempt) > ended + 1 {
         found.append(
           violation(
-            "\(grant.execution) is at attempt \(grant.attempt) under \(grant.token), at last it "
-              + "had \(ended)"))
+            """
+            \(grant.execution) is at attempt \(grant.attempt) under \(grant.token), but finally \
+            had \(ended) attempts
+            """))
       }
       last[grant.execution] = grant
     }
     return found
   }
 
-  /// The tokens that a fenced resource accepts never fall, and each comes from one worker only.
+  /// Checks that the tokens that a fenced resource accepts never decrease, and that each comes from
+  /// only one worker.
   private func checkEffects(_ history: History) -> [Violation] {
     var found: [Violation] = []
     var newest: [RecordID: RecordID] = [:]
@@ -151,14 +158,16 @@ public struct LeaseExclusion: Sendable {
       if let holder = holders[lease], holder != effect.worker {
         found.append(
           violation(
-            "effects of \(effect.execution) with \(effect.token) were taken from \(holder) and from "
-              + "\(effect.worker)"))
+            """
+            effects of \(effect.execution) with \(effect.token) were accepted from both \
+            \(holder) and \(effect.worker)
+            """))
       }
       holders[lease] = effect.worker
       if let token = newest[effect.execution], effect.token < token {
         found.append(
           violation(
-            "an effect of \(effect.execution) with \(effect.token) was taken after \(token)"))
+            "an effect of \(effect.execution) with \(effect.token) was accepted after \(token)"))
       }
       newest[effect.execution] = max(newest[effect.execution] ?? .none, effect.token)
     }

@@ -1,8 +1,8 @@
 internal import Units
 
-/// Promise 4: a due time yields exactly one decision, across leader changes and restarts. This is
-/// stricter than Jepsen's Chronos checker: a decision names its due time, so no time window has to
-/// be matched and no surplus execution is allowed.
+/// Checks promise 4: each scheduled time gets exactly one decision, across leader changes and
+/// restarts. This is stricter than Jepsen's Chronos checker: a decision names its scheduled time,
+/// so no time window has to be matched and no surplus execution is allowed.
 ///
 /// - Complexity: O(n log n) in the history's length.
 public struct ScheduleExactness: Sendable {
@@ -17,7 +17,7 @@ public struct ScheduleExactness: Sendable {
     }
     let names = Set(history.schedules.map(\.name) + history.uncheckedSchedules.map(\.name))
     for decision in history.decisions where !names.contains(decision.schedule) {
-      found.append(violation("'\(decision.schedule)' fired and is no schedule"))
+      found.append(violation("unknown schedule '\(decision.schedule)' fired"))
     }
     return found + checkExecutions(history)
   }
@@ -31,18 +31,20 @@ public struct ScheduleExactness: Sendable {
     let allowed = (schedule.due + schedule.uncertain).sorted()
     var covered: [Instant: Int] = [:]
     for decision in decisions {
-      // A range covers all due times in it, and both its ends must be due times.
+      // A range covers all scheduled times within it, and both its ends must be scheduled times.
       let within = allowed.filter { $0 >= decision.first && $0 <= decision.last }
       for due in within { covered[due, default: 0] += 1 }
       for end in Set([decision.first, decision.last]) where !within.contains(end) {
-        found.append(violation("'\(schedule.name)' decided \(end), which is no due time"))
+        found.append(violation("'\(schedule.name)' decided \(end), which is not a scheduled time"))
       }
       let certain = within.count { !schedule.uncertain.contains($0) }
       if decision.count < UInt64(certain) || decision.count > UInt64(within.count) {
         found.append(
           violation(
-            "'\(schedule.name)' counts \(decision.count) from \(decision.first) to "
-              + "\(decision.last), there are \(within.count)"))
+            """
+            '\(schedule.name)' counts \(decision.count) runs from \(decision.first) to \
+            \(decision.last), but there are \(within.count)
+            """))
       }
       found += checkTime(of: decision, schedule)
     }
@@ -59,25 +61,25 @@ public struct ScheduleExactness: Sendable {
     return found
   }
 
-  /// Even if the due times are unknown, none may be decided twice. If an execution covers several
-  /// of them, only the newest is known.
+  /// Checks that no scheduled time is decided twice, which is possible even if the scheduled times
+  /// are unknown. If an execution covers several of them, only the latest is known.
   private func check(
     _ unchecked: History.UncheckedSchedule, _ decisions: [History.Decision]
   ) -> [Violation] {
     var found: [Violation] = []
     if unchecked.reason == .undefined {
-      found.append(violation("'\(unchecked.name)' fired, and nobody in the history defined it"))
+      found.append(violation("'\(unchecked.name)' fired, but no client in the history defined it"))
     }
     if unchecked.reason == .withoutEvents {
-      found.append(violation("'\(unchecked.name)' was created, and no event tells of it"))
+      found.append(violation("'\(unchecked.name)' was created, but no event reports that"))
     }
-    let spans = decisions.map { decision -> ClosedRange<Instant> in
+    let ranges = decisions.map { decision -> ClosedRange<Instant> in
       if case .skipped = decision.kind {
         return decision.first...max(decision.first, decision.last)
       }
       return decision.last...decision.last
     }.sorted { ($0.lowerBound, $0.upperBound) < ($1.lowerBound, $1.upperBound) }
-    for (before, after) in zip(spans, spans.dropFirst())
+    for (before, after) in zip(ranges, ranges.dropFirst())
     where after.lowerBound <= before.upperBound {
       found.append(violation("'\(unchecked.name)' decided \(after.lowerBound) more than once"))
     }
@@ -101,7 +103,7 @@ public struct ScheduleExactness: Sendable {
     return []
   }
 
-  /// Two decisions never share an execution.
+  /// Checks that two decisions never share an execution.
   private func checkExecutions(_ history: History) -> [Violation] {
     var owners: [RecordID: History.Decision] = [:]
     var found: [Violation] = []
@@ -112,7 +114,7 @@ public struct ScheduleExactness: Sendable {
       case .skipped: continue
       }
       if let owner = owners[id] {
-        found.append(violation("\(id) stands for \(owner.last) and for \(decision.last)"))
+        found.append(violation("execution \(id) is shared by \(owner.last) and \(decision.last)"))
       }
       owners[id] = decision
     }

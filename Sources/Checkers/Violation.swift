@@ -1,6 +1,6 @@
-/// One broken promise, found in a history.
+/// A violation of one of the cluster's guarantees, found in a history.
 public struct Violation: Hashable, Sendable, CustomStringConvertible {
-  /// A promise of the runtime. Each has its own checker in this module.
+  /// A guarantee of the runtime. Each has its own checker in this module.
   public enum Promise: String, Hashable, Sendable, CaseIterable {
     case jobConservation = "job conservation"
     case leaseExclusion = "lease exclusion"
@@ -13,7 +13,7 @@ public struct Violation: Hashable, Sendable, CustomStringConvertible {
   }
 
   public let promise: Promise
-  /// What was seen, and what should have been.
+  /// Describes what was observed and what was expected.
   public let text: String
 
   public init(_ promise: Promise, _ text: String) {

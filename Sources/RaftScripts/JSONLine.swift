@@ -2,7 +2,7 @@ import Messages
 import Raft
 import Units
 
-/// Writes one object: nodes, terms and indexes are numbers.
+/// Writes one JSON object. Nodes, terms and indexes are written as numbers.
 struct JSONLine {
   private var writer = JSONWriter()
 

@@ -2,12 +2,12 @@ import Messages
 package import Raft
 import Units
 
-/// The interface of the core for external checkers. Commands and events are JSON objects, one per
+/// The Raft core's interface for external checkers. Commands and events are JSON objects, one per
 /// line; docs/internals/histories.md#interfaces-for-external-checkers lists both.
 package struct JSONScript {
-  /// A line that is no command, or a command that cannot be run. It had no effect.
+  /// A line that is not a valid command, or a command that cannot be run. The line had no effect.
   package struct Failure: Error, CustomStringConvertible {
-    /// From 1.
+    /// The line number, starting at 1.
     package var line: Int
     package var what: String
 
@@ -20,7 +20,7 @@ package struct JSONScript {
   private let cluster: ScriptCluster
   private var line = 0
 
-  /// If `traces`, each change of a core's state is reported on a line of its own.
+  /// If `traces` is true, each change of a core's state is reported on a separate line.
   package init(traces: Bool = false, mutations: RaftMutations = []) {
     cluster = ScriptCluster(mutations: mutations)
     cluster.traces = traces
@@ -30,20 +30,21 @@ package struct JSONScript {
   package mutating func run(_ text: String) throws(Failure) -> [String] {
     line += 1
     guard text.utf8.count <= JSONScript.lineLimit else {
-      throw Failure(line: line, what: "more than \(JSONScript.lineLimit) bytes")
+      throw Failure(line: line, what: "the line is longer than \(JSONScript.lineLimit) bytes")
     }
     if text.allSatisfy({ $0 == " " }) { return [] }
     let command = try command(text)
     if command.verb == "status" { return cluster.statusLines() }
     if command.verb == "add", cluster.hasNodes {
-      throw Failure(line: line, what: "nodes were added before: a script has one cluster")
+      throw Failure(line: line, what: "nodes were already added: use 'add' only once")
     }
     cluster.run(command.words)
     var lines: [String] = []
     for event in cluster.drainOutput() {
       switch event {
       case .refused(let why):
-        // Text scripts have other names for some commands.
+        // Some commands have different names in text scripts, so put the JSON name into the
+        // message.
         let own = command.words.first ?? ""
         throw Failure(line: line, what: why.replacing("'\(own)'", with: "'\(command.verb)'"))
       case .shown(let text) where text == "no alarm is set":
@@ -58,14 +59,14 @@ package struct JSONScript {
   private func command(_ text: String) throws(Failure) -> (verb: String, words: [String]) {
     let json: JSON
     do { json = try JSON(parsing: text) } catch {
-      throw Failure(line: line, what: "no JSON, column \(error.column): \(error.what)")
+      throw Failure(line: line, what: "invalid JSON at column \(error.column): \(error.what)")
     }
     guard case .object(let members) = json, case .string(let name)? = json["do"] else {
-      throw Failure(line: line, what: "a command is an object with a member \"do\"")
+      throw Failure(line: line, what: "a command must be an object with a member \"do\"")
     }
     guard let verb = ScriptCommand.all.first(where: { $0.name == name }) else {
       let names = ScriptCommand.all.map(\.name).joined(separator: ", ")
-      throw Failure(line: line, what: "unknown command '\(name)'; there are \(names)")
+      throw Failure(line: line, what: "unknown command '\(name)': use one of \(names)")
     }
     var fields = ScriptFields()
     for member in members where member.key != "do" {
@@ -77,11 +78,11 @@ package struct JSONScript {
             + (names.isEmpty ? "" : "; its fields are \(names)"))
       }
       guard fields.store(field, member.value) else {
-        throw Failure(line: line, what: "'\(member.key)' of '\(name)' wants \(field.kind.text)")
+        throw Failure(line: line, what: "'\(member.key)' of '\(name)' must be \(field.kind.text)")
       }
     }
     for field in verb.fields where field.isRequired && !fields.has(field.name) {
-      throw Failure(line: line, what: "'\(name)' lacks '\(field.name)'")
+      throw Failure(line: line, what: "'\(name)' requires the field '\(field.name)'")
     }
     return (name, verb.words(fields))
   }
@@ -94,7 +95,7 @@ struct ScriptFields {
 
   func has(_ name: String) -> Bool { numbers[name] != nil || texts[name] != nil }
 
-  /// Stores the value; returns false if it is not of the field's kind.
+  /// Stores the value. Returns false if it does not have the field's type.
   mutating func store(_ field: ScriptCommand.Field, _ value: JSON) -> Bool {
     switch (field.kind, value) {
     case (.number(let maximum), .number(let text)):
@@ -126,9 +127,10 @@ struct ScriptFields {
 
   func node(_ name: String) -> [String] { numbers[name].map { $0.map { "n\($0)" } } ?? [] }
 
-  /// `n1>n2`, or `#3` for a place among the messages in flight.
+  /// The link as a text script writes it: `n1>n2`, or `#3` for an index among the messages in
+  /// flight.
   var link: [String] {
-    if let place = number("place") { return ["#\(place)"] }
+    if let index = number("place") { return ["#\(index)"] }
     guard let from = number("from"), let to = number("to") else { return [] }
     return ["n\(from)>n\(to)"]
   }

@@ -1,6 +1,6 @@
 import Raft
 
-/// Messages as scripts show them.
+/// Formats Raft messages for the output of scripts.
 extension Message {
   var text: String { "\(from) → \(to)  term \(term)  \(body.text)" }
 }

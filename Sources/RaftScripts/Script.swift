@@ -1,12 +1,12 @@
 package import Raft
 
 extension RaftMutations {
-  /// A restart loses the node's vote (section 3.8). This is a bug of the disk, not of the core.
+  /// A restart loses the node's vote (section 3.8). This is a bug in the disk, not in the core.
   package static let forgetsVote = RaftMutations(rawValue: 1 << 31)
 }
 
-/// A text script. A command begins with `> ` and its output follows it; comments and blank lines
-/// are kept.
+/// A text script. A command begins with `> ` and is followed by its output. Comments and blank
+/// lines are preserved.
 package struct Script {
   private let lines: [Substring]
 

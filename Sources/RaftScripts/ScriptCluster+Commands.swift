@@ -2,7 +2,7 @@ import Raft
 import Units
 
 extension ScriptCluster {
-  /// Runs one command; Scripts/README.md lists them.
+  /// Runs one command. Scripts/README.md lists the commands.
   package func run(_ words: [String]) {
     guard let verb = words.first else { return }
     isQuiet = words.last == "quietly"
@@ -11,7 +11,7 @@ extension ScriptCluster {
     case "cluster": createCluster(arguments)
     case "limit": setLimit(arguments)
     case "start":
-      guard !nodes.isEmpty else { return refuse("there are no nodes yet to start") }
+      guard !nodes.isEmpty else { return refuse("there are no nodes to start: add some first") }
       for index in nodes.indices where nodes[index].raft == nil { start(index) }
     case "deliver": deliver(arguments)
     case "drop": drop(arguments)
@@ -19,7 +19,7 @@ extension ScriptCluster {
     case "heal": blockedLinks = []
     case "double":
       guard let index = messageIndex(arguments), network.indices.contains(index) else {
-        return refuse("no such message is under way")
+        return refuse("no such message is in flight")
       }
       network.append(network[index])
     case "save": saved += network.filter { arguments.contains("\($0.from)>\($0.to)") }
@@ -38,7 +38,7 @@ extension ScriptCluster {
   }
 
   private func runOnNode(_ verb: String, _ arguments: [String]) {
-    guard let name = arguments.first, let index = place(name) else {
+    guard let name = arguments.first, let index = nodeIndex(name) else {
       return refuse("cannot '\(verb)': no such node")
     }
     let rest = Array(arguments.dropFirst())
@@ -89,7 +89,7 @@ extension ScriptCluster {
       step(index, .read(ReadID(proposals)))
     case "lose":
       guard let peer = id(rest.first) else {
-        return refuse("whose connection is lost? No such node")
+        return refuse("cannot report a lost connection: no such peer")
       }
       step(index, .connectionLost(peer))
     case "stall":
@@ -109,15 +109,15 @@ extension ScriptCluster {
 
   private func refuse(_ why: String) { report(.refused(why)) }
 
-  private func id(_ name: String?) -> NodeID? { name.flatMap(place).map { nodes[$0].id } }
+  private func id(_ name: String?) -> NodeID? { name.flatMap(nodeIndex).map { nodes[$0].id } }
 
   var hasNodes: Bool { !nodes.isEmpty }
 
-  /// `cluster 3` creates three voters; `cluster 3 of 4` adds a node that is no member.
+  /// `cluster 3` creates three voters; `cluster 3 of 4` adds a node that is not a member.
   private func createCluster(_ arguments: [String]) {
     let numbers = arguments.compactMap(UInt64.init)
     guard let voters = numbers.first, (1...15).contains(voters), (numbers.last ?? 1) <= 30 else {
-      return refuse("a cluster has 1 to 15 voters, and at most 15 strangers")
+      return refuse("a cluster must have 1 to 15 voters and at most 15 non-members")
     }
     nodes = []
     network = []
@@ -138,7 +138,10 @@ extension ScriptCluster {
       zip(terms, terms.dropFirst()).allSatisfy({ $0 <= $1 })
     else {
       return refuse(
-        "a log is given to a voter before its start; its terms begin with 1, never fall")
+        """
+        a log can only be set once, on a voter that has not started; its terms must begin with \
+        1 and never decrease
+        """)
     }
     for (offset, term) in terms.enumerated().dropFirst() {
       state.entries.append(
@@ -151,7 +154,11 @@ extension ScriptCluster {
   private func setTerm(_ index: Int, _ term: Term) {
     let last = nodes[index].disk.state.entries.last?.term ?? .zero
     guard nodes[index].starts == 0, term >= last else {
-      return refuse("a term is given before the start, and is at least that of the last entry")
+      return refuse(
+        """
+        a term can only be set before the node starts, and must be at least the term of its \
+        last entry
+        """)
     }
     nodes[index].disk.setTerm(term)
   }
@@ -164,7 +171,11 @@ extension ScriptCluster {
         commands.contains { $0.index == index } && !state.damaged.contains(index)
       })
     else {
-      return refuse("damage is to entries of a node that is down: in its log, no configurations")
+      return refuse(
+        """
+        only a node that is down can be damaged, and only in intact, unapplied entries that are \
+        not configurations
+        """)
     }
     nodes[position].disk.damage(indexes)
   }
@@ -175,7 +186,7 @@ extension ScriptCluster {
       state.entries.contains(where: { $0.index == index })
     else {
       return refuse(
-        "a node that is down forgets from an entry of its log on, which its state has not taken in")
+        "only a node that is down can forget entries, starting at an unapplied entry of its log")
     }
     nodes[position].disk.loseEntries(from: index)
   }
@@ -183,7 +194,7 @@ extension ScriptCluster {
   private func setLimit(_ arguments: [String]) {
     guard arguments.count == 2, let value = Int(arguments[1]),
       value > 0 || arguments[0] == "electionJitter"
-    else { return refuse("a limit is a name and a number above 0") }
+    else { return refuse("a limit needs a name and a number greater than 0") }
     switch arguments[0] {
     case "appendEntries": limits.appendEntries = value
     case "inflightMessages": limits.inflightMessages = value
@@ -193,7 +204,7 @@ extension ScriptCluster {
     }
   }
 
-  /// `#2` is the third message in flight.
+  /// Parses a message reference: `#2` is the third message in flight.
   private func messageIndex(_ arguments: [String]) -> Int? {
     arguments.first { $0.hasPrefix("#") }.flatMap { Int($0.dropFirst()) }
   }
@@ -202,7 +213,7 @@ extension ScriptCluster {
   private func deliver(_ arguments: [String]) {
     if let index = messageIndex(arguments) {
       guard network.indices.contains(index) else {
-        return refuse("no message \(index) is under way")
+        return refuse("message \(index) is not in flight")
       }
       return deliver(at: index)
     }
@@ -219,7 +230,7 @@ extension ScriptCluster {
   private func drop(_ arguments: [String]) {
     if let index = messageIndex(arguments) {
       guard network.indices.contains(index) else {
-        return refuse("no message \(index) is under way")
+        return refuse("message \(index) is not in flight")
       }
       network.remove(at: index)
       return
@@ -229,7 +240,7 @@ extension ScriptCluster {
 
   private func wait(_ arguments: [String]) {
     guard let duration = arguments.first.flatMap(Int64.init) else {
-      return refuse("how many milliseconds are waited?")
+      return refuse("'wait' requires a number of milliseconds")
     }
     wait(until: now + .milliseconds(duration), delivering: !arguments.contains("undelivered"))
   }
@@ -256,7 +267,7 @@ extension ScriptCluster {
   private func propose(_ index: Int, _ arguments: [String]) {
     let count = arguments.first.flatMap(Int.init) ?? 1
     guard (1...4_096).contains(count) else {
-      return refuse("1 to 4096 entries are proposed at a time, not \(count)")
+      return refuse("cannot propose \(count) entries: use 1 to 4096")
     }
     let size = arguments.count == 3 ? UInt32(arguments[2]) ?? 8 : 8
     let wanted = (0..<count).map { _ in
@@ -266,11 +277,11 @@ extension ScriptCluster {
     step(index, .propose(wanted))
   }
 
-  /// The bodies of these entries have been fetched from other nodes.
+  /// Repairs entries, as if their bodies had been fetched from other nodes.
   private func repair(_ index: Int, _ indexes: [LogIndex]) {
     let damaged = nodes[index].disk.state.damaged
     guard !indexes.isEmpty, indexes.allSatisfy({ damaged.contains($0) }) else {
-      return refuse("what is fetched are entries that are damaged there")
+      return refuse("only damaged entries can be repaired")
     }
     nodes[index].disk.repair(indexes)
     step(index, .repaired(indexes))
@@ -313,7 +324,7 @@ extension ScriptCluster {
     guard let index = text.flatMap(UInt64.init).map({ LogIndex($0) }),
       let raft = nodes[position].raft,
       index > raft.base.index, index <= raft.appliedIndex, index <= raft.durableIndex
-    else { return refuse("a log is compacted only up to what is applied and durable") }
+    else { return refuse("a log can only be compacted up to an entry that is applied and durable") }
     nodes[position].disk.write(.flush(index))
     nodes[position].disk.write(.compact(upTo: index))
     step(position, .logCompacted(upTo: index))
@@ -323,8 +334,8 @@ extension ScriptCluster {
   private func streamSnapshot(from index: Int, to name: String?) {
     guard let raft = nodes[index].raft, raft.role == .leader,
       let meta = raft.snapshotMeta(at: raft.appliedIndex),
-      let target = name.flatMap(self.place), nodes[target].raft != nil
-    else { return refuse("a leader streams its snapshot, to a node that is up") }
+      let target = name.flatMap(self.nodeIndex), nodes[target].raft != nil
+    else { return refuse("a snapshot must be sent by the leader to a running node") }
     step(target, .snapshotReceived(meta, from: raft.id, term: raft.term))
     step(index, .snapshotSent(to: nodes[target].id, meta.position))
   }

@@ -1,8 +1,8 @@
 package import Raft
 import Units
 
-/// A few cores, a network that delivers when told to, disks that sync at once unless held, and a
-/// clock that a script moves.
+/// A scripted cluster: a few Raft cores, a network that delivers messages on command, disks that
+/// sync immediately unless held, and a clock that the script advances.
 package final class ScriptCluster {
   struct Node {
     let id: NodeID
@@ -17,9 +17,9 @@ package final class ScriptCluster {
 
   var nodes: [Node] = []
   var network: [Message] = []
-  /// Copies that a script keeps, to deliver them again.
+  /// Copies of messages that a script keeps in order to deliver them again.
   var saved: [Message] = []
-  /// Links that drop everything, as `n1>n2`.
+  /// Links that drop all messages, written as `n1>n2`.
   var blockedLinks: Set<String> = []
   var now = Monotonic.zero
   var limits = Limits()
@@ -39,7 +39,7 @@ package final class ScriptCluster {
     return output
   }
 
-  func place(_ name: String) -> Int? { nodes.firstIndex { "\($0.id)" == name } }
+  func nodeIndex(_ name: String) -> Int? { nodes.firstIndex { "\($0.id)" == name } }
 
   func start(_ index: Int) {
     nodes[index].starts += 1
@@ -106,14 +106,14 @@ package final class ScriptCluster {
     }
   }
 
-  /// Delivers the oldest message that `isWanted`; returns false if there is none.
+  /// Delivers the oldest message that satisfies `isWanted`. Returns false if there is none.
   func deliverOne(_ isWanted: (Message) -> Bool) -> Bool {
     guard let next = network.firstIndex(where: isWanted) else { return false }
     deliver(at: next)
     return true
   }
 
-  /// Delivers the message at this place among those in flight.
+  /// Delivers the message at this index among the messages in flight.
   func deliver(at next: Int) {
     let message = network.remove(at: next)
     guard let index = nodes.firstIndex(where: { $0.id == message.to }) else { return }
@@ -121,8 +121,8 @@ package final class ScriptCluster {
     if nodes[index].raft != nil { step(index, .message(message)) }
   }
 
-  /// Advances time to `end`. Alarms fire when they are due and, if `delivering`, messages arrive at
-  /// once.
+  /// Advances time to `end`. Alarms fire when they are due and, if `delivering` is true, messages
+  /// arrive immediately.
   func wait(until end: Monotonic, delivering: Bool) {
     while true {
       if delivering, deliverOne({ _ in true }) { continue }

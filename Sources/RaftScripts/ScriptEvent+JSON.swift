@@ -3,7 +3,7 @@ import Raft
 import Units
 
 extension ScriptEvent {
-  /// One line: a JSON object whose first member is `event`.
+  /// The event as one line of JSON, whose first member is `event`.
   package var json: String {
     var line = JSONLine()
     switch self {
@@ -76,7 +76,7 @@ extension ScriptEvent {
 }
 
 extension ScriptCluster {
-  /// One line for each node, with its whole state.
+  /// Returns one line for each node, with its whole state.
   package func statusLines() -> [String] {
     nodes.map { node in
       var line = JSONLine()

@@ -1,7 +1,7 @@
 package import Raft
 package import Units
 
-/// What the cores of a script do and send.
+/// An action or message of one of a script's cores.
 package enum ScriptEvent {
   case accepted(NodeID, ProposalID, LogPosition)
   case rejected(NodeID, ProposalID, Rejection)
@@ -16,7 +16,7 @@ package enum ScriptEvent {
   case needsSnapshot(NodeID, of: NodeID, LogIndex)
   case installs(NodeID, LogPosition, keepsLog: Bool)
   case delivered(Message)
-  /// One of the messages in flight, with its place among them.
+  /// A message in flight, with its index among those messages.
   case underWay(Int, Message)
   /// Part of the trace: a core's state after an input that changed it.
   case state(NodeID, Monotonic, String, CoreState)
@@ -24,7 +24,7 @@ package enum ScriptEvent {
   case down(NodeID, Monotonic)
   /// The output of a command that shows something.
   case shown(String)
-  /// Why a command cannot be run.
+  /// The reason why a command cannot be run.
   case refused(String)
 
   /// The event as text scripts show it.
@@ -57,7 +57,7 @@ package enum ScriptEvent {
   }
 }
 
-/// The state of a core as a trace contains it.
+/// The state of a core as it is recorded in a trace.
 package struct CoreState: Hashable, Sendable {
   package var hardState: HardState
   package var role: Role

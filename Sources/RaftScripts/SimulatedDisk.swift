@@ -1,12 +1,12 @@
 package import Raft
 package import Units
 
-/// One node's disk: what is durable, and what was written and not yet synced.
+/// One node's disk: the durable state, and the writes that are not yet synced.
 ///
 /// The log is one ordered stream of records (hard state, truncation, entries), each with a running
-/// chain. Whatever subset of the unsynced blocks survives a power loss, the reader accepts the
-/// stream only up to the first gap. So a crash keeps a prefix of records, which may end within an
-/// effect.
+/// checksum. Whichever subset of the unsynced blocks survives a power loss, the reader accepts the
+/// stream only up to the first gap. So a crash keeps a prefix of the records, which may end within
+/// an effect.
 package struct SimulatedDisk {
   package enum Write {
     case records(Persist)
@@ -20,8 +20,8 @@ package struct SimulatedDisk {
 
   package init(_ state: RestoredState) { self.state = state }
 
-  /// The initial state of each of these nodes: a log whose only entry is the configuration with all
-  /// of them as voters.
+  /// Returns the initial state of each of these nodes: a log whose only entry is a configuration
+  /// with all of them as voters.
   package static func founding(_ members: [Member]) -> RestoredState {
     let configuration = Configuration(voters: members)
     var state = RestoredState.founding(members[0])
@@ -37,7 +37,7 @@ package struct SimulatedDisk {
     state.damaged = (state.damaged + indexes).sorted()
   }
 
-  /// Removes the end of the log from this entry on, although it was durable.
+  /// Removes this entry and all later ones, even though they were durable.
   package mutating func loseEntries(from index: LogIndex) {
     SimulatedDisk.apply(
       .records(Persist(mark: PersistMark(number: 0, last: .zero), truncateFrom: index)), to: &state)
@@ -56,8 +56,7 @@ package struct SimulatedDisk {
     return write
   }
 
-  /// A crash that happens after the first `survivors` of the unsynced records have reached the
-  /// disk.
+  /// Simulates a crash after the first `survivors` of the unsynced records have reached the disk.
   package mutating func crash(survivors: Int) {
     var left = survivors
     for write in unsynced {
@@ -68,7 +67,7 @@ package struct SimulatedDisk {
     unsynced.removeAll()
   }
 
-  /// Records that are written and not synced.
+  /// The number of records that are written but not synced.
   package var unsyncedRecords: Int {
     unsynced.reduce(0) { sum, write in
       guard case .records(let persist) = write else { return sum + 1 }
@@ -116,7 +115,8 @@ package struct SimulatedDisk {
       }
       if let first = persist.entries.first {
         let last = state.entries.last?.index ?? state.base.index
-        precondition(first.index == last.next(), "a gap on the disk: \(first.index) after \(last)")
+        precondition(
+          first.index == last.next(), "gap in the log on disk: \(first.index) follows \(last)")
       }
       state.entries += persist.entries
       state.configurations += persist.configurations

@@ -4,11 +4,11 @@ internal import Units
 /// One client in a closed loop.
 public struct ClientProcess: Sendable {
   public enum Role: Hashable, Sendable {
-    /// Changes and reads a few jobs, with compare-and-set and without.
+    /// Changes and reads a few jobs, with and without compare-and-set.
     case definer
-    /// Makes, edits, pauses and deletes schedules.
+    /// Creates, edits, pauses and deletes schedules.
     case planner
-    /// Enqueues, and reads the executions.
+    /// Enqueues executions and reads them.
     case enqueuer
     case publisher
   }
@@ -20,15 +20,15 @@ public struct ClientProcess: Sendable {
 
   public let number: UInt32
   public let role: Role
-  /// Every definition that its requests were about.
+  /// Every definition that this client's requests have referred to.
   private(set) var definitions: [Definition] = []
   /// A request to repeat under the same key.
   private var repetition: RequestPlan?
   private var keys = 0
   private var values = 0
-  /// The newest version known, by name.
+  /// The newest known version of each definition, by name.
   private var versions: [String: UInt64] = [:]
-  /// Executions that it knows from answers, the newest last.
+  /// The executions that this client knows from responses, oldest first.
   private var executions: [RecordID] = []
   private var schedules = ScheduleList()
 
@@ -36,7 +36,7 @@ public struct ClientProcess: Sendable {
   private struct ScheduleList: Sendable {
     struct Item: Sendable {
       var name: String
-      /// Whether its creation was acknowledged.
+      /// Whether the schedule's creation was acknowledged.
       var isMade = false
     }
     var items: [Item] = []
@@ -112,7 +112,7 @@ public struct ClientProcess: Sendable {
   private mutating func changeSchedule(_ mix: WorkloadMix, _ generator: inout SeededGenerator)
     -> RequestPlan
   {
-    // Names are used once, so that a version names one definition.
+    // Each name is used only once, so that a name and a version identify one definition.
     if schedules.items.count < mix.schedules {
       schedules.made += 1
       let name = "\(mix.scheduledJob)/s\(number)-\(schedules.made)"
@@ -138,8 +138,8 @@ public struct ClientProcess: Sendable {
       .define(.schedule, name: name, change), mix, &generator, isAlwaysKeyed: true)
   }
 
-  /// Expressions with about one due time a second. Some follow elapsed time and some the wall
-  /// clock, so that they differ when a zone changes its offset.
+  /// Picks an expression that fires about once per second. Some expressions follow elapsed time and
+  /// some follow the wall clock, so that they differ when a zone changes its offset.
   private func timing(_ mix: WorkloadMix, _ generator: inout SeededGenerator) -> String {
     let expression = [
       "* * * * * *", "*/2 * * * * *", "*/3 */1 * * * *", "0-59 0-59 0-23 * * *",

@@ -3,7 +3,8 @@ public import Messages
 public import Units
 
 extension RequestPlan {
-  /// Decodes a successful response; nil if the bytes are not one, which violates the API.
+  /// Decodes a successful response. Returns nil if the bytes are not a valid response, which
+  /// violates the API.
   public func answer(_ bytes: Bytes) -> Answer? {
     switch operation {
     case .define(_, _, .delete): return .done
@@ -50,7 +51,7 @@ extension RequestPlan {
 }
 
 extension History.State {
-  /// Nil for a state that this build does not know.
+  /// Returns nil for a state that this build does not know.
   public init?(_ state: Execution.State) {
     switch state {
     case .blocked: self = .blocked

@@ -2,8 +2,8 @@ public import Checkers
 public import Messages
 public import Units
 
-/// One request of a client: the operation as the checkers know it, and the bytes for the cluster.
-/// The caller sends them.
+/// One client request: the operation as the checkers see it, and the encoded message for the
+/// cluster. The caller sends the message.
 public struct RequestPlan: Hashable, Sendable {
   public var operation: ClientOperation
   /// The idempotency key, or empty.
@@ -12,7 +12,7 @@ public struct RequestPlan: Hashable, Sendable {
   /// The request message, encoded.
   public var body: Bytes
 
-  /// `delay`: of an execution, before it may start.
+  /// - Parameter delay: how long an enqueued execution must wait before it may start.
   public init(_ operation: ClientOperation, key: String = "", delay: TimeSpan? = nil) {
     self.operation = operation
     self.key = key
@@ -38,11 +38,11 @@ public struct RequestPlan: Hashable, Sendable {
         Methods.EventService.publishEvents, PublishEventsRequest(events: [draft]).encoded()
       )
     case .report, .openSession, .renew:
-      preconditionFailure("\(operation) is a worker's call: it needs its session")
+      preconditionFailure("\(operation) can only be called by a worker with a session")
     }
   }
 
-  /// A job's value is its description.
+  /// Encodes an operation on a job. The job's description holds the register's value.
   private static func job(_ name: String, _ change: ClientOperation.Change) -> (Method, Bytes) {
     typealias Service = Methods.JobService
     switch change {
@@ -67,12 +67,13 @@ public struct RequestPlan: Hashable, Sendable {
     }
   }
 
-  /// A schedule's name is `job/name`, its value `expression in zone`.
+  /// Encodes an operation on a schedule. Its name is `job/name`, and its value is `expression in
+  /// zone`.
   private static func schedule(_ path: String, _ change: ClientOperation.Change) -> (Method, Bytes)
   {
     typealias Service = Methods.ScheduleService
     let parts = path.split(separator: "/").map(String.init)
-    precondition(parts.count == 2, "a schedule is named 'job/name', not '\(path)'")
+    precondition(parts.count == 2, "invalid schedule name '\(path)': expected 'job/name'")
     func schedule(_ value: String) -> Schedule {
       let words = value.split(separator: " ")
       var schedule = Schedule(name: parts[1], job: parts[0])
@@ -111,7 +112,7 @@ public struct RequestPlan: Hashable, Sendable {
 public enum Marker {
   public static func payload(_ marker: UInt64) -> Bytes { Bytes("{\"marker\":\(marker)}".utf8) }
 
-  /// Nil if the payload is not one of these.
+  /// Returns the marker in a payload, or nil if the payload has a different form.
   public static func read(_ payload: Bytes) -> UInt64? {
     let head = Bytes("{\"marker\":".utf8)
     guard payload.starts(with: head), payload.last == UInt8(ascii: "}") else { return nil }

@@ -1,9 +1,9 @@
 public import Units
 
-/// Zones that change their offset when a test wants it. The TZif bytes have no transitions, so
-/// their footer, a POSIX rule, applies to all times (RFC 9636, section 3.3).
+/// Time zones that change their offset at a time chosen by a test. The TZif data has no
+/// transitions, so its footer, a POSIX rule, applies to all times (RFC 9636, section 3.3).
 public enum SyntheticZone {
-  /// `rule`: `AAA0BBB,J318/22:13:30,J319/2`.
+  /// Returns TZif data for a POSIX rule such as `AAA0BBB,J318/22:13:30,J319/2`.
   public static func tzif(rule: String) -> Bytes {
     func header(times: UInt32, types: UInt32, characters: UInt32) -> Bytes {
       var bytes = Bytes("TZif2".utf8) + Bytes(repeating: 0, count: 15)
@@ -18,8 +18,8 @@ public enum SyntheticZone {
     return block + block + Bytes("\n\(rule)\n".utf8)
   }
 
-  /// A zone whose clocks jump from `second` (since the epoch, in 1970 to 2100) by an hour: ahead,
-  /// or back. Its standard time is UTC.
+  /// Returns a zone whose clocks jump one hour ahead or back at `second`, a Unix time between 1970
+  /// and 2100. Its standard time is UTC.
   public static func changing(at second: Int64, ahead: Bool) -> Bytes {
     let day = second.flooredQuotient(dividingBy: 86_400)
     let date = CivilDate(daysSinceEpoch: day)
@@ -27,7 +27,7 @@ public enum SyntheticZone {
     func time(_ seconds: Int64) -> String {
       "\(seconds / 3_600):\(seconds / 60 % 60):\(seconds % 60)"
     }
-    // Days from zero, 29 February counted: `n` of POSIX.
+    // Use the POSIX form `n`: the day of the year from zero, counting 29 February.
     let own = "\(day - newYear)/\(time(second - day * 86_400))"
     let back = "\(day - newYear)/\(time(second - day * 86_400 + 3_600))"
     let other = "\((day - newYear + 180) % 365)/0"

@@ -1,12 +1,12 @@
 public import Checkers
 public import Units
 
-/// Clients that use everything for which the cluster gives guarantees. Their requests depend only
-/// on the seed and on the answers that they got.
+/// Clients that exercise every feature for which the cluster gives guarantees. Their requests
+/// depend only on the seed and on the responses that they received.
 ///
-/// In the closed loop each process sends a request, waits for the answer, thinks, and sends the
-/// next one (`next`, `recordOutcome`, `think`). In the open loop requests arrive at their own rate,
-/// however long the answers take (`arrival`, `gap`).
+/// In the closed loop, each process sends a request, waits for the response, pauses, and sends the
+/// next request (`next`, `recordOutcome`, `think`). In the open loop, requests arrive at their own
+/// rate, however long the responses take (`arrival`, `gap`).
 public struct Workload: Sendable {
   public var mix: WorkloadMix
   public private(set) var processes: [ClientProcess] = []
@@ -32,26 +32,27 @@ public struct Workload: Sendable {
 
   // MARK: Closed loop
 
-  /// The next request of the process at this place.
+  /// Returns the next request of the process at this index.
   public mutating func next(_ index: Int) -> RequestPlan {
     processes[index].next(mix, &markers, &generator)
   }
 
-  /// Gives a process the outcome of its request. A keyed one whose outcome is unknown is usually
-  /// repeated.
+  /// Gives a process the outcome of its request. A request with an idempotency key is usually
+  /// retried if its outcome is unknown.
   public mutating func recordOutcome(
     _ index: Int, _ plan: RequestPlan, _ outcome: History.Outcome<Answer>
   ) {
     processes[index].recordOutcome(plan, outcome, mix, &generator)
   }
 
-  /// How long a process thinks before it asks again.
+  /// Draws how long a process pauses before its next request.
   public mutating func think() -> TimeSpan { mix.think.draw(&generator) }
 
-  /// How long a process waits for an answer before it gives up.
+  /// Draws how long a process waits for a response before it gives up.
   public mutating func callTimeout() -> TimeSpan { mix.callTimeout.draw(&generator) }
 
-  /// A last read of every definition that requests were about, so that its final state is known.
+  /// A final read of every definition that any request referred to, so that its final state is
+  /// known.
   public var finalReads: [RequestPlan] {
     processes.flatMap { $0.definitions }.uniqued().map {
       RequestPlan(.define($0.kind, name: $0.name, .read(.linearizable)))
@@ -76,7 +77,7 @@ public struct Workload: Sendable {
   public mutating func attemptPlan() -> AttemptPlan { AttemptPlan(mix, &generator) }
 }
 
-/// Numbers that are given out once.
+/// Generates unique markers.
 struct Markers: Sendable {
   private var last: UInt64 = 0
 
@@ -87,7 +88,7 @@ struct Markers: Sendable {
 }
 
 extension [ClientProcess.Definition] {
-  /// Each once, in the order of first occurrence.
+  /// Removes duplicates, keeping the order of first occurrence.
   fileprivate func uniqued() -> [ClientProcess.Definition] {
     var seen: Set<ClientProcess.Definition> = []
     return filter { seen.insert($0).inserted }

@@ -2,83 +2,84 @@ public import Units
 
 /// The parameters of a workload.
 public struct WorkloadMix: Hashable, Sendable {
-  // Processes of each role.
+  // The number of processes with each role.
   public var definers = 3
   public var planners = 1
   public var enqueuers = 3
   public var publishers = 1
 
-  /// Jobs that definers change: fewer make more conflicts.
+  /// The number of jobs that definers change. Fewer jobs cause more conflicts.
   public var registers = 2
-  /// Schedules that live at a time, for each planner.
+  /// The number of schedules that each planner has at a time.
   public var schedules = 2
   /// The jobs that enqueuers run and that schedules start. The caller creates both.
   public var job = "work"
   public var scheduledJob = "tick"
-  /// Zones of schedules, beside UTC. The caller must make them known to the cluster.
+  /// The time zones of schedules, besides UTC. The caller must make them known to the cluster.
   public var zones: [String] = []
-  /// Dedup keys that enqueuers share.
+  /// The number of deduplication keys that enqueuers share.
   public var dedupKeys = 3
 
-  public var think = Span(.milliseconds(20), .milliseconds(500))
-  public var callTimeout = Span(.milliseconds(300), .seconds(4))
-  /// Between arrivals of the open loop.
-  public var gap = Span(.milliseconds(50), .milliseconds(400))
+  public var think = DurationRange(.milliseconds(20), .milliseconds(500))
+  public var callTimeout = DurationRange(.milliseconds(300), .seconds(4))
+  /// The time between arrivals in the open loop.
+  public var gap = DurationRange(.milliseconds(50), .milliseconds(400))
   /// How long attempts take.
-  public var attemptDuration = Span(.milliseconds(1), .milliseconds(300))
+  public var attemptDuration = DurationRange(.milliseconds(1), .milliseconds(300))
 
-  // Shares, in thousandths.
-  /// Writes under an idempotency key.
+  // The following values are probabilities, in thousandths.
+  /// The share of writes that have an idempotency key.
   public var keyed: UInt64 = 700
-  /// Keyed requests with an unknown outcome that are repeated.
+  /// The share of keyed requests with an unknown outcome that are retried.
   public var repeats: UInt64 = 900
-  /// Keyed requests with a known outcome that are repeated all the same.
+  /// The share of keyed requests with a known outcome that are repeated anyway.
   public var redundantRepeats: UInt64 = 100
-  /// Stale reads, which return whatever a node has.
+  /// The share of stale reads, which return whatever state a node has.
   public var stale: UInt64 = 250
-  /// Attempts that fail. An attempt to which nothing in this list happens completes.
+  /// The share of attempts that fail. Attempts that draw none of these outcomes complete normally.
   public var failures: UInt64 = 60
-  /// Attempts whose effect is applied but never reported.
+  /// The share of attempts whose effect is applied but never reported.
   public var unreported: UInt64 = 8
   public var doubleReports: UInt64 = 60
-  /// Attempts that are reported again much later, when another worker may hold the lease.
+  /// The share of attempts that are reported again much later, when another worker may hold the
+  /// lease.
   public var lateReports: UInt64 = 60
 
   public init() {}
 
-  /// Makes the pauses between calls longer, or shorter: 1,000 leaves them.
+  /// Scales the pauses between calls. A factor of 1,000 leaves them unchanged.
   public mutating func slow(byThousandths factor: Int) {
     for path in [\WorkloadMix.think, \WorkloadMix.gap] {
-      self[keyPath: path] = Span(
-        TimeSpan(microseconds: self[keyPath: path].shortest.microseconds * Int64(factor) / 1_000),
-        TimeSpan(microseconds: self[keyPath: path].longest.microseconds * Int64(factor) / 1_000))
+      self[keyPath: path] = DurationRange(
+        TimeSpan(microseconds: self[keyPath: path].minimum.microseconds * Int64(factor) / 1_000),
+        TimeSpan(microseconds: self[keyPath: path].maximum.microseconds * Int64(factor) / 1_000))
     }
   }
 
-  /// From one span to another, both included.
-  public struct Span: Hashable, Sendable {
-    public var shortest: TimeSpan
-    public var longest: TimeSpan
+  /// A closed range of durations.
+  public struct DurationRange: Hashable, Sendable {
+    public var minimum: TimeSpan
+    public var maximum: TimeSpan
 
-    public init(_ shortest: TimeSpan, _ longest: TimeSpan) {
-      precondition(shortest <= longest, "\(shortest) is longer than \(longest)")
-      self.shortest = shortest
-      self.longest = longest
+    public init(_ minimum: TimeSpan, _ maximum: TimeSpan) {
+      precondition(minimum <= maximum, "\(minimum) is longer than \(maximum)")
+      self.minimum = minimum
+      self.maximum = maximum
     }
 
     func draw(_ generator: inout SeededGenerator) -> TimeSpan {
-      let width = UInt64((longest - shortest).microseconds) + 1
-      return shortest + .microseconds(Int64(generator.below(width)))
+      let width = UInt64((maximum - minimum).microseconds) + 1
+      return minimum + .microseconds(Int64(generator.below(width)))
     }
   }
 }
 
-/// What a worker does with an attempt.
+/// The plan for how a worker handles one attempt.
 public struct AttemptPlan: Hashable, Sendable {
   public enum End: Hashable, Sendable {
     case completes
     case fails
-    /// The effect is applied but never reported: the lease expires with its session.
+    /// The effect is applied but never reported, so the lease expires with its session.
     case reportsNothing
     /// Sends two completion reports at once.
     case completesTwice

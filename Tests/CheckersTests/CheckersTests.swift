@@ -70,7 +70,7 @@ func texts(_ violations: [Violation]) -> [String] { violations.map(\.text) }
     }
     run(10)
     #expect(check().count == 1)
-    #expect(check().first?.contains("\(id(20)) succeeded, and no worker ran it") == true)
+    #expect(check().first?.contains("\(id(20)) succeeded, but no worker ran it") == true)
     run(20)
     #expect(check() == [])
   }
@@ -89,67 +89,74 @@ func texts(_ violations: [Violation]) -> [String] { violations.map(\.text) }
   }
 
   @Test(arguments: [
-    InvalidHistory("lost acknowledgement", violation: "acknowledged \(id(10)) of job 1 is lost") {
+    InvalidHistory(
+      "lost acknowledgement", violation: "acknowledged execution \(id(10)) with marker 1 is lost"
+    ) {
       $0.finals.removeFirst()
       $0.executionReads = []
     },
-    InvalidHistory("two executions for one call", violation: "job 2 is 2 executions") {
+    InvalidHistory("two executions for one call", violation: "marker 2 has 2 executions") {
       $0.finals.append(.init(execution: id(21), marker: 2, state: .cancelled, attempts: []))
     },
     InvalidHistory(
       "another id than acknowledged",
-      violation: "job 1 was acknowledged as \(id(11)), it is \(id(10))"
+      violation: "marker 1 was acknowledged as \(id(11)), but exists as \(id(10))"
     ) { $0.enqueues[0].outcome = .acknowledged(id(11)) },
-    InvalidHistory("execution of a refused call", violation: "refused job 5 is execution \(id(50))")
-    {
+    InvalidHistory(
+      "execution of a refused call", violation: "marker 5 was rejected, but exists as \(id(50))"
+    ) {
       $0.finals.append(.init(execution: id(50), marker: 5, state: .cancelled, attempts: []))
     },
     InvalidHistory(
-      "execution that no call requested", violation: "nobody asked for \(id(60)) of job 6"
+      "execution that no call requested", violation: "no client requested \(id(60)) with marker 6"
     ) {
       $0.finals.append(.init(execution: id(60), marker: 6, state: .cancelled, attempts: []))
     },
     InvalidHistory("execution that never ends", violation: "\(id(30)) is still running") {
       $0.finals[2].state = .running
     },
-    InvalidHistory("twice in the list", violation: "execution \(id(30)) is there twice") {
+    InvalidHistory("twice in the list", violation: "execution \(id(30)) is listed twice") {
       $0.finals[1].execution = id(30)
     },
-    InvalidHistory("missing attempt", violation: "attempt 3 of \(id(20)) stands at place 2") {
+    InvalidHistory("missing attempt", violation: "attempt 3 of \(id(20)) is listed at position 2") {
       $0.finals[1].attempts[1].number = 3
     },
     InvalidHistory(
-      "attempt after success", violation: "\(id(20)) went on after attempt 1 succeeded"
+      "attempt after success", violation: "\(id(20)) ran again after attempt 1 succeeded"
     ) {
       $0.finals[1].attempts[0].isSuccess = true
     },
     InvalidHistory(
-      "failed after a successful attempt", violation: "\(id(10)) succeeded and is failed"
+      "failed after a successful attempt", violation: "\(id(10)) succeeded, but its state is failed"
     ) {
       $0.finals[0].state = .failed
       $0.executionReads = []
     },
     InvalidHistory(
       "completed without a successful attempt",
-      violation: "\(id(30)) is completed without a success"
+      violation: "\(id(30)) is completed without a successful attempt"
     ) {
       $0.finals[2].state = .completed
     },
-    InvalidHistory("running after its end", violation: "\(id(10)) was completed, later running") {
+    InvalidHistory("running after its end", violation: "\(id(10)) was completed, but later running")
+    {
       $0.executionReads.append(.init(order: 3, execution: id(10), state: .running))
     },
     InvalidHistory(
-      "another end than was read", violation: "\(id(30)) was cancelled, at last failed"
+      "another end than was read",
+      violation: "\(id(30)) was cancelled, but its final state is failed"
     ) {
       $0.executionReads.append(.init(order: 3, execution: id(30), state: .cancelled))
     },
     InvalidHistory(
       "another end than was reported",
-      violation: "\(id(30)) was told to be completed under \(id(31)), at last failed"
+      violation:
+        "\(id(30)) was confirmed as completed under token \(id(31)), but its final state is failed"
     ) { $0.reports = [JobConservationTests.report(30, .completed)] },
     InvalidHistory(
       "event with another end than was reported",
-      violation: "\(id(30)) was told to be completed under \(id(31)), its event says failed"
+      violation:
+        "\(id(30)) was confirmed as completed under token \(id(31)), but its event says failed"
     ) {
       $0.reports = [JobConservationTests.report(30, .completed)]
       $0.endings = [.init(execution: id(30), state: .failed, event: id(32))]
@@ -158,7 +165,7 @@ func texts(_ violations: [Violation]) -> [String] { violations.map(\.text) }
     },
     InvalidHistory(
       "reported execution is lost",
-      violation: "\(id(40)) was told to be failed under \(id(41)), and is lost"
+      violation: "\(id(40)) was confirmed as failed under token \(id(41)), but is lost"
     ) { $0.reports = [JobConservationTests.report(40, .failed)] },
     InvalidHistory("fired execution is lost", violation: "\(id(70)), which 's' fired, is lost") {
       $0.decisions = [
@@ -223,22 +230,23 @@ func texts(_ violations: [Violation]) -> [String] { violations.map(\.text) }
 
   @Test(arguments: [
     InvalidHistory(
-      "token granted to two workers", violation: "token \(id(20)) is held by b and by c"
+      "token granted to two workers", violation: "token \(id(20)) is held by both b and c"
     ) {
       $0.grants.append(.init(order: 5, execution: id(10), token: id(20), worker: "c"))
     },
     InvalidHistory(
       "token from before the execution",
-      violation: "token \(id(9)) is no younger than execution \(id(10))"
+      violation: "token \(id(9)) is not newer than execution \(id(10))"
     ) { $0.grants.append(.init(order: 3, execution: id(10), token: id(9), worker: "c")) },
     InvalidHistory(
       "report with an old token accepted",
-      violation: "\(id(10)) took token \(id(11)) after \(id(20)) was granted"
+      violation: "\(id(10)) accepted token \(id(11)) after \(id(20)) was granted"
     ) {
       $0.reports[0].outcome = .acknowledged(.pending)
     },
     InvalidHistory(
-      "ended under two tokens", violation: "\(id(10)) was ended under \(id(11)) and under \(id(20))"
+      "ended under two tokens",
+      violation: "\(id(10)) ended under two tokens, \(id(11)) and \(id(20))"
     ) {
       $0.reports[0] = .init(
         began: 2, ended: 3, execution: id(10), token: id(11), isSuccess: true,
@@ -247,19 +255,19 @@ func texts(_ violations: [Violation]) -> [String] { violations.map(\.text) }
     },
     InvalidHistory(
       "granted after its end",
-      violation: "\(id(10)) was granted again under \(id(30)) after its end"
+      violation: "\(id(10)) was granted again under \(id(30)) after it ended"
     ) {
       $0.grants.append(.init(order: 11, execution: id(10), token: id(30), worker: "c"))
     },
     InvalidHistory(
       "effect with an old token accepted",
-      violation: "an effect of \(id(10)) with \(id(11)) was taken after \(id(20))"
+      violation: "an effect of \(id(10)) with \(id(11)) was accepted after \(id(20))"
     ) {
       $0.effects[2].isAccepted = true
     },
     InvalidHistory(
       "effects of two workers with one token",
-      violation: "effects of \(id(10)) with \(id(20)) were taken from b and from c"
+      violation: "effects of \(id(10)) with \(id(20)) were accepted from both b and c"
     ) {
       $0.effects = ["b", "c"].map {
         .init(execution: id(10), token: id(20), isAccepted: true, worker: $0)
@@ -267,17 +275,17 @@ func texts(_ violations: [Violation]) -> [String] { violations.map(\.text) }
     },
     InvalidHistory(
       "report with a token that was never granted",
-      violation: "\(id(10)) took token \(id(20)), granted to nobody before"
+      violation: "\(id(10)) accepted token \(id(20)), which had not been granted"
     ) {
       $0.grants.removeLast()
     },
     InvalidHistory(
       "report before its token was granted",
-      violation: "\(id(10)) took token \(id(20)), granted to nobody before"
+      violation: "\(id(10)) accepted token \(id(20)), which had not been granted"
     ) { $0.grants[1].order = 12 },
     InvalidHistory(
       "attempt number that is too high",
-      violation: "\(id(10)) is at attempt 4 under \(id(20)), at last it had 2"
+      violation: "\(id(10)) is at attempt 4 under \(id(20)), but finally had 2 attempts"
     ) {
       $0.grants[0].attempt = 1
       $0.grants[1].attempt = 4
@@ -337,7 +345,8 @@ func texts(_ violations: [Violation]) -> [String] { violations.map(\.text) }
       $0.decisions.append(
         .init(schedule: "s", due: at(40), kind: .execution(id(9)), decided: at(41)))
     },
-    InvalidHistory("no due time", violation: "'s' decided \(at(15)), which is no due time") {
+    InvalidHistory("no due time", violation: "'s' decided \(at(15)), which is not a scheduled time")
+    {
       $0.decisions.append(
         .init(schedule: "s", due: at(15), kind: .execution(id(9)), decided: at(15)))
       $0.decisions[4].count = 0
@@ -350,7 +359,7 @@ func texts(_ violations: [Violation]) -> [String] { violations.map(\.text) }
     },
     InvalidHistory(
       "wrong number of due times",
-      violation: "'s' counts 3 from \(at(30)) to \(at(60)), there are 4"
+      violation: "'s' counts 3 runs from \(at(30)) to \(at(60)), but there are 4"
     ) {
       $0.decisions[2].count = 3
     },
@@ -361,17 +370,17 @@ func texts(_ violations: [Violation]) -> [String] { violations.map(\.text) }
     },
     InvalidHistory(
       "one execution for two due times",
-      violation: "\(id(1)) stands for \(at(10)) and for \(at(70))"
+      violation: "execution \(id(1)) is shared by \(at(10)) and \(at(70))"
     ) {
       $0.decisions[3].kind = .execution(id(1))
     },
-    InvalidHistory("decision of an unknown schedule", violation: "'t' fired and is no schedule") {
+    InvalidHistory("decision of an unknown schedule", violation: "unknown schedule 't' fired") {
       $0.decisions.append(
         .init(schedule: "t", due: at(10), kind: .execution(id(9)), decided: at(10)))
     },
     InvalidHistory(
       "schedule that no client defined",
-      violation: "'u' fired, and nobody in the history defined it"
+      violation: "'u' fired, but no client in the history defined it"
     ) {
       $0.uncheckedSchedules = [.init(name: "u", reason: .undefined)]
       $0.decisions.append(

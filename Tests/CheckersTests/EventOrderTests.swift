@@ -52,46 +52,62 @@ import Units
   }
 
   @Test(arguments: [
-    InvalidHistory("gap", violation: "a got 3 instead of 2") {
+    InvalidHistory("gap", violation: "subscriber a received offset 3 instead of 2") {
       $0.subscribers[0].records.remove(at: 2)
     },
-    InvalidHistory("repetition without a resume", violation: "b got 2 instead of 3") {
+    InvalidHistory(
+      "repetition without a resume", violation: "subscriber b received offset 2 instead of 3"
+    ) {
       $0.subscribers[1].records.remove(at: 3)
       $0.subscribers[1].records.removeLast()
     },
-    InvalidHistory("resumed after a gap", violation: "b went on at 4 instead of 3") {
+    InvalidHistory(
+      "resumed after a gap", violation: "subscriber b resumed at offset 4 instead of 3"
+    ) {
       $0.subscribers[1].records[3] = .resumed(from: 4)
       $0.subscribers[1].records.removeLast(2)
     },
-    InvalidHistory("skipped range begins too late", violation: "b skipped from 2, expected 1") {
+    InvalidHistory(
+      "skipped range begins too late", violation: "subscriber b skipped from offset 2 instead of 1"
+    ) {
       $0.subscribers[1].records[1] = .skipped(first: 2, last: 1)
     },
-    InvalidHistory("another payload at one offset", violation: "b saw another event at 3") {
+    InvalidHistory(
+      "another payload at one offset", violation: "subscriber b saw a different event at offset 3"
+    ) {
       $0.subscribers[1].records[5] = .event(offset: 3, id: id(12), marker: 2, digest: 4)
     },
-    InvalidHistory("another name at one offset", violation: "b saw another event at 3") {
+    InvalidHistory(
+      "another name at one offset", violation: "subscriber b saw a different event at offset 3"
+    ) {
       EventOrderTests.changeDetails(&$0) { $0.name = "job.deleted" }
     },
-    InvalidHistory("another key at one offset", violation: "b saw another event at 3") {
+    InvalidHistory(
+      "another key at one offset", violation: "subscriber b saw a different event at offset 3"
+    ) {
       EventOrderTests.changeDetails(&$0) { $0.key = "other" }
     },
-    InvalidHistory("another stamp at one offset", violation: "b saw another event at 3") {
+    InvalidHistory(
+      "another stamp at one offset", violation: "subscriber b saw a different event at offset 3"
+    ) {
       EventOrderTests.changeDetails(&$0) { $0.time = Instant(seconds: 13) }
     },
-    InvalidHistory("another cause at one offset", violation: "b saw another event at 3") {
+    InvalidHistory(
+      "another cause at one offset", violation: "subscriber b saw a different event at offset 3"
+    ) {
       EventOrderTests.changeDetails(&$0) { $0.cause = id(1) }
     },
     InvalidHistory(
       "stamped time goes back",
       violation: "event 3 is stamped before event 2, at \(Instant(seconds: 10))"
     ) {
-      for (number, place) in [(0, 3), (1, 5)] {
-        $0.subscribers[number].records[place] = .event(
+      for (number, index) in [(0, 3), (1, 5)] {
+        $0.subscribers[number].records[index] = .event(
           offset: 3, id: id(12), marker: 2, digest: 3,
           details: .init(time: Instant(seconds: 10)))
       }
-      for (number, place) in [(0, 2), (1, 2), (1, 4)] {
-        $0.subscribers[number].records[place] = .event(
+      for (number, index) in [(0, 2), (1, 2), (1, 4)] {
+        $0.subscribers[number].records[index] = .event(
           offset: 2, id: id(11), marker: nil, digest: 2,
           details: .init(time: Instant(seconds: 11)))
       }
@@ -100,23 +116,32 @@ import Units
       $0.subscribers[0].records[3] = .event(offset: 3, id: id(9), marker: 2, digest: 3)
       $0.subscribers.removeLast()
     },
-    InvalidHistory("one event at two offsets", violation: "event 1 is at 1 and at 4") {
+    InvalidHistory(
+      "one event at two offsets", violation: "the event with marker 1 appears at offsets 1 and 4"
+    ) {
       $0.publishes[0].outcome = .unknown
       $0.subscribers[0].records.append(.event(offset: 4, id: id(13), marker: 1, digest: 1))
     },
-    InvalidHistory("lost acknowledgement", violation: "acknowledged event 9 is lost") {
+    InvalidHistory(
+      "lost acknowledgement", violation: "the acknowledged event with marker 9 is lost"
+    ) {
       $0.publishes.append(.init(marker: 9, began: 7, ended: 8, outcome: .acknowledged(4)))
     },
     InvalidHistory(
-      "another offset than acknowledged", violation: "event 2 is at 3, acknowledged at 2"
+      "another offset than acknowledged",
+      violation: "the event with marker 2 is at offset 3, but was acknowledged at 2"
     ) {
       $0.publishes[1].outcome = .acknowledged(2)
     },
-    InvalidHistory("refused event was published", violation: "refused event 4 is at 4") {
+    InvalidHistory(
+      "refused event was published",
+      violation: "the rejected event with marker 4 appears at offset 4"
+    ) {
       $0.subscribers[0].records.append(.event(offset: 4, id: id(13), marker: 4, digest: 4))
     },
     InvalidHistory(
-      "offsets contradict the order of the calls", violation: "event 9 is at 2, before 2 at 3"
+      "offsets contradict the order of the calls",
+      violation: "marker 9 at offset 2 precedes the earlier marker 2 at 3"
     ) {
       $0.subscribers = []
       $0.publishes.append(.init(marker: 9, began: 7, ended: 8, outcome: .acknowledged(2)))

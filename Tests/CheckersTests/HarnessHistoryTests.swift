@@ -92,7 +92,7 @@ import Units
     #expect(bad != lines)
     let found = try HarnessHistoryTests.texts(bad)
     #expect(
-      found.contains { $0.contains("fired, and nobody in the history defined it") }, "\(found)")
+      found.contains { $0.contains("fired, but no client in the history defined it") }, "\(found)")
   }
 
   /// Without the answers to the calls that create it, the schedule's version is unknown. This makes

@@ -39,7 +39,7 @@ import Units
         case "drop": now[index] = []
         case "line": now[index] = [parts[1]]
         case "after": now[index].append(parts[1])
-        default: Issue.record("'\(command)' is no command")
+        default: Issue.record("unknown command '\(command)'")
         }
       }
       bad.lines = now.flatMap(\.self)
@@ -127,11 +127,11 @@ import Units
 
   @Test(arguments: [
     (#"{"type":"ok","process":1,"time":1,"f":"publish","call":3,"offset":1}"#, "call 3 ends"),
-    (#"{"type":"invoke","process":1,"time":1,"f":"fly","call":3}"#, "'fly' is no operation"),
-    (#"{"type":"see","process":1,"time":1,"f":"ghost"}"#, "'ghost' is nothing"),
-    (#"{"type":"maybe","process":1,"time":1,"f":"publish"}"#, "'type' is none"),
-    (#"{"type":"invoke","process":-1,"time":1,"f":"publish"}"#, "'process' is to be a whole"),
-    (#"["type"]"#, "a line is one object"), (#"{"type":"#, "column"),
+    (#"{"type":"invoke","process":1,"time":1,"f":"fly","call":3}"#, "unknown operation 'fly'"),
+    (#"{"type":"see","process":1,"time":1,"f":"ghost"}"#, "unknown observation 'ghost'"),
+    (#"{"type":"maybe","process":1,"time":1,"f":"publish"}"#, "'type' must be invoke"),
+    (#"{"type":"invoke","process":-1,"time":1,"f":"publish"}"#, "'process' must be a non-neg"),
+    (#"["type"]"#, "each line must be a JSON object"), (#"{"type":"#, "column"),
   ])
   func lineThatViolatesTheSchemaIsRefused(_ line: String, _ says: String) {
     do {

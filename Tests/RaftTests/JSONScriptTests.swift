@@ -52,29 +52,29 @@ import Units
   }
 
   @Test(arguments: [
-    (#"x"#, "line 2: no JSON, column 1: expected a value, found 'x'"),
-    (#"[]"#, #"line 2: a command is an object with a member "do""#),
-    (#"{"do":1}"#, #"line 2: a command is an object with a member "do""#),
-    (#"{"do":"propose"}"#, "line 2: 'propose' lacks 'node'"),
+    (#"x"#, "line 2: invalid JSON at column 1: expected a value, found 'x'"),
+    (#"[]"#, #"line 2: a command must be an object with a member "do""#),
+    (#"{"do":1}"#, #"line 2: a command must be an object with a member "do""#),
+    (#"{"do":"propose"}"#, "line 2: 'propose' requires the field 'node'"),
     (
       #"{"do":"propose","nod":1}"#,
       "line 2: 'propose' has no field 'nod'; its fields are node, count, size"
     ),
     (#"{"do":"start","node":1}"#, "line 2: 'start' has no field 'node'"),
-    (#"{"do":"read","node":"1"}"#, "line 2: 'node' of 'read' wants a whole number up to "),
-    (#"{"do":"read","node":-1}"#, "line 2: 'node' of 'read' wants a whole number up to "),
+    (#"{"do":"read","node":"1"}"#, "line 2: 'node' of 'read' must be a whole number up to "),
+    (#"{"do":"read","node":-1}"#, "line 2: 'node' of 'read' must be a whole number up to "),
     (#"{"do":"read","node":9}"#, "line 2: cannot 'read': no such node"),
     (#"{"do":"read","node":1}"#, "line 2: cannot 'read': n1 is down"),
-    (#"{"do":"add","voters":3}"#, "line 2: nodes were added before: a script has one cluster"),
+    (#"{"do":"add","voters":3}"#, "line 2: nodes were already added: use 'add' only once"),
     (#"{"do":"campaign","node":9}"#, "line 2: cannot 'campaign': no such node"),
-    (#"{"do":"deliver","place":4}"#, "line 2: no message 4 is under way"),
-    (#"{"do":"limit","name":"x","value":1}"#, "line 2: 'name' of 'limit' wants one of append"),
+    (#"{"do":"deliver","place":4}"#, "line 2: message 4 is not in flight"),
+    (#"{"do":"limit","name":"x","value":1}"#, "line 2: 'name' of 'limit' must be one of append"),
     (
       #"{"do":"log","node":1,"terms":[1,3,2]}"#,
-      "line 2: a log is given to a voter before its start"
+      "line 2: a log can only be set once, on a voter"
     ),
-    (#"{"do":"damage","node":1,"entries":[1]}"#, "line 2: damage is to entries of a node that is "),
-    (#"{"do":"fly"}"#, "line 2: unknown command 'fly'; there are add, limit, "),
+    (#"{"do":"damage","node":1,"entries":[1]}"#, "line 2: only a node that is down can be damaged"),
+    (#"{"do":"fly"}"#, "line 2: unknown command 'fly': use one of add, limit, "),
   ])
   func invalidLineIsRejectedWithoutEffect(_ line: String, _ words: String) throws {
     var script = JSONScript()
@@ -94,7 +94,8 @@ import Units
       Issue.record("accepted")
     } catch {
       #expect(
-        error.description == "line 1: a cluster has 1 to 15 voters, and at most 15 strangers")
+        error.description == "line 1: a cluster must have 1 to 15 voters and at most 15 non-members"
+      )
     }
     // The refused line changed nothing.
     #expect(try script.run(#"{"do":"add","voters":1}"#).isEmpty)

@@ -1,4 +1,5 @@
-/// How much happened to consumers. A report shows it, since a check of nothing always passes.
+/// Counts of consumer activity. Reports include them, because the checks pass trivially if nothing
+/// happened.
 public struct ConsumerCounts: Hashable, Sendable, CustomStringConvertible {
   public private(set) var drained = 0
   public private(set) var deliveries = 0

@@ -1,10 +1,12 @@
 internal import Units
 
-/// A durable consumer gets each of its events and no other, in the order of its mode, until the event
-/// is acknowledged or a dead letter. A replay delivers the settled events of its range again.
+/// Checks that a durable consumer receives all events that it selects and no others, in the order
+/// that its mode requires, until each event is acknowledged or becomes a dead letter. A replay
+/// delivers the settled events of its range again.
 ///
-/// Any delivery or answer may have been lost. So a reply that was sent may have counted, and only a
-/// confirmed one must have. Seeks, updates, coalescing and requeued dead letters are not modelled.
+/// Any delivery or response may have been lost. So a reply that was sent may have taken effect, but
+/// only a confirmed reply must have. Seeks, updates, coalescing and requeued dead letters are not
+/// modelled.
 ///
 /// - Complexity: O(n log n) in the recording's length, for each consumer.
 public struct ConsumerDelivery: Sendable {
@@ -32,7 +34,7 @@ public struct ConsumerDelivery: Sendable {
   private func faults(_ history: ConsumerHistory, _ events: [UInt64: Observation.Event]) -> [String]
   {
     guard history.definitions.count == 1, history.replays.count <= 1 else {
-      return ["a history has one definition and at most one replay for each consumer"]
+      return ["the history must have exactly one definition and at most one replay per consumer"]
     }
     var check = ConsumerCheck(history: history, definition: history.definitions[0], events: events)
     check.checkSelection()
@@ -48,11 +50,11 @@ public struct ConsumerDelivery: Sendable {
 struct ConsumerCheck {
   let history: ConsumerHistory
   let definition: ConsumerObservation.Definition
-  /// As subscribers saw them, by offset.
+  /// The events that subscribers saw, by offset.
   let events: [UInt64: Observation.Event]
   var faults: [String] = []
 
-  /// Events of which at most one is in flight.
+  /// A group of events of which at most one may be in flight.
   private enum Lane: Hashable {
     case all
     case key(String)
@@ -63,14 +65,14 @@ struct ConsumerCheck {
     for receipt in history.receipts {
       let (delivery, offset) = (receipt.delivery, receipt.delivery.offset)
       guard let event = events[offset], event.marker == delivery.marker else {
-        faults.append("no subscriber saw what was delivered as event \(offset)")
+        faults.append("no subscriber saw the event that was delivered at offset \(offset)")
         continue
       }
       if !definition.selects(event) || offset < definition.firstOffset && !delivery.isReplayed {
-        faults.append("event \(offset) was delivered and is not one of its events")
+        faults.append("event \(offset) was delivered, but is not selected by the consumer")
       }
       if delivery.isReplayed, !history.isInReplay(offset, before: receipt.received) {
-        faults.append("event \(offset) is marked as replayed, and no replay has asked for it")
+        faults.append("event \(offset) is marked as replayed, but no replay requested it")
       }
       if delivery.count > definition.maxDeliveries {
         faults.append("event \(offset) was delivered \(delivery.count) times, more than allowed")
@@ -86,7 +88,8 @@ struct ConsumerCheck {
       if lower.delivery.token == token {
         faults.append("two deliveries have token \(token)")
       } else if higher.received < lastRequest {
-        faults.append("a delivery that was asked for after token \(token) came has a lower token")
+        faults.append(
+          "a delivery that was requested after token \(token) arrived has a lower token")
       }
     }
   }
@@ -97,7 +100,7 @@ struct ConsumerCheck {
       let offset = delivery.offset
       guard let before = previous.updateValue(delivery, forKey: offset) else { continue }
       if before.round != delivery.round {
-        if before.isReplayed { faults.append("event \(offset) came unmarked after its replay") }
+        if before.isReplayed { faults.append("event \(offset) arrived unmarked after its replay") }
       } else if history.confirmed(.acknowledge, .final, to: before) != nil {
         faults.append("event \(offset) was delivered again after it was settled")
       } else if delivery.count <= before.count {
@@ -126,7 +129,7 @@ struct ConsumerCheck {
       } else if offset > before.offset, history.confirmed(.acknowledge, .final, to: before) != nil,
         history.sent(.acknowledge, .final, to: before) ?? 0 > receipt.received
       {
-        // A reply counts only while its event is pending.
+        // A reply takes effect only while its event is pending.
         faults.append("event \(offset) was delivered before event \(before.offset) was settled")
       }
     }

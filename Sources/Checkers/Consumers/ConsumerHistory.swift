@@ -1,6 +1,7 @@
 /// The observations about one consumer, arranged for `ConsumerDelivery`.
 struct ConsumerHistory {
-  /// A delivery that reached a client. It was decided between two positions of the recording.
+  /// A delivery that reached a client. The cluster decided it between the recording positions
+  /// `requested` and `received`.
   struct Receipt {
     var delivery: ConsumerObservation.Delivery
     var requested: UInt64
@@ -27,7 +28,7 @@ struct ConsumerHistory {
   private(set) var gaps: [(first: UInt64, last: UInt64, count: UInt64)] = []
   private(set) var replays: [(first: UInt64, last: UInt64, requested: UInt64)] = []
   private(set) var replayed: (done: UInt64, skipped: UInt64)?
-  /// The number of deliveries, by offset.
+  /// Maps the offset of each dead letter to its number of deliveries.
   private(set) var deadLetters: [UInt64: UInt64] = [:]
   private(set) var drained: (offset: UInt64, acknowledged: UInt64, lost: UInt64)?
   private var sendings: [Mark: UInt64] = [:]
@@ -61,14 +62,14 @@ struct ConsumerHistory {
     for receipt in receipts { newest[receipt.delivery.round] = receipt.delivery }
   }
 
-  /// The position at which the first of these replies to a delivery was sent.
+  /// Returns the position at which the first of `replies` to a delivery was sent.
   func sent(
     _ replies: ConsumerObservation.Reply..., to delivery: ConsumerObservation.Delivery?
   ) -> UInt64? {
     marks(replies, delivery).compactMap { sendings[$0] }.min()
   }
 
-  /// The position at which the first of these replies to a delivery was confirmed.
+  /// Returns the position at which the first of `replies` to a delivery was confirmed.
   func confirmed(
     _ replies: ConsumerObservation.Reply..., to delivery: ConsumerObservation.Delivery?
   ) -> UInt64? {

@@ -1,7 +1,7 @@
 public import Messages
 internal import Units
 
-/// Converts from and to the API, alike for the simulator and the harness.
+/// Conversions to and from API messages, shared by the simulator and the failover harness.
 extension ConsumerObservation {
   public init(_ delivery: Messages.Delivery, marker: UInt64?) {
     self = .delivery(
@@ -21,6 +21,7 @@ extension ConsumerObservation {
 }
 
 extension ConsumerObservation.Definition {
+  /// Returns the request that creates this consumer.
   /// - Parameter member: the member of the payload that holds the marker.
   public func request(name: String, markerAt member: String) -> CreateConsumerRequest {
     var consumer = Consumer(name: name)

@@ -1,24 +1,27 @@
 public import Units
 
-/// What a client of a durable consumer did or saw. A request is recorded before it is sent, and an
-/// answer after it came, so a lost answer is a request that nothing follows.
+/// An action or observation of a durable consumer's client. A request is recorded before it is sent
+/// and a response after it arrives, so a lost response appears as a request with nothing after it.
 public enum ConsumerObservation: Hashable, Sendable {
   case created(Definition)
-  /// The process asks for deliveries. Those that it gets next were decided after this.
+  /// The process requests deliveries. The deliveries that it receives next were decided after this
+  /// point.
   case fetching
   case delivery(Delivery)
   case replying(Reply, offset: UInt64, token: UInt64)
-  /// The cluster has answered that the reply counted.
+  /// The cluster has confirmed that the reply took effect.
   case confirmed(Reply, offset: UInt64, token: UInt64)
-  /// Retention has taken `count` of the consumer's events among these offsets.
+  /// Retention has deleted `count` of the consumer's events within these offsets.
   case gap(first: UInt64, last: UInt64, count: UInt64)
-  /// At most once for a consumer, because a delivery does not say which replay caused it.
+  /// A replay is requested. Allowed at most once per consumer, because a delivery does not say
+  /// which replay caused it.
   case replaying(first: UInt64, last: UInt64)
   /// The replay has succeeded.
   case replayed(done: UInt64, skipped: UInt64)
   /// One of the dead letters of a drained consumer.
   case deadLetter(offset: UInt64, deliveries: UInt64)
-  /// The consumer's figures, read without lag after the event at `offset` and after the replay.
+  /// The consumer's counters, read when it had no lag, after the event at `offset` and after the
+  /// replay.
   case drained(offset: UInt64, acknowledged: UInt64, lost: UInt64)
 
   public enum Mode: String, Hashable, Sendable, CaseIterable {
@@ -27,18 +30,19 @@ public enum ConsumerObservation: Hashable, Sendable {
 
   public enum Reply: String, Hashable, Sendable {
     case acknowledge, reject
-    /// A rejection that makes a dead letter at once.
+    /// A rejection that turns the event into a dead letter immediately.
     case final
   }
 
   public struct Definition: Hashable, Sendable {
     public var mode: Mode
-    /// Its events have this name, at least this marker, and at least this offset.
+    /// The consumer selects events that have this name, a marker of at least `minMarker`, and an
+    /// offset of at least `firstOffset`.
     public var event: String
     public var minMarker: UInt64
     public var firstOffset: UInt64
     public var maxDeliveries: UInt64
-    /// To acknowledge in.
+    /// The acknowledgement timeout.
     public var timeout: TimeSpan
 
     public init(
@@ -61,12 +65,12 @@ public enum ConsumerObservation: Hashable, Sendable {
 
   public struct Delivery: Hashable, Sendable {
     public var offset: UInt64
-    /// From the payload that was delivered.
+    /// The marker in the delivered payload.
     public var marker: UInt64?
     public var token: UInt64
-    /// 1 for the first, and again for the first that is replayed.
+    /// The delivery count. It starts at 1, and restarts at 1 for a replay.
     public var count: UInt64
-    /// In stamped time.
+    /// The acknowledgement deadline, in log time.
     public var deadline: Instant
     public var isReplayed: Bool
   }

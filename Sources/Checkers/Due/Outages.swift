@@ -1,19 +1,20 @@
 internal import Units
 
-/// Finds the outages in a recording: spans of stamped time in which the log stamped nothing, while
-/// clients sent writes and none was acknowledged. Both conditions are needed. If the log went on
-/// stamping, it was available, even if some clients could not reach it. If it stamped nothing but
-/// writes were acknowledged, it has missed decisions that it should have made.
+/// Finds the outages in a recording: periods of log time in which the log stamped no entries, while
+/// clients sent writes and none was acknowledged. Both conditions are needed. If the log kept
+/// stamping entries, the cluster was available, even if some clients could not reach it. If it
+/// stamped nothing but acknowledged writes, it missed decisions that it should have made.
 ///
 /// - Complexity: O(n log n) in the recording's length.
 enum Outages {
-  /// Shorter gaps are not outages: a change of the leader takes less, and a due time may wait for
-  /// longer.
+  /// The minimum length of an outage, in microseconds. A leader change takes less time, and a
+  /// scheduled run may be later than this anyway.
   static let minimum: Int64 = 1_000_000
-  /// Stamps and callers show the end of the same outage at different moments.
+  /// A tolerance in microseconds, because timestamps and clients show the end of the same outage at
+  /// different moments.
   static let slack: Int64 = 1_000_000
 
-  /// In stamped time, in increasing order.
+  /// Returns the outages in log time, in increasing order.
   static func find(in recording: Recording) -> [ClosedRange<Instant>] {
     let gaps = writeGaps(recording)
     guard !gaps.isEmpty else { return [] }
@@ -24,11 +25,11 @@ enum Outages {
     let stamped = events.values.sorted { $0.offset < $1.offset }
     var found: [ClosedRange<Instant>] = []
     for (before, after) in zip(stamped, stamped.dropFirst()) {
-      let span = (after.time - before.time).microseconds
-      guard span >= minimum else { continue }
-      // The log relates the two clocks: both spans lie between the same entries.
+      let duration = (after.time - before.time).microseconds
+      guard duration >= minimum else { continue }
+      // The log relates the two clocks: both periods must lie between the same entries.
       let isOutage = gaps.contains {
-        $0.span + slack >= span && $0.first <= after.id.index.rawValue
+        $0.duration + slack >= duration && $0.first <= after.id.index.rawValue
           && $0.last >= before.id.index.rawValue
       }
       if isOutage { found.append(before.time...after.time) }
@@ -37,14 +38,14 @@ enum Outages {
   }
 
   private struct WriteGap {
-    /// In microseconds of the recording's time.
-    var span: Int64
-    /// The newest entry known before the span, and one that existed after it.
+    /// The length of the gap, in microseconds of recording time.
+    var duration: Int64
+    /// The newest entry known before the gap. `last` is an entry that existed after the gap.
     var first: UInt64
     var last: UInt64
   }
 
-  /// Spans in which there was always a pending write and none was acknowledged.
+  /// Returns the periods in which a write was always pending and none was acknowledged.
   private static func writeGaps(_ recording: Recording) -> [WriteGap] {
     var found: [WriteGap] = []
     var open = 0
@@ -63,7 +64,7 @@ enum Outages {
         guard call.answer != nil else { continue }
         let last = call.index == .zero ? UInt64.max : call.index.rawValue
         if line.time - since >= minimum {
-          found.append(WriteGap(span: line.time - since, first: known, last: last))
+          found.append(WriteGap(duration: line.time - since, first: known, last: last))
         }
         since = line.time
         known = max(known, call.index.rawValue)

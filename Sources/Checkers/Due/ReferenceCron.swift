@@ -1,25 +1,25 @@
 public import Units
 
-/// A simple implementation of cron expressions for the schedule checker, which tests every second
-/// of a span. It shares no code with `Cron`, whose errors it has to find.
+/// A simple implementation of cron expressions for the schedule checker. It tests every second of
+/// an interval, and shares no code with `Cron`, whose errors it has to find.
 ///
-/// It supports numbers, `*`, lists, ranges and steps, in five fields or six, but not names, `?`,
-/// `L`, `W`, `#` and `H`.
+/// It supports numbers, `*`, lists, ranges and steps, in five or six fields, but not names, `?`,
+/// `L`, `W`, `#` or `H`.
 public struct ReferenceCron: Hashable, Sendable {
-  /// Bit n stands for the number n.
+  /// Each field is a bit set in which bit n represents the value n.
   private var seconds: UInt64 = 1
   private var minutes: UInt64 = 0
   private var hours: UInt64 = 0
   private var days: UInt64 = 0
   private var months: UInt64 = 0
   private var weekdays: UInt64 = 0
-  /// Both day fields are restricted, so a match of either is enough.
+  /// Whether both day fields are restricted, in which case matching either one is enough.
   private var isEitherDay = false
-  /// The minute or the hour field begins with `*`, so the schedule keeps its rhythm in real time
-  /// when clocks change.
+  /// Whether the minute or hour field begins with `*`. Such a schedule keeps its interval in
+  /// elapsed time when the clocks change.
   private var isCadence = false
 
-  /// Nil if the text has anything that is not supported.
+  /// Returns nil if the expression is invalid or uses unsupported syntax.
   public init?(_ text: String) {
     var fields = text.split(separator: " ")
     if fields.count == 6 {
@@ -74,7 +74,8 @@ public struct ReferenceCron: Hashable, Sendable {
     return set
   }
 
-  /// Every due time after `start`, up to and including `end`. O(seconds between them).
+  /// Returns every scheduled time after `start`, up to and including `end`. Takes time proportional
+  /// to the number of seconds between them.
   public func due(after start: Instant, through end: Instant, in zone: ReferenceZone) -> [Instant] {
     var found: [Instant] = []
     var second = start.seconds + 1
@@ -101,14 +102,14 @@ public struct ReferenceCron: Hashable, Sendable {
     return found
   }
 
-  /// Whether the expression names a wall time in the gap that begins at `second`, or the one right
-  /// after it.
+  /// Whether the expression matches a wall time in the gap that begins at `second`, or the first
+  /// wall time after the gap.
   private func isDue(skipped before: Int64, _ offset: Int64, at second: Int64) -> Bool {
     (second + before...second + offset).contains { matches(wall: $0) }
   }
 
-  /// Whether clocks have shown the same time before, because they were set back since. No zone sets
-  /// them back by more than a day.
+  /// Whether this wall time occurs for the second time, because the clocks were set back. No zone
+  /// sets its clocks back by more than a day.
   private func isSecondTime(_ second: Int64, _ offset: Int64, _ zone: ReferenceZone) -> Bool {
     let wall = second + offset
     var earlier = second - 1

@@ -7,7 +7,7 @@ public struct ReferenceZone: Hashable, Sendable {
   struct Change: Hashable, Sendable {
     /// Seconds since the epoch.
     var at: Int64
-    /// Seconds east of Greenwich from then on.
+    /// The UTC offset in seconds from that time on, positive east of Greenwich.
     var offset: Int64
   }
 
@@ -19,10 +19,10 @@ public struct ReferenceZone: Hashable, Sendable {
 
   private init() {}
 
-  /// Parses TZif of version 2 or later; nil for anything else.
+  /// Parses TZif data of version 2 or later. Returns nil for anything else.
   public init?(tzif: Bytes) {
     var reader = ByteReader(tzif)
-    // The first body has 32-bit times; the second, 64-bit ones.
+    // The first data block has 32-bit times and the second has 64-bit times.
     guard let old = Header(&reader) else { return nil }
     guard reader.take(old.size(timeSize: 4)) != nil, let header = Header(&reader) else {
       return nil
@@ -55,7 +55,7 @@ public struct ReferenceZone: Hashable, Sendable {
     }
   }
 
-  /// Seconds east of Greenwich at a second since the epoch.
+  /// Returns the UTC offset in seconds (positive east of Greenwich) at a Unix time.
   public func offset(at second: Int64) -> Int64 {
     guard let last = changes.last, second < last.at else {
       return rule?.offset(at: second) ?? changes.last?.offset ?? first
@@ -101,19 +101,19 @@ public struct ReferenceZone: Hashable, Sendable {
 }
 
 extension ReferenceZone {
-  /// `CET-1CEST,M3.5.0,M10.5.0/3`: standard time and, in some zones, summer time between two days
-  /// of each year.
+  /// A POSIX time zone rule such as `CET-1CEST,M3.5.0,M10.5.0/3`: standard time and, in some zones,
+  /// summer time between two days of each year.
   struct Rule: Hashable, Sendable {
     enum Day: Hashable, Sendable {
-      /// 1 to 365, 29 February never counted.
+      /// A day of the year from 1 to 365, never counting 29 February.
       case julian(Int)
-      /// 0 to 365.
+      /// A day of the year from 0 to 365.
       case ordinal(Int)
       case weekday(month: Int, week: Int, day: Int)
     }
     struct Transition: Hashable, Sendable {
       var day: Day
-      /// Seconds after midnight of that day, on the clock before the change; may be negative.
+      /// Seconds after midnight of that day, in the local time before the change. May be negative.
       var time: Int64
     }
 
@@ -158,7 +158,7 @@ extension ReferenceZone {
       return Int64(String(decoding: digits, as: UTF8.self))
     }
 
-    /// `[+-]hh[:mm[:ss]]`, in seconds.
+    /// Parses `[+-]hh[:mm[:ss]]` and returns seconds.
     private static func time(_ rest: inout ArraySlice<UInt8>) -> Int64? {
       var sign: Int64 = 1
       if let first = rest.first, first == UInt8(ascii: "-") || first == UInt8(ascii: "+") {
@@ -218,7 +218,7 @@ extension ReferenceZone {
       return latest.offset
     }
 
-    /// Days since the epoch.
+    /// Converts a day of `year` to days since the epoch.
     private static func day(_ day: Day, _ year: Int64) -> Int64 {
       let newYear = CivilDate(year: year, month: 1, day: 1).daysSinceEpoch
       let isLeap = year % 4 == 0 && year % 100 != 0 || year % 400 == 0

@@ -1,15 +1,15 @@
 internal import Messages
 public import Units
 
-/// Finds out from events what schedules should have done and what they did. Every change of a
-/// schedule is one event at one position in the log, so it is exactly known which definition was in
-/// force when. `ReferenceCron` computes the due times of each definition.
+/// Reconstructs from events what schedules should have done and what they did. Every change to a
+/// schedule is one event at one position in the log, so the definition in effect at any time is
+/// known exactly. `ReferenceCron` computes the scheduled times of each definition.
 public struct ScheduleReconstruction: Sendable {
-  /// Zones by name. A schedule in another zone is not checked.
+  /// The known time zones by name. A schedule in any other zone is not checked.
   public var zones: [String: ReferenceZone]
-  /// The longest time that a due time may wait for its decision; an outage prolongs it.
+  /// The maximum delay from a scheduled time to its decision. An outage extends the delay.
   public var lateness: TimeSpan
-  /// Spans of stamped time in which nothing could be decided, or in which the clock jumped. Nil:
+  /// Periods of log time in which nothing could be decided, or in which the clock jumped. If nil,
   /// they are derived from the recording.
   public var outages: [ClosedRange<Instant>]?
 
@@ -22,7 +22,7 @@ public struct ScheduleReconstruction: Sendable {
     self.outages = outages
   }
 
-  /// The value of a schedule with this definition: `expression in zone`.
+  /// Formats a schedule's definition as it appears in a history: `expression in zone`.
   public static func value(_ expression: String, in zone: String) -> String {
     "\(expression) in \(zone)"
   }
@@ -35,18 +35,18 @@ public struct ScheduleReconstruction: Sendable {
 
     enum Kind {
       case created
-      /// That version of the definition is in force again.
+      /// This version of the definition takes effect again.
       case resumed
-      /// That version replaces the previous one, unless the schedule is paused.
+      /// This version replaces the previous one, unless the schedule is paused.
       case updated
-      /// Paused or deleted: no definition is in force.
+      /// The schedule was paused or deleted, so no definition is in effect.
       case ended
       case decided(History.Decision)
     }
   }
 
-  /// Adds the schedules of `recording` and their decisions to `history`, up to the stamped time
-  /// `end`. One subscriber must have seen all events.
+  /// Adds the schedules of `recording` and their decisions to `history`, up to the log time `end`.
+  /// At least one subscriber must have seen all events.
   public func reconstruct(
     _ recording: Recording, _ requests: [LoggedRequest], until end: Instant,
     into history: inout History
@@ -76,7 +76,7 @@ public struct ScheduleReconstruction: Sendable {
       collector.close(at: end)
       history.decisions += collector.decisions
       guard collector.isComplete else {
-        // If no client has written or read one of the versions, the due times are not exactly
+        // If there is a version that no client wrote or read, the scheduled times are not exactly
         // known.
         var reason = History.UncheckedSchedule.Reason.uncertain
         if !requested.contains(name) {
@@ -94,7 +94,7 @@ public struct ScheduleReconstruction: Sendable {
     }
   }
 
-  /// Schedules that occur in the recording's calls.
+  /// Returns the names of the schedules that occur in the recording's calls.
   private static func requested(_ recording: Recording) -> Set<String> {
     var names: Set<String> = []
     for call in recording.calls {
@@ -103,7 +103,7 @@ public struct ScheduleReconstruction: Sendable {
     return names
   }
 
-  /// Schedules whose creation was acknowledged, in the order of the requests.
+  /// Returns the schedules whose creation was acknowledged, in the order of the requests.
   private static func created(_ requests: [LoggedRequest]) -> [String] {
     requests.compactMap { request in
       if case .define(.schedule, let name, .create) = request.operation,
@@ -120,7 +120,8 @@ public struct ScheduleReconstruction: Sendable {
     var version: UInt64
   }
 
-  /// The value of each version of each schedule, from the requests that wrote or read it.
+  /// Returns the value of each version of each schedule, taken from the requests that wrote or read
+  /// it.
   private static func definitions(_ requests: [LoggedRequest]) -> [Key: String] {
     var found: [Key: String] = [:]
     for request in requests {
@@ -152,17 +153,17 @@ public struct ScheduleReconstruction: Sendable {
       events[event.offset] = event
     }
     var schedules: [(name: String, changes: [ScheduleChange])] = []
-    var places: [String: Int] = [:]
+    var indexes: [String: Int] = [:]
     for offset in events.keys.sorted() {
       guard let event = events[offset], let json = try? JSON(parsing: event.payload),
         let kind = kind(event, json)
       else { continue }
       let change = ScheduleChange(
         time: event.time, version: number(json["version"]) ?? 0, kind: kind)
-      if let index = places[event.key] {
+      if let index = indexes[event.key] {
         schedules[index].changes.append(change)
       } else {
-        places[event.key] = schedules.count
+        indexes[event.key] = schedules.count
         schedules.append((event.key, [change]))
       }
     }
@@ -229,7 +230,7 @@ public struct ScheduleReconstruction: Sendable {
   }
 }
 
-/// Collects the due times and decisions of one schedule, change by change.
+/// Collects the scheduled times and decisions of one schedule, change by change.
 private struct DueTimeCollector {
   let lateness: TimeSpan
   let outages: [ClosedRange<Instant>]
@@ -238,9 +239,9 @@ private struct DueTimeCollector {
   private(set) var decisions: [History.Decision] = []
   private(set) var isComplete = true
   private var rule: (cron: ReferenceCron, zone: ReferenceZone)?
-  /// When the current definition came into force; nil while the schedule is paused or deleted.
+  /// When the current definition took effect. Nil while the schedule is paused or deleted.
   private var since: Instant?
-  /// The newest due time that was decided.
+  /// The latest scheduled time that has been decided.
   private var settled = Instant.epoch
 
   init(lateness: TimeSpan, outages: [ClosedRange<Instant>]) {
@@ -256,8 +257,8 @@ private struct DueTimeCollector {
     since = time
   }
 
-  /// Ends the current definition. Due times that were not decided yet are uncertain: they may be
-  /// decided later, or be dropped because the new definition replaces the old one.
+  /// Ends the current definition. Scheduled times that are not decided yet become uncertain: they
+  /// may be decided later, or be dropped because the new definition replaces the old one.
   mutating func close(at end: Instant) {
     guard let start = since else { return }
     since = nil
@@ -268,7 +269,7 @@ private struct DueTimeCollector {
     }
   }
 
-  /// Whether a due time may still be undecided at `end`.
+  /// Whether a scheduled time may still be undecided at `end`.
   private func mayWait(_ instant: Instant, until end: Instant) -> Bool {
     History.Schedule.latest(for: instant, lateness: lateness, outages: outages).instant > end
   }
@@ -278,8 +279,8 @@ private struct DueTimeCollector {
     guard decision.count > 1, decision.first == decision.last else {
       return decisions.append(decision)
     }
-    // The decision names the newest due time and how many it covers. The others come right before
-    // it.
+    // The decision names only the latest scheduled time and how many it covers. The others directly
+    // precede that time.
     var whole = decision
     var known = due + uncertain
     if let rule, let since {

@@ -1,14 +1,15 @@
 internal import Units
 
-/// Promise 7, and promises 1 and 2 for definitions: every job and every schedule is linearizable,
-/// judged only by what clients saw. Stale reads are left out; `Witness` checks those.
+/// Checks promise 7, and promises 1 and 2 for definitions: every job and every schedule is
+/// linearizable, judged only by what clients saw. Stale reads are skipped here, and checked by
+/// `Witness`.
 public struct DefinitionHistory: Sendable {
-  /// Most steps for each record.
+  /// The maximum number of search steps for each record.
   public var limit: Int
 
   public init(limit: Int = 200_000) { self.limit = limit }
 
-  /// What was found, and how many records were too hard to decide.
+  /// Returns the violations, and the number of records that were too hard to decide.
   public func check(_ requests: [LoggedRequest]) -> (violations: [Violation], undecided: Int) {
     var found: [Violation] = []
     var undecided = 0
@@ -23,9 +24,11 @@ public struct DefinitionHistory: Sendable {
         found.append(
           Violation(
             .linearizability,
-            "\(name): no order fits what was answered; stuck at "
-              + "\(Fields.name(item.operation)) by \(item.process) at \(item.began), answered "
-              + "\(item.answer.map { "\($0)" } ?? "nothing")"))
+            """
+            \(name): no order of the requests explains the responses; stuck at \
+            \(Fields.name(item.operation)) by process \(item.process) at position \
+            \(item.began), with response \(item.answer.map { "\($0)" } ?? "none")
+            """))
       }
     }
     return (found, undecided)
@@ -34,14 +37,14 @@ public struct DefinitionHistory: Sendable {
   /// Groups the requests on definitions by record, in the order of the records' first use.
   static func parts(_ requests: [LoggedRequest]) -> [(name: String, items: [LoggedRequest])] {
     var parts: [(name: String, items: [LoggedRequest])] = []
-    var places: [String: Int] = [:]
+    var indexes: [String: Int] = [:]
     for request in requests {
       guard case .define(let kind, let name, _) = request.operation else { continue }
       let key = "\(kind.rawValue) '\(name)'"
-      if let index = places[key] {
+      if let index = indexes[key] {
         parts[index].items.append(request)
       } else {
-        places[key] = parts.count
+        indexes[key] = parts.count
         parts.append((key, [request]))
       }
     }
@@ -50,7 +53,7 @@ public struct DefinitionHistory: Sendable {
 
   static func item(_ request: LoggedRequest) -> Request<ClientOperation.Change, Answer> {
     guard case .define(_, _, let change) = request.operation else {
-      preconditionFailure("only definitions are put in here")
+      preconditionFailure("expected an operation on a definition")
     }
     return Request(
       input: change, output: request.answer, began: request.began, ended: request.ended)

@@ -1,8 +1,8 @@
-/// A job or a schedule: a register with a version for compare-and-set.
+/// Models a job or a schedule as a register with a version for compare-and-set.
 ///
-/// A record is created with version 1. Each change adds one to the version, unless it changes
-/// nothing. After its deletion a record is as if it had never existed. An update may name the
-/// version that it expects.
+/// A record is created with version 1. Each change increments the version, unless it changes
+/// nothing. A deleted record behaves as if it had never existed. An update may name the version
+/// that it expects.
 public struct DefinitionModel: SequentialModel {
   public struct Record: Hashable, Sendable {
     public var value: String
@@ -21,7 +21,7 @@ public struct DefinitionModel: SequentialModel {
     return answer == nil || answer == right ? .some(next) : .none
   }
 
-  /// The state after a change, and the only correct answer to it.
+  /// Returns the state after a change, and the only correct response to that change.
   public func outcome(_ state: Record?, _ change: ClientOperation.Change) -> (Record?, Answer) {
     if case .create(let value) = change {
       guard state == nil else { return (state, .refused(.exists)) }

@@ -12,7 +12,7 @@ public struct Linearizability<Model: SequentialModel>: Sendable {
   public typealias Item = Request<Model.Input, Model.Output>
 
   public var model: Model
-  /// Most steps of the model, and so also most remembered states.
+  /// The maximum number of model steps, which also limits the number of cached states.
   public var limit: Int
 
   public init(_ model: Model, limit: Int = 1_000_000) {
@@ -41,10 +41,10 @@ public struct Linearizability<Model: SequentialModel>: Sendable {
     }
 
     private let requests: [Item]
-    /// The first is the list's head.
+    /// The list's nodes. The first node is the head.
     private var nodes: [Node] = []
     private var endOf: [Int]
-    /// Answered requests that are not placed yet.
+    /// The number of answered requests that are not placed yet.
     private var left = 0
     private var placed: [UInt64]
     private var seen: Set<Seen> = []

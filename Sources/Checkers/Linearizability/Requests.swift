@@ -6,26 +6,27 @@ public struct LoggedRequest: Hashable, Sendable {
   public var operation: ClientOperation
   /// When the first call began.
   public var began: UInt64
-  /// When the first answer arrived; `UInt64.max` if there is none.
+  /// When the first response arrived, or `UInt64.max` if none did.
   public var ended: UInt64
   public var answer: Answer?
-  /// The log had reached at least this index when the request was answered; zero if no answer named
+  /// An index that the log had reached when the request was answered, or zero if no response named
   /// one.
   public var index: LogIndex
-  /// The request was sent only once, so `index` is exactly where it was decided, not later.
+  /// Whether the request was sent only once. If so, `index` is exactly where it was decided, and
+  /// not just an upper bound.
   public var isExact: Bool
 
-  /// Whether it has an answer that names a log index.
+  /// Whether the request has a response that names a log index.
   var hasIndex: Bool { answer != nil && index != .zero }
 }
 
 extension Recording {
   /// The requests of all calls, in the order in which they began. Requests that the cluster
-  /// certainly did not accept are left out.
+  /// certainly did not accept are omitted.
   public var requests: [LoggedRequest] {
     var requests: [LoggedRequest] = []
     var keyed: [Name: Int] = [:]
-    // Whether the request has only been refused so far.
+    // For each request, whether all its calls so far were rejected.
     var isVoid: [Bool] = []
     for call in calls {
       let answer = call.answer
@@ -58,10 +59,10 @@ extension Recording {
         isVoid[index] = false
         continue
       }
-      // The request was repeated before its answer arrived, so either call may have decided it.
+      // The request was repeated before its response arrived, so either call may have decided it.
       if call.began < requests[index].ended { requests[index].isExact = false }
       if answer != nil, request.ended < requests[index].ended {
-        // The earliest answer counts, even if the request was repeated meanwhile.
+        // The earliest response counts, even if the request was repeated meanwhile.
         requests[index].answer = answer
         requests[index].ended = request.ended
         requests[index].index = request.index

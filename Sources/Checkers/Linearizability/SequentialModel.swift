@@ -1,5 +1,6 @@
-/// How one record behaves if one client at a time uses it: the specification for histories of many
-/// clients. It is small and slow on purpose, and written independently of the state machine.
+/// Specifies how one record behaves if one client at a time uses it. Histories of many clients are
+/// checked against this model. It is deliberately small and slow, and written independently of the
+/// state machine.
 public protocol SequentialModel: Sendable {
   associatedtype State: Hashable & Sendable
   associatedtype Input: Hashable & Sendable
@@ -7,8 +8,8 @@ public protocol SequentialModel: Sendable {
 
   var initial: State { get }
 
-  /// The state after `input` was answered with `output`, or nil if `state` does not allow this
-  /// answer. Without an output the answer is unknown, and any answer is allowed.
+  /// Returns the state after `input` was answered with `output`, or nil if `state` does not allow
+  /// that response. A nil `output` means that the response is unknown, so any response is allowed.
   func step(_ state: State, _ input: Input, _ output: Output?) -> State?
 }
 
@@ -18,8 +19,8 @@ public struct Request<Input: Hashable & Sendable, Output: Hashable & Sendable>: 
   /// Nil if the outcome is unknown: the request took effect once at any time after `began`, or not
   /// at all.
   public var output: Output?
-  /// Positions in the recording: a request that ended at a smaller position than another began came
-  /// before it.
+  /// Positions in the recording. A request precedes another if it ended at a lower position than
+  /// the other began.
   public var began: UInt64
   public var ended: UInt64
 
@@ -34,8 +35,8 @@ public struct Request<Input: Hashable & Sendable, Output: Hashable & Sendable>: 
 /// The result of a checker for a history that may be too hard for it.
 public enum Verdict: Hashable, Sendable {
   case holds
-  /// The index of a request that fits nowhere.
+  /// The history is not linearizable. The value is the index of a request that fits nowhere.
   case broken(at: Int)
-  /// The limit was reached first, so the history is neither proved nor refuted.
+  /// The step limit was reached, so the history is neither proved nor refuted.
   case undecided(steps: Int)
 }

@@ -1,28 +1,30 @@
 public import Units
 
-/// A request to the cluster, reduced to what the checkers need to decide which answers are allowed.
+/// A request to the cluster, reduced to what the checkers need to decide which responses are
+/// allowed.
 public enum ClientOperation: Hashable, Sendable {
   /// An operation on a named record with a version: a job or a schedule.
   case define(Definition, name: String, Change)
-  /// `marker` is a number in the payload, unique for each requested execution; `dedup` may be
-  /// empty.
+  /// Enqueues one execution. `marker` is a unique number in its payload. The deduplication key
+  /// `dedup` may be empty.
   case enqueue(marker: UInt64, job: String, dedup: String)
   case readExecution(execution: RecordID, Freshness)
   /// A worker's report that an attempt has ended.
   case report(execution: RecordID, token: RecordID, isSuccess: Bool)
-  /// One event; `marker` is a unique number in its payload.
+  /// Publishes one event. `marker` is a unique number in its payload.
   case publish(marker: UInt64)
   case openSession
   /// A worker renews its session.
   case renew(session: RecordID)
 
-  /// Records that are defined by clients, each a register with compare-and-set.
+  /// The kinds of records that clients define. Each record is a register with compare-and-set.
   public enum Definition: String, Hashable, Sendable, CaseIterable {
     case job
     case schedule
   }
 
-  /// `expected` is the version that the record must have, 0 for any.
+  /// An operation on a definition. `expected` is the version that the record must have, or 0 for
+  /// any version.
   public enum Change: Hashable, Sendable {
     case create(value: String)
     case update(value: String, expected: UInt64)
@@ -34,7 +36,7 @@ public enum ClientOperation: Hashable, Sendable {
 
   public enum Freshness: String, Hashable, Sendable {
     case linearizable
-    /// Answered from the state that the asked node has applied so far.
+    /// Served from the state that the contacted node has applied so far.
     case stale
   }
 
@@ -46,7 +48,7 @@ public enum ClientOperation: Hashable, Sendable {
     }
   }
 
-  /// Whether every answer to it comes from a log entry of its own.
+  /// Whether every response to this operation comes from a separate log entry.
   var hasEntry: Bool {
     switch self {
     case .report, .renew: false
@@ -54,7 +56,7 @@ public enum ClientOperation: Hashable, Sendable {
     }
   }
 
-  /// Whether the answer may come from an earlier state.
+  /// Whether the response may reflect an earlier state.
   public var isStale: Bool {
     switch self {
     case .define(_, _, .read(.stale)), .readExecution(_, .stale): true
@@ -63,21 +65,21 @@ public enum ClientOperation: Hashable, Sendable {
   }
 }
 
-/// What the cluster answered.
+/// The cluster's response to an operation.
 public enum Answer: Hashable, Sendable {
   /// The record after the operation.
   case record(value: String, isOn: Bool, version: UInt64)
-  /// Done, without a result.
+  /// The operation succeeded and has no result.
   case done
-  /// The execution. `isNew` is false if it existed already and holds the dedup key.
+  /// The execution. `isNew` is false if it already existed and holds the deduplication key.
   case execution(RecordID, isNew: Bool)
   case state(History.State)
   case event(offset: UInt64)
   case session(RecordID)
-  /// The state machine refused the request.
+  /// The state machine rejected the request.
   case refused(Refusal)
 
-  /// Why the state machine refused; the raw value is the reason on the wire.
+  /// Why the state machine rejected a request. The raw value is the reason on the wire.
   public enum Refusal: String, Hashable, Sendable, CaseIterable {
     case absent = "NOT_FOUND"
     case exists = "ALREADY_EXISTS"
@@ -88,22 +90,22 @@ public enum Answer: Hashable, Sendable {
   }
 }
 
-/// Something that a process saw, other than the answer to a call.
+/// Something that a process observed, other than the response to a call.
 public enum Observation: Hashable, Sendable {
   /// A worker received a lease.
   case grant(execution: RecordID, token: RecordID, attempt: UInt32)
-  /// A handler's effect on a resource that checks fencing tokens and may refuse it.
+  /// A handler's effect on a resource that checks fencing tokens and may reject the effect.
   case effect(execution: RecordID, token: RecordID, isAccepted: Bool)
   /// A subscriber starts or continues at this offset.
   case resumed(offset: UInt64)
   case event(Event)
-  /// Reported by the cluster: offsets that a filter left out or that retention has deleted.
+  /// The cluster reported that these offsets were filtered out or deleted by retention.
   case skipped(first: UInt64, last: UInt64)
-  /// A subscriber has read everything up to here, and no more events will come.
+  /// A subscriber has read everything up to this offset, and no more events will come.
   case end(offset: UInt64)
   /// An execution at the end of the run.
   case final(History.Final)
-  /// About the durable consumer of this name.
+  /// An observation about the durable consumer with this name.
   case consumer(String, ConsumerObservation)
 
   public struct Event: Hashable, Sendable {
@@ -111,15 +113,16 @@ public enum Observation: Hashable, Sendable {
     public var id: RecordID
     public var name: String
     public var key: String
-    /// The stamped time.
+    /// The event's timestamp in the log.
     public var time: Instant
-    /// The cause of the event; for an execution's end, the execution.
+    /// The cause of the event. If the event reports the end of an execution, this is the execution.
     public var cause: RecordID
-    /// Nil for the runtime's own events.
+    /// The marker in the payload. Nil for the runtime's own events.
     public var marker: UInt64?
-    /// The digest of all its bytes.
+    /// The digest of all the event's bytes.
     public var digest: UInt64
-    /// JSON. Kept only for the runtime's own events on schedules, otherwise empty.
+    /// The JSON payload. It is kept only for the runtime's own events about schedules, and is empty
+    /// otherwise.
     public var payload: String
 
     public init(

@@ -1,6 +1,7 @@
 internal import Units
 
-/// Observations about consumers as JSON lines. Tokens are written like ids, since they are as large.
+/// Encodes observations about consumers as JSON lines. Tokens are written like IDs, since they are
+/// just as large.
 extension ConsumerObservation {
   var lineName: String {
     switch self {
@@ -60,7 +61,7 @@ extension ConsumerObservation {
 }
 
 extension LineReader {
-  /// Nil if no observation about consumers has this name.
+  /// Decodes an observation about a consumer. Returns nil if no such observation has this name.
   func consumerObservation(_ name: String) throws(Problem) -> ConsumerObservation? {
     switch name {
     case "consumer":
@@ -92,14 +93,14 @@ extension LineReader {
 
   private func mode() throws(Problem) -> ConsumerObservation.Mode {
     guard let mode = ConsumerObservation.Mode(rawValue: try text("mode")) else {
-      throw Problem(what: "'mode' is to be strict, keyed or free")
+      throw Problem(what: "'mode' must be strict, keyed or free")
     }
     return mode
   }
 
   private func reply() throws(Problem) -> ConsumerObservation.Reply {
     guard let reply = ConsumerObservation.Reply(rawValue: try text("reply")) else {
-      throw Problem(what: "'reply' is to be acknowledge, reject or final")
+      throw Problem(what: "'reply' must be acknowledge, reject or final")
     }
     return reply
   }

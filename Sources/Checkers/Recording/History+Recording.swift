@@ -1,14 +1,15 @@
 internal import Units
 
 extension History {
-  /// Converts a recording for the checkers of single promises. Schedules and decisions come from
-  /// `ScheduleReconstruction`.
+  /// Converts a recording into the form that the checkers of individual promises read.
+  /// `ScheduleReconstruction` adds the schedules and decisions.
   public init(_ recording: Recording) { self.init(recording, recording.requests) }
 
   init(_ recording: Recording, _ requests: [LoggedRequest]) {
     self.init()
     for call in recording.calls { addCall(call) }
-    // Repetitions under a key are one request, from the first beginning to the first answer.
+    // Retries under one key count as one request, from the start of the first call to the first
+    // response.
     for request in requests {
       guard case .publish(let marker) = request.operation else { continue }
       let outcome: Outcome<UInt64> =
@@ -73,7 +74,7 @@ extension History {
       let outcome: Outcome<RecordID>
       switch call.outcome {
       case .acknowledged(.execution(let id, isNew: true)): outcome = .acknowledged(id)
-      // Another execution holds the dedup key, so this call created none.
+      // Another execution holds the deduplication key, so this call created none.
       case .acknowledged, .refused: outcome = .refused
       case .unknown: outcome = .unknown
       }

@@ -2,16 +2,17 @@ internal import Messages
 public import Units
 
 extension Recording {
-  /// How a line violates the schema.
+  /// An error in one line of a recording.
   public struct LineError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// From 1.
+    /// The line number, starting at 1.
     public var line: Int
     public var what: String
 
     public var description: String { "line \(line): \(what)" }
   }
 
-  /// Parses JSON lines. Ignores empty lines, and unknown members, so that other tools may add some.
+  /// Parses JSON lines. Empty lines are ignored, and so are unknown members, which other tools may
+  /// add.
   public init(jsonLines bytes: Bytes) throws(LineError) {
     self.init()
     var open: [UInt64: Int] = [:]
@@ -35,7 +36,7 @@ extension Recording {
     _ line: LineReader, _ open: inout [UInt64: Int]
   ) throws(LineReader.Problem) {
     guard let type = LineType(rawValue: try line.text("type")) else {
-      throw LineReader.Problem(what: "'type' is none of invoke, ok, fail, info and see")
+      throw LineReader.Problem(what: "'type' must be invoke, ok, fail, info or see")
     }
     let process = UInt32(truncatingIfNeeded: try line.number("process"))
     let time = try line.signed("time")
@@ -43,20 +44,23 @@ extension Recording {
     switch type {
     case .invoke:
       let call = try line.number("call")
-      guard open[call] == nil else { throw LineReader.Problem(what: "call \(call) began before") }
+      guard open[call] == nil else {
+        throw LineReader.Problem(what: "call \(call) has already begun")
+      }
       open[call] = begin(
         try line.operation(name), key: line.optionalText("idempotency_key") ?? "",
         process: process, at: time)
     case .ok, .fail, .info:
       let call = try line.number("call")
       guard let position = open[call] else {
-        throw LineReader.Problem(what: "call \(call) ends and never began")
+        throw LineReader.Problem(what: "call \(call) ends without having begun")
       }
       guard calls[position].ended == .max else {
-        throw LineReader.Problem(what: "call \(call) ended before")
+        throw LineReader.Problem(what: "call \(call) has already ended")
       }
       guard Fields.name(calls[position].operation) == name else {
-        throw LineReader.Problem(what: "call \(call) began as another operation than '\(name)'")
+        throw LineReader.Problem(
+          what: "call \(call) ends as '\(name)', but began as a different operation")
       }
       let outcome: History.Outcome<Answer> =
         switch type {
@@ -72,7 +76,7 @@ extension Recording {
   }
 }
 
-/// The members of one line.
+/// Reads the members of one JSON line.
 struct LineReader {
   struct Problem: Error { var what: String }
 
@@ -81,14 +85,16 @@ struct LineReader {
   init(_ line: Bytes) throws(Problem) {
     let json: JSON
     do { json = try JSON(parsing: line) } catch { throw Problem(what: error.description) }
-    guard case .object(let list) = json else { throw Problem(what: "a line is one object") }
+    guard case .object(let list) = json else {
+      throw Problem(what: "each line must be a JSON object")
+    }
     var members: [String: JSON] = [:]
     for member in list { members[member.key] = member.value }
     self.members = members
   }
 
   func text(_ key: String) throws(Problem) -> String {
-    guard let text = members[key]?.text else { throw Problem(what: "'\(key)' is to be text") }
+    guard let text = members[key]?.text else { throw Problem(what: "'\(key)' must be a string") }
     return text
   }
 
@@ -96,14 +102,14 @@ struct LineReader {
 
   func signed(_ key: String) throws(Problem) -> Int64 {
     guard let value = members[key]?.integer else {
-      throw Problem(what: "'\(key)' is to be a whole number")
+      throw Problem(what: "'\(key)' must be an integer")
     }
     return value
   }
 
   func number(_ key: String) throws(Problem) -> UInt64 {
     guard let value = try optionalNumber(key) else {
-      throw Problem(what: "'\(key)' is to be a whole number from 0")
+      throw Problem(what: "'\(key)' must be a non-negative integer")
     }
     return value
   }
@@ -111,35 +117,35 @@ struct LineReader {
   func optionalNumber(_ key: String) throws(Problem) -> UInt64? {
     guard let member = members[key] else { return nil }
     guard case .number(let text) = member, let value = UInt64(text) else {
-      throw Problem(what: "'\(key)' is to be a whole number from 0")
+      throw Problem(what: "'\(key)' must be a non-negative integer")
     }
     return value
   }
 
   func flag(_ key: String) throws(Problem) -> Bool {
     guard case .bool(let value)? = members[key] else {
-      throw Problem(what: "'\(key)' is to be true or false")
+      throw Problem(what: "'\(key)' must be true or false")
     }
     return value
   }
 
   func id(_ key: String) throws(Problem) -> RecordID {
     guard let id = RecordID(text: try text(key)) else {
-      throw Problem(what: "'\(key)' is to be an id of 13 characters")
+      throw Problem(what: "'\(key)' must be an ID of 13 characters")
     }
     return id
   }
 
   private func state() throws(Problem) -> History.State {
     guard let state = History.State(rawValue: try text("state")) else {
-      throw Problem(what: "'state' is no state of an execution")
+      throw Problem(what: "'state' is not a valid execution state")
     }
     return state
   }
 
   private func freshness() throws(Problem) -> ClientOperation.Freshness {
     guard let freshness = ClientOperation.Freshness(rawValue: try text("read")) else {
-      throw Problem(what: "'read' is to be linearizable or stale")
+      throw Problem(what: "'read' must be linearizable or stale")
     }
     return freshness
   }
@@ -160,7 +166,7 @@ struct LineReader {
     }
     let parts = name.split(separator: "-")
     guard parts.count == 2, let kind = ClientOperation.Definition(rawValue: String(parts[1])) else {
-      throw Problem(what: "'\(name)' is no operation")
+      throw Problem(what: "unknown operation '\(name)'")
     }
     let change: ClientOperation.Change
     switch (parts[0], kind) {
@@ -171,7 +177,7 @@ struct LineReader {
     case ("disable", .job), ("pause", .schedule): change = .turn(on: false)
     case ("delete", _): change = .delete(expected: try number("expected"))
     case ("read", _): change = .read(try freshness())
-    default: throw Problem(what: "'\(name)' is no operation")
+    default: throw Problem(what: "unknown operation '\(name)'")
     }
     return .define(kind, name: try text("name"), change)
   }
@@ -190,7 +196,7 @@ struct LineReader {
     if members["offset"] != nil { return .event(offset: try number("offset")) }
     if members["session"] != nil { return .session(try id("session")) }
     if try flag("done") { return .done }
-    throw Problem(what: "'done' is to be true")
+    throw Problem(what: "'done' must be true")
   }
 
   func observation(_ name: String) throws(Problem) -> Observation {
@@ -221,7 +227,7 @@ struct LineReader {
           state: try state(), attempts: try attempts()))
     default:
       guard let observation = try consumerObservation(name) else {
-        throw Problem(what: "'\(name)' is nothing that is seen")
+        throw Problem(what: "unknown observation '\(name)'")
       }
       return .consumer(try text("consumer"), observation)
     }
@@ -229,12 +235,12 @@ struct LineReader {
 
   private func attempts() throws(Problem) -> [History.Attempt] {
     guard case .array(let list)? = members["attempts"] else {
-      throw Problem(what: "'attempts' is to be a list")
+      throw Problem(what: "'attempts' must be an array")
     }
     var attempts: [History.Attempt] = []
     for item in list {
       guard let number = item["number"]?.integer, case .bool(let isSuccess)? = item["success"]
-      else { throw Problem(what: "an attempt has a 'number' and a 'success'") }
+      else { throw Problem(what: "each attempt needs a 'number' and a 'success'") }
       attempts.append(
         History.Attempt(number: UInt32(truncatingIfNeeded: number), isSuccess: isSuccess))
     }

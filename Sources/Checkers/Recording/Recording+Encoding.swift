@@ -1,9 +1,9 @@
 internal import Messages
 public import Units
 
-/// Encodes recordings as JSON lines, one object for each line of `Recording.lines`; the schema is
-/// in `docs/internals/histories.md`. Only ids can be too large for JavaScript's doubles, so they are written as
-/// text.
+/// Encodes recordings as JSON lines, with one object for each element of `Recording.lines`. The
+/// schema is in `docs/internals/histories.md`. IDs are written as strings, because they alone can
+/// be too large for JavaScript's doubles.
 extension Recording {
   public var jsonLines: Bytes {
     var bytes = Bytes()

@@ -8,16 +8,16 @@ public struct Call: Hashable, Sendable {
   /// takes effect at most once.
   public var key: String
   public var operation: ClientOperation
-  /// Positions in the recording, not times.
+  /// The position in the recording at which the call began. This is not a time.
   public var began: UInt64
-  /// `UInt64.max` while there is no answer.
+  /// The position at which the call ended, or `UInt64.max` while there is no response.
   public var ended: UInt64
   public var outcome: History.Outcome<Answer>
-  /// The log index at which the answer was decided, as reported by the cluster; zero if it reported
-  /// none.
+  /// The log index at which the response was decided, as reported by the cluster, or zero if it
+  /// reported none.
   public var index: LogIndex
-  /// How often the call was sent and may have arrived, including repetitions under its key. After
-  /// more than one, the first may have decided, and `index` is only an upper bound.
+  /// How many times the call was sent and may have arrived, including retries under its key. With
+  /// more than one try, the first may have been decided, so `index` is only an upper bound.
   public var tries: UInt32
 
   public init(
@@ -41,15 +41,16 @@ public struct Call: Hashable, Sendable {
   }
 }
 
-/// All calls, answers and observations of one run, in their order. The checkers read it, and it is
-/// stored as JSON lines.
+/// All calls, responses and observations of one run, in order. The checkers read the recording, and
+/// it is stored as JSON lines.
 ///
-/// Positions in it stand for real time: an answer with a smaller position than the beginning of a
-/// call came before it. Therefore a run needs one recording for all of its processes.
+/// Positions in a recording represent real time: if a response has a lower position than the start
+/// of a call, it arrived before that call began. A run therefore needs a single recording for all
+/// its processes.
 public struct Recording: Sendable {
   public private(set) var calls: [Call] = []
   public private(set) var observations: [RecordedObservation] = []
-  /// Everything, in order.
+  /// All calls and observations, in order.
   public private(set) var lines: [Line] = []
 
   public struct RecordedObservation: Hashable, Sendable {
@@ -60,10 +61,10 @@ public struct Recording: Sendable {
 
   public struct Line: Hashable, Sendable {
     public enum Content: Hashable, Sendable {
-      /// Index in `calls`.
+      /// The start of the call at this index in `calls`.
       case began(Int)
       case ended(Int)
-      /// Index in `observations`.
+      /// The observation at this index in `observations`.
       case observed(Int)
     }
     /// Microseconds since the run began, for people who read the recording.
@@ -75,7 +76,7 @@ public struct Recording: Sendable {
 
   private var next: UInt64 { UInt64(lines.count) + 1 }
 
-  /// - Returns: the call's number, for `end`.
+  /// Records the start of a call. Returns the call's number, to be passed to `end`.
   public mutating func begin(
     _ operation: ClientOperation, key: String = "", process: UInt32, at time: Int64
   ) -> Int {
@@ -84,12 +85,13 @@ public struct Recording: Sendable {
     return calls.count - 1
   }
 
-  /// A call ends at most once. If it never ends, its outcome stays unknown.
+  /// Records the end of a call. A call ends at most once. If it never ends, its outcome stays
+  /// unknown.
   public mutating func end(
     _ call: Int, _ outcome: History.Outcome<Answer>, index: LogIndex = .zero, tries: UInt32 = 1,
     at time: Int64
   ) {
-    precondition(calls[call].ended == .max, "call \(call) has ended before")
+    precondition(calls[call].ended == .max, "call \(call) has already ended")
     calls[call].ended = next
     calls[call].outcome = outcome
     calls[call].index = index

@@ -1,9 +1,11 @@
 public import Units
 
-/// The life of one execution: created, leased with growing tokens, ended once.
+/// Models the lifecycle of one execution: it is created, leased with increasing tokens, and ends
+/// once.
 ///
-/// The history does not show what the cluster does by itself. It may revoke a lease at any time (a
-/// lost session, a grant that never arrived), and may end an execution without a worker's report.
+/// The history does not show what the cluster does on its own. The cluster may revoke a lease at
+/// any time (after a lost session, or a grant that never arrived), and may end an execution without
+/// a worker's report.
 public struct ExecutionModel: SequentialModel {
   public enum State: Hashable, Sendable {
     case absent
@@ -39,7 +41,7 @@ public struct ExecutionModel: SequentialModel {
     case (.ended(let end, let token), .report(let own, _)):
       switch answer {
       case nil, .refused: return state
-      // A repetition of the report that ended it, or of an earlier report that led to a retry.
+      // This repeats the report that ended the execution, or an earlier report that led to a retry.
       case .state(let reported):
         return reported == end || own < token || token == .none ? state : nil
       default: return nil
@@ -62,7 +64,7 @@ public struct ExecutionModel: SequentialModel {
     guard own >= token else {
       switch answer {
       case nil, .refused: return .live(token)
-      // The answer may repeat the result of an earlier attempt.
+      // The response may repeat the result of an earlier attempt.
       case .state(let reported): return reported.isTerminal ? nil : .live(token)
       default: return nil
       }

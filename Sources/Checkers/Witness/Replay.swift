@@ -10,25 +10,26 @@ struct Replay<Model: SequentialModel> {
     /// possible index, for a read the first one.
     var index: UInt64
     /// The last index whose state a read may have seen. Later entries were requested after its
-    /// answer.
+    /// response.
     var last: UInt64 = .max
     var isExact: Bool
     var isRead: Bool
     /// A stale read may return an earlier state than reads that ended before it.
     var isStale = false
-    /// The highest index that was known from answers when the request began. It was decided later.
+    /// The highest index known from responses when the request began. The request was decided after
+    /// this index.
     var floor: UInt64
   }
 
   let model: Model
-  /// Most combinations of states and choices that are followed at the same time.
+  /// The maximum number of combinations of states and choices that are followed at the same time.
   var limit = 20_000
 
   private struct Candidate: Hashable {
     var state: Model.State
     /// The slots of the inexact requests that have been placed.
     var used: UInt64
-    /// The slots of the open reads whose answer has matched a state.
+    /// The slots of the open reads whose response has matched a state.
     var seen: UInt64 = 0
   }
 
@@ -39,16 +40,16 @@ struct Replay<Model: SequentialModel> {
     var done: UInt64
   }
 
-  /// The inexact requests that may have been decided by now. Each has a slot until its position is
-  /// certain; there are 64 slots.
+  /// The inexact requests that may have been decided by now. Each occupies one of 64 slots until
+  /// its position is certain.
   private struct InexactRequests {
     /// The inexact requests, sorted by floor. Those from `next` on have no slot yet.
     private let order: [Int]
     private var next = 0
-    /// Indexes in `items`.
+    /// Maps each slot to an index in `items`.
     private(set) var slots = [Int](repeating: 0, count: 64)
     private(set) var open: UInt64 = 0
-    /// Slots of requests without an answer, which may have had no effect.
+    /// The slots of requests without a response, which may have had no effect.
     private(set) var optional: UInt64 = 0
 
     init(_ items: [Item]) {
@@ -56,8 +57,9 @@ struct Replay<Model: SequentialModel> {
         .sorted { (items[$0].floor, $0) < (items[$1].floor, $1) }
     }
 
-    /// Gives a slot to each request that may have been decided by `index`: a request that began
-    /// after an answer is decided later than that answer. False if there are not enough slots.
+    /// Gives a slot to each request that may have been decided by `index`. A request that began
+    /// after a response is decided later than that response. Returns false if there are not enough
+    /// slots.
     mutating func openAll(before index: UInt64, _ items: [Item]) -> Bool {
       while next < order.count, items[order[next]].floor < index {
         guard open != .max else { return false }
@@ -75,12 +77,12 @@ struct Replay<Model: SequentialModel> {
     var active: [Int] { open == 0 ? [] : (0..<64).filter { open & 1 << UInt64($0) != 0 } }
   }
 
-  /// `broken(at:)` has an index in `items`.
+  /// Replays the items. In a `broken(at:)` verdict, the value is an index in `items`.
   func run(_ items: [Item]) -> Verdict {
     let exact = items.indices.filter { items[$0].isExact && !items[$0].isRead }.sorted {
       (items[$0].index, $0) < (items[$1].index, $1)
     }
-    // An answered request has its position at the latest by the entry that its answer names.
+    // An answered request was decided no later than the entry that its response names.
     let bounds = items.filter { !$0.isExact && !$0.isRead && $0.request.output != nil }.map(\.index)
     let steps = Set(exact.map { items[$0].index } + bounds).subtracting([.max]).sorted()
     var inexact = InexactRequests(items)
@@ -136,7 +138,8 @@ struct Replay<Model: SequentialModel> {
 
   // MARK: Reads
 
-  /// Opens all reads that may have seen a state before `index`; false if there are too many.
+  /// Opens all reads that may have seen a state before `index`. Returns false if there are too
+  /// many.
   private func openAll(
     _ openReads: inout OpenReads, before index: UInt64, _ candidates: inout [Candidate],
     _ items: [Item]
@@ -152,7 +155,7 @@ struct Replay<Model: SequentialModel> {
     return true
   }
 
-  /// Marks in `candidate` those of `reads` whose answer matches its state.
+  /// Marks in `candidate` each of `reads` whose response matches the candidate's state.
   private func matchReads(
     _ candidate: Candidate, _ reads: UInt64, _ openReads: OpenReads, _ items: [Item]
   ) -> Candidate {
@@ -186,18 +189,18 @@ struct Replay<Model: SequentialModel> {
     return nil
   }
 
-  /// Open reads: those between the first and the last index whose state they may have seen. Up to
-  /// 64 at a time.
+  /// The open reads, up to 64 at a time. A read is open from the first to the last index whose
+  /// state it may have seen.
   private struct OpenReads {
-    /// Sorted by first index.
+    /// All reads, sorted by their first index.
     private let order: [(number: Int, item: Item)]
     private var next = 0
-    /// For each slot, the reads that were answered before its read began. It sees no earlier state
-    /// than they do.
+    /// For each slot, the reads that were answered before that slot's read began. The read cannot
+    /// see an earlier state than they did.
     private(set) var earlier = [UInt64](repeating: 0, count: 64)
     private var lasts = [UInt64](repeating: 0, count: 64)
     private var ends = [UInt64](repeating: 0, count: 64)
-    /// Indexes in `items`.
+    /// Maps each slot to an index in `items`.
     private(set) var slots = [Int](repeating: 0, count: 64)
     private(set) var open: UInt64 = 0
     /// Open reads that cannot have seen the next state.
@@ -215,14 +218,14 @@ struct Replay<Model: SequentialModel> {
       next < order.count && order[next].item.index < index
     }
 
-    /// The reads that see no earlier state than the one in `slot`.
+    /// Returns the reads that cannot see an earlier state than the read in `slot`.
     func later(_ slot: Int) -> UInt64 {
       earlier.indices.reduce(UInt64(0)) {
         earlier[$1] & 1 << UInt64(slot) != 0 ? $0 | 1 << UInt64($1) : $0
       }
     }
 
-    /// Opens as many reads as there are free slots; false if there is none.
+    /// Opens as many reads as there are free slots. Returns false if no slot is free.
     mutating func openSome(before index: UInt64) -> Bool {
       guard open != .max else { return false }
       while hasMore(before: index), open != .max {
@@ -257,8 +260,8 @@ struct Replay<Model: SequentialModel> {
     }
   }
 
-  /// Keeps, of all candidates with the same state, those that have used the fewest optional
-  /// requests: they can reach every state that the others can.
+  /// Among candidates with the same state, keeps those that have used the fewest optional requests,
+  /// because they can reach every state that the others can.
   private func pruned(_ candidates: [Candidate], _ optional: UInt64) -> [Candidate] {
     guard candidates.count > 1 else { return candidates }
     var kept: [Model.State: [Candidate]] = [:]
@@ -279,8 +282,8 @@ struct Replay<Model: SequentialModel> {
     return order.flatMap { kept[$0] ?? [] }
   }
 
-  /// All candidates that result from placing all of `writes`, in any order, with any of the active
-  /// inexact requests around them. Nil if there are too many.
+  /// Returns all candidates that result from placing all of `writes`, in any order, with any of the
+  /// active inexact requests around them. Returns nil if there are too many.
   private func insert(
     _ writes: [Int], among inexact: InexactRequests, _ items: [Item], _ candidates: [Candidate],
     _ openReads: OpenReads

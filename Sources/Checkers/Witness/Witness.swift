@@ -1,21 +1,22 @@
 internal import Units
 
-/// Checks that the history is linearizable, with the order of the log as the witness. Every answer
-/// names the log entry that decided it. The checker compares this with real time, and with a model
-/// that replays the log. Unlike the search, it takes linear time and also checks stale reads.
+/// Checks that the history is linearizable, using the order of the log as the witness. Every
+/// response names the log entry that decided it. The checker compares that index with real time,
+/// and with a model that replays the log. Unlike the search, it takes linear time and also checks
+/// stale reads.
 ///
-/// - A request that began after another was answered has a higher index; for a read, the same index
-///   is allowed too. A read names the first entry whose state it may have seen. The last one is
-///   before any entry that was requested after its answer.
-/// - Every answer is the one that the models give in the order of the log.
-/// - A request without an answer took effect at most once.
+/// - A request that began after another was answered has a higher index; a read may also have the
+///   same index. A read names the first entry whose state it may have seen. The last such entry
+///   precedes any entry that was requested after the read's response.
+/// - Every response equals the one that the models give in the order of the log.
+/// - A request without a response took effect at most once.
 ///
-/// - Complexity: O(n log n) in the history's length, while few requests at a time have an unknown
-///   outcome.
+/// - Complexity: O(n log n) in the history's length, as long as few requests at a time have an
+///   unknown outcome.
 public struct Witness: Sendable {
   public init() {}
 
-  /// What was found, and how many records were too hard to decide.
+  /// Returns the violations, and the number of records that were too hard to decide.
   public func check(
     _ recording: Recording, _ requests: [LoggedRequest]
   ) -> (violations: [Violation], undecided: Int) {
@@ -37,18 +38,22 @@ public struct Witness: Sendable {
   private func violation(_ text: String) -> Violation { Violation(.witness, text) }
 
   private func describe(_ request: LoggedRequest) -> String {
-    "\(Fields.name(request.operation)) by \(request.process) at \(request.began), answered "
-      + "\(request.answer.map { "\($0)" } ?? "nothing") at index \(request.index)"
+    """
+    \(Fields.name(request.operation)) by process \(request.process) at position \
+    \(request.began), with response \(request.answer.map { "\($0)" } ?? "none") at index \
+    \(request.index)
+    """
   }
 
-  /// The last index at which the request may have been decided; unlimited if no answer names one.
+  /// Returns the last index at which the request may have been decided, or `.max` if no response
+  /// names one.
   private static func last(_ request: LoggedRequest) -> UInt64 {
     request.answer == nil || request.index == .zero ? .max : request.index.rawValue
   }
 
   // MARK: Real time
 
-  /// For each request the largest index that was known when it began.
+  /// Returns, for each request, the highest index that was known when it began.
   static func floors(_ requests: [LoggedRequest]) -> [UInt64] {
     let byBegin = requests.indices.sorted { requests[$0].began < requests[$1].began }
     let byEnd = requests.indices.sorted { requests[$0].ended < requests[$1].ended }
@@ -65,8 +70,8 @@ public struct Witness: Sendable {
     return floors
   }
 
-  /// For each request the last index whose state it may have seen. Requests that began after its
-  /// answer were decided later.
+  /// Returns, for each request, the last index whose state it may have seen. Requests that began
+  /// after its response were decided later.
   static func ceilings(_ requests: [LoggedRequest]) -> [UInt64] {
     let byBegin = requests.indices.sorted { requests[$0].began > requests[$1].began }
     let byEnd = requests.indices.sorted { requests[$0].ended > requests[$1].ended }
@@ -86,8 +91,9 @@ public struct Witness: Sendable {
     return ceilings
   }
 
-  /// An answer without a log index cannot be replayed. Real time alone still requires that a read
-  /// finds an execution that was acknowledged before the read began.
+  /// Checks that a read finds an execution that was acknowledged before the read began. Real time
+  /// alone requires this, so it also covers responses without a log index, which cannot be
+  /// replayed.
   private func checkAbsences(_ requests: [LoggedRequest]) -> [Violation] {
     var known: [RecordID: UInt64] = [:]
     for request in requests {
@@ -101,7 +107,8 @@ public struct Witness: Sendable {
         request.answer == .refused(.absent), let acknowledged = known[id],
         acknowledged < request.began
       else { return nil }
-      return violation("\(id) was acknowledged, and later not found by \(request.process)")
+      return violation(
+        "\(id) was acknowledged, but process \(request.process) later did not find it")
     }
   }
 
@@ -110,11 +117,11 @@ public struct Witness: Sendable {
     for (request, floor) in zip(requests, floors)
     where request.index != .zero && !request.operation.isStale {
       let minimum = request.operation.isRead ? floor : floor + 1
-      // A worker's report may get the answer to an earlier one.
+      // A worker's report may get the response to an earlier report.
       if case .report = request.operation { continue }
       if request.index.rawValue < minimum {
         found.append(
-          violation("\(describe(request)), and index \(floor) was known before it began"))
+          violation("\(describe(request)), although index \(floor) was known before it began"))
       }
     }
     return found
@@ -131,7 +138,7 @@ public struct Witness: Sendable {
     }
     return DefinitionHistory.parts(requests).map { part in
       var items: [(request: LoggedRequest, item: Replay<DefinitionModel>.Item)] = []
-      // A read without an answer or without a log index cannot be replayed.
+      // A read without a response or without a log index cannot be replayed.
       for request in part.items where !request.operation.isRead || request.hasIndex {
         let item = Replay<DefinitionModel>.Item(
           request: DefinitionHistory.item(request),
@@ -155,7 +162,7 @@ public struct Witness: Sendable {
       undecided += 1
       return nil
     case .broken(let index):
-      return violation("\(name): the log gives another answer to \(describe(request(index)))")
+      return violation("\(name): the order of the log contradicts \(describe(request(index)))")
     }
   }
 
@@ -187,7 +194,7 @@ public struct Witness: Sendable {
       let floor = floors[position]
       switch request.operation {
       case .enqueue:
-        // The id contains the log index at which the execution was created.
+        // The ID contains the log index at which the execution was created.
         if case .execution(let id, isNew: true)? = request.answer {
           add(id, item(.make, request.answer, at: id.index.rawValue))
         }
@@ -219,7 +226,7 @@ public struct Witness: Sendable {
     var undecided = 0
     for id in order {
       guard var items = itemsByExecution[id] else { continue }
-      // Created by a schedule, or by a call whose answer was lost.
+      // The execution was created by a schedule, or by a call whose response was lost.
       if !items.contains(where: { $0.request.input == .make }) {
         items.append(item(.make, .done, at: id.index.rawValue))
       }
@@ -230,9 +237,11 @@ public struct Witness: Sendable {
         let item = items[position]
         found.append(
           violation(
-            "execution \(id): \(item.request.input), answered "
-              + "\(item.request.output.map { "\($0)" } ?? "nothing") at index \(item.index), "
-              + "cannot be"))
+            """
+            execution \(id): \(item.request.input) with response \
+            \(item.request.output.map { "\($0)" } ?? "none") at index \(item.index) is \
+            impossible
+            """))
       }
     }
     return (found, undecided)
@@ -240,8 +249,8 @@ public struct Witness: Sendable {
 
   // MARK: Log indexes
 
-  /// Compares the log index of an answer with the index in the id that the request created, or in
-  /// the id of its event.
+  /// Compares the log index of a response with the index in the ID that the request created, or in
+  /// the ID of its event.
   private func checkIndexes(
     _ recording: Recording, _ requests: [LoggedRequest]
   ) -> [Violation] {
@@ -262,7 +271,8 @@ public struct Witness: Sendable {
       }
       if request.isExact ? request.index != index : request.index != .zero && request.index < index
       {
-        found.append(violation("\(describe(request)), and what it made is of entry \(index)"))
+        found.append(
+          violation("\(describe(request)), but its result was created by entry \(index)"))
       }
     }
     return found
