@@ -1,3 +1,5 @@
+internal import Units
+
 /// Decodes the requests of a batch one by one. Labels take most of the time of that, and most requests
 /// have those of the one before: as long as their bytes repeat, they are decoded once.
 public struct BatchItemDecoder {

@@ -1,3 +1,5 @@
+internal import Units
+
 extension EnqueueBatchRequest {
   /// The encoded requests of a batch, to be decoded one by one: decoding thousands at once would
   /// block everything else. Nil if the bytes are not such a message.

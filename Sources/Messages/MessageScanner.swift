@@ -2,80 +2,51 @@ internal import CMessages
 internal import CProtobufC
 internal import Units
 
-/// Checks how deep a message nests before it is unpacked, and finds the error if unpacking failed.
+/// Checks how deeply a message nests before it is unpacked, and finds the error if unpacking failed.
+/// Machine versions 1 and 2 store these errors, so their wording and byte positions must not change.
 enum MessageScanner {
   static func check(
     _ bytes: UnsafeBufferPointer<UInt8>, _ descriptor: UnsafePointer<ProtobufCMessageDescriptor>
   ) throws(MessageError) {
-    var scanner = unsafe Scanner(bytes: bytes)
-    try unsafe scanner.message(end: bytes.count, descriptor, depth: 1)
+    try unsafe check(bytes.span, 0..<bytes.count, descriptor, depth: 1)
   }
 
-  /// Holds the bytes only during `check`.
-  @safe private struct Scanner {
-    let bytes: UnsafeBufferPointer<UInt8>
-    var position = 0
-
-    mutating func message(
-      end: Int, _ descriptor: UnsafePointer<ProtobufCMessageDescriptor>, depth: Int
-    ) throws(MessageError) {
-      guard depth <= Codec.depthLimit else {
-        throw error("nests deeper than \(Codec.depthLimit) messages")
-      }
-      while position < end {
-        let tag = try varint(end: end)
-        let number = tag >> 3
-        guard number > 0, number < 1 << 29 else {
-          throw error("field number \(number) is out of range")
-        }
-        switch tag & 7 {
-        case 0: _ = try varint(end: end)
-        case 1: try skip(8, end: end)
-        case 5: try skip(4, end: end)
-        case 2:
-          let length = try varint(end: end)
-          guard length <= UInt64(end - position) else {
-            throw error("field \(number) claims \(length) bytes, beyond the end")
-          }
-          let field = unsafe protobuf_c_message_descriptor_get_field(descriptor, UInt32(number))
-          if let field = unsafe field, unsafe field.pointee.type == PROTOBUF_C_TYPE_MESSAGE,
-            let nested = unsafe field.pointee.descriptor
-          {
-            try unsafe message(
-              end: position + Int(length),
-              nested.assumingMemoryBound(to: ProtobufCMessageDescriptor.self), depth: depth + 1)
-          } else {
-            try skip(Int(length), end: end)
-          }
-        default: throw error("field \(number) has wire type \(tag & 7)")
-        }
-      }
+  private static func check(
+    _ bytes: Span<UInt8>, _ range: Range<Int>,
+    _ descriptor: UnsafePointer<ProtobufCMessageDescriptor>, depth: Int
+  ) throws(MessageError) {
+    var cursor = FieldCursor(range)
+    guard depth <= Codec.depthLimit else {
+      throw error("nests deeper than \(Codec.depthLimit) messages", at: cursor, of: bytes.count)
     }
-
-    private mutating func varint(end: Int) throws(MessageError) -> UInt64 {
-      var value: UInt64 = 0
-      var shift: UInt64 = 0
-      while position < end {
-        let byte = unsafe bytes[position]
-        position += 1
-        value |= UInt64(byte & 0x7F) << shift
-        if byte < 0x80 { return value }
-        shift += 7
-        if shift > 63 { throw error("a number of more than 10 bytes") }
-      }
-      throw error("ends within a number")
+    while cursor.next(in: bytes) {
+      guard cursor.wire == .bytes,
+        let field = unsafe protobuf_c_message_descriptor_get_field(
+          descriptor, UInt32(cursor.number)),
+        unsafe field.pointee.type == PROTOBUF_C_TYPE_MESSAGE,
+        let nested = unsafe field.pointee.descriptor
+      else { continue }
+      try unsafe check(
+        bytes, cursor.contents, nested.assumingMemoryBound(to: ProtobufCMessageDescriptor.self),
+        depth: depth + 1)
     }
+    guard let fault = cursor.fault else { return }
+    throw error(text(of: fault, field: cursor.number), at: cursor, of: bytes.count)
+  }
 
-    private mutating func skip(_ count: Int, end: Int) throws(MessageError) {
-      guard count <= end - position else { throw error("ends within a field") }
-      position += count
+  private static func text(of fault: FieldCursor.Fault, field number: UInt64) -> String {
+    switch fault {
+    case .truncatedVarint: "ends within a number"
+    case .varintTooLong: "a number of more than 10 bytes"
+    case .truncatedFixed: "ends within a field"
+    case .numberOutOfRange: "field number \(number) is out of range"
+    case .unsupportedWireType(let type): "field \(number) has wire type \(type)"
+    case .lengthBeyondEnd(let length): "field \(number) claims \(length) bytes, beyond the end"
     }
+  }
 
-    private func error(_ what: String) -> MessageError {
-      let count = unsafe bytes.count
-      return MessageError(
-        path: "", what: "at byte \(position) of \(count): \(what)",
-        reason: .messageMalformed)
-    }
+  private static func error(_ what: String, at cursor: FieldCursor, of count: Int) -> MessageError {
+    MessageError(
+      path: "", what: "at byte \(cursor.position) of \(count): \(what)", reason: .messageMalformed)
   }
 }

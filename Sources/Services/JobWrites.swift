@@ -34,7 +34,7 @@ struct JobWrites {
   private static func create(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
     let job = try CreateJobRequest(decoding: body).job
     try checks.job(job, at: "job")
-    let warnings = warnings(aboutWhole: job ?? Job(), EncodedMessage(body).messages(1), checks)
+    let warnings = warnings(aboutWhole: job ?? Job(), WireView(body).messages(1), checks)
     return Converted(
       kind: .createJob, body: body, warnings: AnswerWarnings(warnings, in: \Job.warnings),
       checksHandlers: true)
@@ -48,7 +48,7 @@ struct JobWrites {
     if mask.contains("zone") { _ = try checks.zone(job.zone, at: "job.zone") }
     let found = request.ignoredFieldWarnings() + warnings(about: job, checks, mask)
     let namesNetwork =
-      mask.contains("resources.network") || hasNetworkField(EncodedMessage(body).messages(1))
+      mask.contains("resources.network") || hasNetworkField(WireView(body).messages(1))
     let all = AnswerWarnings(Job.self) { answer in
       answer.warnings +=
         found
@@ -63,7 +63,7 @@ struct JobWrites {
   private static func apply(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
     let jobs = try ApplyJobsRequest(decoding: body).jobs
     var found = ItemWarnings()
-    for (index, (job, encoded)) in zip(jobs, EncodedMessage(body).messages(1)).enumerated() {
+    for (index, (job, encoded)) in zip(jobs, WireView(body).messages(1)).enumerated() {
       try checks.job(job, at: "jobs[\(index)]")
       found.add(warnings(aboutWhole: job, [encoded], checks), about: index)
     }
@@ -76,11 +76,11 @@ struct JobWrites {
   }
 
   /// Only a job's bytes show a `resources.network` that is false.
-  private static func hasNetworkField(_ encoded: [EncodedMessage]) -> Bool {
-    encoded.flatMap { $0.messages(24) }.contains { $0.number(8) != nil }
+  private static func hasNetworkField(_ encoded: [WireView]) -> Bool {
+    encoded.flatMap { $0.messages(24) }.contains { $0.last(8) != nil }
   }
 
-  private static func warnings(aboutWhole job: Job, _ encoded: [EncodedMessage], _ checks: Checks)
+  private static func warnings(aboutWhole job: Job, _ encoded: [WireView], _ checks: Checks)
     -> [String]
   {
     warnings(about: job, checks)

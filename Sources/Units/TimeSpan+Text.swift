@@ -46,6 +46,9 @@ extension TimeSpan {
     return text.isEmpty ? "0s" : text
   }
 
+  /// Drops the fraction of `unit`, so that `exactText` shows no smaller units.
+  public func truncated(to unit: TimeSpan) -> TimeSpan { unit * (microseconds / unit.microseconds) }
+
   private static func unit(_ name: String) -> TimeSpan? {
     switch name {
     case "us", "µs": .microseconds(1)

@@ -117,9 +117,9 @@ final class LifecycleWorker {
 
   private func complete(_ lease: ArraySlice<UInt8>) {
     var fields = LeadingFields(lease)
-    let (execution, token) = (fields.execution(), fields.fixed64(2))
+    let (execution, token) = (fields.execution(), fields.number(2, .fixed64))
     // A `Complete` begins with the same two fields, so their bytes can be reused.
-    let complete = lease[..<fields.rest.startIndex]
+    let complete = fields.consumed
     guard let execution, token != nil, let grant = fields.number(3) else {
       onCompleted?(.none, "invalid lease: it must begin with its execution, token and grant")
       return
@@ -129,11 +129,9 @@ final class LifecycleWorker {
     unanswered[sequence] = execution
     var request = Bytes()
     request.reserveCapacity(64)
-    request.append(field: 1, number: sequence)
-    request.append(field: 2, number: lastGrant)
-    request.append(3 << 3 | 2)
-    request.append(UInt8(complete.count))
-    request += complete
+    request.appendField(1, varint: sequence)
+    request.appendField(2, varint: lastGrant)
+    request.appendField(3, content: complete)
     call?.send(request)
     sinceCredit += 1
     if sinceCredit >= capacity / 2 { credit() }

@@ -35,7 +35,9 @@ struct ConfigurationFile {
     }
     for (index, entry) in entries.enumerated() {
       guard known.contains(entry.path) else {
-        let hint = NearestName.of(entry.path, among: known).map { "did you mean '\($0)'? If not, " }
+        let hint = Suggestion.nearest(to: entry.path, in: known).map {
+          "did you mean '\($0)'? If not, "
+        }
         throw UsageFailure(
           .configuration,
           "\(path), line \(entry.line): there is no setting '\(entry.path)'; "

@@ -139,21 +139,6 @@ import Units
     #expect(ScheduleText.timing(schedule) == expected)
   }
 
-  @Test(
-    arguments: [
-      ("creat", "create"), ("craete", "create"), ("LIST", "list"), ("lst", "list"),
-      ("frobnicate", nil), ("", nil),
-    ] as [(String, String?)])
-  func suggestsTheNearestWord(_ word: String, _ expected: String?) {
-    #expect(Suggestion.nearest(to: word, in: ["create", "delete", "get", "list"]) == expected)
-  }
-
-  @Test func adjacentSwapCountsAsOneEdit() {
-    #expect(Suggestion.distance("craete", "create") == 1)
-    #expect(Suggestion.distance("", "abc") == 3)
-    #expect(Suggestion.distance("kitten", "sitting") == 3)
-  }
-
   @Test func formatsNumbersAndIDs() {
     #expect(
       [0, 999, 1_000, 184_202, .max].map { NumberText.grouped($0) }

@@ -70,7 +70,7 @@ final class TestCall {
 
   private func received(_ bytes: Bytes) {
     do {
-      let request = try Fields(bytes[...])
+      let request = try Fields(WireView(bytes))
       switch method {
       case .empty: call.send([])
       case .input:

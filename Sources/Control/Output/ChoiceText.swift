@@ -1,4 +1,5 @@
 internal import Messages
+internal import Units
 
 /// Values of the API's enumerations as people type them: `failed`, `buffer-all`.
 enum ChoiceText {

@@ -1,4 +1,5 @@
 internal import Messages
+internal import Units
 
 /// Suggests job names when a command names a job that does not exist.
 enum JobSuggestion {

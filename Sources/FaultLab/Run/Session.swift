@@ -42,7 +42,7 @@ public struct Session: Sendable {
         return try Scenario(path: found.path)
       }
       if word.contains("/") || word.hasSuffix(".scenario") { return try Scenario(path: word) }
-      let hint = NearestWord.of(word, among: known.map(\.name)).map { "did you mean '\($0)'?" }
+      let hint = Suggestion.nearest(to: word, in: known.map(\.name)).map { "did you mean '\($0)'?" }
       throw LabError(
         .noInput,
         "there is no scenario '\(word)' in \(folder); " + (hint ?? "'failover list' names them"))

@@ -248,7 +248,7 @@ struct ScenarioLine {
   }
 
   func unknown(_ word: String, among names: [String], _ what: String) -> LabError {
-    let hint = NearestWord.of(word, among: names).map { "did you mean '\($0)'?" }
+    let hint = Suggestion.nearest(to: word, in: names).map { "did you mean '\($0)'?" }
     return wrong(
       "'\(word)' is not \(what); " + (hint ?? "there are \(names.joined(separator: ", "))"))
   }
@@ -393,29 +393,5 @@ struct ScenarioLine {
     default: break
     }
     return (from, to, arrow == "<->")
-  }
-}
-
-/// The known word that was probably meant: at most two letters away, fewer for a short word.
-enum NearestWord {
-  static func of(_ word: String, among names: [String]) -> String? {
-    let near = names.map { ($0, distance(Array(word), Array($0))) }.min { $0.1 < $1.1 }
-    guard let near, near.1 <= min(2, near.0.count / 2) else { return nil }
-    return near.0
-  }
-
-  private static func distance(_ left: [Character], _ right: [Character]) -> Int {
-    var row = Array(0...right.count)
-    for (line, letter) in left.enumerated() {
-      var corner = row[0]
-      row[0] = line + 1
-      for column in 0..<right.count {
-        let cost = min(row[column], row[column + 1]) + 1
-        let kept = corner + (letter == right[column] ? 0 : 1)
-        corner = row[column + 1]
-        row[column + 1] = min(cost, kept)
-      }
-    }
-    return row[right.count]
   }
 }

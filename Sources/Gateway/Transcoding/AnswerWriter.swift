@@ -58,9 +58,8 @@ struct AnswerWriter {
   /// Puts the fields of a message on the stack, in the order of their numbers.
   private mutating func push(_ message: WireView) -> Range<Int> {
     let start = records.count
-    var reader = WireReader(message.bytes, message.range)
     var (last, isSorted) = (0, true)
-    while let record = reader.next() {
+    for record in message {
       isSorted = isSorted && last <= record.number
       last = record.number
       records.append(record)
@@ -96,8 +95,8 @@ struct AnswerWriter {
         value(records[index], of: field, in: message)
         continue
       }
-      var reader = WireReader(message.bytes, packed)
-      while let number = reader.number(ofWireType: field.kind.wireType) {
+      let wire = FieldCursor.Wire(rawValue: UInt8(field.kind.wireType)) ?? .varint
+      for number in WireView(message.bytes, packed).packed(wire) {
         output.separate()
         value(WireRecord(number: field.number, value: number), of: field, in: message)
       }

@@ -50,11 +50,7 @@ struct FieldFilter {
       var copy = kept ?? []
       kept = nil
       copy.append(from: bytes, done..<cursor.start)
-      if let inner {
-        copy.append(varint: cursor.number << 3 | UInt64(FieldCursor.Wire.bytes.rawValue))
-        copy.append(varint: UInt64(inner.count))
-        copy += inner
-      }
+      if let inner { copy.appendField(Int(cursor.number), content: inner) }
       kept = copy
       done = cursor.position
     }
@@ -68,14 +64,5 @@ extension Bytes {
   fileprivate mutating func append(from bytes: Span<UInt8>, _ range: Range<Int>) {
     reserveCapacity(count + range.count)
     for index in range { append(bytes[index]) }
-  }
-
-  fileprivate mutating func append(varint value: UInt64) {
-    var rest = value
-    while rest > 0x7F {
-      append(UInt8(truncatingIfNeeded: rest) | 0x80)
-      rest >>= 7
-    }
-    append(UInt8(rest))
   }
 }

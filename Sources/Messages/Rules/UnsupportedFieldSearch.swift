@@ -1,4 +1,5 @@
 internal import CMessages
+internal import Units
 
 /// Finds fields that a version does not support. A supported field costs one step and one table
 /// lookup.

@@ -1,4 +1,5 @@
 internal import CMessages
+internal import Units
 
 /// The fields of its resource that an update changes. All other fields are ignored, whatever they
 /// contain.

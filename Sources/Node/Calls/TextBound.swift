@@ -61,18 +61,18 @@ public enum TextBound {
       let (name, inner) = (field.text(1), String(field.text(6).dropFirst()))
       let (isText, isMessage) = (field.number(5) == 9, field.number(5) == 11)
       guard isMessage || isText && !cutFields.contains("\(type).\(name)") else { continue }
-      fields[field.number(3) ?? 0] = Field(name: name, message: isMessage ? inner : nil)
+      fields[field.number(3)] = Field(name: name, message: isMessage ? inner : nil)
     }
     layouts.withLock { $0[type] = fields }
     return fields
   }
 
-  private static func descriptor(of type: String) -> EncodedMessage? {
+  private static func descriptor(of type: String) -> WireView? {
     guard let dot = type.lastIndex(of: ".") else { return nil }
     let (scope, name) = (String(type[..<dot]), type[dot...].dropFirst())
     if let outer = descriptor(of: scope) { return outer.messages(3).first { $0.text(1) == name } }
     guard let file = Descriptors.file(declaring: type).flatMap({ Descriptors.file(named: $0) })
     else { return nil }
-    return EncodedMessage(file).messages(4).first { $0.text(1) == name }
+    return WireView(file).messages(4).first { $0.text(1) == name }
   }
 }

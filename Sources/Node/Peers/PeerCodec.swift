@@ -14,16 +14,13 @@ extension PeerMessage {
   /// The field that ends every message on the wire: a CRC-32C of all bytes before it. TCP's
   /// checksum has only 16 bits and ends at every middlebox, and one flipped bit in an entry would
   /// make the state of one node differ.
-  private static let checksumField: UInt64 = 31
+  private static let checksumField = 31
   static let checksumLength = 6
 
   static func checksummed(_ message: consuming Bytes) -> Bytes {
     let sum = CRC32C(message).value
-    var writer = FieldWriter(capacity: 0)
-    writer.bytes = message
-    writer.raw(checksumField << 3 | 5)
-    writer.bytes.append(littleEndian: sum)
-    return writer.bytes
+    message.appendField(checksumField, fixed32: sum)
+    return message
   }
 
   /// Nil if the checksum does not match.
@@ -62,8 +59,7 @@ extension PeerMessage {
     var sum = CRC32C()
     for part in writer.parts { sum.update(part) }
     sum.update(writer.bytes)
-    writer.raw(checksumField << 3 | 5)
-    writer.bytes.append(littleEndian: sum.value)
+    writer.bytes.appendField(checksumField, fixed32: sum.value)
     return writer.parts + [writer.bytes]
   }
 
@@ -104,8 +100,7 @@ extension PeerMessage {
     var list = FieldWriter(capacity: positions.count * 24)
     for place in positions { position(1, place, &list) }
     var writer = head(from, incarnation, to, capacity: list.bytes.count + 48)
-    writer.head(20, length: list.bytes.count)
-    writer.bytes.append(contentsOf: list.bytes)
+    writer.bytes.appendField(20, content: list.bytes)
     return writer.bytes
   }
 
@@ -115,8 +110,7 @@ extension PeerMessage {
     var list = FieldWriter(capacity: entries.reduce(0) { $0 + $1.payload.count + 40 })
     for found in entries { entry(1, found.header, found.payload, &list) }
     var writer = head(from, incarnation, to, capacity: list.bytes.count + 48)
-    writer.head(21, length: list.bytes.count)
-    writer.bytes.append(contentsOf: list.bytes)
+    writer.bytes.appendField(21, content: list.bytes)
     return writer.bytes
   }
 
@@ -177,7 +171,7 @@ extension PeerMessage {
     case .readIndexResponse(let response):
       writer.small(11) { writer in
         writer.number(1, response.number)
-        if let index = response.index { writer.present(2, index.rawValue) }
+        if let index = response.index { writer.bytes.appendField(2, varint: index.rawValue) }
       }
     case .preVoteRequest(let request):
       writer.small(12) { writer in
@@ -198,13 +192,13 @@ extension PeerMessage {
     case .timeoutNow: writer.small(16) { _ in }
     case .installSnapshotResponse(let response):
       writer.small(17) { writer in
-        if let index = response.persisted { writer.present(1, index.rawValue) }
+        if let index = response.persisted { writer.bytes.appendField(1, varint: index.rawValue) }
       }
     }
   }
 
   private static func position(
-    _ field: UInt64, _ position: LogPosition, _ writer: inout FieldWriter
+    _ field: Int, _ position: LogPosition, _ writer: inout FieldWriter
   ) {
     writer.small(field) { writer in
       writer.number(1, position.term.rawValue)
@@ -223,12 +217,12 @@ extension PeerMessage {
     position(1, request.previous, &head)
     head.number(2, request.commit.rawValue)
     var length = head.bytes.count
-    if request.epoch > 0 { length += 1 + FieldWriter.width(UInt64(request.epoch)) }
+    if request.epoch > 0 { length += 1 + Bytes.varintWidth(UInt64(request.epoch)) }
     for (index, entry) in request.entries.enumerated() {
       let width = width(entry, payloads[index])
-      length += 1 + FieldWriter.width(UInt64(width)) + width
+      length += 1 + Bytes.varintWidth(UInt64(width)) + width
     }
-    writer.head(6, length: length)
+    writer.bytes.appendFieldHeader(6, length: length)
     writer.bytes.append(contentsOf: head.bytes)
     for (index, header) in request.entries.enumerated() {
       entry(3, header, payloads[index], &writer)
@@ -238,15 +232,15 @@ extension PeerMessage {
 
   private static func width(_ entry: EntryHeader, _ payload: Bytes) -> Int {
     let count = UInt64(payload.count)
-    return 3 + FieldWriter.width(entry.term.rawValue) + FieldWriter.width(entry.index.rawValue)
-      + FieldWriter.width(UInt64(entry.kind.rawValue))
-      + (count == 0 ? 0 : 1 + FieldWriter.width(count) + payload.count)
+    return 3 + Bytes.varintWidth(entry.term.rawValue) + Bytes.varintWidth(entry.index.rawValue)
+      + Bytes.varintWidth(UInt64(entry.kind.rawValue))
+      + (count == 0 ? 0 : 1 + Bytes.varintWidth(count) + payload.count)
   }
 
   private static func entry(
-    _ field: UInt64, _ entry: EntryHeader, _ payload: Bytes, _ writer: inout FieldWriter
+    _ field: Int, _ entry: EntryHeader, _ payload: Bytes, _ writer: inout FieldWriter
   ) {
-    writer.head(field, length: width(entry, payload))
+    writer.bytes.appendFieldHeader(field, length: width(entry, payload))
     // Never zero: an entry of the log has a term, an index and a kind.
     writer.number(1, entry.term.rawValue)
     writer.number(2, entry.index.rawValue)

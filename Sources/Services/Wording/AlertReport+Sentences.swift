@@ -105,6 +105,6 @@ extension AlertReport {
   private static func text(_ duration: TimeSpan) -> String {
     let unit: TimeSpan =
       duration < .minutes(1) ? .seconds(1) : duration < .hours(24) ? .minutes(1) : .hours(1)
-    return (unit * max(0, duration.microseconds / unit.microseconds)).exactText
+    return max(.zero, duration.truncated(to: unit)).exactText
   }
 }

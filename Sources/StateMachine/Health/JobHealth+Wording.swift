@@ -120,6 +120,6 @@ extension JobHealth {
   private static func text(_ duration: TimeSpan) -> String {
     let unit: TimeSpan =
       duration < .seconds(1) ? .milliseconds(1) : duration < .hours(1) ? .seconds(1) : .minutes(1)
-    return (unit * max(1, duration.microseconds / unit.microseconds)).exactText
+    return max(unit, duration.truncated(to: unit)).exactText
   }
 }
