@@ -60,7 +60,7 @@ class HostTest(unittest.TestCase):
         fork = cluster().execute("fork", host)
         self.assertEqual(fork["state"], "FAILED")
         if kernel_group is None:
-            self.assertIn("more processes than allowed", fork["error"])
+            self.assertIn("limit on the number of processes", fork["error"])
         else:
             self.assertIn("Cannot fork", cluster().ctl(f"execution logs {fork['id']}"))
 

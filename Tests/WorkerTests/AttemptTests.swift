@@ -55,16 +55,19 @@ import Units
   /// message.
   @Test(
     arguments: [
-      (.exited, 3, 0, "", .failed, "the handler exited with 3"),
+      (.exited, 3, 0, "", .failed, "exit code 3"),
       (.exited, 1, 0, "ValueError: no", .failed, "ValueError: no"),
-      (.exited, -1, 11, "", .failed, "the handler was ended by signal 11"),
-      (.timedOut, -1, 15, "busy", .timeout, "it ran longer than 300s"),
+      (.exited, -1, 11, "", .failed, "killed by signal 11"),
+      (.timedOut, -1, 15, "busy", .timeout, "timed out after 300s"),
       (
         .memory, -1, 9, "", .memory,
-        "the worker's host ran out of memory, and a process of the attempt was killed"
+        "out of memory: the worker's host ran out of memory, and one of the job's processes was killed"
       ),
-      (.cpu, -1, 24, "", .failed, "it took more processor time than allowed"),
-      (.leaseLost, -1, 9, "", .interrupted, "the lease was not renewed in time"),
+      (.cpu, -1, 24, "", .failed, "the job exceeded its CPU time limit"),
+      (
+        .leaseLost, -1, 9, "", .interrupted,
+        "interrupted because the worker could not renew its lease in time"
+      ),
     ] as [(HandlerEndReason, Int32, Int32, String, Outcome, String)])
   func reportsOutcomeAndError(
     _ reason: HandlerEndReason, _ code: Int32, _ signal: Int32, _ line: String, _ outcome: Outcome,
@@ -99,8 +102,8 @@ import Units
   }
 
   @Test(arguments: [
-    ("nonsense", "", "not JSON"), ("", "{\"nam\":\"x\"}", "line 1 on descriptor 4"),
-    ("", "{}\n", "is expected"), ("", "{\"name\":1}\n", "name is a text"),
+    ("nonsense", "", "not valid JSON"), ("", "{\"nam\":\"x\"}", "line 1 on descriptor 4"),
+    ("", "{}\n", "expected one of"), ("", "{\"name\":1}\n", "name must be a string"),
     ("", "{\"progress\":101}\n", "from 0 to 100"),
   ])
   func failsIfItsReportIsInvalid(_ result: String, _ events: String, _ sentence: String) {
@@ -281,7 +284,7 @@ import Units
     }
     #expect(reports.count == 3 && Set(reports).count == 3)
     #expect(reports.first?.failure?.retryRequest == .retryAfter(.seconds(5)))
-    #expect(reports.dropFirst().first?.failure?.error == "the handler exited with 3")
+    #expect(reports.dropFirst().first?.failure?.error == "exit code 3")
     #expect(reports.last?.failure?.outcome == .failed)
     #expect(worker.state.changes.isEmpty)
   }
@@ -302,7 +305,7 @@ import Units
     worker.end(5, code: 3)
     worker.acceptLogs()
     let error = try #require(worker.endReports.first?.failure?.error)
-    #expect(error.hasPrefix("the handler exited with 3; line 1 on descriptor 4: "), "\(error)")
+    #expect(error.hasPrefix("exit code 3; line 1 on descriptor 4: "), "\(error)")
   }
 
   @Test func failsAnAttemptWhoseProgressIsRefused() {

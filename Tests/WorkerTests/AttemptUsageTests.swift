@@ -19,7 +19,7 @@ import Units
     worker.lease(5) { $0.memoryLimit = .mebibytes(256) }
     worker.step(.report(.ended(exit)))
     let fail = try #require(sent(by: worker))
-    #expect(fail.outcome == .memory && fail.error.contains("the limit is 256 MiB"))
+    #expect(fail.outcome == .memory && fail.error.contains("memory limit of 256 MiB"))
     #expect(
       fail.report
         == AttemptReport(

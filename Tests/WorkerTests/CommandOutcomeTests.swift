@@ -17,7 +17,7 @@ import Testing
   @Test(
     arguments: [
       (.exited, 0, 0, nil), (.exited, 24, 0, nil), (.exited, 2, 0, "exit code 2"),
-      (.exited, -1, 24, "killed by signal 24"), (.timedOut, 24, 0, "it ran longer than"),
+      (.exited, -1, 24, "killed by signal 24"), (.timedOut, 24, 0, "timed out after"),
     ] as [(HandlerEndReason, Int32, Int32, String?)])
   func onlyAnOwnExitWithASuccessCodeCompletes(
     _ reason: HandlerEndReason, _ code: Int32, _ signal: Int32, _ error: String?

@@ -20,7 +20,7 @@ import Units
       (#"{"final":true}"#, .retryRequest(.final)), (#"{"final":false}"#, .retryRequest(nil)),
       (
         #"{"hold":{"scope":"key","name":"db-1","seconds":60}}"#,
-        .retryRequest(.hold(RetryRequest.Hold(scope: .key, name: "db-1", span: .seconds(60))))
+        .retryRequest(.hold(RetryRequest.Hold(scope: .key, name: "db-1", duration: .seconds(60))))
       ),
     ] as [(String, HandlerLine)])
   func readsValidLines(_ text: String, _ line: HandlerLine) throws {
@@ -29,22 +29,28 @@ import Units
 
   @Test(
     arguments: [
-      (#"{"name":"rack.seen","key":"A\u0000"}"#, "key holds a NUL character"),
-      (#"{"progress":1,"message":"a\u0000"}"#, "message holds a NUL character"),
-      (#"{"name":"a\u0000"}"#, "name holds a NUL character"),
+      (#"{"name":"rack.seen","key":"A\u0000"}"#, "key must not contain a NUL character"),
+      (#"{"progress":1,"message":"a\u0000"}"#, "message must not contain a NUL character"),
+      (#"{"name":"a\u0000"}"#, "name must not contain a NUL character"),
       (
         #"{"name":"capacity.low","key":"A01","paylod":{"percent":97}}"#,
-        "'paylod' is not known here; allowed are name, key, payload, not_before"
+        "unknown key 'paylod'; the allowed keys are name, key, payload, not_before"
       ),
-      (#"{"progress":1,"final":true}"#, "'final' is not known here; allowed are progress, message"),
-      (#"{"name":"a..b"}"#, "'a..b' is no event name"), (#"{"name":""}"#, "is no event name"),
-      (#"{"name":"a","key":7}"#, "key is a text"),
-      (#"{"name":"a","not_before":"2027-03-01T08:00:00"}"#, "not_before is a time with its zone"),
-      (#"{"progress":-0.5}"#, "progress is a number from 0 to 100"),
-      (#"{"progress":"40"}"#, "progress is a number from 0 to 100"),
+      (
+        #"{"progress":1,"final":true}"#,
+        "unknown key 'final'; the allowed keys are progress, message"
+      ),
+      (#"{"name":"a..b"}"#, "invalid event name 'a..b'"), (#"{"name":""}"#, "invalid event name"),
+      (#"{"name":"a","key":7}"#, "key must be a string"),
+      (
+        #"{"name":"a","not_before":"2027-03-01T08:00:00"}"#,
+        "not_before must be a timestamp with a time zone"
+      ),
+      (#"{"progress":-0.5}"#, "progress must be a number from 0 to 100"),
+      (#"{"progress":"40"}"#, "progress must be a number from 0 to 100"),
       (#"{"retry_after":1e300}"#, "retry_after is a number of seconds from 0 to 2678400"),
       (#"{"hold":{"scope":"rack","seconds":1}}"#, "one of key, queue, pool, job"),
-      (#"["name"]"#, "an object is expected"), (#"{"name":"a""#, "no JSON at column 12"),
+      (#"["name"]"#, "expected a JSON object"), (#"{"name":"a""#, "invalid JSON at column 12"),
     ])
   func namesTheErrorInALine(_ text: String, _ sentence: String) {
     do throws(HandlerLine.Problem) {
@@ -70,6 +76,6 @@ import Units
     var handlerReport = HandlerReport()
     handlerReport.addLines(Bytes((#"{"a\u0000":1,"a\u0000":2}"# + "\n").utf8))
     #expect(handlerReport.problem?.containsNUL == false)
-    #expect(handlerReport.problem?.hasPrefix("line 1 on descriptor 4: no JSON") == true)
+    #expect(handlerReport.problem?.hasPrefix("line 1 on descriptor 4: invalid JSON") == true)
   }
 }

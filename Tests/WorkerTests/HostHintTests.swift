@@ -8,7 +8,7 @@ import Testing
   @Test(
     arguments: [
       ("Bad owner or permissions on /var/lib/carillon/.ssh/config", "ssh -F"),
-      ("sudo: a password is required", "cannot gain privileges"),
+      ("sudo: a password is required", "unable to gain privileges"),
       ("ping: => missing cap_net_raw+p capability or setuid?", "ping_group_range"),
       ("ls: cannot access '/net/a': Too many levels of symbolic links", "automounted"),
       ("cp: error writing 'x': File too large", "fileBytes"), ("no such host", nil),

@@ -266,8 +266,8 @@ struct SimulatedLogs {
     #expect(parts.last?.dropped == 99)
     #expect(
       parts.last?.lines.map(\.text) == [
-        "99 bytes of output were left out here, because the log is limited to \(ByteCount.mebibytes(16))",
-        "1 process that was left running was killed",
+        "99 bytes of output were omitted here because the log is limited to \(ByteCount.mebibytes(16))",
+        "killed 1 process that was left running",
       ])
   }
 

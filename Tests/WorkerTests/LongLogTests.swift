@@ -74,7 +74,7 @@ import Units
     #expect(whole.starts(with: beginning) && whole.suffix(end.count).elementsEqual(end))
     #expect(beginning.count > limit / 4 && end.count > limit / 5)
     #expect(log.dropped == total - beginning.count - end.count && lines[gap].dropped == log.dropped)
-    #expect(lines[gap].text.hasPrefix("\(log.dropped) bytes of output were left out"))
+    #expect(lines[gap].text.hasPrefix("\(log.dropped) bytes of output were omitted"))
   }
 
   @Test func lastErrorSurvivesAnyAmountOfLaterOutput() {
@@ -118,7 +118,7 @@ import Units
     #expect(consumed.reduce(0, +) > 3_000)
     worker.run(2_500)
     var lines = worker.lines
-    #expect(lines.first?.text == "1" && lines.last?.text.contains("near its limit") == true)
+    #expect(lines.first?.text == "1" && lines.last?.text.contains("close to its limit") == true)
     worker.acceptLogs()
     worker.end(5, reason, code: 1)
     lines += worker.lines

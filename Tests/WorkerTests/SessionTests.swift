@@ -72,19 +72,19 @@ import Units
         }
       }
     }
-    let text = "no session with the cluster: 10.0.0.1: not trusted; tried again until there is one"
+    let text = "cannot open a session with the cluster: 10.0.0.1: not trusted; will keep retrying"
     #expect(fail(["10.0.0.1: not trusted"]) == [.warn(text)])
     #expect(fail(["10.0.0.2: not trusted", "10.0.0.1: not trusted"]).isEmpty)
     #expect(fail(["refused"]).count == 1)
     worker.welcome()
     worker.run(3_000)
     worker.step(.confirmed(beat: 1))
-    #expect(worker.actions.contains(.note("the cluster answers again")))
+    #expect(worker.actions.contains(.note("reconnected to the cluster")))
     // A stream that was open is another matter: a new leader ends it, for example.
     worker.step(.closed(reason: "reset", isExpired: false))
     #expect(
       worker.actions.contains(
-        .note("the stream has ended (reset); running attempts keep their leases")))
+        .note("disconnected from the cluster (reset); running attempts keep their leases")))
   }
 
   @Test func sendsABeatWithItsLeasesEachThirdOfTheTTL() {

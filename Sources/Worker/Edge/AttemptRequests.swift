@@ -5,13 +5,14 @@ import NIOCore
 import Sandbox
 import Units
 
-/// Fetches the secrets and results of attempts that are about to start. It asks again until the cluster
-/// answers or the attempt is ended, so that a change of leader fails nothing.
+/// Fetches the secrets and child results of attempts that are about to start. Requests are retried
+/// until the cluster responds or the attempt is stopped, so that a leader change fails no attempt.
 /// Only used on the event loop.
 final class AttemptRequests {
   typealias Completion<Value> = (Result<Value, HandlerProgram.Refusal>) -> Void
 
-  /// An attempt's results are in memory all at once, here and in its handler.
+  /// The limit exists because all of an attempt's child results are in memory at once, both here
+  /// and in its handler.
   private static let maxResultBytes = ByteCount.mebibytes(64)
 
   private struct Pending {
@@ -25,7 +26,7 @@ final class AttemptRequests {
 
   private let channel: ClusterChannel
   private let eventLoop: any EventLoop
-  /// By token; at most one for each slot.
+  /// The requests in flight, by lease token. There is at most one for each slot.
   private var pending: [UInt64: Pending] = [:]
 
   init(_ channel: ClusterChannel, eventLoop: any EventLoop) {
@@ -33,7 +34,7 @@ final class AttemptRequests {
     self.eventLoop = eventLoop
   }
 
-  /// Calls `completion` once, unless `abandon` comes first.
+  /// Fetches the lease's secrets. Calls `completion` once, unless `abandon` is called first.
   func resolve(
     _ lease: Lease, session: String, until deadline: Monotonic,
     completion: @escaping Completion<[String: Bytes]>
@@ -50,20 +51,25 @@ final class AttemptRequests {
       case .failure(let reason):
         let isNamed = request.names.contains { reason.description.contains("'\($0)'") }
         let which = isNamed ? "" : " (\(request.names.prefix(5).joined(separator: ", ")))"
-        completion(.failure(.init(description: "cannot get the job's secrets\(which): \(reason)")))
+        completion(
+          .failure(.init(description: "cannot fetch the job's secrets\(which): \(reason)")))
       }
     }
   }
 
-  /// The lease's results with those that it had no room for. Calls `completion` as `resolve` does.
+  /// Returns the lease's child results, including those that did not fit in the lease. Calls
+  /// `completion` as `resolve` does.
   func children(
     of lease: Lease, session: String, until deadline: Monotonic,
     completion: @escaping Completion<[ChildResult]>
   ) {
-    let (what, limit) = ("the results of its steps or children", Self.maxResultBytes)
+    let (what, limit) = ("the results of the job's steps or child executions", Self.maxResultBytes)
     guard lease.children.reduce(0, { $0 + $1.result.count }) <= limit.rawValue else {
       return completion(
-        .failure(.init(description: "\(what) exceed \(limit): return references to large data")))
+        .failure(
+          .init(
+            description:
+              "\(what) exceed \(limit): store large data elsewhere and return a reference to it")))
     }
     if lease.childrenPageToken.isEmpty { return completion(.success(lease.children)) }
     let request = ListChildResultsRequest(
@@ -78,15 +84,15 @@ final class AttemptRequests {
         lease.childrenPageToken = page.nextPageToken
         self?.children(of: lease, session: session, until: deadline, completion: completion)
       case .failure(let reason):
-        completion(.failure(.init(description: "cannot get \(what): \(reason)")))
+        completion(.failure(.init(description: "cannot fetch \(what): \(reason)")))
       }
     }
   }
 
-  /// Answers an attempt that has to end at once.
-  func stopWaiting(_ token: UInt64) { fail(token, "the attempt was ended before its start") }
+  /// Fails the pending request of an attempt that must stop immediately.
+  func stopWaiting(_ token: UInt64) { fail(token, "the attempt was stopped before it started") }
 
-  /// Forgets all requests. Returns the attempts that waited.
+  /// Cancels all requests, and returns the tokens of the attempts that were waiting.
   func abandon() -> [UInt64] {
     let all = pending
     pending = [:]
@@ -102,7 +108,7 @@ final class AttemptRequests {
       completion(
         result.flatMap { bytes in
           guard let response = try? Response(decoding: bytes) else {
-            return .failure(.init(description: "the answer cannot be decoded"))
+            return .failure(.init(description: "cannot decode the cluster's response"))
           }
           return .success(response)
         })

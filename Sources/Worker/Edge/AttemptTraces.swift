@@ -5,8 +5,8 @@ import SystemClock
 import Telemetry
 import Units
 
-/// Follows the attempts of `WorkerState`, for their spans and their lines in the log. An attempt
-/// lasts from the arrival of its lease until nothing of it runs.
+/// Tracks the attempts of `WorkerState` in order to record their trace spans and debug log lines.
+/// An attempt lasts from the arrival of its lease until none of its processes is running.
 struct AttemptTraces {
   private struct Followed {
     var lease: Lease
@@ -16,7 +16,7 @@ struct AttemptTraces {
 
   private let tracer: Tracer?
   private let logger: Logger
-  /// Separates the traces that begin here from those of other clusters, whose ids are alike.
+  /// Keeps the traces that begin here apart from those of other clusters, which use the same IDs.
   private let salt = UInt64.random(in: .min ... .max)
   private var followed: [UInt64: Followed] = [:]
 
@@ -25,7 +25,8 @@ struct AttemptTraces {
     self.logger = logger
   }
 
-  /// The lease as the handler sees it: with the attempt's span as its trace context, if there is one.
+  /// Returns the lease as the handler sees it, with the attempt's span (if any) as its trace
+  /// context.
   func forHandler(_ lease: Lease) -> Lease {
     guard tracer != nil, let context = context(of: lease) else { return lease }
     var lease = lease
@@ -33,7 +34,7 @@ struct AttemptTraces {
     return lease
   }
 
-  /// What a log line about the lease's attempt carries.
+  /// Returns the metadata for a log line about the lease's attempt.
   func logFields(of lease: Lease) -> Logger.Metadata {
     var fields = context(of: lease)?.logFields ?? [:]
     fields["execution"] = "\(lease.execution)"
@@ -52,7 +53,7 @@ struct AttemptTraces {
       ?? tracer.root(from: [salt, lease.token])
   }
 
-  /// Call it after each step of the state.
+  /// Records the attempts that have begun or ended. Call this after each step of the state.
   mutating func update(_ state: WorkerState, _ leases: [UInt64: Lease]) {
     guard tracer != nil || !followed.isEmpty || logger.logLevel <= .debug else { return }
     for attempt in state.attempts {
@@ -73,7 +74,7 @@ struct AttemptTraces {
     }
   }
 
-  /// The worker ends at once, and its attempts with it.
+  /// Ends all spans, because the worker is stopping immediately together with its attempts.
   mutating func endAll() {
     for token in followed.keys { end(token, nil) }
   }
@@ -106,7 +107,7 @@ struct AttemptTraces {
 }
 
 extension WorkerState {
-  /// The report of an attempt's end that the server has not answered.
+  /// Returns the attempt's end report if the server has not responded to it yet.
   fileprivate func pendingReport(_ token: UInt64) -> EndReport? {
     for pending in changes.reversed() {
       if case .end(let report) = pending.change, report.token == token { return report }

@@ -5,11 +5,12 @@ import NIOPosix
 import Sandbox
 import Units
 
-/// Fetches the bundles that attempts need, and removes those that `BundleLedger` gives up. Only used
-/// on the event loop.
+/// Fetches the bundles that attempts need, and removes the ones that `BundleLedger` evicts. Only
+/// used on the event loop.
 ///
-/// No removal begins while an attempt, a compilation or a fetch uses the bundle, and a fetch waits
-/// for a removal that has begun. Each attempt starts with a fetch, so none sees files vanish.
+/// No removal begins while an attempt, a compilation or a fetch is using the bundle, and a fetch
+/// waits for a removal in progress. Every attempt starts with a fetch, so no attempt sees its files
+/// disappear.
 final class BundleCache {
   private let store: BundleStore
   private let server: ServerLink
@@ -17,22 +18,22 @@ final class BundleCache {
   private let eventLoop: any EventLoop
   private let logger: Logger
   private var ledger: BundleLedger
-  /// One element for each fetch that is under way.
+  /// The bundle hash of each fetch in progress.
   private var fetching: [String] = []
-  /// The bundle that is being removed, and the number of fetches that wait for that.
+  /// The bundle that is being removed, and the number of fetches that are waiting for the removal.
   private var removal: (hash: String, waiting: Int)?
   private var unpackCount: UInt64 = 0
   private var timer: Scheduled<Void>?
-  private var isCancellingJobs = false
-  /// Something changed during the sweep that runs.
-  private var needsCancellation = false
+  private var isSweeping = false
+  /// Whether something changed during the current sweep.
+  private var needsSweep = false
   private var isChecking = false
   private var isClosed = false
-  /// The bundles that could not be removed, so that the log names each once.
+  /// The bundles that could not be removed, so that each is logged only once.
   private var stuck: Set<String> = []
   /// Receives `bundleReady` or `bundleFailed` for each fetch.
   var onFetch: ((WorkerInput) -> Void)?
-  /// The bundles of all attempts and compilations.
+  /// Returns the bundles that attempts and compilations are using.
   var used: (() -> [String])?
 
   init(
@@ -103,15 +104,16 @@ final class BundleCache {
 
   // MARK: Removing
 
-  /// Applies the limits now, and from then on at intervals. Call it only once a supervisor is ready,
-  /// because until then handlers of an earlier process may run.
+  /// Applies the limits now, and periodically from then on. Call this only once a supervisor is
+  /// ready, because handlers of an earlier process may still be running until then.
   func sweep() {
     guard !isClosed else { return }
-    needsCancellation = isCancellingJobs
-    guard !isCancellingJobs else { return }
-    isCancellingJobs = true
+    needsSweep = isSweeping
+    guard !isSweeping else { return }
+    isSweeping = true
     timer?.cancel()
-    // Not on the worker's own thread, where attempts would wait for thousands of files.
+    // The worker's own thread is not used, because attempts would have to wait while thousands of
+    // files are scanned.
     let store = store
     NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) { store.survey() }
       .assumeIsolated()
@@ -123,7 +125,7 @@ final class BundleCache {
 
   private var inUse: Set<String> { Set((used?() ?? []) + fetching) }
 
-  /// Removes them one after the other, except those that have come into use meanwhile.
+  /// Removes the bundles one by one, except those that have come into use in the meantime.
   private func remove(_ hashes: ArraySlice<String>) {
     guard !isClosed else { return }
     let inUse = inUse
@@ -136,7 +138,7 @@ final class BundleCache {
       .whenComplete { [weak self] result in
         guard let self else { return }
         if case .failure(let error) = result, stuck.insert(hash).inserted {
-          logger.warning("an unused bundle stays: \(error)")
+          logger.warning("cannot remove an unused bundle: \(error)")
         }
         let waiting = removal?.waiting ?? 0
         removal = nil
@@ -146,14 +148,15 @@ final class BundleCache {
   }
 
   private func swept() {
-    isCancellingJobs = false
-    if needsCancellation { return sweep() }
+    isSweeping = false
+    if needsSweep { return sweep() }
     let interval = TimeAmount.microseconds(ledger.limits.sweepInterval.microseconds)
     timer = eventLoop.assumeIsolated().scheduleTask(in: interval) { [weak self] in self?.sweep() }
     if !isChecking { check(foundDeleted: false) }
   }
 
-  /// Asks the cluster about each bundle that is due, one at a time. Without an answer a bundle stays.
+  /// Asks the cluster whether it still has each bundle that is due for a check, one at a time. A
+  /// bundle is kept if the cluster does not respond.
   private func check(foundDeleted: Bool) {
     isChecking = false
     guard !isClosed, let hash = ledger.nextCheck(now: BootClock.now) else {

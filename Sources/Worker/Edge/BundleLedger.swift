@@ -1,18 +1,20 @@
 import Units
 
-/// Decides which unpacked bundles a worker keeps. A value without clock or disk.
+/// Decides which unpacked bundles a worker keeps. This is a pure value that uses neither the clock
+/// nor the disk.
 struct BundleLedger {
-  /// They apply to the bundles that no attempt uses, each with its compiled handlers.
+  /// The limits on bundles that no attempt is using. A bundle's size includes its compiled
+  /// handlers.
   struct Limits: Sendable {
     var maxCount = 128
     var maxSize = ByteCount.gibibytes(1)
     var maxIdleTime = TimeSpan.hours(48)
-    /// How long a lease or an answer counts as proof that the cluster still has a bundle.
+    /// How long a lease or a response counts as proof that the cluster still has a bundle.
     var checkInterval = TimeSpan.minutes(5)
     var sweepInterval = TimeSpan.minutes(1)
   }
 
-  /// A bundle as it is on the disk.
+  /// A bundle as it is stored on disk.
   struct Stored: Hashable, Sendable {
     var hash: String
     var size: ByteCount
@@ -27,7 +29,7 @@ struct BundleLedger {
 
   let limits: Limits
   private var entries: [String: Entry] = [:]
-  /// The bundles of an earlier process count as used at this time.
+  /// Bundles left by an earlier process count as last used at this time.
   private let start: Monotonic
 
   init(limits: Limits, now: Monotonic) {
@@ -39,19 +41,19 @@ struct BundleLedger {
     entries[hash] = Entry(lastUse: now, checkAt: now + limits.checkInterval)
   }
 
-  /// Takes the cluster's answer to whether it has a bundle.
+  /// Records the cluster's response to whether it still has a bundle.
   mutating func noteCheck(_ hash: String, exists: Bool, now: Monotonic) {
     entries[hash]?.checkAt = now + limits.checkInterval
     entries[hash]?.isDeleted = !exists
   }
 
-  /// A bundle to ask the cluster about, if one is due.
+  /// Returns the next bundle that is due for a check with the cluster, if any.
   func nextCheck(now: Monotonic) -> String? {
     entries.filter { !$0.value.isDeleted && $0.value.checkAt <= now }.keys.min()
   }
 
-  /// Returns the bundles to remove: those that the cluster has deleted, and those beyond the limits,
-  /// by least recent use. Those in `used` always stay.
+  /// Returns the bundles to remove: the ones that the cluster has deleted, and the least recently
+  /// used ones beyond the limits. Bundles in `used` are always kept.
   mutating func sweep(_ stored: [Stored], used: Set<String>, now: Monotonic) -> [String] {
     let known = entries
     entries = [:]

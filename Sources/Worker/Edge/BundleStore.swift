@@ -3,25 +3,26 @@ import Sandbox
 import Synchronization
 import Units
 
-/// The bundles that this worker has unpacked, each in a read-only directory named after its hash. A
-/// directory is complete or does not exist. Compiled handlers are kept alike, beside their bundles.
-/// The functions block on the disk.
+/// Stores the bundles that this worker has unpacked, each in a read-only directory named after its
+/// hash. A directory either is complete or does not exist. Compiled handlers are stored the same
+/// way, next to their bundles. The functions block on disk I/O.
 ///
-/// A file beside each directory has the hash of its contents. If they do not match (the disk lost
-/// something, or somebody wrote there), the bundle counts as missing and is fetched again.
+/// A file next to each directory holds the hash of its contents. If the hash does not match
+/// (because the disk lost data or someone wrote there), the bundle counts as missing and is fetched
+/// again.
 final class BundleStore: Sendable {
-  /// The bundle itself is wrong, so that fetching it again would not help. One sentence.
+  /// The bundle itself is invalid, so fetching it again would not help.
   struct Failure: Error, CustomStringConvertible {
     let description: String
   }
 
   let root: String
   private let unpacker: BundleUnpacker
-  /// Bundles that are being unpacked; cleared at each start.
+  /// Holds the bundles that are being unpacked. It is cleared at each start.
   private let incoming: ScratchSpace
-  /// How each directory looked when this process compared its contents with that file.
+  /// The metadata hash that each directory had when this process last verified its contents.
   private let compared = Mutex<[String: Hash128]>([:])
-  /// The disk space of each entry of `root` at the last survey. Entries do not change.
+  /// The disk usage of each entry of `root` at the last survey. Entries never change.
   private let sizes = Mutex<[String: ByteCount]>([:])
 
   init(root: String, unpacker: @escaping BundleUnpacker) throws {
@@ -31,15 +32,17 @@ final class BundleStore: Sendable {
     incoming = try ScratchSpace(root: root + "/incoming")
   }
 
-  /// What an earlier process left behind and this one cannot remove.
+  /// Describes the files that an earlier process left behind and this process cannot remove.
   var leftBehind: [String] { incoming.leftBehind }
 
-  /// The directory of a bundle, whether it exists or not. Nil if `hash` is no hash.
+  /// Returns the directory for a bundle, whether or not it exists, or nil if `hash` is not a valid
+  /// hash.
   func directory(of hash: String) -> String? {
     ContentHash(text: hash).map { "\(root)/\($0)" }
   }
 
-  /// A link to a directory is none of this store's, and may lead anywhere.
+  /// A symbolic link does not count, because this store creates none and the link could point
+  /// anywhere.
   private func isUnpacked(_ directory: String) -> Bool {
     HostFiles.isDirectory(directory) && !HostFiles.isLink(directory)
   }
@@ -61,14 +64,16 @@ final class BundleStore: Sendable {
     return true
   }
 
-  /// Checks and unpacks a bundle. Calls at the same time need different values of `number`.
+  /// Verifies and unpacks a bundle. Concurrent calls need different values of `number`.
   func add(_ hash: String, _ bytes: Bytes, number: UInt64) throws {
     guard let target = directory(of: hash) else {
-      throw Failure(description: "'\(hash)' is no SHA-256 in 64 hexadecimal digits")
+      throw Failure(
+        description:
+          "invalid bundle hash '\(hash)': expected a SHA-256 hash of 64 hexadecimal digits")
     }
     let found = ContentHash(of: bytes)
     guard found.description == hash.lowercased() else {
-      throw Failure(description: "its bytes have the hash \(found)")
+      throw Failure(description: "checksum mismatch: the downloaded data has the hash \(found)")
     }
     do {
       try install(target, number: number) { try unpack(bytes, into: $0) }
@@ -77,20 +82,20 @@ final class BundleStore: Sendable {
     }
   }
 
-  /// The directory for the compiled form of a file, whether it exists or not. That form has the
-  /// bundle's path in it.
+  /// Returns the directory for the compiled form of a file, whether or not it exists. The name
+  /// depends on the bundle's path, because the compiled code contains that path.
   func compiledDirectory(of file: String, inBundleAt bundle: String) -> String {
     let key = Hash128(of: Bytes("\(bundle)\0\(file)\0\(Launcher.compilerVersion)".utf8))
     return "\(bundle).\(key)"
   }
 
-  /// Copies what the compiler has written in `folder`, which may be on another disk.
+  /// Copies the compiler's output from `folder`, which may be on another disk.
   func addCompiled(_ directory: String, from folder: String, number: UInt64) throws {
     try install(directory, number: number) { top in
       for name in Launcher.compiledFiles {
         let path = "\(folder)/\(name)"
         guard !HostFiles.isLink(path), let bytes = HostFiles.contents(path, limit: 1 << 30) else {
-          throw Unreadable(description: "the compiler has not written \(name)")
+          throw Unreadable(description: "the compiler did not write \(name)")
         }
         try HostFiles.write(bytes, to: "\(top)/\(name)", mode: 0o400)
         try HostFiles.setMode("\(top)/\(name)", 0o444)
@@ -98,14 +103,14 @@ final class BundleStore: Sendable {
     }
   }
 
-  /// The entries of `root` by the bundle that they belong to: its directory, its compiled handlers,
-  /// and the files with their hashes.
+  /// The entries of `root`, grouped by bundle: its directory, its compiled handlers, and their hash
+  /// files.
   private var entries: [String: [String]] {
     Dictionary(grouping: HostFiles.names(in: root)) { String($0.prefix { $0 != "." }) }
       .filter { directory(of: $0.key) != nil }
   }
 
-  /// The bundles of which anything is on the disk.
+  /// Lists every bundle that has any file on disk.
   func survey() -> [BundleLedger.Stored] {
     let known = sizes.withLock { $0 }
     var found: [String: ByteCount] = [:]
@@ -123,8 +128,8 @@ final class BundleStore: Sendable {
     return stored
   }
 
-  /// Removes a bundle with its compiled handlers. Nothing else may use it meanwhile. What a crash
-  /// leaves of it does not match its hash, and counts as missing.
+  /// Removes a bundle and its compiled handlers. Nothing else may use the bundle during the call.
+  /// If a crash interrupts the removal, the remains do not match their hash and count as missing.
   func remove(_ hash: String) throws {
     for name in entries[hash] ?? [] {
       compared.withLock { $0["\(root)/\(name)"] = nil }
@@ -133,19 +138,20 @@ final class BundleStore: Sendable {
     }
   }
 
-  /// Makes `target` a sealed directory with what `fill` writes.
+  /// Creates `target` as a read-only directory with the files that `fill` writes, and records their
+  /// hash.
   private func install(_ target: String, number: UInt64, fill: (String) throws -> Void) throws {
     let scratch = try incoming.make(number)
     defer { try? incoming.remove(number) }
     let top = scratch + "/bundle"
     try HostFiles.makeDirectories(top)
     try fill(top)
-    // Everything is on the disk before the directory gets its name.
+    // All files must be durable before the directory gets its final name.
     guard let tree = FileTree(top), let treeHash = tree.hash() else {
-      throw Unreadable(description: "what was written to \(top) cannot be read")
+      throw Unreadable(description: "cannot read back the files that were written to \(top)")
     }
     try tree.sync()
-    // Another call may have unpacked the same bundle meanwhile.
+    // Another call may have unpacked the same bundle in the meantime.
     if isIntact(target) { return }
     if isUnpacked(target) {
       try HostFiles.setMode(target, 0o755)
@@ -162,7 +168,7 @@ final class BundleStore: Sendable {
     try HostFiles.sync(root)
   }
 
-  /// The disk failed, not the bundle.
+  /// A failure of the disk, as opposed to an invalid bundle.
   private struct Unreadable: Error, CustomStringConvertible {
     let description: String
   }
@@ -180,7 +186,7 @@ final class BundleStore: Sendable {
       while directories.insert(folder).inserted { folder = BundleStore.parent(of: folder) }
       if entry.isDirectory { return }
       try HostFiles.write(to: path, mode: 0o400) { try piece() }
-      // Jobs of other users read it, whatever the worker's umask is.
+      // Jobs of other users must be able to read the file, whatever the worker's umask is.
       try HostFiles.setMode(path, entry.isExecutable ? 0o555 : 0o444)
     }
     // Deepest first: nothing can be created in a read-only directory.

@@ -5,25 +5,25 @@ import NIOPosix
 import Sandbox
 import Units
 
-/// Keeps the cluster's view of what this worker can run up to date. Only used on the event loop.
+/// Keeps the cluster informed of what this worker can run. Only used on the event loop.
 ///
-/// Each welcome and each answer to a beat has that view, unless the cluster is too old to take one.
-/// So a runtime that is installed later, an upgrade of the cluster and a lost message all mend
-/// themselves within a beat.
+/// Each welcome and each heartbeat response contains the capabilities that the cluster has on
+/// record, unless the cluster is too old to support them. So a newly installed runtime, a cluster
+/// upgrade or a lost message is corrected within one heartbeat.
 final class CapabilityWatch {
-  /// Nil while the pool has it.
+  /// The runtime probe, or nil while it is running on the thread pool.
   private var probe: RuntimeProbe?
   private var own = Capabilities()
-  /// What the cluster has, or was sent last.
+  /// The capabilities that the cluster has on record, or that were last sent to it.
   private var latest: Capabilities?
   private let runsCommands: Bool
   private let demandsSandbox: Bool
   private let eventLoop: any EventLoop
   private var onProbed: (() -> Void)?
-  /// Called with the host's capabilities if the cluster knows others.
+  /// Called with the host's capabilities if they differ from the cluster's record.
   var onDifference: ((Capabilities) -> Void)?
 
-  /// Blocks on the host's list of users.
+  /// Blocks while it looks up the host's users.
   init(_ options: WorkerOptions, eventLoop: any EventLoop) {
     probe = RuntimeProbe(path: options.path)
     runsCommands = options.rules.runsCommands
@@ -48,8 +48,8 @@ final class CapabilityWatch {
     )
   }
 
-  /// Takes the features of a new supervisor. Calls `completion` when the runtimes are known too, or after
-  /// a second.
+  /// Records the features of a new supervisor. Calls `completion` once the runtimes are known too,
+  /// or after one second at the latest.
   func prepare(_ ofHost: Set<WorkerFeature>, completion: @escaping () -> Void) {
     var features = ofHost.union([.launch, .secrets, .masking, .successExitCodes])
     if runsCommands { features.insert(.commands) }
@@ -79,7 +79,7 @@ final class CapabilityWatch {
 
   private func findRuntimes() {
     guard let last = probe.take() else { return }
-    // Not on the worker's own thread, where attempts would wait for a program that hangs.
+    // The worker's own thread is not used, because a program that hangs would delay attempts.
     NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
       var probe = last
       let runtimes = probe.runtimes()
@@ -93,6 +93,6 @@ final class CapabilityWatch {
     }
   }
 
-  /// A new stream takes nothing before its welcome.
+  /// Suspends announcements, because a new stream accepts none before its welcome.
   func streamChanged() { latest = nil }
 }

@@ -4,26 +4,26 @@ import NIOPosix
 import Sandbox
 import Units
 
-/// Compiles the TypeScript handlers of bundles, each once, however many attempts wait for it. Only used
-/// on the event loop.
+/// Compiles the TypeScript handlers of bundles. Each is compiled once, however many attempts are
+/// waiting for it. Only used on the event loop.
 ///
-/// The compiler runs under the supervisor like a handler, because an import can name any path: it
-/// must not see what handlers may not.
+/// The compiler runs under the supervisor like a handler, because an import can name any path and
+/// the compiler must not see files that are hidden from handlers.
 final class Compilations {
   struct Request: Sendable {
     var file: String
     var bundle: String
-    /// Where the result goes, from `BundleStore.compiledDirectory`.
+    /// The output directory, from `BundleStore.compiledDirectory`.
     var directory: String
   }
 
-  /// The directory with the result, or why there is none.
+  /// Receives the output directory, or the reason why the compilation failed.
   typealias Completion = (Result<String, any Error>) -> Void
 
   private struct Compilation {
     let request: Request
     let scratch: ScratchSpace
-    /// By the token of the attempt.
+    /// The completions of the waiting attempts, by token.
     var waiting: [UInt64: Completion]
     var output: Bytes = []
   }
@@ -35,7 +35,8 @@ final class Compilations {
   private let pool: NIOThreadPool
   private let eventLoop: any EventLoop
   private let path: String
-  /// By the supervisor's number for each. These count down, so that none is a lease's token.
+  /// The running compilations, by their attempt number in the supervisor. These numbers count down,
+  /// so that they never collide with a lease token.
   private var running: [UInt64: Compilation] = [:]
   private var nextNumber = UInt64.max
 
@@ -50,7 +51,7 @@ final class Compilations {
     self.path = path
   }
 
-  /// Calls `completion` once, unless the supervisor ends first.
+  /// Calls `completion` once, unless the supervisor exits first.
   func compile(
     _ request: Request, in scratch: ScratchSpace, for token: UInt64,
     completion: @escaping Completion
@@ -75,27 +76,32 @@ final class Compilations {
     }
   }
 
-  /// The hashes of the bundles that compilers read, also for attempts that have ended.
+  /// The hashes of the bundles that compilers are reading, even if the attempts have already ended.
   var bundles: [String] {
     running.values.compactMap { $0.request.bundle.split(separator: "/").last.map(String.init) }
   }
 
-  /// Answers an attempt that has to end at once. The compiler goes on, for the next one.
+  /// Fails an attempt that must stop immediately. The compiler continues, so that the next attempt
+  /// can use its output.
   func stopWaiting(_ token: UInt64) {
     for number in running.keys {
       let completion = running[number]?.waiting.removeValue(forKey: token)
-      let text = "the handler never started: the attempt was ended while the worker compiled it"
+      let text = """
+        the handler never started: the attempt was stopped while the worker was compiling the \
+        handler
+        """
       completion?(.failure(HandlerProgram.Refusal(description: text)))
     }
   }
 
-  /// Forgets all compilations, since the supervisor has ended. Returns the attempts that waited.
+  /// Discards all compilations after the supervisor has exited. Returns the tokens of the attempts
+  /// that were waiting.
   func abandon() -> [UInt64] {
     defer { running = [:] }
     return running.values.flatMap(\.waiting.keys)
   }
 
-  /// Returns whether the report is about a compilation.
+  /// Handles the report if it is about a compilation, and returns whether it was.
   func receive(_ report: SupervisorReport) -> Bool {
     switch report {
     case .started(let number, _) where running[number] != nil: break
@@ -133,7 +139,7 @@ final class Compilations {
   private func finish(_ number: UInt64, _ error: (any Error)?) {
     guard let compilation = running.removeValue(forKey: number) else { return }
     let scratch = compilation.scratch
-    // The next start of the worker removes what stays.
+    // If the removal fails, the worker tries again at its next start.
     pool.submit { _ in try? scratch.remove(number) }
     for token in compilation.waiting.keys.sorted() {
       compilation.waiting[token]?(
@@ -168,8 +174,9 @@ final class Compilations {
     }
     let why =
       exit.reason == .timedOut
-      ? "that took longer than \(timeout)" : printed.isEmpty ? "the compiler was ended" : printed
+      ? "the compiler timed out after \(timeout)"
+      : printed.isEmpty ? "the compiler was terminated" : printed
     return HandlerProgram.Refusal(
-      description: "\(compilation.request.file) cannot be compiled: \(why)")
+      description: "cannot compile \(compilation.request.file): \(why)")
   }
 }

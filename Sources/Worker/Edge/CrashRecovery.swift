@@ -7,20 +7,23 @@ import NIOPosix
 import Sandbox
 import Units
 
-/// Reports the sessions that earlier workers of this directory left open, so that their attempts end at
-/// once, and records this worker's session for its successor. Only used on the event loop.
+/// Reports the sessions that earlier workers left open in this directory, so that their attempts
+/// end immediately, and records this worker's session for the next worker. Only used on the event
+/// loop.
 ///
-/// A missing record or a failed report is always safe: the cluster then waits until the attempts'
-/// leases expire.
+/// A missing record or a failed report is always safe, because the cluster then waits for the
+/// attempts' leases to expire.
 final class CrashRecovery {
   private let files: SessionFiles
   private let workerName: String
   private let channel: ClusterChannel
-  /// The worker's thread for files. It writes a record before it prepares an attempt of that session.
+  /// The worker's thread for file I/O. It writes a session's record before it prepares any attempt
+  /// of that session.
   private let pool: NIOThreadPool
   private let eventLoop: any EventLoop
   private let logger: Logger
-  /// The records that were in the directory at the start, until the first session is open.
+  /// The records that were in the directory at startup. They are examined once the first session is
+  /// open.
   private var earlierRecords: [String]
   private var current: (session: String, record: String)?
   private var lock: LockedFile?
@@ -30,10 +33,11 @@ final class CrashRecovery {
   private var isClosed = false
 
   private static let firstPause = TimeSpan.milliseconds(100)
-  /// The pause stops growing here, and the reason for the delay is logged.
+  /// The maximum pause between retries. The reason for the delay is logged when the pause reaches
+  /// it.
   private static let maxPause = TimeSpan.seconds(5)
 
-  /// Blocks on the disk.
+  /// Blocks on disk I/O.
   init(
     _ options: WorkerOptions, channel: ClusterChannel, pool: NIOThreadPool,
     eventLoop: any EventLoop, logger: Logger
@@ -54,12 +58,13 @@ final class CrashRecovery {
 
   // MARK: This worker's session
 
-  /// By now a supervisor is ready, so it has killed what it could find of earlier attempts.
+  /// Records the new session and examines earlier ones. A supervisor is ready by now, so it has
+  /// already killed every process of earlier attempts that it could find.
   func received(_ welcome: Welcome) {
     ttl = welcome.ttl ?? ttl
     guard welcome.session != current?.session else { return }
     let (files, workerName, session) = (files, workerName, welcome.session)
-    // Session ids can repeat after a restore, so they cannot name the files.
+    // Session IDs can repeat after a restore, so they cannot be used as file names.
     let (name, previous) = (String(UInt64.random(in: 0...UInt64.max), radix: 16), current?.record)
     (current, handlers) = ((session, name), [])
     pool.runIfActive(eventLoop: eventLoop) {
@@ -71,22 +76,27 @@ final class CrashRecovery {
       switch result {
       case .success(let file): lock = file
       case .failure(let error):
-        logger.warning("\(error); after a crash, this worker's attempts will not end at once")
+        logger.warning(
+          """
+          \(error); if this worker crashes, the cluster will have to wait for the leases of its \
+          attempts to expire
+          """)
       }
     }
     for name in earlierRecords { examine(name, pause: CrashRecovery.firstPause) }
     earlierRecords = []
   }
 
-  /// Records the handlers of attempts that outlast their session. The others are given up within
-  /// seconds anyway.
+  /// Records the handler processes of attempts that can outlive their session. The cluster gives up
+  /// on other attempts within seconds anyway.
   func reported(_ report: SupervisorReport, leases: [UInt64: Lease]) {
     guard let name = current?.record else { return }
     switch report {
     case .started(let token, let pid) where (leases[token]?.withoutContact ?? .zero) > .zero:
       handlers.insert(token)
       pool.submit { [files] _ in
-        // Without the record, the successor does not rely on an incomplete list.
+        // On failure, remove the record so that the next worker does not rely on an incomplete
+        // list.
         do { try files.addHandler(pid, token: token, to: name) } catch { files.remove(name) }
       }
     case .ended(let end):
@@ -100,8 +110,8 @@ final class CrashRecovery {
 
   private func examine(_ name: String, pause: TimeSpan) {
     guard !isClosed else { return }
-    // Not on the worker's own thread, since reading about a process that is stuck in the kernel can
-    // block.
+    // The worker's own thread is not used, because inspecting a process that is stuck in the kernel
+    // can block.
     NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) { [files] in files.examine(name) }
       .assumeIsolated().whenSuccess { [weak self] finding in
         guard let self, !isClosed else { return }
@@ -116,14 +126,14 @@ final class CrashRecovery {
 
   private func send(_ request: CloseSessionRequest, _ name: String, pause: TimeSpan) {
     var options = CallOptions()
-    // The leader may wait for one time-to-live before it believes in a reboot.
+    // The leader may wait for one TTL before it accepts that the host has rebooted.
     options.timeout = ttl + .seconds(10)
     channel.unary(Methods.WorkerService.closeSession.path, request.encoded(), options) {
       [weak self] result in
       guard let self, !isClosed else { return }
       switch result {
       case .success:
-        logger.info("the earlier session \(request.session) is closed: \(request.reason)")
+        logger.info("closed the previous session \(request.session): \(request.reason)")
         remove(name)
       case .failure(let error):
         let final: [Status.Code] = [.failedPrecondition, .permissionDenied, .invalidArgument]
@@ -140,7 +150,7 @@ final class CrashRecovery {
   private func retry(_ name: String, after pause: TimeSpan, because reason: String) {
     let next = min(pause * 2, CrashRecovery.maxPause)
     if pause < next, next == CrashRecovery.maxPause {
-      logger.notice("an earlier session cannot be closed yet: \(reason)")
+      logger.notice("cannot close a previous session yet: \(reason)")
     }
     eventLoop.assumeIsolated().scheduleTask(in: .microseconds(pause.microseconds)) { [weak self] in
       self?.examine(name, pause: next)
@@ -149,7 +159,10 @@ final class CrashRecovery {
 
   private func giveUp(_ name: String, _ session: String, because reason: String) {
     logger.notice(
-      "the earlier session \(session) is left to expire, if it is still open: \(reason)")
+      """
+      cannot close the previous session \(session), so it will expire if it is still open: \
+      \(reason)
+      """)
     remove(name)
   }
 

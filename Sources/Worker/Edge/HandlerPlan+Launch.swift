@@ -2,17 +2,19 @@ import Messages
 import Sandbox
 import Units
 
-/// What `Lease.launch` and `Lease.secrets` ask for (`docs/guides/jobs.md#commands`).
+/// Applies `Lease.launch` and `Lease.secrets` to the plan (see `docs/guides/jobs.md#commands`).
 extension HandlerPlan {
   var launch: Launch { lease.launch ?? Launch() }
   var isCommand: Bool { !launch.command.isEmpty }
   var shell: String { launch.shell.isEmpty ? "/bin/sh" : launch.shell }
 
-  /// Only the handler's own process looks at the shell, the directory and other paths that the job
-  /// names. They may lie on a file system that hangs, or that only the job's user can enter.
+  /// Returns the program for a command job. Only the handler's own process accesses the shell, the
+  /// working directory and other paths that the job names, because they may be on a file system
+  /// that hangs or that only the job's user can access.
   func commandProgram() throws(HandlerProgram.Refusal) -> HandlerProgram {
     guard options.rules.runsCommands else {
-      throw .init(description: "this worker runs no commands: see its --worker-commands")
+      throw .init(
+        description: "this worker does not run commands: check its --worker-commands setting")
     }
     let text = Bytes(launch.command.utf8)
     guard text.starts(with: "#!".utf8) else {
@@ -22,7 +24,8 @@ extension HandlerPlan {
     if let problem = ScriptStart.problem(of: Bytes(text.prefix(ScriptStart.length))) {
       throw .init(description: "the script \(problem.what); \(problem.hint)")
     }
-    // Split as execve(2) does. The file itself is not executed, since its disk may forbid that.
+    // Split the line as execve(2) does. The file is not executed directly, because its file system
+    // may be mounted noexec.
     func isBlank(_ byte: UInt8) -> Bool { byte == 0x20 || byte == 0x09 }
     var line = text.dropFirst(2).prefix { $0 != 0x0A }.drop(while: isBlank)
     while let last = line.last, isBlank(last) { line.removeLast() }
@@ -35,15 +38,16 @@ extension HandlerPlan {
 
   private func check(program: String, as role: String) throws(HandlerProgram.Refusal) {
     guard program.hasPrefix("/") else {
-      throw .init(description: "the \(role) \(program) is not an absolute path")
+      throw .init(description: "the \(role) \(program) must be an absolute path")
     }
   }
 
-  /// Sets the directory in which the process starts, unless that is the attempt's own.
+  /// Sets the working directory of the process, unless the attempt's own directory is used.
   func chooseDirectory(of start: inout HandlerStart, home: String) throws(HandlerProgram.Refusal) {
     if !launch.directory.isEmpty {
       guard launch.directory.hasPrefix("/") else {
-        throw .init(description: "the directory \(launch.directory) is not an absolute path")
+        throw .init(
+          description: "the working directory \(launch.directory) must be an absolute path")
       }
       start.directory = launch.directory
     } else if isCommand {
@@ -51,7 +55,8 @@ extension HandlerPlan {
     }
   }
 
-  /// - Parameter allAsFiles: for a function, whose context reads them there.
+  /// - Parameter allAsFiles: true for a handler function, whose context reads all secrets from
+  ///   files.
   func deliverSecrets(
     to start: inout HandlerStart, _ variables: inout [String: String], in scratch: String,
     allAsFiles: Bool
@@ -60,7 +65,7 @@ extension HandlerPlan {
     for secret in lease.secrets {
       let name = secret.name
       guard let value = secrets[name] else {
-        throw .init(description: "the cluster sent no value of the secret '\(name)'")
+        throw .init(description: "the cluster sent no value for secret '\(name)'")
       }
       if allAsFiles { start.secretFiles[name] = value }
       switch secret.delivery {
@@ -68,7 +73,10 @@ extension HandlerPlan {
         guard !value.contains(0), let text = String(validating: value, as: UTF8.self) else {
           throw .init(
             description:
-              "the secret '\(name)' is no text for the variable \(variable): take it as a file"
+              """
+              cannot pass secret '\(name)' in the variable \(variable) because its value is not \
+              text: pass it as a file instead
+              """
           )
         }
         variables[variable] = text
@@ -76,7 +84,10 @@ extension HandlerPlan {
         guard HandlerStart.extraDescriptors.contains(Int32(clamping: number)) else {
           throw .init(
             description:
-              "the secret '\(name)' cannot be on descriptor \(number): 5 to 9 are possible")
+              """
+              cannot pass secret '\(name)' on file descriptor \(number): use a descriptor from \
+              5 to 9
+              """)
         }
         start.descriptors[Int32(number)] = value
       case .file(let variable):
@@ -89,7 +100,10 @@ extension HandlerPlan {
     for name in names {
       guard let other = names.first(where: { $0.hasPrefix(name + "/") }) else { continue }
       throw .init(
-        description: "the secrets '\(name)' and '\(other)' cannot both be files: rename one")
+        description: """
+          secrets '\(name)' and '\(other)' cannot both be passed as files because their paths \
+          conflict: rename one of them
+          """)
     }
     if names.isEmpty { return }
     variables["CARILLON_SECRETS"] = folder

@@ -3,11 +3,12 @@ import Messages
 import Sandbox
 import Units
 
-/// Turns a lease into what the supervisor starts: program, environment, files (`docs/guides/handlers.md`).
+/// Turns a lease into the program, environment and files that the supervisor starts (see
+/// `docs/guides/handlers.md`).
 struct HandlerPlan: Sendable {
   var lease: Lease
   var grant: Grant
-  /// The unpacked bundle; nil if the handler belongs to no module.
+  /// The directory of the unpacked bundle, or nil if the handler is not part of a module.
   var bundle: String?
   var options: WorkerOptions
   var deadline: Monotonic
@@ -17,23 +18,24 @@ struct HandlerPlan: Sendable {
   /// The values of the lease's secrets, by name.
   var secrets: [String: Bytes] = [:]
 
-  /// The handler's current directory within that of its attempt.
+  /// The name of the handler's working directory within the attempt's directory.
   static let work = "work"
 
   enum Step: Sendable {
     case start(HandlerStart, warning: String?)
-    /// `prepare` follows when the function is compiled.
+    /// The function must be compiled before `prepare` is called.
     case compile(HandlerFunction, Compilations.Request)
   }
 
-  /// Prepares the attempt unless it has to wait for the compiler. Blocks on the disk.
+  /// Prepares the attempt, unless it has to wait for the compiler. Blocks on disk I/O.
   ///
-  /// - Parameter found: the result of `program`, if it is known already.
+  /// - Parameter found: the result of `program`, if it is already known.
   func firstStep(_ found: HandlerProgram?, _ scratch: ScratchSpace, _ store: BundleStore) throws
     -> Step
   {
     let program = try found ?? program()
-    // The worker's own handlers may change at any time, so their launcher compiles them.
+    // Files in the handlers directory may change at any time, so the launcher compiles those
+    // itself.
     if case .function(let function) = program, function.runtime == .typescript, let bundle {
       let directory = store.compiledDirectory(of: function.file, inBundleAt: bundle)
       return .compile(
@@ -43,25 +45,26 @@ struct HandlerPlan: Sendable {
     return .start(start, warning: warning)
   }
 
-  /// Blocks on the disk.
+  /// Determines which program to run. Blocks on disk I/O.
   func program() throws(HandlerProgram.Refusal) -> HandlerProgram {
     if isCommand { return try commandProgram() }
     guard let root = bundle ?? options.handlers else {
       throw HandlerProgram.Refusal(
-        description: "the handler '\(name)' belongs to no module, and this worker was given no "
-          + "directory of handlers")
+        description:
+          "handler '\(name)' is not part of a module, and this worker has no handlers directory")
     }
-    return try HandlerProgram(name, in: root, named: bundle == nil ? root : "the bundle")
+    return try HandlerProgram(name, in: root, named: bundle == nil ? root : "the module")
   }
 
-  /// Whether `program` reads the worker's directory of handlers, which may be on a network share.
+  /// Whether `program` reads the worker's handlers directory, which may be on a network share.
   var readsHandlersDirectory: Bool { !isCommand && bundle == nil && options.handlers != nil }
 
   private var name: String { lease.handlerPath.isEmpty ? lease.handler : lease.handlerPath }
 
-  /// Writes payload and config into `scratch` and returns what to start. Blocks on the disk.
+  /// Writes the payload and config into `scratch`, and returns the process to start. Blocks on disk
+  /// I/O.
   ///
-  /// - Parameter compiled: the folder with a TypeScript function's JavaScript, if there is one.
+  /// - Parameter compiled: the directory with a TypeScript function's compiled JavaScript, if any.
   func prepare(
     _ program: HandlerProgram, compiled: String? = nil, in scratch: String
   ) throws -> (start: HandlerStart, warning: String?) {
@@ -127,20 +130,20 @@ struct HandlerPlan: Sendable {
 
   // MARK: Environment
 
-  /// Those that the worker's settings and the job may replace.
+  /// Returns the variables that the worker's settings and the job may override.
   private func defaultVariables(of start: HandlerStart, in scratch: String) -> [String: String] {
-    // Python buffers what it prints into a pipe: a killed handler would have no log.
+    // Python buffers output to a pipe, so a killed handler would otherwise have no log.
     var variables = ["PATH": options.path, "LANG": "C.UTF-8", "PYTHONUNBUFFERED": "1"]
     let user = isCommand || !launch.user.isEmpty ? start.user ?? HostUser.current : nil
     (variables["USER"], variables["LOGNAME"]) = (user?.name, user?.name)
     if isCommand {
       (variables["HOME"], variables["SHELL"]) = (user?.home ?? "/", shell)
-      // Otherwise every command of LVM complains about the descriptors 3 and 4.
+      // Otherwise every LVM command warns about file descriptors 3 and 4.
       if !launch.keepBackground { variables["LVM_SUPPRESS_FD_WARNINGS"] = "1" }
     } else {
       (variables["HOME"], variables["TZ"]) = (start.directory, "UTC")
     }
-    // A command keeps the host's /tmp, where its lock files have to meet those of its next run.
+    // A command uses the host's /tmp, so that its next run finds its lock files.
     if start.sandbox != nil {
       variables["TMPDIR"] = "/tmp"
     } else if !isCommand || start.limits.scratch != .zero {
@@ -198,7 +201,7 @@ struct HandlerPlan: Sendable {
     return variables
   }
 
-  /// The payload of a listener is the event that started it.
+  /// The name of the event that started the attempt. A listener's payload is that event.
   private var eventName: String {
     guard lease.eventName.isEmpty, !lease.event.isEmpty else { return lease.eventName }
     return (try? JSON(parsing: lease.payload))?["event"]?.text ?? ""
@@ -207,7 +210,8 @@ struct HandlerPlan: Sendable {
   private var limits: HandlerLimits {
     var limits = HandlerLimits()
     limits.output = grant.logLimit
-    // Without contact nothing is consumed, and a handler that has written this much is blocked.
+    // No output is consumed while the cluster is unreachable, and the handler blocks once it has
+    // written this much.
     limits.unconsumedOutput = grant.withoutContact > .zero ? .mebibytes(4) : .kibibytes(64)
     limits.endsAtOutputLimit = grant.failsAtLogLimit
     if !grant.failsAtLogLimit {
@@ -219,7 +223,7 @@ struct HandlerPlan: Sendable {
     limits.cpuPermille = UInt64(wanted.cpuPermille)
     limits.scratch = ByteCount(wanted.scratchBytes)
     limits.memory = ByteCount(wanted.memoryBytes)
-    // Rounded up: a limit below a second is one second.
+    // Round up, so that a limit below one second becomes one second.
     if let time = wanted.cpuTime {
       limits.cpuSeconds = UInt64(max(0, time.milliseconds + 999) / 1_000)
     }

@@ -2,35 +2,37 @@ import Functions
 import Sandbox
 import Units
 
-/// What a handler's name stands for among the files of its module or of the worker.
+/// The program that a handler name refers to, among the files of its module or of the worker.
 enum HandlerProgram: Hashable, Sendable {
-  /// A program or a script, and the warning if it would do nothing.
+  /// A program or script, with a warning if running it would do nothing.
   case command([String], warning: String?)
   case function(HandlerFunction)
-  /// The command of a job, if it begins with `#!`.
+  /// A job's command that begins with `#!`.
   case script(interpreter: [String], text: Bytes)
 
-  /// Why a handler cannot be started, in one sentence.
+  /// The reason why a handler cannot be started, in one sentence.
   struct Refusal: Error, CustomStringConvertible {
     let description: String
   }
 
   var warning: String? { if case .command(_, let warning) = self { warning } else { nil } }
 
-  /// Blocks on the disk.
+  /// Looks up the handler `name` in `root`. Blocks on disk I/O.
   ///
-  /// - Parameter place: how errors name `root`.
-  init(_ name: String, in root: String, named place: String) throws(Refusal) {
+  /// - Parameter location: the name of `root` in error messages.
+  init(_ name: String, in root: String, named location: String) throws(Refusal) {
     let parts = name.split(separator: "/", omittingEmptySubsequences: false)
     guard !name.isEmpty, !parts.contains(where: { $0.isEmpty || $0 == "." || $0 == ".." }) else {
       throw Refusal(
-        description: "the handler '\(name)' is no path within its module, as jobs/sync.py is")
+        description:
+          "invalid handler '\(name)': use a relative path within the module, such as jobs/sync.py")
     }
     let file = "\(root)/\(name)"
     guard HostFiles.isFile(file) else {
       let function = HandlerFunction(named: name)
       guard let function, HostFiles.isFile("\(root)/\(function.file)") else {
-        throw Refusal(description: "there is no file '\(function?.file ?? name)' in \(place)")
+        throw Refusal(
+          description: "handler file '\(function?.file ?? name)' not found in \(location)")
       }
       self = .function(function)
       return
@@ -55,8 +57,11 @@ enum HandlerProgram: Hashable, Sendable {
       self = .command(["/usr/bin/env", interpreter, file], warning: warning)
     } else {
       throw Refusal(
-        description: "'\(name)' is not executable (chmod +x it before the push), and its ending "
-          + "names no interpreter (\(ScriptStart.interpreters.keys.sorted().joined(separator: ", ")))"
+        description: """
+          '\(name)' is not executable: run chmod +x on it before you push it, or give it a \
+          known script extension \
+          (\(ScriptStart.interpreters.keys.sorted().joined(separator: ", ")))
+          """
       )
     }
   }

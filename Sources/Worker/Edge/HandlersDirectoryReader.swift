@@ -1,15 +1,16 @@
 import NIOCore
 import NIOPosix
 
-/// Prepares the attempts whose handlers are in the worker's directory of handlers. That directory may
-/// be on a network share, so this has a thread of its own: if the share hangs, commands and modules
-/// still start. Only used on the event loop.
+/// Prepares the attempts whose handlers are in the worker's handlers directory. That directory may
+/// be on a network share, so the reader has its own thread: commands and modules still start if the
+/// share hangs. Only used on the event loop.
 final class HandlersDirectoryReader {
   typealias Completion = (Result<HandlerProgram, any Error>) -> Void
 
   private let eventLoop: any EventLoop
   private var pool: NIOThreadPool?
-  /// The first one is being read if `isReading`. There is at most one for each slot.
+  /// The waiting attempts, at most one for each slot. The first is being read if `isReading` is
+  /// true.
   private var waiting: [(plan: HandlerPlan, completion: Completion)] = []
   private var isReading = false
 
@@ -18,21 +19,23 @@ final class HandlersDirectoryReader {
   // This does not wait for the thread, which may hang.
   deinit { pool?.shutdownGracefully { _ in } }
 
-  /// Calls `completion` once, unless `abandon` comes first.
+  /// Calls `completion` once, unless `abandon` is called first.
   func findProgram(of plan: HandlerPlan, completion: @escaping Completion) {
     waiting.append((plan, completion))
     readNext()
   }
 
-  /// Answers an attempt that has to end at once.
+  /// Fails an attempt that must stop immediately.
   func stopWaiting(_ token: UInt64) {
     let text =
-      "the handler never started: the attempt was ended while the worker read its directory "
-      + "of handlers; check whether that file system hangs"
+      """
+      the handler never started: the attempt was stopped while the worker was reading its \
+      handlers directory; check whether that file system is hanging
+      """
     finish(token, .failure(HandlerProgram.Refusal(description: text)))
   }
 
-  /// Forgets all attempts, and returns them.
+  /// Discards all waiting attempts, and returns their tokens.
   func abandon() -> [UInt64] {
     defer { waiting = [] }
     return waiting.map(\.plan.grant.token)

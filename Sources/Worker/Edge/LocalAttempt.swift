@@ -3,8 +3,8 @@ public import Messages
 import Sandbox
 public import Units
 
-/// Runs one attempt as a worker would, from a folder and without a cluster: with the same supervisor,
-/// environment and limits, and the same judgement of its end.
+/// Runs one attempt from a local directory, without a cluster. It uses the same supervisor,
+/// environment and limits as a worker, and determines the outcome in the same way.
 ///
 /// The calling program must call `SupervisorMain.run` first, because it is started again as the
 /// supervisor.
@@ -14,7 +14,7 @@ public struct LocalAttempt {
     case progress(percent: UInt32, message: String)
   }
 
-  /// What the worker would report.
+  /// The report that a worker would send.
   public enum End: Sendable {
     case completed(Complete)
     case failed(Fail)
@@ -25,7 +25,7 @@ public struct LocalAttempt {
   private var unenforced: [String] = []
 
   /// - Parameters:
-  ///   - folder: the module's files, as an absolute path.
+  ///   - folder: the absolute path of the module's directory.
   ///   - secrets: the values of the lease's secrets, by name.
   public init(_ lease: Lease, folder: String, path: String, secrets: [String: Bytes] = [:]) {
     var options = WorkerOptions(name: "local", directory: "")
@@ -40,9 +40,9 @@ public struct LocalAttempt {
     attempt.mask(with: Masker(secrets.values, lease.masking))
   }
 
-  /// Blocks until the attempt has ended.
+  /// Runs the attempt, and blocks until it has ended.
   ///
-  /// - Parameter isCancelled: asked ten times a second.
+  /// - Parameter isCancelled: polled ten times a second.
   /// - Throws: if the handler cannot be started.
   public mutating func run(isCancelled: () -> Bool, show: (Update) -> Void) throws -> End {
     let program = try plan.program()
@@ -50,12 +50,12 @@ public struct LocalAttempt {
     if !user.isEmpty, user != HostUser.current?.name,
       !HostFiles.isRoot || HostUser.named(user) == nil
     {
-      warn("this trial runs as your user; a worker runs the job as \(user)")
+      warn("this local run uses your own account, but a worker would run the job as \(user)")
       plan.lease.launch?.user = ""
     }
     let exit = try PrivateDirectory.with { directory in
       let scratch = try ScratchSpace(root: directory + "/scratch").make(plan.grant.token)
-      // A control group would have to be delegated to the user's terminal.
+      // Control groups are off, because one would have to be delegated to the user's terminal.
       let supervisor = try SupervisorProcess(directory: directory, controlGroups: false)
       defer {
         supervisor.close()
@@ -83,7 +83,7 @@ public struct LocalAttempt {
     switch report.message {
     case .complete(let complete): return .completed(complete)
     case .fail(let fail): return .failed(fail)
-    default: preconditionFailure("the report of an end is Complete or Fail")
+    default: preconditionFailure("an end report must be Complete or Fail")
     }
   }
 

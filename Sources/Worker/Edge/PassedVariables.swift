@@ -1,7 +1,7 @@
 public import Messages
 import Units
 
-/// The variables of the worker's own environment that its jobs get too.
+/// Selects the variables of the worker's own environment that are passed on to its jobs.
 public enum PassedVariables {
   private static let groups = [
     "proxy": ["http_proxy", "https_proxy", "ftp_proxy", "all_proxy", "no_proxy"].flatMap {
@@ -14,27 +14,32 @@ public enum PassedVariables {
     ],
   ]
 
-  /// The named variables and groups, without those that are not set.
+  /// Returns the values of the named variables and groups, omitting variables that are not set.
   public static func read(
     _ names: [String], from variable: (String) -> String?
   ) throws(WorkerOptions.Conflict) -> [Label] {
     var found: [Label] = []
     for name in names.flatMap({ groups[$0] ?? [$0] }) {
       guard name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_") }) else {
-        // A value may have a password.
+        // The value is hidden because it may contain a password.
         let shown = name.contains("=") ? "\(name.prefix { $0 != "=" })=…" : name
         throw WorkerOptions.Conflict(
           description:
-            "'\(shown)' is no name of a variable: write names such as "
-            + "PATH, or the groups proxy and ca")
+            """
+            invalid variable name '\(shown)': use a name such as PATH, or one of the groups \
+            'proxy' and 'ca'
+            """)
       }
       guard !name.hasPrefix("CARILLON_") else {
         throw WorkerOptions.Conflict(
-          description: "\(name) is the worker's own, and is never passed on")
+          description: """
+            cannot pass \(name) to jobs: variables that begin with CARILLON_ are reserved for \
+            the worker
+            """)
       }
       guard var value = variable(name) else { continue }
       if name == "PATH" {
-        // Relative parts would mean something else in each job's directory.
+        // Relative entries would refer to a different directory in each job.
         value = value.split(separator: ":").filter { $0.hasPrefix("/") }.joined(separator: ":")
       }
       found.append(Label(name, value))

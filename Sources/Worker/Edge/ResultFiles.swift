@@ -1,10 +1,11 @@
 import Messages
 import Units
 
-/// The results of earlier steps and of children, as the files that a handler reads (`docs/guides/flows.md`).
-/// Results are copied as they are: a tree would refuse some that the cluster accepts.
+/// Encodes the results of earlier steps and child executions as the files that a handler reads (see
+/// `docs/guides/flows.md`). Results are copied verbatim, because parsing them into a tree would
+/// reject some that the cluster accepts.
 enum ResultFiles {
-  /// A list with an object for each.
+  /// Returns a JSON array with an object for each child.
   static func children(_ children: [ChildResult]) -> Bytes {
     let items = children.map { child -> Bytes in
       let texts = [
@@ -22,7 +23,8 @@ enum ResultFiles {
     return enclosed(items, "[", "]")
   }
 
-  /// An object by step. A step with a target has an object by host.
+  /// Returns a JSON object keyed by step. The value of a step with a target is an object keyed by
+  /// host.
   static func results(_ children: [ChildResult]) -> Bytes {
     let steps = Dictionary(grouping: children.filter { !$0.step.isEmpty }, by: \.step)
     return object(
@@ -34,7 +36,7 @@ enum ResultFiles {
 
   private static let null = Bytes("null".utf8)
 
-  /// Nil if the result is not JSON.
+  /// Returns nil if the result is not JSON.
   private static func json(of child: ChildResult) -> Bytes? {
     if child.result.isEmpty { return null }
     let isJSON = ["", "application/json"].contains(child.contentType)

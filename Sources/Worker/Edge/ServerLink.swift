@@ -4,19 +4,19 @@ import Messages
 import Telemetry
 import Units
 
-/// The worker's stream to the cluster, one at a time, and its downloads. Only used on the event
-/// loop.
+/// Manages the worker's single stream to the cluster, and its bundle downloads. Only used on the
+/// event loop.
 final class ServerLink {
   private static let work = "/carillon.v1.WorkerService/Work"
   private static let download = "/carillon.v1.ModuleService/DownloadBundle"
   private static let getBundle = "/carillon.v1.ModuleService/GetBundle"
-  /// The largest bundle, in bytes (docs: Limits).
+  /// The maximum size of a bundle in bytes (see `docs/reference/limits.md`).
   private static let maxBundle = 64 << 20
 
   private let channel: ClusterChannel
   private let metadata: Metadata
   private var call: ClientCall?
-  /// Increases with each stream, so that callbacks of earlier ones are ignored.
+  /// Increases with each stream, so that callbacks from earlier streams are ignored.
   private var generation = 0
   /// The details of the status that ended the last stream.
   private(set) var lastFailure: Failure?
@@ -40,9 +40,9 @@ final class ServerLink {
         do throws(Failure) {
           onMessage?(try WorkResponse(decoding: bytes))
         } catch {
-          // A server whose messages cannot be decoded is treated like one that is gone.
+          // Treat a server whose messages cannot be decoded as unreachable.
           abandon()
-          onEnd?("a message of the server cannot be decoded: \(error.message)", false, nil)
+          onEnd?("cannot decode a message from the server: \(error.message)", false, nil)
         }
       },
       onEnd: { [weak self] reply in
@@ -65,12 +65,13 @@ final class ServerLink {
       ServerLink.refusal(reply.status, failure))
   }
 
-  /// The refusal of something that was sent over the stream; nil if it ended for another reason.
+  /// Returns the rejection if the server ended the stream because of a message from this worker, or
+  /// nil if the stream ended for another reason.
   private static func refusal(_ status: Status, _ failure: Failure?) -> WorkerInput.Refusal? {
-    // A quota says nothing about the reports, which are sent again.
+    // A rate limit does not mean that a report was invalid, so the reports are sent again.
     if failure?.reason == .rateLimited { return nil }
     return switch status.code {
-    // RESOURCE_EXHAUSTED: the message is larger than the server takes.
+    // RESOURCE_EXHAUSTED means that the message is larger than the server accepts.
     case .invalidArgument, .outOfRange, .unimplemented, .resourceExhausted:
       WorkerInput.Refusal(
         code: UInt32(status.code.rawValue), reason: failure?.reason.rawValue ?? "REFUSED",
@@ -81,10 +82,10 @@ final class ServerLink {
 
   func send(_ message: WorkRequest) { call?.send(message.encoded()) }
 
-  /// Ends the stream after the messages that were sent.
+  /// Closes the stream after the messages already sent.
   func finish() { call?.halfClose() }
 
-  /// Gives up the stream, and uses another address next time.
+  /// Abandons the stream, and uses another address next time.
   func abandon() {
     close()
     channel.avoid(channel.preferred)
@@ -103,7 +104,7 @@ final class ServerLink {
 
   // MARK: Bundles
 
-  /// Fetches a bundle's bytes. `completion` is called once, on the loop.
+  /// Downloads a bundle. Calls `completion` once, on the event loop.
   func download(_ hash: String, completion: @escaping (Result<Bytes, Failure>) -> Void) {
     let download = BundleDownload()
     let handlers = ClientStreamHandlers(
@@ -124,7 +125,8 @@ final class ServerLink {
     call.halfClose()
   }
 
-  /// Asks whether the cluster still has a bundle. `completion` gets nil if there is no answer.
+  /// Asks whether the cluster still has a bundle. `completion` receives nil if there is no
+  /// response.
   func hasBundle(_ hash: String, completion: @escaping (Bool?) -> Void) {
     _ = channel.connection(channel.preferred).unary(
       ServerLink.getBundle, GetBundleRequest(hash: hash).encoded(),
@@ -146,7 +148,10 @@ final class ServerLink {
         guard part.offset == UInt64(bytes.count), bytes.count + part.data.count <= limit else {
           throw Failure(
             .dataLoss, .bundleCorrupt,
-            "a part at \(part.offset), expected at \(bytes.count) and at most \(limit) in all")
+            """
+            received a chunk at offset \(part.offset), but expected offset \(bytes.count) and \
+            at most \(limit) bytes in total
+            """)
         }
         bytes += part.data
       } catch {

@@ -2,17 +2,18 @@ import Messages
 import Sandbox
 import Units
 
-/// The `sessions` folder of a worker's directory. The functions block on the disk.
+/// Manages the `sessions` subdirectory of a worker's directory. The functions block on disk I/O.
 ///
-/// Each session has a `SessionRecord` in a file `NAME`, which its worker keeps locked. An empty file
-/// `NAME.TOKEN.PID.START` stands for the handler of a running attempt that has `without_contact`.
+/// Each session has a `SessionRecord` in a file `NAME`, which its worker keeps locked. An empty
+/// file `NAME.TOKEN.PID.START` represents the handler of a running attempt that has
+/// `without_contact` set.
 struct SessionFiles: Sendable {
-  /// What a successor has found out about an earlier session.
+  /// The result of examining an earlier worker's session.
   enum Finding: Sendable {
     case crashed(CloseSessionRequest)
-    /// Something of the session still runs, which the text names.
+    /// A process of the session is still running. The text identifies it.
     case running(String)
-    /// Nothing can be shown, for this reason.
+    /// The session's state cannot be determined, for the given reason.
     case unknown(session: String, reason: String)
     case unreadable
   }
@@ -39,8 +40,8 @@ struct SessionFiles: Sendable {
 
   // MARK: The worker's own session
 
-  /// Stores a record durably, because it has to survive a power cut. It is locked while the result
-  /// exists.
+  /// Stores a record durably, because it must survive a power failure. The record stays locked for
+  /// as long as the returned file exists.
   func create(_ name: String, session: String, workerName: String) throws -> LockedFile? {
     try HostFiles.makeDirectories(folder)
     guard let file = try LockedFile("\(folder)/\(name)", creating: true) else { return nil }
@@ -52,7 +53,8 @@ struct SessionFiles: Sendable {
     return file
   }
 
-  /// This file need not be durable, because no process survives a power cut.
+  /// Records a running handler. The file need not be durable, because no process survives a power
+  /// failure.
   func addHandler(_ pid: Int32, token: UInt64, to name: String) throws {
     let path = "\(folder)/\(name).\(token).\(pid).\(ProcessIdentity(pid).start)"
     try HostFiles.write([], to: path, mode: 0o600)
@@ -62,7 +64,8 @@ struct SessionFiles: Sendable {
     removeAll(startingWith: "\(name).\(token).")
   }
 
-  /// Removes the record first, because a record without its handlers would be weaker evidence.
+  /// Removes a session's files. The record goes first, because a record without its handler files
+  /// would be incomplete evidence.
   func remove(_ name: String) {
     try? HostFiles.remove("\(folder)/\(name)")
     removeAll(startingWith: name + ".")
@@ -90,7 +93,7 @@ struct SessionFiles: Sendable {
     do { opened = try LockedFile("\(folder)/\(name)", creating: false) } catch {
       return .unreadable
     }
-    guard let file = opened else { return .running("another worker uses \(site.directory)") }
+    guard let file = opened else { return .running("another worker is using \(site.directory)") }
     guard let record = SessionRecord(file.read()) else { return .unreadable }
     switch record.conclusion(at: site, inode: file.inode) {
     case .unknown(let reason): return .unknown(session: record.session, reason: reason)

@@ -3,21 +3,22 @@ import NIOPosix
 import Sandbox
 import Units
 
-/// The supervisor's pipes: commands out, reports in. Only used on the event loop.
+/// Sends commands to the supervisor and receives its reports over a pair of pipes. Only used on the
+/// event loop.
 final class SupervisorLink {
   private let eventLoop: any EventLoop
   private var channel: (any Channel)?
   /// Commands that were sent before the pipes were open.
   private var queuedCommands: [SupervisorCommand] = []
   var onReport: ((SupervisorReport) -> Void)?
-  /// The supervisor has ended; called once.
+  /// Called once when the supervisor has exited.
   var onEnd: (() -> Void)?
 
   init(eventLoop: any EventLoop) {
     self.eventLoop = eventLoop
   }
 
-  /// Starts a supervisor. - Throws: what kept it from starting.
+  /// Starts a supervisor, or throws the reason why it could not start.
   func start(_ options: WorkerOptions) throws {
     let process = try SupervisorProcess(
       program: options.supervisor, directory: options.directory, hiding: options.hidden,
@@ -51,7 +52,7 @@ final class SupervisorLink {
     channel.writeAndFlush(ByteBuffer(bytes: command.encoded), promise: nil)
   }
 
-  /// Closes the pipes. The supervisor then kills what runs, and ends.
+  /// Closes the pipes. The supervisor then kills all running attempts and exits.
   func close() {
     onReport = nil
     onEnd = nil
@@ -66,8 +67,8 @@ final class SupervisorLink {
     onEnd?()
   }
 
-  /// The supervisor has closed its pipes, but ends only after everything that it ran. This polls
-  /// for the end, so that no thread has to wait for it.
+  /// Reaps a supervisor that has closed its pipes. It exits only after all its processes have, so
+  /// this function polls instead of blocking a thread.
   private static func reap(_ pid: Int32, _ eventLoop: any EventLoop) {
     if HostFiles.reap(child: pid) { return }
     eventLoop.scheduleTask(in: .milliseconds(100)) { reap(pid, eventLoop) }
@@ -92,7 +93,7 @@ final class SupervisorLink {
       do {
         while let frame = try frames.next() { link.onReport?(try SupervisorReport(frame: frame)) }
       } catch {
-        // The reports are damaged. Closing the pipe ends the supervisor, and another one is
+        // The reports are corrupt. Closing the pipe makes the supervisor exit, and a new one is
         // started.
         context.close(promise: nil)
       }

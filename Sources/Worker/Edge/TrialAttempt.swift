@@ -7,21 +7,23 @@ public struct TrialFailure: Error, CustomStringConvertible {
   public let description: String
 
   init(_ cause: String) {
-    description = "a trial attempt failed, so no job can run on \(HostFiles.hostName): \(cause)"
+    description = "no job can run on \(HostFiles.hostName) because a trial attempt failed: \(cause)"
   }
 }
 
-/// An empty command that a worker runs before it takes any work, with the user, isolation and control
-/// groups that jobs get. A host that cannot start jobs would otherwise take them all and fail them.
+/// An empty command that a worker runs before it accepts any work, with the same user, isolation
+/// and control groups as jobs. Without this check, a host that cannot start jobs would accept and
+/// fail all of them.
 struct TrialAttempt: Sendable {
-  /// Tokens count up from 1, and compilations count down from the maximum.
+  /// The trial's attempt number. It cannot collide with others, because tokens count up from 1 and
+  /// compilations count down from the maximum.
   static let number: UInt64 = 1 << 63
   static let timeout = TimeSpan.minutes(1)
 
   private var start: HandlerStart
   private var output: Bytes = []
 
-  /// Nil on a host without a shell, where only programs can run. Blocks on the disk.
+  /// Returns nil on a host without a shell, which can only run programs. Blocks on disk I/O.
   init?(_ rules: WorkerRules, in scratch: ScratchSpace) throws {
     guard HostFiles.isFile("/bin/sh") else { return nil }
     start = HandlerStart(
@@ -36,8 +38,8 @@ struct TrialAttempt: Sendable {
     start.limits.output = .kibibytes(1)
   }
 
-  /// The supervisor starts attempts only under a lease. The trial's own ends right after the start,
-  /// so that it covers no real attempt.
+  /// The commands that start the trial. The supervisor starts attempts only under a lease, and the
+  /// trial's lease ends right after the start so that it covers no real attempt.
   var commands: [SupervisorCommand] {
     [.lease(until: start.deadline), .start(start), .lease(until: BootClock.now)]
   }
@@ -51,9 +53,9 @@ struct TrialAttempt: Sendable {
       if exit.reason == .exited, exit.exitCode == 0 { return .success(()) }
       let end =
         exit.reason == .timedOut
-        ? "did not end within \(TrialAttempt.timeout)"
+        ? "timed out after \(TrialAttempt.timeout)"
         : exit.signal == 0
-          ? "ended with exit code \(exit.exitCode)" : "was killed by signal \(exit.signal)"
+          ? "failed with exit code \(exit.exitCode)" : "was killed by signal \(exit.signal)"
       let lines = String(decoding: output, as: UTF8.self).split(separator: "\n")
       return .failure(TrialFailure((["/bin/sh \(end)"] + lines).joined(separator: "; ")))
     default: break

@@ -1,9 +1,10 @@
 import Messages
 import Units
 
-/// Converts between the types of `WorkerState` and the messages of the protocol.
+/// Converts between the types of `WorkerState` and the protocol's messages.
 extension WorkerMessage {
-  /// `hello` has what the state does not know: who this worker is.
+  /// Returns the request to send. `hello` supplies the worker's identity, which the state does not
+  /// know.
   func request(_ hello: Hello) -> WorkRequest {
     var request = WorkRequest(sequence: sequence, lastGrant: lastGrant)
     switch body {
@@ -69,7 +70,7 @@ extension RetryRequest.Hold {
       case .pool: .pool
       case .job: .job
       }
-    return Messages.Hold(scope: scope, name: name, span: max(ReportRules.minSnooze, span))
+    return Messages.Hold(scope: scope, name: name, span: max(ReportRules.minSnooze, duration))
   }
 }
 
@@ -113,7 +114,7 @@ extension LogPart {
 }
 
 extension WorkResponse {
-  /// Nil for a message that this version does not know.
+  /// Returns nil for a message that this version does not recognize.
   func input(now: Monotonic, wall: Instant) -> WorkerInput? {
     switch message {
     case .lease(let lease): return .lease(Grant(lease))

@@ -7,9 +7,9 @@ public import NIOPosix
 import Sandbox
 public import Units
 
-/// Runs a worker on an event loop: `WorkerState` decides, and this class carries it out. Created
-/// and used on the loop of its channel. It never blocks: `pool` handles files, and the supervisor
-/// handles processes.
+/// Runs a worker on an event loop. `WorkerState` makes the decisions, and this class carries them
+/// out. It must be created and used on its channel's event loop. It never blocks, because `pool`
+/// handles files and the supervisor handles processes.
 public final class WorkerLoop {
   private let options: WorkerOptions
   private let eventLoop: any EventLoop
@@ -26,32 +26,35 @@ public final class WorkerLoop {
   private let recovery: CrashRecovery
   private let handlersDirectory: HandlersDirectoryReader
   private var scratch: ScratchSpace?
-  /// The trial attempt while it runs, and the supervisor's report that is held back until it ends.
+  /// The running trial attempt, and the supervisor's report, which is held back until the trial
+  /// ends.
   private var trial: (attempt: TrialAttempt, ready: SupervisorReport)?
-  /// Why the latest trial attempt failed. Each cause is logged once.
+  /// The reason why the latest trial attempt failed, so that each cause is logged only once.
   private var trialFailure: String?
   private var state: WorkerState
   private var hello: Hello
   private var traces: AttemptTraces
-  /// By token, as long as the state has the attempt.
+  /// The leases by token, for as long as the state has their attempts.
   private var leases: [UInt64: Lease] = [:]
-  /// Attempts that the pool is preparing. True if the attempt must not be started any more.
+  /// The attempts being prepared, by token. The value is true if the attempt must no longer start.
   private var preparing: [UInt64: Bool] = [:]
   private var inputs: [WorkerInput] = []
   private var isStepping = false
   private var timer: Scheduled<Void>?
-  /// Increases when a supervisor is ready, and when it has ended.
+  /// Increases whenever a supervisor becomes ready or exits.
   private var supervisorGeneration = 0
-  /// Called once, on the loop, when a drain is over.
+  /// Called once, on the event loop, when the worker has finished draining.
   public var onFinish: (() -> Void)?
-  /// Called once, on the loop, with the result of the first trial attempt. After a failure the worker
-  /// takes no work, and repeats the trial until it succeeds.
+  /// Called once, on the event loop, with the result of the first trial attempt. After a failure,
+  /// the worker accepts no work and repeats the trial until it succeeds.
   public var onTrial: ((Result<Void, any Error>) -> Void)?
-  /// Called on the loop after every trial attempt, and with nil when the supervisor has to be replaced.
+  /// Called on the event loop after every trial attempt, and with nil when the supervisor must be
+  /// replaced.
   public var onTrialReport: ((TrialReport?) -> Void)?
 
-  /// - Throws: if the options contradict each other, or if `options.directory` cannot be created or
-  ///   cleared. Blocks on the disk, once.
+  /// Creates the worker and its directory, which blocks on disk I/O.
+  ///
+  /// - Throws: if the options conflict, or if `options.directory` cannot be created or cleared.
   public init(
     options: WorkerOptions, channel: ClusterChannel, eventLoop: any EventLoop,
     pool: NIOThreadPool, unpacker: @escaping BundleUnpacker, logger: Logger
@@ -78,13 +81,15 @@ public final class WorkerLoop {
       options, channel: channel, pool: pool, eventLoop: eventLoop, logger: logger)
     handlersDirectory = HandlersDirectoryReader(eventLoop: eventLoop)
     try options.rules.checkHost(in: options.directory, supervisor: options.supervisor)
-    for sentence in bundles.leftBehind { logger.warning("left behind: \(sentence)") }
+    for sentence in bundles.leftBehind {
+      logger.warning("leftover files from an earlier worker: \(sentence)")
+    }
     var settings = WorkerState.Settings()
     settings.capacity = max(1, options.capacity)
     state = WorkerState(settings: settings)
     hello = Hello(
       name: options.name, version: options.version, queues: options.queues,
-      // Without a directory of its own it can run only the handlers of bundles.
+      // A worker without a handlers directory can only run handlers from bundles.
       handlers: options.handlers == nil ? [HandlerName(name: "*")] : [],
       capacity: UInt32(settings.capacity), labels: options.labels,
       ttl: options.ttl, anyHandler: options.handlers != nil, host: HostFiles.hostName,
@@ -103,13 +108,14 @@ public final class WorkerLoop {
     capabilities.onDifference = { [weak self] in self?.announce($0) }
   }
 
-  /// Starts the supervisor; the session follows when it is ready.
+  /// Starts the supervisor. The session is opened once the supervisor is ready.
   public func start() throws { try supervisor.start(options) }
 
-  /// Takes no new work, and ends after `span` what still runs. Then calls `onFinish`.
+  /// Stops accepting work, and stops the attempts that are still running after `duration`. Then
+  /// calls `onFinish`.
   public func drain(within duration: TimeSpan) { feed(.drain(until: BootClock.now + duration)) }
 
-  /// Ends everything at once: the supervisor kills what runs, and the cluster loses the session.
+  /// Stops immediately. The supervisor kills all running attempts, and the session is lost.
   public func close() {
     timer?.cancel()
     _ = requests.abandon() + handlersDirectory.abandon()
@@ -148,13 +154,13 @@ public final class WorkerLoop {
 
   private func supervisorEnded() {
     supervisorGeneration += 1
-    // The state ends these attempts like all others that the supervisor had.
+    // The state ends these attempts together with all others that the supervisor was running.
     for token in compilations.abandon() + requests.abandon() + handlersDirectory.abandon() {
       preparing[token] = nil
     }
     trial = nil
     onTrialReport?(nil)
-    onTrial.take()?(.failure(TrialFailure("the supervisor of handlers ended")))
+    onTrial.take()?(.failure(TrialFailure("the supervisor process exited")))
     feed(.supervisorEnded)
   }
 
@@ -182,24 +188,25 @@ public final class WorkerLoop {
     }
   }
 
-  /// Whether only jobs that ask for it lack anything.
+  /// Whether the missing protection affects only jobs that request it.
   private static func isOptional(_ unenforced: String) -> Bool {
     [SupervisorReport.sandbox, SupervisorReport.cpuShare].contains { unenforced.hasPrefix($0) }
   }
 
-  /// What the log says about limits that this host cannot enforce.
+  /// Returns the warnings to log about limits that this host cannot enforce.
   static func warnings(about unenforced: [String], hidesKeys: Bool) -> [String] {
     let warnings = unenforced.filter { !isOptional($0) }.map { "not enforced on this host: \($0)" }
     guard hidesKeys, unenforced.contains(where: { $0.hasPrefix(SupervisorReport.hiddenFiles) })
     else {
       return warnings
     }
-    let remedy = "run them in a 'clusterd worker' of another user"
+    let remedy = "run them in a separate 'clusterd worker' under another user"
     return warnings + ["handlers can read this node's key: \(remedy)"]
   }
 
-  /// Clears the scratch directory, to which no attempt writes any more, and starts the trial attempt.
-  /// The state learns only afterwards that the supervisor is ready, so that it takes no attempts before.
+  /// Clears the scratch directory, which no attempt writes to any longer, and starts the trial
+  /// attempt. The state is told that the supervisor is ready only afterwards, so that it accepts no
+  /// attempts earlier.
   private func clearScratch(_ ready: SupervisorReport, _ generation: Int) {
     let root = options.directory + "/scratch"
     let (shortPaths, logger, rules) = (shortPaths, logger, options.rules)
@@ -217,7 +224,9 @@ public final class WorkerLoop {
       switch result {
       case .success(let (space, attempt)):
         scratch = space
-        for sentence in space.leftBehind { logger.warning("left behind: \(sentence)") }
+        for sentence in space.leftBehind {
+          logger.warning("leftover files from an earlier worker: \(sentence)")
+        }
         guard let attempt else { return trialEnded(.success(()), ready) }
         trial = (attempt, ready)
         for command in attempt.commands { supervisor.send(command) }
@@ -234,11 +243,11 @@ public final class WorkerLoop {
       if case .failure(let error) = result { trialFailure = "\(error)" }
     }
     guard case .failure(let error) = result else {
-      if trialFailure.take() != nil { logger.notice("a trial attempt succeeded; taking jobs") }
+      if trialFailure.take() != nil { logger.notice("a trial attempt succeeded; accepting jobs") }
       return feed(.report(ready))
     }
     if trialFailure != "\(error)" {
-      logger.error("\(error); the worker takes no jobs, and tries again every five seconds")
+      logger.error("\(error); the worker accepts no jobs and retries every 5 seconds")
     }
     trialFailure = "\(error)"
     eventLoop.assumeIsolated().scheduleTask(in: .seconds(5)) {
@@ -262,7 +271,7 @@ public final class WorkerLoop {
     inputs.removeAll(keepingCapacity: true)
     isStepping = false
     if leases.count > state.attempts.count {
-      leases = leases.filter { state.place($0.key) != nil }
+      leases = leases.filter { state.attemptIndex(of: $0.key) != nil }
     }
     setTimer()
   }
@@ -287,7 +296,7 @@ public final class WorkerLoop {
     case .disconnect: server.abandon()
     case .prefer(let address): server.prefer(address)
     case .send(let message):
-      // The cluster has to know what the worker can run before it grants anything.
+      // The cluster must know what the worker can run before it grants any lease.
       if case .credit = message.body { capabilities.announceIfDifferent() }
       server.send(message.request(hello))
     case .fetch(let bundle): cache.fetch(bundle)
@@ -322,7 +331,7 @@ public final class WorkerLoop {
     do {
       try start()
     } catch {
-      logger.error("\(error); tried again in a second")
+      logger.error("\(error); retrying in 1 second")
       eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in
         self?.restartSupervisor()
       }
@@ -338,7 +347,7 @@ public final class WorkerLoop {
   private func start(_ grant: Grant, _ deadline: Monotonic) {
     guard let lease = leases[grant.token], let scratch else {
       return feed(
-        .report(.refused(attempt: grant.token, message: "there is no scratch directory")))
+        .report(.refused(attempt: grant.token, message: "the worker has no scratch directory")))
     }
     var plan = HandlerPlan(
       lease: traces.forHandler(lease), grant: grant,
@@ -370,7 +379,8 @@ public final class WorkerLoop {
     }
   }
 
-  /// The forms of large secrets take too long to make on the event loop.
+  /// Builds the masker on the thread pool, because computing the encodings of large secrets would
+  /// block the event loop.
   private func prepareMasking(_ plan: HandlerPlan, _ scratch: ScratchSpace) {
     guard !plan.secrets.isEmpty || plan.lease.masking != nil else { return prepare(plan, scratch) }
     pool.runIfActive(eventLoop: eventLoop) { Masker(plan.secrets.values, plan.lease.masking) }
@@ -438,7 +448,7 @@ public final class WorkerLoop {
     case .success:
       // The directory may have been created after the token was cleared.
       clear(token)
-      feed(.report(.refused(attempt: token, message: "it was ended before its start")))
+      feed(.report(.refused(attempt: token, message: "the attempt was stopped before it started")))
     case .failure(let error): feed(.report(.refused(attempt: token, message: "\(error)")))
     }
   }

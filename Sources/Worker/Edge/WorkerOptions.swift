@@ -3,47 +3,51 @@ import Sandbox
 public import Telemetry
 public import Units
 
-/// The name and abilities of a worker, and where it keeps its files.
+/// The name and capabilities of a worker, and the location of its files.
 public struct WorkerOptions: Sendable {
-  /// A name for people; the cluster assigns the id of the session.
+  /// The display name. The cluster assigns the session ID.
   public var name: String
   public var version = ""
-  /// Queues that it serves; empty means all.
+  /// The queues that the worker serves. Empty means all queues.
   public var queues: [String] = []
-  /// The most attempts at once.
+  /// The maximum number of concurrent attempts.
   public var capacity = 4
   public var labels: [Label] = []
   public var rules = WorkerRules()
-  /// Replaces the kernel's. The worker's start then counts as the time of the boot.
+  /// Overrides the kernel's boot ID. The worker's start time then counts as the boot time.
   public var bootID: String?
-  /// How long a worker may be silent before the cluster gives its leases to others.
+  /// How long the worker may be unresponsive before the cluster reassigns its leases.
   public var ttl = TimeSpan.seconds(10)
-  /// An absolute path that only this worker uses, for bundles and scratch directories.
+  /// The absolute path of a directory that only this worker uses, for bundles and scratch
+  /// directories.
   public var directory: String
-  /// The directory of handlers that belong to no module; nil if there are none.
+  /// The directory of handlers that are not part of a module, or nil if there is none.
   public var handlers: String?
-  /// Directories and files that handlers must not see beside `directory`, as absolute paths.
+  /// The absolute paths of files and directories to hide from handlers, in addition to `directory`.
   public var hidden: [String] = []
-  /// Whether a node's key is among them.
+  /// Whether `hidden` includes a node's private key.
   public var hidesKeys = false
-  /// Variables for all jobs. Nothing else of the worker's environment reaches them.
+  /// The environment variables for all jobs. Jobs inherit nothing else from the worker's
+  /// environment.
   public var environment: [Label] = []
   /// The `PATH` of handlers.
   public var path = WorkerOptions.defaultPath
   /// The binary that is started as the supervisor. It must call `SupervisorMain.run` first.
   public var supervisor = "/proc/self/exe"
-  /// Makes the spans of attempts; nil if traces are off.
+  /// Records the trace spans of attempts. Nil if tracing is off.
   public var tracer: Tracer?
   var bundleLimits = BundleLedger.Limits()
 
   public static let defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
-  /// Why a text cannot be the `PATH` of handlers; nil if it can.
+  /// Returns the reason why `path` is not a valid `PATH` for handlers, or nil if it is valid.
   public static func refusal(ofPath path: String) -> String? {
     let parts = path.split(separator: ":", omittingEmptySubsequences: false)
     return parts.first { !$0.hasPrefix("/") }.map {
-      "'\($0)' is no absolute path: write directories with colons between them, as in "
-        + "/opt/node/bin:/usr/bin:/bin"
+      """
+      '\($0)' is not an absolute path: list directories separated by colons, such as \
+      /opt/node/bin:/usr/bin:/bin
+      """
     }
   }
 
@@ -52,53 +56,61 @@ public struct WorkerOptions: Sendable {
     self.directory = directory
   }
 
-  /// Options with which no handler could start.
+  /// An error for options that would prevent every handler from starting.
   public struct Conflict: Error, CustomStringConvertible {
     public let description: String
   }
 
-  /// Reads texts of the form `key=value`, within the bounds of the cluster. Of one key the last counts.
+  /// Parses labels of the form `key=value`, and checks them against the cluster's limits. If a key
+  /// is repeated, its last value is used.
   public static func labels(_ texts: [String]) throws(Conflict) -> [Label] {
     var labels: [Label] = []
     for text in texts {
       let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       guard parts.count == 2 else {
-        throw Conflict(description: "the label '\(text)' has no value: write key=value")
+        throw Conflict(description: "label '\(text)' has no value: use key=value")
       }
       guard (1...63).contains(parts[0].utf8.count), parts[1].utf8.count <= 256 else {
         throw Conflict(
-          description: "the label '\(text)' needs a key of 1 to 63 bytes and a value of at most 256"
+          description: """
+            invalid label '\(text)': the key must be 1 to 63 bytes long and the value at most \
+            256 bytes
+            """
         )
       }
       labels.removeAll { $0.key == parts[0] }
       labels.append(Label(String(parts[0]), String(parts[1])))
     }
     guard labels.count <= 64 else {
-      throw Conflict(description: "\(labels.count) labels are given, and at most 64 may be")
+      throw Conflict(description: "too many labels (\(labels.count)): the maximum is 64")
     }
     return labels
   }
 
-  /// - Throws: `Conflict`, if the handlers lie in a directory that is hidden from them, or if what
-  ///   the worker writes lies elsewhere, where a handler could replace it.
+  /// - Throws: `Conflict` if the handlers directory is inside a hidden directory, or if a symbolic
+  ///   link moves the worker's files to where a handler could replace them.
   func check() throws(Conflict) {
     for name in ["bundles", "bundles/incoming", "scratch", "sessions"] where hidesKeys {
       let path = "\(directory)/\(name)"
       guard HostFiles.isLink(path) else { continue }
       throw Conflict(
-        description: "\(path) is a link, and handlers could change what it leads to: replace it by "
-          + "a directory, on which another disk may be mounted")
+        description: """
+          \(path) is a symbolic link, and handlers could modify its target: replace it with a \
+          directory (you can mount another disk there)
+          """)
     }
     guard let handlers else { return }
     for directory in hidden where handlers.isPath(within: directory) {
       throw Conflict(
-        description: "the handlers in \(handlers) cannot run, because \(directory) is hidden from "
-          + "them: keep them elsewhere")
+        description: """
+          the handlers in \(handlers) cannot run because \(directory) is hidden from jobs: move \
+          them to another directory
+          """)
     }
   }
 
-  /// Whether this is a valid name of a queue. The cluster refuses a worker's session for any other
-  /// name, however often the worker tries.
+  /// Whether `name` is a valid queue name. The cluster rejects every session of a worker with an
+  /// invalid name, so retrying would not help.
   public static func isQueueName(_ name: String) -> Bool {
     let bytes = Array(name.utf8)
     let isPlain = bytes.map { (0x61...0x7A).contains($0) || (0x30...0x39).contains($0) }
@@ -106,7 +118,10 @@ public struct WorkerOptions: Sendable {
       && zip(bytes, isPlain).allSatisfy { $1 || "._-".utf8.contains($0) }
   }
 
-  /// The rule that `isQueueName` checks, for messages about other names.
+  /// The rule that `isQueueName` checks, for use in error messages.
   public static let queueNameRule =
-    "it has 1 to 128 of a-z, 0-9, '.', '_' and '-', and begins with one of the first two"
+    """
+    a queue name has 1 to 128 characters (a-z, 0-9, '.', '_' and '-') and begins with a letter \
+    or digit
+    """
 }

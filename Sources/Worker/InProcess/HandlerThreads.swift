@@ -3,15 +3,16 @@ import Glibc
 import NIOCore
 import Synchronization
 
-/// The threads of in-process handlers. Swift's own pool has one for each core, so that a few handlers
-/// that block would stop every task of the program. Here a job that finds no free thread gets a new one.
+/// The thread pool for in-process handlers. Swift's own pool has one thread for each core, so a few
+/// blocking handlers would stall every task in the program. This pool starts a new thread whenever
+/// a job finds none free.
 final class HandlerThreads: TaskExecutor {
   private struct State {
     var jobs = CircularBuffer<UnownedJob>()
     var threads = 0
     var idle = 0
-    /// A thread is on its way to the queue. It calls the next one if it leaves jobs there, so a burst
-    /// of short jobs wakes few threads.
+    /// Whether a thread has been woken but has not reached the queue yet. That thread wakes the
+    /// next one if it leaves jobs in the queue, so a burst of short jobs wakes only a few threads.
     var isCalled = false
   }
 
@@ -55,7 +56,8 @@ final class HandlerThreads: TaskExecutor {
         return nil
       }, reference.toOpaque())
     guard status != 0 else { return }
-    // At the host's limit, the jobs wait for a thread that exists or for the next job.
+    // At the host's thread limit, the jobs wait for an existing thread or for the next job to
+    // arrive.
     unsafe reference.release()
     state.withLock {
       $0.threads -= 1
@@ -80,11 +82,11 @@ final class HandlerThreads: TaskExecutor {
     }
   }
 
-  /// False if this thread should end.
+  /// Returns false if this thread should exit.
   private func waitForCall() -> Bool {
     while calls.wait(timeout: .now() + Self.maxIdleTime) == .timedOut {
       let mayEnd = state.withLock {
-        // Otherwise a call for this thread is under way.
+        // If the idle count is zero, this thread is about to be woken.
         guard $0.idle > 0 else { return false }
         $0.idle -= 1
         $0.threads -= 1

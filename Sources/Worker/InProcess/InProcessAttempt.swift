@@ -5,10 +5,10 @@ import Sandbox
 import Synchronization
 package import Units
 
-/// What an in-process handler has in the place of a process's descriptors, with the same bounds. Any
-/// thread may write, and the event loop takes what has gathered.
+/// Buffers an in-process handler's output. It replaces the file descriptors of a process and has
+/// the same limits. Any thread may write, and the event loop collects the accumulated output.
 package final class InProcessAttempt: Sendable {
-  /// Returns the result as JSON, or nothing.
+  /// Returns the result as JSON, or no bytes if there is no result.
   package typealias Handler = @concurrent @Sendable (InProcessAttempt) async throws -> Bytes
 
   struct Written {
@@ -16,7 +16,7 @@ package final class InProcessAttempt: Sendable {
     var log: Bytes = []
     var droppedLogBytes: UInt64 = 0
     var events: Bytes = []
-    /// Of each of these only the newest counts.
+    /// Only the latest value of each of these three is kept.
     var progress: Bytes = []
     var retryRequest: Bytes = []
     var error: Bytes = []
@@ -58,13 +58,13 @@ package final class InProcessAttempt: Sendable {
 
   package var isCancelled: Bool { state.withLock { $0.isCancelled } }
 
-  /// Blocks while the cluster is behind with the log, as a write to a pipe does.
+  /// Appends a line to the log. Like a write to a pipe, this blocks while the cluster is behind.
   package func log(_ text: String) {
     var rest = (Bytes(text.utf8) + [10])[...]
     while !rest.isEmpty {
       while state.withLock({ !$0.isClosed && $0.logBytes > $0.consumedLogBytes + maxUnsentLogBytes }
       ) {
-        // One signal wakes only one of several threads that log.
+        // Use a timeout, because a signal wakes only one of several logging threads.
         _ = logRoom.wait(timeout: .now() + .milliseconds(100))
       }
       let piece = rest.prefix(64 << 10)
@@ -78,7 +78,7 @@ package final class InProcessAttempt: Sendable {
     }
   }
 
-  /// Takes the members of an object that a process would write to descriptor 4.
+  /// Reports the members of a JSON object that a process would write to descriptor 4.
   package func report(_ members: [JSON.Member]) throws {
     let line = Bytes(JSON.object(members).encoded.utf8) + [10]
     switch try HandlerLine(parsing: line, number: 0) {
@@ -88,7 +88,7 @@ package final class InProcessAttempt: Sendable {
       let limit = HandlerLimits().events
       try state.withLock {
         guard $0.eventBytes + UInt64(line.count) <= limit.rawValue else {
-          throw HandlerLine.Problem("the events of an attempt have at most \(limit)")
+          throw HandlerLine.Problem("the attempt's events exceed the limit of \(limit)")
         }
         $0.eventBytes += UInt64(line.count)
       }
@@ -96,7 +96,7 @@ package final class InProcessAttempt: Sendable {
     }
   }
 
-  /// Returns whether the attempt was still open at the handler's end.
+  /// Runs the handler, and returns whether the attempt was still open when the handler finished.
   func run(_ handler: Handler) async -> Bool {
     if !secrets.isEmpty || lease.masking != nil {
       let masker = Masker(secrets.values, lease.masking)
@@ -133,7 +133,8 @@ package final class InProcessAttempt: Sendable {
 
   // MARK: For the event loop
 
-  /// After `closing`, all writes are ignored.
+  /// Returns the output written since the last call. If `closing` is true, later writes are
+  /// ignored.
   func take(closing: Bool) -> Written? {
     state.withLock {
       if closing { $0.isClosed = true }

@@ -6,10 +6,11 @@ import NIOCore
 import Sandbox
 package import Units
 
-/// Runs a worker whose handlers are closures: `WorkerState` decides, as for `WorkerLoop`. Created and
-/// used on the loop of its channel.
+/// Runs a worker whose handlers are closures. As in `WorkerLoop`, `WorkerState` makes the
+/// decisions. It must be created and used on its channel's event loop.
 package final class InProcessLoop {
-  /// After so many refusals of its first session it gives up. A node that lags may refuse a new token.
+  /// The worker gives up after its first session has been rejected this many times. It retries
+  /// because a lagging node may reject a new token.
   private static let maxRefusals = 8
   private static let capabilities = Capabilities(
     features: [WorkerFeature.secrets.rawValue, WorkerFeature.masking.rawValue])
@@ -26,9 +27,10 @@ package final class InProcessLoop {
   /// The leases among `inputs`, by token.
   private var leases: [UInt64: Lease] = [:]
   private var timer: (task: Scheduled<Void>, due: Monotonic)?
-  /// Nil once a session was open.
+  /// The number of rejections so far, or nil once a session has been opened.
   private var refusals: Int? = 0
-  /// What the cluster has just named. One that is too old to take capabilities names none.
+  /// The capabilities that the cluster just reported. A cluster that is too old to support
+  /// capabilities reports none.
   private var knownCapabilities: Capabilities?
   private var onFinish: ((Failure?) -> Void)?
 
@@ -53,8 +55,8 @@ package final class InProcessLoop {
     if hello.name.isEmpty { self.hello.name = "\(self.hello.host)-\(self.hello.process)" }
   }
 
-  /// Calls `onFinish` once: after a drain, or with the reason why the cluster refuses this worker. The
-  /// channel is closed then.
+  /// Starts the worker. Calls `onFinish` once, after a drain or with the reason why the cluster
+  /// rejects this worker. The channel is closed by then.
   package func start(onFinish: @escaping (Failure?) -> Void) {
     self.onFinish = onFinish
     server.onMessage = { self.received($0) }
@@ -63,7 +65,7 @@ package final class InProcessLoop {
     feed(.report(.ready(enforced: [], unenforced: [])))
   }
 
-  /// Takes no new work, and cancels after `span` what still runs.
+  /// Stops accepting work, and cancels the handlers that are still running after `duration`.
   package func drain(within duration: TimeSpan) { feed(.drain(until: BootClock.now + duration)) }
 
   // MARK: Inputs
@@ -73,11 +75,11 @@ package final class InProcessLoop {
     case .lease(let lease):
       leases[lease.token] = lease
       var grant = Grant(lease)
-      // A closure may stand in for a module's handler, and needs none of its files.
+      // A closure may replace a module's handler, and needs none of the module's files.
       grant.bundle = ""
       return feed(.lease(grant))
     case .welcome(let welcome):
-      if refusals.take() != nil { logger.info("the worker \(hello.name) is connected") }
+      if refusals.take() != nil { logger.info("worker \(hello.name) is connected") }
       knownCapabilities = welcome.capabilities
     case .beat(let beat): knownCapabilities = beat.capabilities
     default: break
@@ -105,7 +107,10 @@ package final class InProcessLoop {
     guard onFinish != nil else { return }
     if state.blockedSlots == 0, supervisor.blockedSlots > 0 {
       logger.warning(
-        "over \(TaskSupervisor.maxAbandoned) cancelled handlers have not returned: fewer jobs are taken"
+        """
+        more than \(TaskSupervisor.maxAbandoned) cancelled handlers have not returned, so the \
+        worker accepts fewer jobs
+        """
       )
     }
     state.blockedSlots = supervisor.blockedSlots
@@ -113,7 +118,7 @@ package final class InProcessLoop {
     let batch = exchange(&inputs, with: [])
     for (index, input) in batch.enumerated() {
       let actions = state.step(input, now: now, wall: wall, hasNext: index + 1 < batch.count)
-      // Before the first credit, so that the cluster grants with them in mind.
+      // Send the capabilities before the first credit, so that they apply to the first lease.
       if state.link == .open, let known = knownCapabilities.take(), known != Self.capabilities {
         server.send(
           WorkRequest(lastGrant: state.lastGrant, message: .capabilities(Self.capabilities)))
@@ -124,7 +129,7 @@ package final class InProcessLoop {
     wake(at: min(state.wakeUp, supervisor.wakeUp))
   }
 
-  /// A timer that comes too early does no harm, and is cheaper than a new one for each step.
+  /// A timer that fires too early is harmless, and is cheaper than a new timer for each step.
   private func wake(at due: Monotonic) {
     guard due < timer?.due ?? .distantFuture else { return }
     timer?.task.cancel()
@@ -153,7 +158,7 @@ package final class InProcessLoop {
     case .note(let text), .noteAttempt(_, let text): logger.info("\(text)")
     case .warn(let text): logger.warning("\(text)")
     case .finish:
-      // The server ends the stream when it has the goodbye.
+      // The server closes the stream when it receives the goodbye.
       server.finish()
       timer.take()?.task.cancel()
       wake(at: BootClock.now + .seconds(1))
@@ -164,7 +169,8 @@ package final class InProcessLoop {
   private func start(_ grant: Grant, _ deadline: Monotonic) {
     guard let lease = leases[grant.token], let handler = handlers[lease.handler] else {
       return feed(
-        .report(.refused(attempt: grant.token, message: "this worker has no such handler")))
+        .report(
+          .refused(attempt: grant.token, message: "this worker has no handler with that name")))
     }
     let refuse = { (refusal: HandlerProgram.Refusal) in
       self.feed(.report(.refused(attempt: grant.token, message: "\(refusal)")))
@@ -194,7 +200,8 @@ package final class InProcessLoop {
 }
 
 extension WorkerMessage {
-  /// Without what only a process has: an exit code, processor time, descriptors.
+  /// The message without the details that only a process has: exit code, CPU time and file
+  /// descriptors.
   fileprivate var withoutProcess: WorkerMessage {
     guard case .change(.end(var report)) = body else { return self }
     report.usage.cpu = nil

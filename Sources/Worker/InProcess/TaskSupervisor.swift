@@ -4,11 +4,12 @@ import Sandbox
 import Synchronization
 import Units
 
-/// Does for closures what the supervisor does for processes, with the same commands and reports.
-/// Cancelling the task stands for SIGTERM. Nothing can kill a task, so after its grace period it is
-/// abandoned: its attempt ends, and what it still writes is ignored. Only used on the event loop.
+/// Supervises closures as the supervisor does processes, with the same commands and reports.
+/// Cancelling the task corresponds to SIGTERM. A task cannot be killed, so it is abandoned after
+/// its grace period: its attempt ends, and any further output is ignored. Only used on the event
+/// loop.
 final class TaskSupervisor {
-  /// Each further abandoned handler takes up one of the worker's slots until it returns.
+  /// Each abandoned handler beyond this number occupies one of the worker's slots until it returns.
   static let maxAbandoned = 64
 
   private struct Running {
@@ -17,13 +18,14 @@ final class TaskSupervisor {
     let start: Monotonic
     let grace: TimeSpan
     let withoutContact: TimeSpan
-    /// The timeout, and once it is cancelled the end of its grace period.
+    /// The time of the timeout or, once the task is cancelled, the end of its grace period.
     var deadline: Monotonic
     var reason = HandlerEndReason.exited
     var droppedLogBytes: UInt64 = 0
   }
 
-  /// The attempts that have written something, so that many of them wake the loop once.
+  /// Collects the attempts that have new output, so that many writers wake the event loop only
+  /// once.
   private final class Writers: Sendable {
     let attempts = Mutex<[InProcessAttempt]>([])
   }
@@ -43,7 +45,7 @@ final class TaskSupervisor {
 
   var blockedSlots: Int { max(0, abandoned - Self.maxAbandoned) }
 
-  /// When `checkDeadlines` is due.
+  /// The time at which `checkDeadlines` must next be called.
   var wakeUp: Monotonic {
     running.values.reduce(.distantFuture) { min($0, $1.deadline, leaseEnd + $1.withoutContact) }
   }
@@ -54,7 +56,11 @@ final class TaskSupervisor {
   ) {
     let now = BootClock.now
     guard now < leaseEnd else {
-      onInput?(.report(.refused(attempt: grant.token, message: "the worker's lease has ended")))
+      onInput?(
+        .report(
+          .refused(
+            attempt: grant.token,
+            message: "the worker's lease expired before the attempt could start")))
       return
     }
     let bound = NIOLoopBound(self, eventLoop: eventLoop)
@@ -84,7 +90,8 @@ final class TaskSupervisor {
     case .terminate(let token, let grace): cancel(token, .terminated, grace: grace)
     case .outputConsumed(let token, let bytes): running[token]?.attempt.consumed(logBytes: bytes)
     case .extend(let token, let deadline): running[token]?.deadline = deadline
-    case .start: preconditionFailure("the state starts attempts with an action")
+    case .start:
+      preconditionFailure("WorkerState starts attempts with an action, not with a command")
     }
   }
 
@@ -107,7 +114,7 @@ final class TaskSupervisor {
     if one.reason == .exited {
       (one.reason, one.deadline) = (reason, .distantFuture)
       one.attempt.cancel()
-      // Cancellation handlers run at once, and are the user's code too.
+      // Cancellation handlers run synchronously and are user code, so keep them off the event loop.
       Task.detached(executorPreference: threads) { [task = one.task] in task.cancel() }
     }
     one.deadline = min(one.deadline, BootClock.now + grace)
@@ -147,7 +154,8 @@ final class TaskSupervisor {
       abandoned += 1
       onInput?(
         .warning(
-          token: token, "the handler has not returned after its cancellation, and may still run"))
+          token: token,
+          "the handler did not return after it was cancelled, and may still be running"))
     }
     let result = written.result ?? []
     let excess = max(0, result.count - Int(HandlerLimits().result.rawValue))

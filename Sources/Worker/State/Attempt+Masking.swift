@@ -3,7 +3,7 @@ import Messages
 import Units
 
 extension WorkerState.Attempt {
-  /// Sets what is hidden in all that the handler will write.
+  /// Sets the masker for all output that the handler will write.
   mutating func mask(with masker: Masker) {
     log.masker = masker
     handlerReport.masker = masker

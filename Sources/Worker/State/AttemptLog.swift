@@ -2,23 +2,26 @@ import Masking
 import Sandbox
 import Units
 
-/// An attempt's output as lines that wait to be sent. Its size is bounded, because the supervisor reads
-/// the handler's streams only as far ahead as `HandlerLimits.unconsumedOutput` allows.
+/// Buffers an attempt's output as lines until they are sent. The buffer is bounded, because the
+/// supervisor reads ahead in the handler's streams only as far as `HandlerLimits.unconsumedOutput`
+/// allows.
 ///
-/// Up to its limit it discards nothing. A longer log keeps its beginning and its end. The cut is made in
-/// the masked lines, so it cannot expose a part of a secret.
+/// Nothing is discarded up to the log's limit. A longer log keeps its beginning and its end. Lines
+/// are masked before the middle is cut out, so the cut cannot expose part of a secret.
 struct AttemptLog: Sendable {
   /// Longer lines are split into pieces of this many bytes.
   static let maxLine = 16 << 10
-  /// A line that is redrawn again and again, like a progress bar, is sent as it is after this time.
+  /// A line that is repeatedly redrawn, such as a progress bar, is sent in its current state after
+  /// this time.
   static let redrawing = TimeSpan.seconds(1)
 
-  /// After a gap, this much of a stream is masked but not shown, so that the masker knows whether the
-  /// rest begins inside a secret or a private key.
+  /// After a gap, this many bytes of a stream are masked but not shown, so that the masker knows
+  /// whether the rest begins inside a secret or a private key.
   static let maskingContext = 64 << 10
-  /// A log whose newest lines have been held back for this long says so, for those who follow it.
+  /// Once the newest lines have been held back for this long, a message explains the delay to
+  /// anyone who is following the log.
   static let tailNoticeDelay = TimeSpan.seconds(2)
-  /// The room that is set aside for the line about a gap.
+  /// The space reserved for the line that reports a gap.
   private static let maxGapLineBytes: UInt64 = 112
 
   private let limit: UInt64
@@ -27,66 +30,67 @@ struct AttemptLog: Sendable {
   private let keepsEnd: Bool
   /// Set once the beginning of the log is full.
   private var tail: LogTail?
-  /// When `announceTail` has something to add.
+  /// The time at which `announceTail` will add its message.
   private(set) var tailNoticeAt: Monotonic?
-  /// How much of its `maskingContext` each stream still has to pass.
+  /// The number of bytes of `maskingContext` that each stream still has to skip.
   private var pendingContext: [OutputLine.Stream: Int] = [:]
   private var isClosed = false
   /// Whether the handler has written anything.
   private(set) var hasOutput = false
 
-  /// Set before the first output. Offsets and sizes count the masked bytes.
+  /// The masker, which must be set before the first output. Offsets and sizes count masked bytes.
   var masker = Masker()
   private var masked: [OutputLine.Stream: MaskedStream] = [:]
-  /// Bytes of output that masking has taken out, or the tail has taken, since `takeRemovedBytes`.
+  /// The number of bytes removed by masking or moved to the tail since the last `takeRemovedBytes`.
   private var removedBytes: UInt64 = 0
   private var lastOutput = Instant.epoch
   private var lines: [OutputLine] = []
-  /// Lines before this index were taken.
+  /// Lines before this index have been dequeued.
   private var first = 0
   private(set) var waitingWireSize: UInt64 = 0
-  /// When the oldest waiting line arrived; nil if none waits.
+  /// The arrival time of the oldest waiting line, or nil if no line is waiting.
   private(set) var oldest: Monotonic?
   private var unfinished: [OutputLine.Stream: Unfinished] = [:]
-  /// Bytes of output that all lines so far stand for.
+  /// The number of output bytes that all lines so far represent.
   private var offset: UInt64 = 0
-  /// The same for the lines that were taken, without what the server refused.
+  /// The number of output bytes that the dequeued lines represent, excluding rejected lines.
   private var sent: UInt64 = 0
-  /// Bytes that the server refused since the last line was taken.
+  /// The number of bytes that the server has rejected since the last line was dequeued.
   private var refused: UInt64 = 0
   private(set) var dropped: UInt64 = 0
-  /// The last line of standard error that is not blank. It most likely says what went wrong.
+  /// The last non-blank line of standard error, which most likely says what went wrong.
   private(set) var lastError = ""
-  /// The last such line that begins like `TypeError:`.
+  /// The last line of standard error that begins with an exception name, such as `TypeError:`.
   private var lastException = ""
 
   private var totalRefused: UInt64 = 0
 
-  /// Bytes of output that the server has or will get.
+  /// The number of output bytes that the server has received or will receive.
   var kept: UInt64 { offset - totalRefused }
-  /// Bytes of `kept` that are in no part yet, without unfinished lines.
+  /// The number of bytes of `kept` that have not been dequeued yet, excluding unfinished lines.
   var waitingBytes: UInt64 { kept - sent }
 
   private struct Unfinished: Hashable, Sendable {
     var bytes: Bytes = []
     var time: Instant
     var since: Monotonic
-    /// The line returned to its beginning, as tools do that show their progress.
+    /// Whether the line contains a carriage return, as progress bars do.
     var isRedrawn = false
 
-    /// When it is sent as it is.
+    /// The time at which the line is sent in its current state.
     var due: Monotonic? { isRedrawn && !bytes.isEmpty ? since + AttemptLog.redrawing : nil }
   }
 
-  /// - Parameter keepsEnd: false if the attempt is ended at the limit. Only the room for the line that
-  ///   says so is reserved then.
+  /// - Parameter keepsEnd: false if the attempt is stopped at the limit. Space is then reserved
+  ///   only for the line that reports this.
   init(limit: ByteCount = ByteCount(UInt64.max), keepsEnd: Bool = true) {
     self.limit = limit.rawValue
     self.keepsEnd = keepsEnd
     tailBytes = keepsEnd ? AttemptLog.tailBytes(of: limit) : min(256, limit.rawValue / 2)
   }
 
-  /// The end is sent after the handler has exited and delays the report of that, so it is small.
+  /// Returns the space reserved for the end of the log. It is small, because the end is sent after
+  /// the handler has exited and delays the attempt's end report.
   static func tailBytes(of limit: ByteCount) -> UInt64 { min(limit.rawValue / 2, 256 << 10) }
 
   // MARK: In
@@ -109,25 +113,26 @@ struct AttemptLog: Sendable {
     lastOutput = time
   }
 
-  /// Notes that bytes of a stream were lost before those that follow.
+  /// Records that `bytes` of a stream were lost before the output that follows.
   mutating func skip(_ stream: OutputLine.Stream, bytes: UInt64, now: Monotonic) {
     if var masking = masked.removeValue(forKey: stream) {
       split(stream, masking.close(isCut: true), lastOutput, now)
     }
-    // A line that has not ended may be all that there is of the beginning.
+    // An unfinished line may be the only content at the beginning of the log.
     var line = unfinished.removeValue(forKey: stream) ?? Unfinished(time: lastOutput, since: now)
     if !line.bytes.isEmpty { addPiece(stream, &line, now) }
     cut(bytes + UInt64(line.bytes.count))
     pendingContext[stream] = AttemptLog.maskingContext
   }
 
-  /// Ends the beginning of the log, and counts `bytes` and the lines that are held back as left out.
+  /// Closes the beginning of the log, and counts `bytes` and all held-back lines as omitted.
   mutating func cut(_ bytes: UInt64) {
     if tail == nil { tail = LogTail() }
     tail?.dropAll(and: bytes)
   }
 
-  /// No waiting line stands for these bytes, so they are confirmed to the supervisor separately.
+  /// Returns and resets `removedBytes`. No waiting line represents these bytes, so they are
+  /// acknowledged to the supervisor separately.
   mutating func takeRemovedBytes() -> UInt64 {
     defer { removedBytes = 0 }
     return removedBytes
@@ -173,8 +178,8 @@ struct AttemptLog: Sendable {
     unfinished[stream] = line
   }
 
-  /// Adds the lines that have no line end, at the end of the attempt.
-  /// - Parameter isCut: the output may end in the middle of a secret.
+  /// Adds the unfinished lines at the end of the attempt.
+  /// - Parameter isCut: whether the output may end in the middle of a secret.
   mutating func close(now: Monotonic, isCut: Bool = false) {
     isClosed = true
     var unchecked = 0
@@ -187,18 +192,21 @@ struct AttemptLog: Sendable {
     }
     guard unchecked > 0 else { return }
     addSystemLine(
-      "lines hidden whole, because the masking rules cost too much or this worker cannot read one: "
-        + "\(unchecked)", at: lastOutput, now: now)
+      """
+      some lines (\(unchecked)) were masked entirely, because the masking rules are too \
+      expensive to evaluate or this worker cannot parse one of them
+      """, at: lastOutput, now: now)
   }
 
-  /// Adds lines that are redrawn again and again, in their present form, once a second.
+  /// Adds the current state of repeatedly redrawn lines, once a second.
   mutating func showRedrawn(now: Monotonic) {
     for (stream, line) in unfinished {
       if let due = line.due, now >= due { showRedrawn(stream, now) }
     }
   }
 
-  /// Adds what other streams have drawn, so that it comes before a line that was printed after it.
+  /// Adds the redrawn lines of other streams, so that they appear before a line that was printed
+  /// later.
   private mutating func showRedrawn(besides stream: OutputLine.Stream, _ now: Monotonic) {
     for (other, line) in unfinished where other != stream && line.due != nil {
       showRedrawn(other, now)
@@ -211,10 +219,11 @@ struct AttemptLog: Sendable {
     unfinished[stream] = line
   }
 
-  /// When `showRedrawn` has something to add.
+  /// The time at which `showRedrawn` will next add a line.
   var redrawnAt: Monotonic? { unfinished.values.compactMap(\.due).min() }
 
-  /// Adds a message of the runtime. While the attempt runs, it passes the lines that are held back.
+  /// Adds a message from the worker. While the attempt is running, the message goes ahead of the
+  /// held-back lines.
   mutating func addSystemLine(_ text: String, at time: Instant, now: Monotonic) {
     let bytes = Bytes(masker.secrets.mask(text).utf8)
     let line = LogTail.Line(stream: .system, bytes: bytes[...], isEnded: true, time: time)
@@ -237,17 +246,20 @@ struct AttemptLog: Sendable {
     tail?.trim(to: capacity)
   }
 
-  /// Tells those who follow the log why no more lines come.
+  /// Tells anyone who is following the log why no more lines appear.
   mutating func announceTail(now: Monotonic) {
     guard let due = tailNoticeAt, now >= due else { return }
     tailNoticeAt = nil
     addSystemLine(
-      "the log is near its limit of \(ByteCount(limit)); its last lines follow when the attempt ends",
+      """
+      the log is close to its limit of \(ByteCount(limit)); the last lines will appear when the \
+      attempt ends
+      """,
       at: lastOutput, now: now)
   }
 
-  /// Adds the lines that were held back, after one that says how much is missing. Nothing may be added
-  /// afterwards.
+  /// Adds the held-back lines, preceded by a line that says how much was omitted. Nothing may be
+  /// added afterwards.
   mutating func finish(now: Monotonic) {
     guard var tail = tail.take() else { return }
     tailNoticeAt = nil
@@ -257,8 +269,10 @@ struct AttemptLog: Sendable {
       tail.trim(to: capacity - min(capacity, AttemptLog.maxGapLineBytes))
       tail.dropPartialCharacter()
       let text =
-        "\(tail.dropped) bytes of output were left out here, because the log is limited to "
-        + "\(ByteCount(limit))"
+        """
+        \(tail.dropped) bytes of output were omitted here because the log is limited to \
+        \(ByteCount(limit))
+        """
       let time = tail.lines.first?.time ?? lastOutput
       put(.system, text, UInt64(text.utf8.count) + 1, tail.dropped, time, now)
       dropped += tail.dropped
@@ -268,7 +282,7 @@ struct AttemptLog: Sendable {
 
   // MARK: Lines
 
-  /// Adds as much of an unfinished line as does not cut a character in two.
+  /// Adds an unfinished line up to its last complete character.
   private mutating func addPiece(
     _ stream: OutputLine.Stream, _ line: inout Unfinished, _ now: Monotonic
   ) {
@@ -278,7 +292,7 @@ struct AttemptLog: Sendable {
     line.since = now
   }
 
-  /// The index behind the last complete character; the end if there is none.
+  /// Returns the index after the last complete character, or the end index if there is none.
   private static func end(of bytes: ArraySlice<UInt8>) -> Int {
     let (first, end) = (bytes.startIndex, bytes.endIndex)
     var start = end - 1
@@ -301,7 +315,7 @@ struct AttemptLog: Sendable {
     if stream == .error {
       let text = AttemptLog.text(of: line)
       var plain = PlainText.line(text)
-      // Control sequences may have stood in the middle of a secret.
+      // A control sequence may have split a secret, so mask the line again.
       if plain.utf8.count < text.utf8.count { plain = masker.mask(plain) }
       if plain.contains(where: { !$0.isWhitespace }) { noteError(plain) }
     }
@@ -322,7 +336,7 @@ struct AttemptLog: Sendable {
   private static func text(of line: LogTail.Line) -> String {
     var shown = line.bytes
     if line.isEnded, shown.last == UInt8(ascii: "\r") { shown.removeLast() }
-    // Repairs invalid UTF-8. NUL is replaced, because it would end the text on its way.
+    // Repairs invalid UTF-8. NUL is replaced too, because it would truncate the text in transit.
     return shown.contains(0)
       ? String(decoding: shown.map { $0 == 0 ? UInt8(ascii: "?") : $0 }, as: UTF8.self)
       : String(decoding: shown, as: UTF8.self)
@@ -358,9 +372,9 @@ struct AttemptLog: Sendable {
 
   // MARK: Out
 
-  /// Takes the oldest lines: at least one if any waits, and at most about `limit` bytes on the
-  /// wire. A message of the runtime begins a new part, so that a server without room for it still
-  /// keeps the lines before it.
+  /// Removes and returns the oldest lines: at least one if any is waiting, and at most about
+  /// `limit` bytes on the wire. A message from the worker begins a new part, so that a server that
+  /// has no space for the message still stores the lines before it.
   mutating func dequeue(limit: UInt64) -> (offset: UInt64, lines: [OutputLine]) {
     var end = first
     var wireSize: UInt64 = 0
@@ -393,7 +407,7 @@ struct AttemptLog: Sendable {
     return (offset, dequeued)
   }
 
-  /// Counts a part that the server will never keep. The parts behind it move up.
+  /// Accounts for a part that the server will never store. The offsets of later parts shift down.
   mutating func drop(_ part: LogPart) {
     sent -= part.size
     refused += part.size + part.dropped

@@ -1,17 +1,18 @@
 import Sandbox
 import Units
 
-/// What an attempt used, and under which protection it ran.
+/// The resources that an attempt used, and the protections that it lacked.
 struct AttemptUsage: Hashable, Sendable {
-  /// The times are nil if the handler never started, or if its supervisor was killed.
+  /// The wall-clock and CPU times are nil if the handler never started or its supervisor was
+  /// killed.
   var wall: TimeSpan?
   var cpu: TimeSpan?
   var peakMemory = ByteCount.zero
-  /// What should have held for this attempt and did not, as text for people.
+  /// Descriptions of the limits that should have applied to this attempt but were not enforced.
   var unenforced: [String] = []
   var logBytes: UInt64 = 0
   var logDropped: UInt64 = 0
-  /// Whether the log has only messages of the worker.
+  /// Whether the log contains only messages from the worker.
   var hasNoOutput = false
 }
 

@@ -1,33 +1,35 @@
 import Units
 
-/// The parts of a lease that decisions need; `WorkerLoop` keeps the whole message.
+/// The parts of a lease that `WorkerState` needs for its decisions. `WorkerLoop` keeps the whole
+/// message.
 struct Grant: Hashable, Sendable {
   var execution: String
   /// The fencing token, by which the supervisor identifies the attempt.
   var token: UInt64
-  /// Increases from one grant of the session to the next.
+  /// The sequence number of this grant within the session.
   var number: UInt64
   var attempt: UInt32 = 1
-  /// Hash of the module's bundle; empty if the handler is the worker's own.
+  /// The hash of the module's bundle, or empty if the handler is not part of a module.
   var bundle = ""
   var timeout = TimeSpan.seconds(300)
   var killGrace = TimeSpan.seconds(10)
-  /// An attempt without output, progress or event for this long is ended; zero: never.
+  /// The attempt is stopped after this long without output, progress or events. Zero disables the
+  /// timeout.
   var progressTimeout = TimeSpan.zero
-  /// How much longer than the session's time to live it goes on without a renewal.
+  /// How long the attempt keeps running beyond the session's TTL if the lease is not renewed.
   var withoutContact = TimeSpan.zero
   var logLimit = ByteCount.mebibytes(16)
-  /// Whether output above the limit ends the attempt.
+  /// Whether the attempt fails when its output exceeds the limit.
   var failsAtLogLimit = false
   var isCommand = false
   var keepsBackground = false
-  /// Exit codes that count as 0 does.
+  /// The exit codes that count as success, in addition to 0.
   var successExitCodes: [Int32] = []
-  /// Zero: none.
+  /// Zero means no limit.
   var memoryLimit = ByteCount.zero
-  /// Refuse to run if this host cannot enforce every limit.
+  /// Whether the attempt must not run on a host that cannot enforce all its limits.
   var isStrict = false
-  /// Those of its limits that not every host enforces.
+  /// The attempt's limits that only some hosts can enforce.
   var limits: [WorkerFeature] = []
 }
 
@@ -38,13 +40,13 @@ enum Outcome: Hashable, Sendable {
   case cancelled
   case memory
   case interrupted
-  /// The supervisor that ran it was killed, perhaps by the handler itself. This counts like a lost
-  /// session, so that the execution is not retried for ever.
+  /// The attempt's supervisor was killed, possibly by the handler itself. This counts as a lost
+  /// session, so that the execution is not retried forever.
   case lost
   case snoozed
 }
 
-/// What a handler asks for on descriptor 4; the last request counts.
+/// A handler's request on descriptor 4 about its next attempt. Only the last request applies.
 enum RetryRequest: Hashable, Sendable {
   case retryAfter(TimeSpan)
   case final
@@ -55,8 +57,9 @@ enum RetryRequest: Hashable, Sendable {
     enum Scope: String, Hashable, Sendable, CaseIterable { case key, queue, pool, job }
     var scope: Scope
     var name: String
-    var span: TimeSpan
-    /// Whether it counts whatever the exit code. Else it counts only if the attempt fails.
+    var duration: TimeSpan
+    /// Whether the hold applies regardless of the exit code. Otherwise it applies only if the
+    /// attempt fails.
     var snoozes = false
   }
 
@@ -69,33 +72,33 @@ enum RetryRequest: Hashable, Sendable {
   }
 }
 
-/// An event that a handler emitted. It is published with the end of the attempt.
+/// An event that a handler emitted. It is published when the attempt ends.
 struct EmittedEvent: Hashable, Sendable {
   var name: String
   var key = ""
-  /// JSON.
+  /// The payload as JSON.
   var payload: Bytes = []
   var notBefore: Instant?
-  /// The line on descriptor 4.
+  /// The event's line number on descriptor 4.
   var line = 0
 }
 
-/// The end of an attempt, as it is reported.
+/// The report that tells the cluster how an attempt ended.
 struct EndReport: Hashable, Sendable {
   var execution: String
   var token: UInt64
-  /// Nil if it completed.
+  /// Nil if the attempt completed.
   var failure: Failure?
-  /// JSON, or nothing.
+  /// The result as JSON, or empty if there is none.
   var result: Bytes = []
   var events: [EmittedEvent] = []
   var usage = AttemptUsage()
-  /// Of an attempt that completed: 0, or one of the job's success exit codes.
+  /// The exit code of a completed attempt: 0 or one of the job's success exit codes.
   var exitCode: Int32 = 0
 
   struct Failure: Hashable, Sendable {
     var outcome: Outcome
-    /// One sentence.
+    /// The error message, in one sentence.
     var error: String
     /// A stable code in upper case, if there is one.
     var reason = ""
@@ -108,6 +111,6 @@ struct EndReport: Hashable, Sendable {
 struct Progress: Hashable, Sendable {
   var percent: UInt32
   var message: String
-  /// The line on descriptor 4.
+  /// The progress report's line number on descriptor 4.
   var line = 0
 }

@@ -2,18 +2,20 @@ import Masking
 import Messages
 import Units
 
-/// One JSON object from descriptor 4, checked by the rules of the cluster (`docs/guides/handlers.md`).
+/// One JSON object from descriptor 4, validated by the cluster's rules (see
+/// `docs/guides/handlers.md`).
 enum HandlerLine: Hashable, Sendable {
   case event(EmittedEvent)
   case progress(Progress)
-  /// Nil withdraws what an earlier line asked for.
+  /// Nil withdraws the request of an earlier line.
   case retryRequest(RetryRequest?)
-  /// The attempt's error, if it fails.
+  /// The error message to report if the attempt fails.
   case error(String)
-  /// The attempt's error even after exit code 0, until a line without a text withdraws it.
+  /// Fails the attempt with this message even if the exit code is 0. A later line without a message
+  /// withdraws it.
   case unfinished(String?)
 
-  /// What is wrong with a line, in one sentence.
+  /// The reason why a line is invalid, in one sentence.
   struct Problem: Error, Hashable, CustomStringConvertible {
     let description: String
 
@@ -29,24 +31,24 @@ enum HandlerLine: Hashable, Sendable {
     ("snooze", []), ("error", []), ("unfinished", []), ("hold", []),
   ]
 
-  /// - Parameter number: number of the line, to name it if the cluster refuses what it says.
+  /// - Parameter number: the line number, for the error message if the cluster rejects the line.
   init(parsing bytes: Bytes, number: Int, masker: Masker = Masker()) throws(Problem) {
     let written: JSON
     do throws(JSON.SyntaxError) {
       written = try JSON(parsing: bytes)
     } catch {
-      throw Problem("no JSON at column \(error.column): \(error.what)")
+      throw Problem("invalid JSON at column \(error.column): \(error.what)")
     }
-    guard case .object(let given) = written else { throw Problem("an object is expected: {…}") }
+    guard case .object(let given) = written else { throw Problem("expected a JSON object") }
     let members = given.map { HandlerLine.mask($0, masker) }
     let line = JSON.object(members)
     guard let (kind, others) = HandlerLine.kinds.first(where: { line[$0.0] != nil }),
       let value = line[kind]
     else {
-      let unknown = members.first.map { "'\($0.key.prefix(80))' is not known here; " } ?? ""
+      let unknown = members.first.map { "unknown key '\($0.key.prefix(80))'; " } ?? ""
       let names = HandlerLine.kinds.map { $0.0 }
       throw Problem(
-        "\(unknown)one of \(names.dropLast().joined(separator: ", ")) and hold is expected")
+        "\(unknown)expected one of \(names.dropLast().joined(separator: ", ")) or hold")
     }
     try HandlerLine.check(members, allowed: [kind] + others)
     switch kind {
@@ -60,17 +62,18 @@ enum HandlerLine: Hashable, Sendable {
     case "unfinished":
       self = .unfinished(value == .bool(false) ? nil : try HandlerLine.readError(value, kind))
     case "final":
-      guard case .bool(let isFinal) = value else { throw Problem("final is true or false") }
+      guard case .bool(let isFinal) = value else { throw Problem("final must be true or false") }
       self = .retryRequest(isFinal ? .final : nil)
     default: self = .retryRequest(.hold(try HandlerLine.readHold(value)))
     }
   }
 
-  /// Comes before anything is shortened or quoted, which could leave a part of a secret.
+  /// Masks a member. This must happen before any truncation or quoting, which could leave part of a
+  /// secret unmasked.
   private static func mask(_ member: JSON.Member, _ masker: Masker) -> JSON.Member {
     var member = member
     if ["error", "unfinished", "message"].contains(member.key), let text = member.value.text {
-      // The launcher of a function shortens errors itself.
+      // A handler function's launcher truncates errors itself.
       let start = text.prefix(bytes: 4 * maxErrorBytes)
       member.value = .string(masker.mask(start, isCut: start.utf8.count >= maxErrorBytes))
     } else if !masker.secrets.isEmpty, ["name", "key", "payload", "hold"].contains(member.key) {
@@ -87,20 +90,20 @@ enum HandlerLine: Hashable, Sendable {
   ) throws(Problem) {
     for member in members where !allowed.contains(member.key) {
       throw Problem(
-        "'\(member.key.prefix(80).description.withoutNUL)' is not known here; allowed are "
+        "unknown key '\(member.key.prefix(80).description.withoutNUL)'; the allowed keys are "
           + allowed.joined(separator: ", "))
     }
   }
 
-  /// Reads a text of at most `maximum` bytes without NUL characters.
+  /// Reads a string of at most `maximum` bytes without NUL characters.
   private static func readText(
     _ value: JSON?, _ name: String, maximum: Int
   ) throws(Problem) -> String {
     guard let value else { return "" }
-    guard let text = value.text else { throw Problem("\(name) is a text") }
-    guard !text.containsNUL else { throw Problem("\(name) holds a NUL character") }
+    guard let text = value.text else { throw Problem("\(name) must be a string") }
+    guard !text.containsNUL else { throw Problem("\(name) must not contain a NUL character") }
     guard text.utf8.count <= maximum else {
-      throw Problem("\(name) has \(text.utf8.count) bytes, at most \(maximum) are allowed")
+      throw Problem("\(name) is \(text.utf8.count) bytes long, but the maximum is \(maximum)")
     }
     return text
   }
@@ -116,15 +119,18 @@ enum HandlerLine: Hashable, Sendable {
       name: try readText(name, "name", maximum: ReportRules.maxEventNameBytes))
     guard ReportRules.isEventName(event.name) else {
       throw Problem(
-        "'\(event.name)' is no event name: dotted parts of letters, digits, '_' and '-', as "
-          + "'vm.created'")
+        """
+        invalid event name '\(event.name)': use letters, digits, '_' and '-' in parts separated \
+        by dots, such as 'vm.created'
+        """)
     }
     event.key = try readText(line["key"], "key", maximum: ReportRules.maxEventKeyBytes)
     if let payload = line["payload"] { event.payload = Bytes(payload.encoded.utf8) }
     if let time = line["not_before"] {
       event.notBefore = time.text.flatMap { Instant(rfc3339: $0) }
       guard let notBefore = event.notBefore, notBefore >= .epoch else {
-        throw Problem("not_before is a time with its zone, as '2027-03-01T08:00:00Z'")
+        throw Problem(
+          "not_before must be a timestamp with a time zone, such as '2027-03-01T08:00:00Z'")
       }
     }
     event.line = number
@@ -134,11 +140,11 @@ enum HandlerLine: Hashable, Sendable {
   private static func readProgress(
     _ percent: JSON, _ line: JSON, _ number: Int
   ) throws(Problem) -> Progress {
-    // Often computed: `100 * i / n` is a fraction in many languages.
+    // Accept fractions, because `100 * i / n` is not an integer in many languages.
     guard let value = decimal(percent)?.rounded(.down), (0...100).contains(value) else {
-      throw Problem("progress is a number from 0 to 100")
+      throw Problem("progress must be a number from 0 to 100")
     }
-    // A message that is too long is truncated, since the attempt should not fail for it.
+    // Truncate a long message instead of failing the attempt.
     let message = try readText(line["message"], "message", maximum: .max)
     return Progress(
       percent: UInt32(value), message: message.prefix(bytes: ReportRules.maxProgressMessageBytes),
@@ -147,23 +153,23 @@ enum HandlerLine: Hashable, Sendable {
 
   private static func readHold(_ value: JSON) throws(Problem) -> RetryRequest.Hold {
     guard case .object(let members) = value else {
-      throw Problem("hold is an object with scope, name and seconds")
+      throw Problem("hold must be an object with the keys scope, name and seconds")
     }
     try check(members, allowed: ["scope", "name", "seconds", "snooze"])
     guard case .bool(let snoozes) = value["snooze"] ?? .bool(false) else {
-      throw Problem("snooze in a hold is true or false")
+      throw Problem("hold.snooze must be true or false")
     }
     guard let scope = value["scope"]?.text.flatMap(RetryRequest.Hold.Scope.init(rawValue:)) else {
       let scopes = RetryRequest.Hold.Scope.allCases.map(\.rawValue).joined(separator: ", ")
-      throw Problem("the scope of hold is one of \(scopes)")
+      throw Problem("hold.scope must be one of \(scopes)")
     }
-    guard let seconds = value["seconds"] else { throw Problem("hold needs seconds") }
+    guard let seconds = value["seconds"] else { throw Problem("hold.seconds is required") }
     return RetryRequest.Hold(
-      scope: scope, name: try readText(value["name"], "the name of hold", maximum: 256),
-      span: try readDuration(seconds, "seconds"), snoozes: snoozes)
+      scope: scope, name: try readText(value["name"], "hold.name", maximum: 256),
+      duration: try readDuration(seconds, "seconds"), snoozes: snoozes)
   }
 
-  /// Seconds, to the microsecond, or a text with a unit.
+  /// Reads a number of seconds (with microsecond precision) or a string with a unit.
   private static func readDuration(_ value: JSON, _ name: String) throws(Problem) -> TimeSpan {
     let maximum = Double(ReportRules.maxDelay.microseconds / 1_000_000)
     if let duration = value.text.flatMap({ TimeSpan(text: $0) }), duration <= ReportRules.maxDelay {
@@ -171,7 +177,10 @@ enum HandlerLine: Hashable, Sendable {
     }
     guard let seconds = decimal(value), (0...maximum).contains(seconds) else {
       throw Problem(
-        "\(name) is a number of seconds from 0 to \(Int(maximum)), or a text such as '10m'")
+        """
+        \(name) must be a number of seconds from 0 to \(Int(maximum)), or a duration such as \
+        '10m'
+        """)
     }
     return TimeSpan(microseconds: Int64((seconds * 1_000_000).rounded()))
   }

@@ -2,19 +2,19 @@ import Masking
 import Messages
 import Units
 
-/// What a handler reports on descriptors 3 and 4: its result, and JSON objects, one per line. An
-/// error in them is kept and fails the attempt, so that no event is lost silently.
+/// Collects a handler's result from descriptor 3 and its JSON lines from descriptor 4. Invalid
+/// output fails the attempt, so that no event is lost silently.
 struct HandlerReport: Sendable {
   var masker = Masker()
-  /// Empty until `close` has checked and masked it.
+  /// The result, which is empty until `close` has validated and masked it.
   private(set) var result: Bytes = []
   private(set) var events: [EmittedEvent] = []
   private(set) var retryRequest: RetryRequest?
-  /// The error that the handler has named itself.
+  /// The error message that the handler reported itself.
   private(set) var error: String?
-  /// Set while the handler says that its work is not done.
+  /// Set while the handler reports that its work is unfinished.
   private(set) var unfinished: String?
-  /// The newest progress that is not sent yet.
+  /// The latest progress report that has not been sent yet.
   var progress: Progress?
   /// The first error in the handler's output.
   private(set) var problem: String?
@@ -34,11 +34,11 @@ struct HandlerReport: Sendable {
     line += rest
   }
 
-  /// Reads a last line without a line end, and checks the result. `droppedResult` and
-  /// `droppedLines` are how many bytes exceeded the limits.
+  /// Reads a final unterminated line, and validates the result. `droppedResult` and `droppedLines`
+  /// are the numbers of bytes that exceeded the limits.
   mutating func close(droppedResult: UInt64, droppedLines: UInt64) {
     if droppedLines > 0 {
-      refuse("\(droppedLines) bytes on descriptor 4 are over the limit")
+      refuse("the output on descriptor 4 exceeds the size limit by \(droppedLines) bytes")
     } else {
       read()
     }
@@ -47,25 +47,25 @@ struct HandlerReport: Sendable {
       result.removeLast()
     }
     if droppedResult > 0 {
-      refuse("the result is \(droppedResult) bytes over the limit")
+      refuse("the result exceeds the size limit by \(droppedResult) bytes")
       result = []
     } else if !result.isEmpty {
       do {
         try JSON.validate(result)
         result = masker.secrets.mask(json: result)
       } catch {
-        refuse("the result on descriptor 3 is not JSON: \(error)")
+        refuse("the result on descriptor 3 is not valid JSON: \(error)")
         result = []
       }
     }
   }
 
   private mutating func refuse(_ problem: String) {
-    // It may quote what the handler wrote.
+    // The message is masked because it may quote the handler's output.
     if self.problem == nil { self.problem = masker.secrets.mask(problem).withoutNUL }
   }
 
-  /// Also called for a line that the cluster refused.
+  /// Records an invalid line. This is also called for a line that the cluster rejected.
   mutating func refuse(_ problem: String, line: Int) {
     refuse("line \(line) on descriptor 4: \(problem)")
   }
@@ -78,7 +78,8 @@ struct HandlerReport: Sendable {
       switch try HandlerLine(parsing: line, number: lines, masker: masker) {
       case .event(let event):
         guard events.count < ReportRules.maxEvents else {
-          throw HandlerLine.Problem("an attempt emits at most \(ReportRules.maxEvents) events")
+          throw HandlerLine.Problem(
+            "too many events: an attempt can emit at most \(ReportRules.maxEvents)")
         }
         events.append(event)
       case .error(let text): self.error = text

@@ -1,54 +1,69 @@
 import Sandbox
 
-/// A program that runs into a limit of its attempt does not know where the limit comes from. The
-/// error keeps its last line and adds a hint that says what to do.
+/// Adds a hint to the error of a program that ran into one of its attempt's limits, because the
+/// program cannot know where the limit comes from. The error keeps the program's last line, and the
+/// hint says what to do.
 enum HostHint {
-  /// What an attempt's isolation keeps it from.
+  /// The restrictions that an attempt's isolation imposes.
   struct Surroundings: Hashable, Sendable {
     var sandbox: SandboxPolicy?
     var usesUserNamespace = false
     var keepsBackground = false
     var hiddenPaths: [String] = []
-    /// The attempt's own directories, which it sees within the hidden ones.
+    /// The attempt's own directories, which stay visible inside hidden directories.
     var ownPaths: [String] = []
   }
 
   static let fileSize =
-    "files of a handler are limited, to 1 GiB where \"fileBytes\" under the job's \"resources\" says "
-    + "nothing else"
+    """
+    the job exceeded its file size limit, which is 1 GiB for handlers unless you set \
+    \"fileBytes\" in the job's \"resources\"
+    """
   static let privileges =
-    "sudo and su cannot gain privileges in every job: give the job a \"user\", which a worker allows "
-    + "with --worker-users"
+    """
+    sudo and su may be unable to gain privileges inside a job: set the job's \"user\" instead, \
+    and allow that user on the worker with --worker-users
+    """
   fileprivate static let withoutNamespace =
-    "run the job on a root worker with a \"user\", or start this worker with --worker-isolation none"
+    """
+    run the job with a \"user\" on a worker that runs as root, or start this worker with \
+    --worker-isolation none
+    """
   static let owners =
-    "in a job of a worker that is not root, other users' files seem to belong to nobody, and ssh "
-    + "refuses them: name another file with 'ssh -F', \(withoutNamespace)"
+    """
+    on a worker that does not run as root, other users' files appear to be owned by 'nobody', \
+    so ssh rejects them: use another configuration file with 'ssh -F', \(withoutNamespace)
+    """
   static let ping =
-    "ping gains no capability in this job: allow its group in the sysctl net.ipv4.ping_group_range"
+    """
+    ping cannot gain the capability that it needs inside this job: add the job's group to the \
+    sysctl net.ipv4.ping_group_range
+    """
   static let automount =
-    "if this is an automounted directory and the job has a sandbox, name the directory in the job's "
-    + "command or in a variable, so that it is mounted before the start"
+    """
+    if this directory is automounted and the job runs in a sandbox, mention the directory in \
+    the job's command or in an environment variable, so that it is mounted before the job starts
+    """
 
-  /// A warning if the command names a tool that inspects processes, for a job in a user namespace.
-  /// There these tools do not fail, but find nothing.
+  /// Returns a warning if the command of a job in a user namespace mentions a tool that inspects
+  /// processes. Such tools do not fail there, but silently find nothing.
   static func blindTool(in command: String, keepsBackground: Bool) -> String? {
     let words = command.split { !$0.isLetter && $0 != "-" }
     let unseen =
-      keepsBackground ? "that no job with keepBackground has started" : "outside this job"
+      keepsBackground ? "that were not started by a job with keepBackground" : "outside this job"
     return ["start-stop-daemon", "fuser", "lsof"].first { words.contains($0[...]) }.map {
-      "\($0) cannot inspect processes \(unseen), and may take a running program for stopped: "
+      "\($0) cannot inspect processes \(unseen), so it may report a running program as stopped: "
         + withoutNamespace
     }
   }
 
-  /// Returns the error that people see: `lastLine`, the last line on standard error, with a hint if
-  /// one is known. Nil if there is nothing to say.
+  /// Returns the error message to show: `lastLine` (the last line of standard error), followed by a
+  /// hint if one applies. Returns nil if there is neither.
   static func explain(
     _ lastLine: String, _ ended: HandlerExit, in surroundings: Surroundings = Surroundings()
   ) -> String? {
     var hint: String?
-    // The wording of the C library for EFBIG, and that of sudo, su and ssh for their refusals.
+    // These are the C library's message for EFBIG, and the error messages of sudo, su and ssh.
     if ended.exceededFileSize || lastLine.contains("File too large") {
       hint = fileSize
     } else if lastLine.hasPrefix("sudo: ") || lastLine.hasPrefix("su: ")
@@ -73,7 +88,7 @@ enum HostHint {
 }
 
 extension HostHint.Surroundings {
-  /// The wording of the C library, curl and ssh when there is no network or no name server.
+  /// The messages of the C library, curl and ssh when there is no network or no name server.
   private static let networkErrors = [
     "Network is unreachable", "Connection refused", "Could not resolve host", "Failed to connect",
     "Temporary failure in name resolution", "Name or service not known",
@@ -96,7 +111,10 @@ extension HostHint.Surroundings {
   fileprivate func hint(for line: String) -> String? {
     func has(_ texts: [String]) -> Bool { texts.contains(where: line.contains) }
     if keepsBackground, has(["3: Bad file descriptor", "4: Bad file descriptor"]) {
-      return "a command with keepBackground has no descriptors 3 and 4 for a result and events"
+      return """
+        a command with keepBackground cannot use file descriptors 3 and 4 to report a result or \
+        events
+        """
     }
     if has(Self.refusals + Self.absences + [Self.readOnly]), !has(ownPaths),
       let path = hiddenPaths.first(where: { line.names(path: $0) })
@@ -105,14 +123,14 @@ extension HostHint.Surroundings {
     }
     guard let sandbox else {
       guard usesUserNamespace, line.contains("/proc/"), has(Self.refusals) else { return nil }
-      return "the worker's isolation keeps a job from inspecting other processes: "
+      return "the worker's isolation prevents jobs from inspecting other processes: "
         + HostHint.withoutNamespace
     }
     if line.contains(Self.readOnly) {
       return "the job runs in a sandbox, where it can write only to its writable paths (--writable)"
     }
     if !sandbox.hasNetwork, has(Self.networkErrors) {
-      return "the job runs in a sandbox without the network: allow it with --network"
+      return "the job runs in a sandbox without network access: allow it with --network"
     }
     if has(Self.absences), !has(ownPaths), has(["/tmp/", "/dev/", "/proc/"]) {
       return "the job runs in a sandbox, which has its own /tmp, /dev and /proc"
@@ -123,7 +141,8 @@ extension HostHint.Surroundings {
 }
 
 extension String {
-  /// Whether this text has the path or one below it, and not only a longer name that begins alike.
+  /// Whether this text mentions `path` or a path inside it, as opposed to a longer name with the
+  /// same prefix.
   fileprivate func names(path: String) -> Bool {
     ranges(of: path).contains { range in
       range.upperBound == endIndex || "/:'\"’ ".contains(self[range.upperBound])

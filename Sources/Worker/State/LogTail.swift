@@ -1,7 +1,7 @@
 import Units
 
-/// The newest lines of a log that is near its limit. They wait for the end of the attempt, because the
-/// cluster cannot take back a line that later ones would displace.
+/// The newest lines of a log that is close to its limit. They are held back until the attempt ends,
+/// because the cluster cannot delete a stored line to make space for later ones.
 struct LogTail: Sendable {
   struct Line: Sendable {
     var stream: OutputLine.Stream
@@ -13,10 +13,10 @@ struct LogTail: Sendable {
   }
 
   private var all: [Line] = []
-  /// Lines before this index were displaced.
+  /// Lines before this index have been dropped.
   private var first = 0
   private var size: UInt64 = 0
-  /// Bytes of output between the beginning of the log and `lines`.
+  /// The number of output bytes omitted between the beginning of the log and `lines`.
   private(set) var dropped: UInt64 = 0
 
   var lines: ArraySlice<Line> { all[first...] }
@@ -26,7 +26,7 @@ struct LogTail: Sendable {
     size += line.size
   }
 
-  /// Drops all lines, and counts `bytes` that followed them.
+  /// Drops all lines, and also counts the `bytes` that followed them as dropped.
   mutating func dropAll(and bytes: UInt64) {
     dropped += size + bytes
     (all, first, size) = ([], 0, 0)
@@ -52,7 +52,7 @@ struct LogTail: Sendable {
     }
   }
 
-  /// Drops the rest of a character that the gap has cut in two.
+  /// Drops the remaining bytes of a character that the gap has split.
   mutating func dropPartialCharacter() {
     guard let line = lines.first else { return }
     // At most three bytes of a character follow its first one.

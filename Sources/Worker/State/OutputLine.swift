@@ -1,22 +1,22 @@
 import Sandbox
 import Units
 
-/// One line of a handler's output, or a piece of one that is very long or never ends.
+/// One line of a handler's output, or a piece of a very long or unterminated line.
 struct OutputLine: Hashable, Sendable {
-  /// The position of its first byte in the output of the attempt.
+  /// The position of the line's first byte in the attempt's output.
   var offset: UInt64
-  /// Bytes of output that it stands for, with its line end if it has one. A line that begins right
-  /// behind the text of the previous one continues it.
+  /// The number of output bytes that the line represents, including any line ending. A line that
+  /// begins directly after the previous line's text is a continuation of that line.
   var size: UInt64
   var time: Instant
   var stream: Stream
   var text: String
-  /// Bytes of output that were left out right before it.
+  /// The number of output bytes omitted directly before this line.
   var dropped: UInt64 = 0
 
   enum Stream: Hashable, Sendable { case output, error, system }
 
-  /// About how many bytes it takes on the wire: many short lines take far more than their text.
+  /// The line's approximate size on the wire. For short lines, this is far more than the text.
   var wireSize: UInt64 { UInt64(text.utf8.count) + 32 }
 }
 
@@ -25,14 +25,14 @@ struct LogPart: Hashable, Sendable {
   let execution: String
   let token: UInt64
   let attempt: UInt32
-  /// The position of its first byte in the log that the server keeps.
+  /// The position of the part's first byte in the log that the server stores.
   var offset: UInt64
   let lines: [OutputLine]
-  /// Bytes of output that the lines stand for.
+  /// The number of output bytes that the lines represent.
   let size: UInt64
-  /// About how many bytes it takes on the wire.
+  /// The part's approximate size on the wire.
   let wireSize: UInt64
-  /// Bytes of output that were left out before it and within it.
+  /// The number of output bytes omitted before and within this part.
   let dropped: UInt64
   var isLast = false
 

@@ -1,14 +1,14 @@
-/// Turns lines that were made for a terminal into plain text.
+/// Converts terminal output to plain text.
 enum PlainText {
-  /// What a terminal would show of a line in the end, without colours and other control sequences
-  /// (ECMA-48, 5.4 and 5.6).
+  /// Returns the text that a terminal would finally show for a line, without colors and other
+  /// control sequences (ECMA-48, 5.4 and 5.6).
   static func line(_ text: String) -> String {
     guard text.unicodeScalars.contains(where: isControl) else { return text }
     var shown = String.UnicodeScalarView()
     var rest = text.unicodeScalars[...]
     while let scalar = rest.popFirst() {
       if scalar == "\r" {
-        // If nothing follows, the line stays as it was drawn.
+        // A trailing carriage return leaves the line as it was drawn.
         if !rest.isEmpty { shown.removeAll() }
       } else if scalar == "\u{1B}" {
         skipSequence(&rest)
@@ -30,7 +30,7 @@ enum PlainText {
     switch rest.popFirst() {
     case "[": skipParameters(&rest)
     case "]", "P", "X", "^", "_":
-      // Text of any length, up to BEL or ESC \.
+      // These introduce a string of any length, which ends with BEL or ESC \.
       while let scalar = rest.popFirst(), scalar != "\u{7}" {
         if scalar == "\u{1B}" {
           _ = rest.popFirst()
@@ -38,7 +38,7 @@ enum PlainText {
         }
       }
     case let scalar?:
-      // Intermediate characters, then one that ends it.
+      // Skip any intermediate characters and the final character.
       var last = scalar
       while (" "..."/").contains(last), let next = rest.popFirst() { last = next }
     case nil: break

@@ -1,10 +1,10 @@
 import Sandbox
 import Units
 
-/// Where a worker process runs.
+/// Identifies the machine, container and process in which a worker runs.
 struct WorkerSite: Hashable, Sendable {
   var hostName = ""
-  /// A hash of the machine id and the firmware's UUID; empty if the host has neither.
+  /// A hash of the machine ID and the firmware's UUID, or empty if the host has neither.
   var machine = ""
   var kernelBootID = ""
   /// The value of `--worker-boot-id`; empty if it is not set.
@@ -15,7 +15,7 @@ struct WorkerSite: Hashable, Sendable {
   var directory = ""
 }
 
-/// What a worker stores about its session, so that its successor can report a crash.
+/// The record that a worker stores about its session, so that the next worker can report a crash.
 struct SessionRecord: Hashable, Sendable {
   var session: String
   var workerName: String
@@ -23,23 +23,24 @@ struct SessionRecord: Hashable, Sendable {
   var inode: UInt64
   var site: WorkerSite
 
-  /// What a successor can conclude about the processes of the session's attempts.
+  /// The conclusion that the next worker can draw about the processes of the session's attempts.
   enum Conclusion: Hashable, Sendable {
-    /// Any that survive are in the successor's own process table.
+    /// Any surviving processes are visible in the new worker's process table.
     case searchProcesses
     case processesGone
     case rebooted
-    /// They may still run where the successor cannot see them, for this reason.
+    /// The processes may still be running where the new worker cannot see them, for the given
+    /// reason.
     case unknown(String)
   }
 
-  /// - Parameter inode: that of the file which the record was read from.
-  /// - Precondition: no process holds the lock of that file.
+  /// - Parameter inode: the inode of the file that the record was read from.
+  /// - Precondition: no process holds the lock on that file.
   func conclusion(at current: WorkerSite, inode: UInt64) -> Conclusion {
     guard inode == self.inode else { return .unknown("the data directory is a copy") }
     guard
       ![site, current].contains(where: { $0.kernelBootID.isEmpty || $0.pidNamespace.isEmpty })
-    else { return .unknown("/proc does not show the boot id or the PID namespace") }
+    else { return .unknown("/proc does not show the boot ID or the PID namespace") }
     let declaresReboot =
       site.declaredBootID != current.declaredBootID && !site.declaredBootID.isEmpty
       && !current.declaredBootID.isEmpty
@@ -47,28 +48,32 @@ struct SessionRecord: Hashable, Sendable {
       guard site.hostName == current.hostName, site.machine == current.machine else {
         return .unknown("the data directory was last used on another machine")
       }
-      // A container without a machine id may have moved to another machine together with its volume.
+      // A container without a machine ID may have moved to another machine together with its
+      // volume.
       let isIdentified =
         !current.machine.isEmpty || current.pidNamespace == HostProcesses.hostPIDNamespace
       return isIdentified || declaresReboot ? .rebooted : .unknown(SessionRecord.otherContainer)
     }
-    // The process table is better evidence than a declared boot id. If a new namespace has reused the
-    // number of the old one, the old one has no processes left.
+    // The process table is better evidence than a declared boot ID. If a new namespace has reused
+    // the old namespace's number, the old namespace has no processes left.
     if site.pidNamespace == current.pidNamespace {
       return current.user == 0 || current.user == site.user
-        ? .searchProcesses : .unknown("its worker ran as another user")
+        ? .searchProcesses : .unknown("the previous worker ran as a different user")
     }
-    // The kernel kills all processes of a namespace when the first one ends.
+    // The kernel kills all processes in a PID namespace when its first process exits.
     if site.process.pid == 1 { return .processesGone }
     return declaresReboot ? .rebooted : .unknown(SessionRecord.otherContainer)
   }
 
   private static let otherContainer =
-    "its worker ran in another container; give each start of a container a new --worker-boot-id"
+    """
+    the previous worker ran in another container; pass a new --worker-boot-id each time the \
+    container starts
+    """
 }
 
-/// The stored form is a list of texts, each followed by a zero byte, which no argument or path can
-/// contain.
+/// A record is stored as a list of strings. Each is terminated by a zero byte, which no argument or
+/// path can contain.
 extension SessionRecord {
   private static let format = "carillon-session-1"
 

@@ -2,41 +2,43 @@ import Messages
 import Sandbox
 import Units
 
-/// Everything that `WorkerState` wants done, in order. No action waits for another unless it says
-/// so.
+/// An action that `WorkerState` requests. Actions are performed in order, and none waits for
+/// another unless its description says so.
 enum WorkerAction: Hashable, Sendable {
-  /// Open a stream, and close any other. Later messages go to the new one.
+  /// Open a new stream and close the current one. Later messages go to the new stream.
   case connect
-  /// Give up the stream, and use another address next time.
+  /// Abandon the stream, and use another address next time.
   case disconnect
   /// Prefer this address for calls from now on.
   case prefer(String)
   case send(WorkerMessage)
-  /// Answered by `bundleReady` or `bundleFailed`.
+  /// Fetch a bundle. The result arrives as `bundleReady` or `bundleFailed`.
   case fetch(bundle: String)
-  /// Prepare the attempt and hand it to the supervisor. Reports answer this; `refused` also reports
-  /// that the attempt could not be prepared.
+  /// Prepare the attempt and hand it to the supervisor. The results arrive as supervisor reports,
+  /// and `refused` also covers an attempt that could not be prepared.
   case start(Grant, deadline: Monotonic)
   case command(SupervisorCommand)
-  /// Nothing of the attempt runs any more: delete its directory.
+  /// Delete the directory of an attempt that has no running processes left.
   case clear(token: UInt64)
-  /// Start another supervisor. Its first report, `ready`, says that nothing of the old one runs.
+  /// Start a new supervisor. Its first report, `ready`, confirms that no process of the old
+  /// supervisor is running.
   case restartSupervisor
   /// Log a line for the operator.
   case note(String)
-  /// Like `note`, about the attempt with that token.
+  /// Log a line about the attempt with this token.
   case noteAttempt(UInt64, String)
-  /// Log what the operator has to mend.
+  /// Log a problem that the operator must fix.
   case warn(String)
-  /// The drain is over: nothing runs, and everything is answered or out of time.
+  /// The drain is complete: nothing is running, and every change has been acknowledged or has timed
+  /// out.
   case finish
 }
 
 /// One message to the server: a body, and the fields that every message has.
 struct WorkerMessage: Hashable, Sendable {
-  /// For a change, the number that its result names. For a beat, its number in a separate count.
+  /// For a change, the number by which its result refers to it. Heartbeats are numbered separately.
   var sequence: UInt64
-  /// Number of the last grant received.
+  /// The number of the last grant received.
   var lastGrant: UInt64
   var body: Body
 
@@ -49,7 +51,8 @@ struct WorkerMessage: Hashable, Sendable {
   }
 }
 
-/// A change of state at the server. It is sent again after each reconnect until its result arrives.
+/// A state change to apply on the server. It is resent after each reconnect until its result
+/// arrives.
 enum Change: Hashable, Sendable {
   case end(EndReport)
   case log(LogPart)

@@ -2,22 +2,22 @@ import Masking
 import Sandbox
 import Units
 
-/// Everything that `WorkerState` reacts to.
+/// An input that `WorkerState` reacts to.
 enum WorkerInput: Hashable, Sendable {
   // From the server.
   case welcome(Welcome)
   case lease(Grant)
   case cancel(token: UInt64, reason: String, grace: TimeSpan?, isVoid: Bool)
   case results([ChangeResult])
-  /// A quorum has confirmed the beat with that number.
+  /// A quorum has confirmed the heartbeat with this number.
   case confirmed(beat: UInt64)
   case redirect(address: String)
-  /// An operator drains this worker: the cluster grants nothing more, and attempts that still run
-  /// at `until` are interrupted. Nil keeps the previous deadline. The session stays, so that the
-  /// drain can be cancelled.
+  /// An operator is draining this worker. The cluster grants no more leases, and attempts that are
+  /// still running at `until` are interrupted. Nil keeps the previous deadline. The session stays
+  /// open, so that the drain can be cancelled.
   case drained(until: Monotonic?)
-  /// The stream has ended. `isExpired`: the server says that the session has expired. `refusal`:
-  /// the server ended the stream because of something that this worker sent.
+  /// The stream has ended. `isExpired` is true if the server says that the session has expired.
+  /// `refusal` is set if the server ended the stream because of a message from this worker.
   case closed(reason: String, isExpired: Bool, refusal: Refusal? = nil)
 
   // From this host.
@@ -25,32 +25,33 @@ enum WorkerInput: Hashable, Sendable {
   case supervisorEnded
   /// A line for the log of an attempt that is about to start.
   case warning(token: UInt64, String)
-  /// What to hide in the output of an attempt that is about to start.
+  /// The masker for the output of an attempt that is about to start.
   case masking(token: UInt64, Masker)
-  /// How an attempt that is about to start is isolated.
+  /// The isolation of an attempt that is about to start.
   case surroundings(token: UInt64, HostHint.Surroundings)
   case bundleReady(String)
-  /// `isFinal`: trying again would not help.
+  /// `isFinal` is true if retrying would not help.
   case bundleFailed(String, message: String, isFinal: Bool)
-  /// This worker has to end: it takes nothing new, lets attempts run until then, and closes.
+  /// The worker must shut down. It accepts no new work, lets attempts run until the given time, and
+  /// then closes its session.
   case drain(until: Monotonic)
-  /// `WorkerState.wakeUp` has come.
+  /// The time in `WorkerState.wakeUp` has been reached.
   case tick
 
   struct Welcome: Hashable, Sendable {
     var session: String
     var ttl: TimeSpan
-    /// Tokens of the leases in `Hello` that this worker still holds.
+    /// The tokens of the leases in `Hello` that this worker still holds.
     var stillHeld: Set<UInt64> = []
     var lastAnswered: UInt64 = 0
-    /// How many bytes of logs may be in flight; zero: the default.
+    /// The maximum number of log bytes in flight. Zero selects the default.
     var logBudget: UInt64 = 0
     var isDraining = false
   }
 
   struct ChangeResult: Hashable, Sendable {
     var sequence: UInt64
-    /// Nil is success.
+    /// Nil if the change was accepted.
     var refusal: Refusal?
   }
 
@@ -59,7 +60,7 @@ enum WorkerInput: Hashable, Sendable {
     var code: UInt32
     var reason: String
     var message: String
-    /// The field that is wrong, in the names of the proto: `complete.events[3].payload`.
+    /// The path of the invalid field in the proto, such as `complete.events[3].payload`.
     var field = ""
     var retryAfter: TimeSpan?
   }

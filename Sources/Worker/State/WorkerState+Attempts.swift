@@ -1,12 +1,14 @@
 import Sandbox
 import Units
 
-/// Attempts: from the lease to the end.
+/// Manages attempts from the arrival of their lease to their end.
 extension WorkerState {
   // MARK: Beginning
 
   mutating func lease(_ grant: Grant, _ now: Monotonic, _ actions: inout [WorkerAction]) {
-    guard link == .open, place(grant.token) == nil, grant.number > lastGrant else { return }
+    guard link == .open, attemptIndex(of: grant.token) == nil, grant.number > lastGrant else {
+      return
+    }
     lastGrant = grant.number
     knownCredit = max(0, knownCredit - 1)
     let phase = Attempt.Phase.fetching(retryTime: .distantFuture)
@@ -15,7 +17,7 @@ extension WorkerState {
     if drainUntil != nil { return interrupt(index, now, &actions) }
     guard unenforced != nil else {
       return conclude(
-        index, .notStarted("the supervisor is not ready"), now,
+        index, .notStarted("the worker's supervisor process is not ready"), now,
         &actions)
     }
     if grant.isStrict, let first = grant.limits.first(where: { !hostFeatures.contains($0) }) {
@@ -23,7 +25,10 @@ extension WorkerState {
         index,
         EndReport.Failure(
           outcome: .failed,
-          error: "this host cannot enforce a limit that the job demands: \(first.rawValue)",
+          error: """
+            this host cannot enforce the job's \(first.rawValue) limit, and the job requires \
+            strict limits
+            """,
           reason: "ISOLATION"),
         now, &actions)
     }
@@ -48,7 +53,7 @@ extension WorkerState {
     for index in attempts.indices.reversed() where attempts[index].isFetching(bundle) {
       guard unenforced != nil else {
         conclude(
-          index, .notStarted("the supervisor is not ready"),
+          index, .notStarted("the worker's supervisor process is not ready"),
           now,
           &actions)
         continue
@@ -69,8 +74,8 @@ extension WorkerState {
             outcome: .failed, error: "cannot fetch bundle \(bundle): \(message)",
             reason: isFinal ? "BUNDLE_CORRUPT" : "BUNDLE_UNREACHABLE"), now, &actions)
       } else {
-        // All of them get the time: the first one that is still there then fetches the bundle for
-        // all.
+        // Every waiting attempt gets the retry time. The first one that remains then fetches the
+        // bundle for all of them.
         attempts[index].phase = .fetching(retryTime: now + settings.retryDelay)
       }
     }
@@ -82,7 +87,7 @@ extension WorkerState {
     _ token: UInt64, _ reason: String, _ grace: TimeSpan?, _ isVoid: Bool, _ now: Monotonic,
     _ actions: inout [WorkerAction]
   ) {
-    guard let index = place(token) else { return }
+    guard let index = attemptIndex(of: token) else { return }
     let attempt = attempts[index]
     if isVoid {
       if attempt.phase != .ended { killVoid(index, &actions) }
@@ -93,7 +98,10 @@ extension WorkerState {
     case .fetching:
       let error =
         reason == "timeout"
-        ? "the handler never started: the timeout passed while the worker fetched and unpacked its module"
+        ? """
+        the handler never started: the attempt timed out while the worker was downloading and \
+        unpacking the module
+        """
         : reason
       conclude(
         index, EndReport.Failure(outcome: .cancelled, error: error, reason: "CANCELLED"), now,
@@ -110,20 +118,20 @@ extension WorkerState {
     actions.append(.command(.terminate(attempt: attempts[index].grant.token, grace: grace)))
   }
 
-  /// Ends an attempt that this worker hands back at the end of a drain.
+  /// Stops an attempt that this worker hands back to the cluster at the end of a drain.
   mutating func interrupt(_ index: Int, _ now: Monotonic, _ actions: inout [WorkerAction]) {
     if attempts[index].phase == .running {
       end(index, .drained, attempts[index].grant.killGrace, &actions)
     } else {
       conclude(
         index,
-        .notStarted("the worker drains"),
+        .notStarted("interrupted because the worker is draining"),
         now, &actions)
     }
   }
 
-  /// Kills an attempt whose lease this worker has lost. One that never ran is removed at once,
-  /// others when the supervisor reports their end.
+  /// Kills an attempt whose lease this worker has lost. An attempt that never ran is removed
+  /// immediately, and any other when the supervisor reports its end.
   mutating func killVoid(_ index: Int, _ actions: inout [WorkerAction]) {
     let token = attempts[index].grant.token
     drop { $0.token == token }
@@ -146,15 +154,15 @@ extension WorkerState {
       hostFeatures = features
       supervisorReady(unenforced, now, &actions)
     case .started(let token, _):
-      guard let index = place(token) else { return }
+      guard let index = attemptIndex(of: token) else { return }
       attempts[index].lastActivity = now
     case .warning(let token, let message):
-      guard let index = place(token), attempts[index].phase == .running else { return }
+      guard let index = attemptIndex(of: token), attempts[index].phase == .running else { return }
       attempts[index].log.addSystemLine("warning: \(message)", at: wall, now: now)
     case .refused(let token, let message):
-      guard let index = place(token), attempts[index].phase == .running else { return }
+      guard let index = attemptIndex(of: token), attempts[index].phase == .running else { return }
       actions.append(.clear(token: token))
-      // A grant may arrive after an outage, before the first renewal. That is not the job's failure.
+      // After an outage, a grant may arrive before the first renewal. That is not the job's fault.
       let isLate = attempts[index].stop != nil || now >= leaseUntil
       conclude(
         index,
@@ -162,17 +170,19 @@ extension WorkerState {
           outcome: isLate ? .interrupted : .failed, error: message, reason: "NOT_STARTED"), now,
         &actions)
     case .output(let token, let stream, _, let time, let bytes):
-      guard let index = place(token), attempts[index].phase == .running else { return }
+      guard let index = attemptIndex(of: token), attempts[index].phase == .running else { return }
       attempts[index].receive(bytes, on: stream, at: time, now: now)
       if stream == .events { sendProgress(index, &actions) }
     case .skipped(let token, let stream, let bytes):
-      guard let index = place(token), attempts[index].phase == .running else { return }
+      guard let index = attemptIndex(of: token), attempts[index].phase == .running else { return }
       attempts[index].skip(bytes, on: stream, now: now)
     case .waiting(let token, let processes):
-      guard let index = place(token), attempts[index].phase == .running else { return }
+      guard let index = attemptIndex(of: token), attempts[index].phase == .running else { return }
       attempts[index].noteWaiting(for: processes, at: wall, now: now)
     case .ended(let ended):
-      guard let index = place(ended.attempt), attempts[index].phase == .running else { return }
+      guard let index = attemptIndex(of: ended.attempt), attempts[index].phase == .running else {
+        return
+      }
       actions.append(.clear(token: ended.attempt))
       attempts[index].close(ended, at: wall, now: now)
       conclude(index, attempts[index].failure(ended), now, &actions, ended)
@@ -185,23 +195,23 @@ extension WorkerState {
     let isFirst = link == .waiting
     self.unenforced = unenforced
     if isFirst { return sendHello(now, &actions) }
-    // This is a new supervisor. Nothing of the old one runs, and it starts attempts only under a
-    // lease.
+    // This is a replacement supervisor. No process of the old one is running, and the new one needs
+    // a lease before it starts attempts.
     actions.append(.command(.lease(until: leaseUntil)))
     for index in attempts.indices.reversed() where attempts[index].phase == .running {
       actions.append(.clear(token: attempts[index].grant.token))
       conclude(
         index,
         EndReport.Failure(
-          outcome: .lost, error: "the worker's supervisor was killed", reason: "SUPERVISOR"),
+          outcome: .lost, error: "the worker's supervisor process was killed", reason: "SUPERVISOR"),
         now, &actions)
     }
   }
 
   // MARK: Ending
 
-  /// Ends an attempt of which nothing runs. `failure` is nil if it completed. `reportEnds` reports
-  /// it.
+  /// Ends an attempt that has no running processes. `failure` is nil if the attempt completed.
+  /// `reportEnds` sends the report later.
   mutating func conclude(
     _ index: Int, _ failure: EndReport.Failure?, _ now: Monotonic, _ actions: inout [WorkerAction],
     _ ended: HandlerExit? = nil
@@ -230,7 +240,8 @@ extension WorkerState {
 }
 
 extension EndReport.Failure? {
-  /// Hands back a lease. The reason lets the cluster repeat even a job that must not start twice.
+  /// Returns a failure that hands the lease back. Its reason lets the cluster retry even a job that
+  /// must not start twice.
   fileprivate static func notStarted(_ error: String) -> Self {
     EndReport.Failure(outcome: .interrupted, error: error, reason: "NOT_STARTED")
   }

@@ -1,9 +1,9 @@
 import Units
 
-/// Sends changes to the server and handles its answers.
+/// Sends changes to the server and handles its responses.
 extension WorkerState {
-  /// Sends a change: at once if the stream is open, and again after each reconnect until it is
-  /// answered.
+  /// Sends a change immediately if the stream is open, and again after each reconnect until the
+  /// server responds.
   mutating func submit(_ change: Change, _ actions: inout [WorkerAction]) {
     changes.append(PendingChange(sequence: nextSequence, change: change))
     nextSequence += 1
@@ -17,7 +17,7 @@ extension WorkerState {
       .send(message(.change(changes[index].change), sequence: changes[index].sequence)))
   }
 
-  /// Sends the changes that the open stream has not carried yet.
+  /// Sends the changes that have not yet been sent on the current stream.
   mutating func sendChanges(_ now: Monotonic, _ actions: inout [WorkerAction]) {
     guard link == .open else { return }
     for index in changes.indices where !changes[index].isSent && now >= changes[index].retryTime {
@@ -26,14 +26,15 @@ extension WorkerState {
     }
   }
 
-  /// Whether a change that must go alone is unanswered: the next one waits for its answer.
+  /// Whether a change that must be sent on its own is still awaiting a response. The next change
+  /// waits for that response.
   var isSingleChangePending: Bool {
     guard let first = changes.first, first.sequence < sendSinglyBelow else { return false }
     return changes.contains(where: \.isSent)
   }
 
-  /// Finds the change for which the server ended a stream, and refuses it for good. Sent again, it
-  /// would end every stream, and with them the work of all other attempts here.
+  /// Finds the change that made the server end a stream, and treats it as permanently rejected.
+  /// Resending it would end every stream, and so disrupt all other attempts on this worker.
   mutating func findRefused(
     _ refusal: WorkerInput.Refusal, among sent: [PendingChange], _ actions: inout [WorkerAction]
   ) {
@@ -65,8 +66,8 @@ extension WorkerState {
     changes[index].retryTime = now + (refusal.retryAfter ?? settings.retryDelay)
   }
 
-  /// Removes a change that was refused for good, so that it is never sent again. Only its own
-  /// attempt fails for it.
+  /// Removes a permanently rejected change, so that it is never resent. Only the change's own
+  /// attempt is affected.
   private mutating func refuse(
     _ pending: PendingChange, _ refusal: WorkerInput.Refusal, _ actions: inout [WorkerAction]
   ) {
@@ -75,26 +76,27 @@ extension WorkerState {
     }
     if refusal.isOver {
       if case .end(let endReport) = pending.change {
-        actions.append(note("the end of \(endReport.execution) came too late"))
+        actions.append(note("the outcome of \(endReport.execution) was reported too late"))
       }
       return removeAnswered(pending.sequence, &actions)
     }
-    let index = self.place(pending.change.token)
+    let index = attemptIndex(of: pending.change.token)
     switch pending.change {
     case .progress(let execution, _, let progress):
-      actions.append(note("the progress of \(execution) was refused"))
+      actions.append(note("the cluster rejected a progress report for \(execution)"))
       if let index { attempts[index].handlerReport.refuse(refusal.message, line: progress.line) }
     case .log(let part):
-      actions.append(note("lines of \(part.execution) were refused"))
+      actions.append(note("the cluster rejected log lines of \(part.execution)"))
       if let index { attempts[index].log.drop(part) }
     case .end(let endReport):
-      actions.append(note("the end of \(endReport.execution) was refused"))
+      actions.append(note("the cluster rejected the outcome of \(endReport.execution)"))
       if let next = endReport.reduced(after: refusal) { submit(.end(next), &actions) }
     }
     removeAnswered(pending.sequence, isAccepted: false, &actions)
   }
 
-  /// Removes a change that was answered, and the attempt whose end it reported.
+  /// Removes a change that the server has responded to. If the change reported an attempt's end,
+  /// the attempt is removed too.
   mutating func removeAnswered(
     _ sequence: UInt64, isAccepted: Bool = true, _ actions: inout [WorkerAction]
   ) {
@@ -103,21 +105,21 @@ extension WorkerState {
     switch change {
     case .log(let part):
       logBytesInFlight -= part.wireSize
-      if isAccepted, let index = self.place(part.token) {
+      if isAccepted, let index = attemptIndex(of: part.token) {
         attempts[index].logAccepted = part.offset + part.size
       }
     case .progress(_, let token, _):
-      guard let index = self.place(token) else { return }
+      guard let index = attemptIndex(of: token) else { return }
       attempts[index].isProgressPending = false
       sendProgress(index, &actions)
     case .end(let endReport):
-      // The attempt stays if its end is reported again in another form.
+      // Keep the attempt if its end is being reported again in another form.
       let isOver = !changes.contains { $0.change.isEnd && $0.change.token == endReport.token }
-      if isOver, let index = self.place(endReport.token) { attempts.remove(at: index) }
+      if isOver, let index = attemptIndex(of: endReport.token) { attempts.remove(at: index) }
     }
   }
 
-  /// Removes changes that will not be answered.
+  /// Removes changes that will never get a response.
   mutating func drop(_ isObsolete: (Change) -> Bool) {
     changes.removeAll { isObsolete($0.change) }
     logBytesInFlight = changes.reduce(0) { sum, pending in
@@ -141,14 +143,14 @@ extension WorkerState {
 }
 
 extension WorkerInput.Refusal {
-  /// Whether the same change may be accepted later: RESOURCE_EXHAUSTED, ABORTED, UNAVAILABLE,
-  /// DEADLINE_EXCEEDED, unless the reason says otherwise.
+  /// Whether the same change may be accepted later. This is true of RESOURCE_EXHAUSTED, ABORTED,
+  /// UNAVAILABLE and DEADLINE_EXCEEDED, unless the reason says otherwise.
   var isTransient: Bool {
     (code == 14 || code == 10 || code == 4 || code == 8 && reason != "RESULT_TOO_LARGE")
       && !isOver
   }
 
-  /// Whether this worker has lost the lease, or the execution is over.
+  /// Whether this worker has lost the lease or the execution has ended.
   var isOver: Bool {
     ["TOKEN_STALE", "LEASE_LOST", "SESSION_EXPIRED", "EXECUTION_TERMINAL", "NOT_FOUND"]
       .contains(reason)

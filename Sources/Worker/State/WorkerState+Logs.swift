@@ -1,13 +1,13 @@
 import Sandbox
 import Units
 
-/// Sends the logs of attempts to the server. Up to the job's limit nothing is lost: lines that the
-/// server has no time for wait here, and the handler waits with them.
+/// Sends the logs of attempts to the server. Nothing is lost up to the job's limit: if the server
+/// is slow, lines are queued here and the handler blocks.
 extension WorkerState {
   // MARK: Sending
 
-  /// Sends lines that have waited long enough or fill a part, within the budget, one part per
-  /// attempt in turn.
+  /// Sends lines that have waited long enough or that fill a part. Attempts take turns, one part at
+  /// a time, within the budget.
   mutating func sendLogs(_ now: Monotonic, _ actions: inout [WorkerAction]) {
     for index in attempts.indices where attempts[index].phase == .running {
       attempts[index].log.showRedrawn(now: now)
@@ -41,7 +41,7 @@ extension WorkerState {
     attempts[index].logSent = now
     var part = LogPart(grant, offset: offset, lines: lines)
     if attempts[index].phase == .running {
-      // A handler that was blocked by its log gets the full time to show activity.
+      // A handler that was blocked on its log gets the full timeout to show activity again.
       attempts[index].lastActivity = now
       actions.append(.command(.outputConsumed(attempt: grant.token, bytes: part.size)))
     } else {
@@ -52,14 +52,16 @@ extension WorkerState {
 
   /// Pauses a long log after the server has accepted a part.
   mutating func pauseLog(_ token: UInt64, _ now: Monotonic) {
-    guard let index = place(token), attempts[index].logAccepted >= settings.longLog else { return }
+    guard let index = attemptIndex(of: token), attempts[index].logAccepted >= settings.longLog
+    else { return }
     let duration = min(now - attempts[index].logSent, settings.maxLogPause)
     attempts[index].logPausedUntil = now + duration
   }
 
   // MARK: Ends
 
-  /// Reports the ends of attempts whose log the server has, since it accepts no lines after an end.
+  /// Reports the end of each attempt whose log the server has received in full, because the server
+  /// accepts no lines after an end.
   mutating func reportEnds(_ actions: inout [WorkerAction]) {
     for index in attempts.indices where attempts[index].phase == .closing {
       let log = attempts[index].log
@@ -70,7 +72,7 @@ extension WorkerState {
       attempts[index].endReport = nil
       endReport.usage.logBytes = log.kept
       endReport.usage.logDropped = log.dropped
-      // A cluster that is still at machine version 9 refuses this field, but grants no such attempt.
+      // A cluster at machine version 9 rejects this field, but it never grants such an attempt.
       endReport.usage.hasNoOutput = attempts[index].grant.keepsBackground && !log.hasOutput
       submit(.end(endReport), &actions)
     }
@@ -84,18 +86,18 @@ extension WorkerState {
 
   // MARK: Refusals
 
-  /// Sends a refused part again, in its order. If the server will never take it, its bytes are
-  /// counted, and the next line names their number.
+  /// Resends a rejected part in its original order. If the server will never accept the part, its
+  /// bytes are counted as dropped, and the next line reports their number.
   mutating func handleRefusedLog(
     _ part: LogPart, at index: Int, _ refusal: WorkerInput.Refusal, _ now: Monotonic,
     _ actions: inout [WorkerAction]
   ) {
     let sequence = changes[index].sequence
     let isGap = refusal.reason == "LOG_GAP"
-    if isGap && !hasOpenLog(part.token, before: index), let attempt = self.place(part.token),
+    if isGap && !hasOpenLog(part.token, before: index), let attempt = attemptIndex(of: part.token),
       part.offset != attempts[attempt].logAccepted
     {
-      // An earlier part was given up, so this one moves up.
+      // An earlier part was dropped, so this part takes its offset.
       var part = part
       part.offset = attempts[attempt].logAccepted
       changes[index].change = .log(part)
@@ -105,14 +107,15 @@ extension WorkerState {
       changes[index].isSent = false
       changes[index].retryTime = now + (refusal.retryAfter ?? settings.retryDelay)
     } else {
-      if let attempt = self.place(part.token) { attempts[attempt].log.drop(part) }
+      if let attempt = attemptIndex(of: part.token) { attempts[attempt].log.drop(part) }
       removeAnswered(sequence, isAccepted: false, &actions)
     }
   }
 }
 
 extension WorkerState.Attempt {
-  /// The earliest time to send the next part of its log; nil if there is none.
+  /// Returns the earliest time to send the next part of the log, or nil if there is nothing to
+  /// send.
   func nextLogTime(_ settings: WorkerState.Settings) -> Monotonic? {
     guard let oldest = log.oldest, stop != .void else { return nil }
     switch phase {
@@ -126,6 +129,7 @@ extension WorkerState.Attempt {
 }
 
 extension WorkerInput.Refusal {
-  /// A cluster whose disks are nearly full accepts ends, but no logs. Logs do not wait for room.
+  /// A cluster whose disks are nearly full accepts end reports but no logs. Logs are dropped
+  /// instead of waiting for space.
   fileprivate var isFull: Bool { reason == "DISK_FULL" }
 }

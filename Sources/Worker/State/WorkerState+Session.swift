@@ -1,7 +1,7 @@
 import Sandbox
 import Units
 
-/// The session: `Hello`, beats, credit, reconnecting, draining.
+/// Manages the session: `Hello`, heartbeats, credit, reconnecting and draining.
 extension WorkerState {
   // MARK: Hello
 
@@ -18,10 +18,12 @@ extension WorkerState {
   ) {
     guard case .awaitingWelcome(let since) = link else { return }
     if welcome.session != session {
-      if !session.isEmpty { actions.append(.note("the session is lost; a new one is open")) }
+      if !session.isEmpty {
+        actions.append(.note("the previous session was lost; opened a new session"))
+      }
       session = welcome.session
-      // Numbers count within a session. The ends of the old one would be refused, because the
-      // cluster gave up their leases with it.
+      // Numbering restarts with each session. End reports from the old session would be rejected,
+      // because its leases ended with it.
       nextSequence = 1
       sendSinglyBelow = 0
       lastGrant = 0
@@ -35,7 +37,7 @@ extension WorkerState {
     nextBeatTime = now + TimeSpan(microseconds: ttl.microseconds / 3)
     // `Hello` has renewed the session, so the lease counts from when it was sent.
     renew(until: since + ttl, &actions)
-    // A late `Welcome` leaves too little of it.
+    // If `Welcome` arrived late, little of the lease remains, so renew it now.
     if leaseUntil <= nextBeatTime + TimeSpan(microseconds: ttl.microseconds / 3) {
       nextBeatTime = now
     }
@@ -47,14 +49,15 @@ extension WorkerState {
       killVoid(index, &actions)
     }
     for pending in changes where pending.sequence <= welcome.lastAnswered {
-      // It was answered, but the answer was lost with the stream.
+      // The server responded to this change, but the response was lost with the stream.
       removeAnswered(pending.sequence, &actions)
     }
     let alive = Set(attempts.filter { $0.stop != .void }.map(\.grant.token))
     drop { !alive.contains($0.token) && !$0.isEnd }
     link = .open
     for index in changes.indices { changes[index].retryTime = .zero }
-    // Before any new change: the server takes a number below the last one for a repeat.
+    // Resend before any new change, because the server treats a lower number than the last as a
+    // duplicate.
     sendChanges(now, &actions)
     // The drain was cancelled while no stream was open.
     if !welcome.isDraining { interruptAt = .distantFuture }
@@ -85,7 +88,8 @@ extension WorkerState {
     if let refusal, !isExpired { findRefused(refusal, among: sent, &actions) }
   }
 
-  /// Waits longer before each new stream, until the server answers a beat or a change.
+  /// Increases the delay before each new stream, until the server responds to a heartbeat or a
+  /// change.
   mutating func waitLongerToReconnect(
     _ reason: String, _ now: Monotonic, _ actions: inout [WorkerAction]
   ) {
@@ -102,8 +106,8 @@ extension WorkerState {
     knownCredit = 0
   }
 
-  /// Says why the present stream has ended. If no session has lasted for a while, each reason is one
-  /// warning, and then silence.
+  /// Logs why the current stream ended. Once the worker has had no stable session for a while, each
+  /// distinct reason is logged once as a warning.
   private mutating func reportEnd(
     _ reason: String, _ now: Monotonic, _ actions: inout [WorkerAction]
   ) {
@@ -112,24 +116,25 @@ extension WorkerState {
     guard now >= since + settings.maxOutage else {
       if link == .open {
         actions.append(
-          .note("the stream has ended (\(reason)); running attempts keep their leases"))
+          .note("disconnected from the cluster (\(reason)); running attempts keep their leases"))
       }
       return
     }
-    // Addresses are tried in turn, and their reasons often differ in numbers only. The limit is for
-    // texts that a server makes up.
+    // Addresses are tried in turn, and their errors often differ only in numbers. The limit guards
+    // against a server that sends arbitrary texts.
     let key = reason.filter { !$0.isNumber }
     guard loggedReasons.count < 64, loggedReasons.insert(key).inserted else { return }
-    actions.append(.warn("no session with the cluster: \(reason); tried again until there is one"))
+    actions.append(.warn("cannot open a session with the cluster: \(reason); will keep retrying"))
   }
 
-  /// The server has answered a beat or a change, so the session lasts.
+  /// Resets the backoff, because a response to a heartbeat or a change shows that the session is
+  /// stable.
   mutating func serverAnswered(_ actions: inout [WorkerAction]) {
     backoff = settings.firstBackoff
     failingSince = nil
     guard !loggedReasons.isEmpty else { return }
     loggedReasons = []
-    actions.append(.note("the cluster answers again"))
+    actions.append(.note("reconnected to the cluster"))
   }
 
   // MARK: Time
@@ -141,8 +146,8 @@ extension WorkerState {
     case .awaitingWelcome(let since):
       if now >= since + settings.welcomeTimeout {
         actions.append(.disconnect)
-        // Backs off, since a server that does not answer would be asked over and over.
-        waitLongerToReconnect("no welcome within \(settings.welcomeTimeout)", now, &actions)
+        // Back off, so that an unresponsive server is not contacted continuously.
+        waitLongerToReconnect("no response within \(settings.welcomeTimeout)", now, &actions)
       }
     case .open: checkOpenStream(now, &actions)
     }
@@ -163,7 +168,7 @@ extension WorkerState {
   private mutating func checkOpenStream(_ now: Monotonic, _ actions: inout [WorkerAction]) {
     if let oldest = beats.first, now >= oldest.sent + beatTimeout {
       actions.append(.disconnect)
-      reportEnd("no renewal was confirmed for \(beatTimeout)", now, &actions)
+      reportEnd("no lease renewal was confirmed for \(beatTimeout)", now, &actions)
       return waitToReconnect(.zero, now)
     }
     if now >= nextBeatTime {
@@ -198,13 +203,14 @@ extension WorkerState {
 
   // MARK: Credit
 
-  /// Tells the server for how many more leases there is room, if it does not know yet. The server
-  /// subtracts the leases that are on their way.
+  /// Tells the server how many more leases this worker can accept, if that number has changed. The
+  /// server subtracts the leases that are still in transit.
   mutating func sendCredit(_ actions: inout [WorkerAction]) {
     guard link == .open else { return }
     let acceptsLeases =
       drainUntil == nil && unenforced != nil && changes.count < settings.maxChanges
-    // An attempt keeps its slot until its last lines are sent, which bounds how many wait here.
+    // An attempt keeps its slot until its last lines are sent, which bounds the number of queued
+    // lines.
     let busy = attempts.count { !$0.isOver || $0.log.oldest != nil }
     let free = acceptsLeases ? max(0, settings.capacity - busy - blockedSlots) : 0
     guard free != knownCredit else { return }
@@ -215,14 +221,14 @@ extension WorkerState {
   // MARK: Draining
 
   mutating func drain(_ until: Monotonic, _ now: Monotonic, _ actions: inout [WorkerAction]) {
-    if drainUntil == nil { actions.append(.note("draining: nothing new is taken")) }
+    if drainUntil == nil { actions.append(.note("draining: not accepting new work")) }
     // A second call may only shorten the time.
     drainUntil = min(drainUntil ?? until, until)
   }
 
   mutating func finishIfDrained(_ actions: inout [WorkerAction]) {
     guard drainUntil != nil, link != .finished, running.isEmpty else { return }
-    // Ends that can no longer be reported count like those of a lost session.
+    // Attempts whose ends can no longer be reported are treated like those of a lost session.
     guard attempts.isEmpty && changes.isEmpty || link != .open && isDrainOver else { return }
     if link == .open { actions.append(.send(message(.goodbye))) }
     link = .finished

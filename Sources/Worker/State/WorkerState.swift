@@ -2,40 +2,41 @@ import Messages
 import Sandbox
 import Units
 
-/// Makes every decision of a worker: what it sends and sends again, what runs and what is killed. A
-/// value without clock, thread or socket: inputs go in, actions come out.
+/// Makes all of a worker's decisions: which messages to send or resend, and which attempts to run
+/// or kill. This is a pure value without clock, thread or socket that turns inputs into actions.
 ///
 /// Invariants:
-/// - Every attempt that may run on this host is in `attempts`, and every beat and `Hello` lists it.
-/// - A change that the server has not answered is in `changes`, in the order of its sequence.
-/// - The supervisor's lease never extends beyond TTL after the *sending* of a message that the
-///   cluster confirmed.
+/// - Every attempt that may be running on this host is in `attempts`, and every heartbeat and
+///   `Hello` lists it.
+/// - Every change that the server has not responded to is in `changes`, in sequence order.
+/// - The supervisor's lease never extends more than one TTL past the *sending* of a message that
+///   the cluster confirmed.
 struct WorkerState: Sendable {
   struct Settings: Sendable {
-    /// The most attempts at once.
+    /// The maximum number of concurrent attempts.
     var capacity = 4
     /// How long to wait for a `Welcome` before another address is tried.
     var welcomeTimeout = TimeSpan.seconds(2)
     var firstBackoff = TimeSpan.milliseconds(20)
     var maxBackoff = TimeSpan.seconds(1)
-    /// How long no session may last before that is a warning. An election, or the first start of the
-    /// worker's own node, takes less.
+    /// How long the worker may be without a stable session before it logs a warning. An election,
+    /// or the first start of the worker's own node, takes less time.
     var maxOutage = TimeSpan.seconds(5)
-    /// The longest time that a line waits for others to be sent with it.
+    /// The maximum time that a line waits to be batched with others.
     var logDelay = TimeSpan.milliseconds(100)
-    /// How much of a log is sent together, in bytes on the wire.
+    /// The size of a batch of log lines, in bytes on the wire.
     var logPart: UInt64 = 16 << 10
-    /// How many bytes of logs may be in flight, unless the server says otherwise. With four times
-    /// as much, a fast log makes other people's writes wait five times as long, and is stored in
-    /// half the time.
+    /// The maximum number of log bytes in flight, unless the server sets another. With four times
+    /// this budget, a fast log is stored in half the time, but other clients' writes wait five
+    /// times as long.
     var logBudget: UInt64 = 32 << 10
-    /// A longer log pauses after each part for as long as the part took, at most for
-    /// `maxLogPause`. That leaves half of the time to other writes.
+    /// A log longer than this pauses after each part for as long as the part took, up to
+    /// `maxLogPause`. That leaves half of the time for other writes.
     var longLog: UInt64 = 256 << 10
     var maxLogPause = TimeSpan.milliseconds(10)
-    /// How long to wait before a change or a bundle that was refused for now is tried again.
+    /// The delay before a change or a bundle download is retried after a temporary failure.
     var retryDelay = TimeSpan.milliseconds(200)
-    /// While more changes than this are unanswered, the worker asks for no more leases.
+    /// The worker requests no more leases while more changes than this are awaiting a response.
     var maxChanges = 1_024
   }
 
@@ -51,42 +52,42 @@ struct WorkerState: Sendable {
 
   struct Attempt: Sendable {
     enum Phase: Hashable, Sendable {
-      /// Waits for its bundle. If fetching failed, it is tried again at that time.
+      /// The attempt is waiting for its bundle. A failed fetch is retried at `retryTime`.
       case fetching(retryTime: Monotonic)
-      /// Handed to the supervisor.
+      /// The attempt has been handed to the supervisor.
       case running
-      /// Nothing of it runs. Its end is reported as soon as the server has its log.
+      /// No process is running. The end is reported as soon as the server has the whole log.
       case closing
-      /// Nothing of it runs. The report of its end is in `changes`.
+      /// No process is running, and the end report is in `changes`.
       case ended
     }
 
-    /// Why it was ended, if the handler did not end by itself.
+    /// The reason why the worker stopped the attempt.
     enum Stop: Hashable, Sendable {
       case cancelled(String)
       case drained
       case noProgress
-      /// The worker has lost the lease: nothing is reported.
+      /// The worker has lost the lease, so nothing is reported.
       case void
     }
 
     let grant: Grant
     var phase: Phase
-    /// When its lease arrived.
+    /// The time at which the lease arrived.
     let start: Monotonic
     let deadline: Monotonic
     var stop: Stop?
     var log: AttemptLog
     var surroundings = HostHint.Surroundings()
-    /// How many bytes of the log the server has.
+    /// The number of log bytes that the server has accepted.
     var logAccepted: UInt64 = 0
-    /// When its last part was sent.
+    /// The time at which the last log part was sent.
     var logSent = Monotonic.zero
     var logPausedUntil = Monotonic.zero
     /// Set while the attempt is closing.
     var endReport: EndReport?
     var handlerReport = HandlerReport()
-    /// A progress message is unanswered, and the next one waits for the answer.
+    /// Whether a progress report is awaiting a response. The next report waits for that response.
     var isProgressPending = false
     var lastActivity: Monotonic
 
@@ -97,11 +98,11 @@ struct WorkerState: Sendable {
       log = AttemptLog(limit: grant.logLimit, keepsEnd: !grant.failsAtLogLimit)
     }
 
-    /// Nothing of it runs.
+    /// Whether none of the attempt's processes is running any longer.
     var isOver: Bool { phase == .closing || phase == .ended }
 
-    /// When it is ended because it shows no activity. There is no such time while its log
-    /// waits, since the handler may be blocked by that.
+    /// The time at which the attempt is stopped for inactivity. Nil while log lines are waiting,
+    /// because the handler may be blocked on its log.
     var progressDeadline: Monotonic? {
       guard phase == .running, stop == nil, grant.progressTimeout > .zero, log.oldest == nil else {
         return nil
@@ -113,9 +114,9 @@ struct WorkerState: Sendable {
   struct PendingChange: Sendable {
     var sequence: UInt64
     var change: Change
-    /// Whether the open stream has carried it.
+    /// Whether the change has been sent on the current stream.
     var isSent = false
-    /// The earliest time to send it again.
+    /// The earliest time to resend the change.
     var retryTime = Monotonic.zero
   }
 
@@ -124,39 +125,42 @@ struct WorkerState: Sendable {
   var session = ""
   var ttl = TimeSpan.seconds(10)
   var lastGrant: UInt64 = 0
-  /// In the order of their grants.
+  /// The attempts, in the order in which they were granted.
   var attempts: [Attempt] = []
   var changes: [PendingChange] = []
   var nextSequence: UInt64 = 1
-  /// The server ended a stream because of one of the changes below this sequence. They are sent one
-  /// at a time, so that the next end of a stream shows which one it is.
+  /// The server ended a stream because of one of the changes below this sequence number. Those
+  /// changes are sent one at a time, so that the next failure identifies the culprit.
   var sendSinglyBelow: UInt64 = 0
-  /// How many leases the server believes there is room for.
+  /// The number of leases that the server believes this worker can accept.
   var knownCredit = 0
-  /// Slots of in-process handlers that run on after their attempts.
+  /// The number of slots occupied by in-process handlers that are still running after their
+  /// attempts ended.
   var blockedSlots = 0
   var logBudget: UInt64
-  /// Size of the log parts in `changes`, in bytes on the wire.
+  /// The total size of the log parts in `changes`, in bytes on the wire.
   var logBytesInFlight: UInt64 = 0
-  /// The attempt whose log was sent last; the next one follows.
+  /// The index of the attempt whose log was sent last. The following attempt has the next turn.
   var lastLoggedAttempt = 0
-  /// Beats that are not confirmed yet, oldest first.
+  /// The unconfirmed heartbeats, oldest first.
   var beats: [(number: UInt64, sent: Monotonic)] = []
   var nextBeatNumber: UInt64 = 1
   var nextBeatTime = Monotonic.distantFuture
   var backoff: TimeSpan
-  /// Since when no session lasts: when the first stream ended after the server's last answer.
+  /// The start of the current outage: the time at which the first stream ended after the server's
+  /// last response.
   var failingSince: Monotonic?
-  /// The reasons that were warnings since then.
+  /// The reasons that have been logged as warnings during the current outage.
   var loggedReasons: Set<String> = []
   var drainUntil: Monotonic?
   /// Whether `drainUntil` has passed.
   var isDrainOver = false
-  /// When running attempts are interrupted, if an operator drains this worker with a deadline.
+  /// The time at which running attempts are interrupted, if an operator drains this worker with a
+  /// deadline.
   var interruptAt = Monotonic.distantFuture
-  /// The end of the lease that the supervisor was told last.
+  /// The end of the lease, as last sent to the supervisor.
   var leaseUntil = Monotonic.zero
-  /// What this host cannot enforce; nil while no supervisor is ready.
+  /// The limits that this host cannot enforce, or nil while no supervisor is ready.
   var unenforced: [String]?
   var hostFeatures: Set<WorkerFeature> = []
   /// The wall-clock time of the current step.
@@ -168,11 +172,11 @@ struct WorkerState: Sendable {
     logBudget = settings.logBudget
   }
 
-  /// Handles an input and returns the resulting actions. `now` never runs backwards; `wall` is only
-  /// recorded.
+  /// Handles an input and returns the resulting actions. `now` must never go backwards, and `wall`
+  /// is only recorded.
   ///
-  /// - Parameter hasNext: another input follows at once. The frequent inputs then leave it to that one
-  ///   to look through all attempts for what to send.
+  /// - Parameter hasNext: whether another input follows immediately. Frequent inputs then skip the
+  ///   scan of all attempts for messages to send, and leave it to the next input.
   mutating func step(_ input: WorkerInput, now: Monotonic, wall: Instant, hasNext: Bool = false)
     -> [WorkerAction]
   {
@@ -188,29 +192,29 @@ struct WorkerState: Sendable {
     case .redirect(let address):
       actions.append(.prefer(address))
       actions.append(.disconnect)
-      if link == .open { actions.append(.note("the server names another address: \(address)")) }
+      if link == .open { actions.append(.note("redirected to \(address)")) }
       waitToReconnect(.zero, now)
     case .closed(let reason, let isExpired, let refusal):
       closed(reason, isExpired, refusal, now, &actions)
     case .report(let report): self.report(report, now, wall, &actions)
     case .supervisorEnded:
       unenforced = nil
-      actions.append(.note("the supervisor is gone; another one is started"))
+      actions.append(.note("the supervisor process exited; starting a new one"))
       actions.append(.restartSupervisor)
     case .warning(let token, let text):
-      if let index = place(token), attempts[index].phase == .running {
+      if let index = attemptIndex(of: token), attempts[index].phase == .running {
         attempts[index].log.addSystemLine("warning: \(text)", at: wall, now: now)
       }
     case .masking(let token, let masker):
-      if let index = place(token) { attempts[index].mask(with: masker) }
+      if let index = attemptIndex(of: token) { attempts[index].mask(with: masker) }
     case .surroundings(let token, let surroundings):
-      if let index = place(token) { attempts[index].surroundings = surroundings }
+      if let index = attemptIndex(of: token) { attempts[index].surroundings = surroundings }
     case .bundleReady(let bundle): bundleReady(bundle, now, &actions)
     case .bundleFailed(let bundle, let message, let isFinal):
       bundleFailed(bundle, message, isFinal, now, &actions)
     case .drain(let until): drain(until, now, &actions)
     case .drained(let until):
-      // A new leader repeats it without the deadline.
+      // A new leader repeats the drain request without the deadline.
       if let until { interruptAt = until }
     case .tick: break
     }
@@ -228,7 +232,7 @@ struct WorkerState: Sendable {
     return actions
   }
 
-  /// When `tick` is due if nothing else comes before.
+  /// The time at which `tick` is due, unless another input arrives first.
   var wakeUp: Monotonic {
     var next = Monotonic.distantFuture
     func consider(_ time: Monotonic) { next = min(next, time) }
@@ -257,8 +261,8 @@ struct WorkerState: Sendable {
     return link == .finished ? .distantFuture : next
   }
 
-  /// How long a beat may be unconfirmed before the stream is given up. This leaves time to try
-  /// another node before the lease ends.
+  /// How long a heartbeat may stay unconfirmed before the stream is abandoned. This leaves time to
+  /// try another node before the lease expires.
   var beatTimeout: TimeSpan { TimeSpan(microseconds: ttl.microseconds / 2) }
 
   var held: [HeldLease] {
@@ -270,13 +274,13 @@ struct WorkerState: Sendable {
 
   var running: [Int] { attempts.indices.filter { !attempts[$0].isOver } }
 
-  func place(_ token: UInt64) -> Int? { attempts.firstIndex { $0.grant.token == token } }
+  func attemptIndex(of token: UInt64) -> Int? { attempts.firstIndex { $0.grant.token == token } }
 
   func message(_ body: WorkerMessage.Body, sequence: UInt64 = 0) -> WorkerMessage {
     WorkerMessage(sequence: sequence, lastGrant: lastGrant, body: body)
   }
 
-  /// What must hold after each step.
+  /// Asserts the invariants that must hold after each step.
   private func check() {
     assert(zip(changes, changes.dropFirst()).allSatisfy { $0.sequence < $1.sequence })
     assert(

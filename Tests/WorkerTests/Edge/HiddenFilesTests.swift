@@ -34,7 +34,7 @@ import Units
     #expect(
       WorkerLoop.warnings(about: gaps, hidesKeys: true) == [
         "not enforced on this host: the node's files hidden (no namespaces)",
-        "handlers can read this node's key: run them in a 'clusterd worker' of another user",
+        "handlers can read this node's key: run them in a separate 'clusterd worker' under another user",
       ])
     #expect(WorkerLoop.warnings(about: gaps, hidesKeys: false).count == 1)
     #expect(WorkerLoop.warnings(about: ["network"], hidesKeys: true).count == 1)
@@ -69,7 +69,7 @@ import Units
     try FileManager.default.removeItem(atPath: path)
     try FileManager.default.createSymbolicLink(atPath: path, withDestinationPath: "/tmp")
     let conflict = #expect(throws: WorkerOptions.Conflict.self) { try options.check() }
-    #expect(conflict?.description.hasPrefix("\(path) is a link") == true)
+    #expect(conflict?.description.hasPrefix("\(path) is a symbolic link") == true)
     // Where no key is hidden, another disk may be linked there.
     options.hidesKeys = false
     try options.check()

@@ -187,9 +187,9 @@ import Units
   @Test func reportsWhyAHandlerCannotStart() async throws {
     try await FakeCluster.run { cluster in
       let missing = try await cluster.failure(try await cluster.lease("no-such"))
-      #expect(missing.error.contains("there is no file 'no-such'"))
+      #expect(missing.error.contains("handler file 'no-such' not found"))
       let outside = try await cluster.failure(try await cluster.lease("../../../bin/sh"))
-      #expect(outside.error.contains("no path within its module"))
+      #expect(outside.error.contains("use a relative path within the module"))
       let bytes = Bytes("not a tar".utf8)
       let hash = ContentHash(of: bytes).description
       try await cluster.on { $0.bundles[hash] = bytes }
