@@ -47,14 +47,15 @@ int carillon_write_text(const char *path, const char *text) {
   return written < 0 ? -1 : 0;
 }
 
-// The parent's end ends this process, too.
+// Makes this process die when its parent does.
 static void die_with(pid_t parent) {
   prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
   // The parent may have died before the call above.
   if (getppid() != parent) _exit(127);
 }
 
-// The pid by which the supervisor knows this process. Only the host's /proc tells it to a sandbox.
+// Returns the pid by which the supervisor knows this process. In a sandbox, only the host's /proc
+// reveals it.
 static pid_t outer_pid(const carillon_spawn_t *spawn) {
   if (!spawn->confinement.is_sandbox) return getpid();
   char text[16];
@@ -91,8 +92,8 @@ static void confine(const struct carillon_confinement *confinement, int channel)
   if (carillon_drop_rights(confinement, rules) != 0) fail(channel, CARILLON_STAGE_RIGHTS);
 }
 
-// Gives the process its descriptors 0 to 9, and closes all others but the channel. Returns the
-// channel's new number.
+// Sets up descriptors 0 to 9, and closes all others except the channel. Returns the channel's new
+// number.
 static int arrange_descriptors(const carillon_spawn_t *spawn, int channel) {
   // Moves all sources out of the way first, so that none is overwritten before it is copied.
   int sources[CARILLON_DESCRIPTORS];
@@ -117,7 +118,8 @@ static int arrange_descriptors(const carillon_spawn_t *spawn, int channel) {
   return channel;
 }
 
-// Closes the mounts that `confine` has held. A path through /proc/self/fd would lead behind the covers.
+// Closes the mount descriptors that `confine` held, because a path through /proc/self/fd would reach
+// the hidden files.
 static void close_own_descriptors(const carillon_spawn_t *spawn, int channel) {
   for (int i = 0; i < CARILLON_DESCRIPTORS; i++) {
     if (spawn->descriptors[i] < 0) close(i);
@@ -133,7 +135,7 @@ static void enter_directory(const carillon_spawn_t *spawn, int channel) {
   if (chdir("/") != 0) fail(channel, CARILLON_STAGE_DIRECTORY);
 }
 
-// Between fork and execve: only calls that are safe in a signal handler, apart from `plan`.
+// Runs between fork and execve, so it makes only async-signal-safe calls, apart from `plan`.
 static void exec_program(const carillon_spawn_t *request, int channel, pid_t parent) {
   carillon_spawn_t own = *request, *spawn = &own;
   struct sigaction defaults;
@@ -147,7 +149,8 @@ static void exec_program(const carillon_spawn_t *request, int channel, pid_t par
   setsid();
   send_record(channel, CARILLON_STAGE_PID, outer_pid(spawn));
   if (spawn->dies_with_parent) die_with(parent);
-  // This comes before anything that may hang: the readers of the caller's pipes wait for every copy.
+  // This must precede anything that may hang, because readers of the caller's pipes wait until every
+  // copy is closed.
   channel = arrange_descriptors(spawn, channel);
   if (carillon_take_groups(&spawn->confinement) != 0) fail(channel, CARILLON_STAGE_RIGHTS);
   const char *problem = spawn->plan ? spawn->plan(spawn) : NULL;
@@ -158,13 +161,14 @@ static void exec_program(const carillon_spawn_t *request, int channel, pid_t par
   if (spawn->adjusts_oom) carillon_write_text("/proc/self/oom_score_adj", "500");
   confine(&spawn->confinement, channel);
   if (spawn->confinement.user_namespace > 0) close(spawn->confinement.user_namespace);
-  // A change of rights clears the signal for the parent's end.
+  // Changing credentials clears the parent-death signal.
   if (spawn->dies_with_parent) die_with(parent);
   if (spawn->resets_umask) umask(022);
   close_own_descriptors(spawn, channel);
 
-  // This comes after hiding: from a directory that was entered before, `..` leads behind the cover.
-  // It also comes after the change of user, who may reach directories that root cannot.
+  // This must follow the mounts, because `..` from a directory that was entered earlier would reach
+  // hidden files. It must also follow the user switch, because the user may have access to directories
+  // that root lacks.
   enter_directory(spawn, channel);
   for (int i = 0; i < spawn->limit_count; i++) {
     struct rlimit limit = {spawn->limits[i].soft, spawn->limits[i].hard};
@@ -180,8 +184,8 @@ static void exec_program(const carillon_spawn_t *request, int channel, pid_t par
 
 static pid_t supervisor_pid;
 
-// Kills everything below the keeper once the supervisor has died. A process whose parent dies
-// becomes the keeper's child, so this ends when there are no children left.
+// Kills all descendants of the keeper once the supervisor has died. A process whose parent dies becomes
+// the keeper's child, so the loop ends when no children are left.
 static void kill_descendants(int signal) {
   (void)signal;
   if (getppid() == supervisor_pid) return;
@@ -189,8 +193,8 @@ static void kill_descendants(int signal) {
     char list[4096];
     int file = open("/proc/thread-self/children", O_RDONLY | O_CLOEXEC);
     ssize_t count = file < 0 ? 0 : read(file, list, sizeof list);
-    // Without this list the keeper exits. The handler dies with it, and the next supervisor of this
-    // worker kills the rest.
+    // If the list is empty or unavailable, the keeper exits. The handler dies with it, and this
+    // worker's next supervisor kills the rest.
     if (count <= 0) _exit(0);
     close(file);
     pid_t pid = 0;
@@ -228,11 +232,11 @@ static void watch_supervisor(pid_t supervisor) {
   if (getppid() != supervisor) _exit(127);
 }
 
-// Forks the keeper of a sandbox as the first process of a PID namespace. No process in there can
-// kill it, and when it ends the kernel kills them all.
+// Forks a sandbox's keeper as the first process of a PID namespace. No process in the namespace can
+// kill the keeper, and the kernel kills them all when the keeper exits.
 static pid_t fork_sandbox(int channel) {
   uint32_t user = geteuid(), group = getegid();
-  // The parent has no pid in the new namespace, so only this tells whether it is still alive.
+  // The parent has no pid in the new namespace, so only a pidfd can show whether it is still alive.
   int parent = (int)syscall(SYS_pidfd_open, getpid(), 0);
   long flags = SIGCHLD | CLONE_NEWPID | (user == 0 ? 0 : CLONE_NEWUSER);
   pid_t child = (pid_t)syscall(SYS_clone, flags, NULL, NULL, NULL, NULL);
@@ -249,7 +253,8 @@ static pid_t fork_sandbox(int channel) {
   return 0;
 }
 
-// Closes the inherited pipes that the keeper does not need: readers wait until every copy is closed.
+// Closes the inherited pipes that the keeper does not need, because readers wait until every copy is
+// closed.
 static void arrange_keeper_descriptors(const carillon_spawn_t *spawn) {
   const struct carillon_release *release = &spawn->release;
   int kept[] = {spawn->report, release->output, release->error, release->user_namespace};
@@ -260,10 +265,10 @@ static void arrange_keeper_descriptors(const carillon_spawn_t *spawn) {
   if (carillon_close_from(count) != 0) _exit(127);
 }
 
-// Runs the keeper: the parent of one handler, and of the processes that the handler leaves. It
-// stays until it is killed or released, so everything below it belongs to the attempt, whatever a
-// program does to its session, name and environment. Like `exec_program`, it makes only calls that are
-// safe in a signal handler.
+// Runs the keeper, which is the parent of one handler and of the processes that the handler leaves
+// behind. The keeper lives until it is killed or released, so all its descendants belong to the
+// attempt, even if they change their session, name or environment. Like `exec_program`, it makes only
+// async-signal-safe calls.
 static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervisor) {
   if (!spawn->confinement.is_sandbox) watch_supervisor(supervisor);
   prctl(PR_SET_NAME, "carillon-keeper");
@@ -303,18 +308,18 @@ static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervi
     getrusage(RUSAGE_CHILDREN, &orphans);
     end.cpu_microseconds = cpu_microseconds(&usage);
     end.orphans_cpu_microseconds = cpu_microseconds(&orphans);
-    // Then the handler is among the reaped.
+    // In this mode the handler has been reaped too, so do not count its time twice.
     if (spawn->waits_for_all) end.orphans_cpu_microseconds -= end.cpu_microseconds;
     end.peak_kibibytes = usage.ru_maxrss > orphans.ru_maxrss ? usage.ru_maxrss : orphans.ru_maxrss;
     ssize_t ignored = write(0, &end, sizeof end);
     (void)ignored;
     break;
   }
-  // It reaps no more, so the supervisor can still read what each remaining process has used.
+  // The keeper stops reaping, so that the supervisor can still read each remaining process's usage.
   while (1) {
     siginfo_t sender;
     if (sigwaitinfo(&release, &sender) != SIGUSR2 || !spawn->release.title) continue;
-    // Only with SI_USER does the kernel vouch for the sender's pid.
+    // The kernel guarantees the sender's pid only for SI_USER.
     if (sender.si_code == SI_USER && sender.si_pid == supervisor) carillon_drain(spawn->release.title);
   }
 }
@@ -347,9 +352,9 @@ pid_t carillon_reap(void) {
 
 int32_t carillon_become_supervisor(void) {
   if (prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0) return errno;
-  // Secrets pass through its memory.
+  // Disable core dumps, because secrets pass through the supervisor's memory.
   setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
-  // The supervisor ends when its worker closes the pipe, not by a signal.
+  // The supervisor exits when its worker closes the pipe, not on a signal.
   signal(SIGINT, SIG_IGN);
   signal(SIGTERM, SIG_IGN);
   signal(SIGHUP, SIG_IGN);
@@ -439,7 +444,7 @@ int32_t carillon_open_directory(int32_t parent, const char *name) {
   if (found < 0) return -1;
   struct stat status;
   if (fstat(found, &status) == 0 && (status.st_mode & S_IRWXU) != S_IRWXU) {
-    // `fchmod` refuses such a descriptor, and `chmod` of the name could follow a link.
+    // `fchmod` rejects an O_PATH descriptor, and `chmod` on the name could follow a symbolic link.
     char path[32];
     snprintf(path, sizeof path, "/proc/self/fd/%d", found);
     chmod(path, S_IRWXU);

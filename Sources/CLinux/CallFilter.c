@@ -1,4 +1,4 @@
-// The seccomp filter of a sandbox. It only closes what namespaces and Landlock leave open.
+// The sandbox's seccomp filter. It blocks only what namespaces and Landlock leave open.
 #define _GNU_SOURCE
 #include "AfterFork.h"
 
@@ -30,24 +30,24 @@
 int carillon_filter_calls(bool refuses_unix_sockets) {
   uint32_t unix_verdict = refuses_unix_sockets ? SECCOMP_RET_ERRNO | EACCES : SECCOMP_RET_ALLOW;
   struct sock_filter code[] = {
-      // Calls of 32-bit programs have other numbers.
+      // System calls of 32-bit programs have different numbers.
       LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ARCHITECTURE, 1, 0), REFUSE(ENOSYS),
       LOAD(nr), IF(BPF_JGE, 0x40000000, 1), REFUSE(ENOSYS),
-      // A filter cannot see what these two do. Programs fall back to the older calls.
+      // A filter cannot inspect what these two calls do. Programs fall back to the older calls.
       IF(BPF_JEQ, SYS_io_uring_setup, 1), REFUSE(ENOSYS),
       IF(BPF_JEQ, SYS_clone3, 1), REFUSE(ENOSYS),
-      // The keyrings are those of the worker.
+      // The keyrings belong to the worker.
       IF(BPF_JEQ, SYS_keyctl, 1), REFUSE(ENOSYS),
       IF(BPF_JEQ, SYS_add_key, 1), REFUSE(ENOSYS),
       IF(BPF_JEQ, SYS_request_key, 1), REFUSE(ENOSYS),
-      // A user namespace would bring capabilities.
+      // A new user namespace would grant capabilities.
       IF(BPF_JEQ, SYS_clone, 4), LOAD(args[0]), IF(BPF_JSET, CLONE_NEWUSER, 1), REFUSE(EPERM), ALLOW,
       IF(BPF_JEQ, SYS_unshare, 4), LOAD(args[0]), IF(BPF_JSET, CLONE_NEWUSER, 1), REFUSE(EPERM), ALLOW,
       // Sockets to a hypervisor ignore network namespaces.
       IF(BPF_JEQ, SYS_socket, 6), LOAD(args[0]),
       IF(BPF_JEQ, AF_VSOCK, 1), REFUSE(EACCES),
       IF(BPF_JEQ, AF_UNIX, 1), RETURN(unix_verdict), ALLOW,
-      // One of a pair of datagram sockets can send to any address. SOCK_RAW has this bit too.
+      // Either socket of a datagram pair can send to any address. SOCK_RAW has this bit too.
       IF(BPF_JEQ, SYS_socketpair, 3), LOAD(args[1]), IF(BPF_JSET, SOCK_DGRAM, 1), RETURN(unix_verdict),
       ALLOW,
   };

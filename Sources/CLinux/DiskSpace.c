@@ -1,4 +1,4 @@
-// Measures a directory that a handler changes meanwhile.
+// Measures the disk usage of a directory that a handler may be changing concurrently.
 #define _GNU_SOURCE
 #include "AfterFork.h"
 
@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-// Each level takes a descriptor. A deeper tree counts as larger than any limit.
+// Each level needs a descriptor. A deeper tree counts as larger than any limit.
 enum { MAX_DEPTH = 512 };
 
 struct sum {
@@ -26,7 +26,8 @@ static int compare(const void *left, const void *right) {
   return ((uintptr_t)left > (uintptr_t)right) - ((uintptr_t)left < (uintptr_t)right);
 }
 
-// A file may have several names, or move during the walk. Returns whether it is new.
+// Counts a file once, even if it has several names or moves during the walk. Returns whether the file
+// is new.
 static bool add(struct sum *sum, const struct stat *file) {
   const void *inode = (const void *)(uintptr_t)file->st_ino;
   if (tfind(inode, &sum->counted_inodes, compare)) return false;

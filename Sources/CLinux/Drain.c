@@ -1,5 +1,5 @@
 // A drain is the former keeper of an attempt whose background processes keep running. It remains their
-// parent and the reader of their pipes, so they depend on neither the supervisor nor the worker.
+// parent and reads their pipes, so that they depend on neither the supervisor nor the worker.
 #define _GNU_SOURCE
 #include "AfterFork.h"
 
@@ -13,8 +13,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-// Replaces the command line of the supervisor, so that neither people nor scripts that look for a
-// worker's processes take the drain for one of them.
+// Replaces the command line inherited from the supervisor, so that neither operators nor scripts
+// mistake the drain for one of the worker's processes.
 static void set_title(const char *title) {
   prctl(PR_SET_NAME, "carillon-drain");
   int file = open("/proc/self/cmdline", O_RDONLY | O_CLOEXEC);

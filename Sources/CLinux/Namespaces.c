@@ -1,4 +1,4 @@
-// Makes a handler's namespaces, and carries out the steps that `FileView` has planned.
+// Creates a handler's namespaces, and carries out the steps that `FileView` has planned.
 #define _GNU_SOURCE
 #include "AfterFork.h"
 
@@ -65,7 +65,7 @@ int carillon_enter_namespaces(const struct carillon_confinement *confinement) {
     return unshare(CLONE_NEWNET) != 0 ? -1 : start_loopback();
   }
   uint32_t user = geteuid(), group = getegid();
-  // In a user namespace, root would lose its rights over the host.
+  // In a user namespace, root would lose its privileges on the host.
   if (user == 0) return unshare(CLONE_NEWNS);
   if (confinement->user_namespace > 0) {
     return setns(confinement->user_namespace, CLONE_NEWUSER) != 0 ? -1 : unshare(CLONE_NEWNS);
@@ -99,7 +99,8 @@ static int restrict_mount(int at, const char *path, unsigned flags, uint64_t att
   return (int)syscall(SYS_mount_setattr, at, path, flags | AT_EMPTY_PATH, &change, sizeof change);
 }
 
-// Most of them exist. If one is missing after this, the step fails.
+// Creates the parent directories. Errors are ignored, because most of them already exist and the step
+// itself fails if one is missing.
 static void make_parents(const char *path) {
   char text[PATH_MAX] = "/";
   for (size_t i = 1; path[i] && i + 1 < sizeof text; i++) {
@@ -115,10 +116,10 @@ static int open_path(const struct carillon_step *step) {
 }
 
 static int take(const struct carillon_step *step, unsigned flags) {
-  int place = open_path(step);
-  if (place < 0) return -1;
+  int location = open_path(step);
+  if (location < 0) return -1;
   flags |= COPY_TREE | O_CLOEXEC | AT_EMPTY_PATH;
-  int tree = closing(place, syscall(SYS_open_tree, place, "", flags));
+  int tree = closing(location, syscall(SYS_open_tree, location, "", flags));
   if (tree < 0 || !step->is_read_only) return tree;
   return restrict_mount(tree, "", AT_RECURSIVE, READ_ONLY) != 0 ? closing(tree, -1) : tree;
 }
@@ -131,10 +132,10 @@ static int put(const struct carillon_step *step, int tree, unsigned flags) {
     if (S_ISDIR(status.stx_mode)) mkdir(step->path, 0111);
     if (!S_ISDIR(status.stx_mode)) mknod(step->path, S_IFREG, 0);
   }
-  int place = open_path(step);
-  if (place < 0) return -1;
+  int location = open_path(step);
+  if (location < 0) return -1;
   flags |= FROM_DESCRIPTOR | TO_DESCRIPTOR;
-  return closing(place, syscall(SYS_move_mount, tree, "", place, "", flags));
+  return closing(location, syscall(SYS_move_mount, tree, "", location, "", flags));
 }
 
 static int write_file(
@@ -155,8 +156,8 @@ int carillon_run_step(
   if (step->creates) make_parents(step->path);
   switch (step->action) {
     case CARILLON_ISOLATE:
-      // Automounted directories need the host's later mounts, but a sandbox would get them
-      // writable. Its plan has therefore triggered those that the job names.
+      // Automounted directories need the host's later mounts, but those would be writable in a sandbox.
+      // A sandbox's plan has therefore already triggered the automounts that the job names.
       return mount(NULL, "/", NULL, MS_REC | (confinement->is_sandbox ? MS_PRIVATE : MS_SLAVE), NULL);
     case CARILLON_TAKE: return *slot = take(step, AT_RECURSIVE);
     case CARILLON_PUT: return *slot < 0 ? 0 : put(step, *slot, 0);

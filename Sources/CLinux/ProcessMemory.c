@@ -9,8 +9,8 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-// Adds up the values of lines like "Pss:  12 kB" in a file of /proc/PID, in bytes, for each of the
-// names. A name without a line gets -1. Returns whether the file could be opened.
+// For each name, sums the values of lines such as "Pss:  12 kB" in a file in /proc/PID, in bytes. A
+// name without a line gets -1. Returns whether the file could be opened.
 static bool read_fields(
     pid_t pid, const char *name, int count, const char *const *names, int64_t *values) {
   for (int i = 0; i < count; i++) values[i] = -1;
@@ -41,11 +41,12 @@ struct carillon_memory carillon_process_memory(pid_t pid) {
                                   .shared = or_zero(values[2])};
 }
 
-// The process's share of the pages that it maps, or UINT64_MAX if the kernel does not tell.
+// Returns the process's proportional share of the pages that it maps, or UINT64_MAX if the kernel does
+// not report it.
 static uint64_t proportional_size(pid_t pid) {
   static const char *const names[] = {"Pss:", "Pss_File:", "SwapPss:"};
   int64_t values[3];
-  // Pss_File came with Linux 5.3. Before that, the share includes mapped files.
+  // Pss_File was added in Linux 5.3. On older kernels, the share includes mapped files.
   if (!read_fields(pid, "smaps_rollup", 3, names, values) || values[0] < 0) return UINT64_MAX;
   return or_zero(values[0] - (int64_t)or_zero(values[1])) + or_zero(values[2]);
 }
@@ -60,8 +61,8 @@ pid_t carillon_measure_memory(const pid_t *pids, int32_t count, int32_t answer) 
   uint64_t *shares = calloc((size_t)count + 1, sizeof *shares);
   if (!shares) _exit(127);
   for (int32_t i = 0; i < count; i++) shares[i] = proportional_size(pids[i]);
-  // A process that has exited or called execve meanwhile has left its pages to those that were
-  // read after it. So none counts with more than it has at the end.
+  // A process that exited or called execve during the scan has left its pages to the processes that
+  // were read after it. To avoid counting those twice, cap each share at the process's current size.
   uint64_t sum = 0;
   for (int32_t i = 0; i < count; i++) {
     struct carillon_memory memory = carillon_process_memory(pids[i]);

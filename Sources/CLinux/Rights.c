@@ -1,4 +1,5 @@
-// What a handler gives up before its program starts: by Landlock, by its user, by capabilities.
+// Drops a handler's privileges before its program starts, using Landlock, a user switch and
+// capabilities.
 #define _GNU_SOURCE
 #include "AfterFork.h"
 
@@ -9,7 +10,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-// From landlock(7), with the versions that brought them; the headers of older systems lack them.
+// Constants from landlock(7) and the ABI versions that introduced them. Older headers lack them.
 enum {
   WRITE_FILE = 1 << 1,
   CHANGE_DIRECTORY = 0x3FF << 4,  // from REMOVE_DIR to REFER
@@ -33,7 +34,7 @@ static uint64_t file_rights(void) {
 }
 
 int carillon_sandbox_rules(void) {
-  // Version 1 would refuse to move any file to another directory.
+  // Version 1 would forbid moving any file to another directory.
   if (landlock_version() >= VERSION_REFER) return make_rules(file_rights() | CHANGE_DIRECTORY);
   errno = EOPNOTSUPP;
   return -1;
@@ -49,11 +50,11 @@ int carillon_allow_writes(int rules, int file) {
   return (int)syscall(SYS_landlock_add_rule, rules, 1, &rule, 0);
 }
 
-// No process can look into one outside of its Landlock domain. A domain has to restrict something,
-// and any rule about files would forbid mounts, so this one restricts abstract sockets.
+// A process cannot inspect processes outside its Landlock domain. A domain must restrict something, and
+// any file rule would forbid mounts, so this domain restricts abstract sockets.
 static int hide_processes(void) {
   if (landlock_version() < VERSION_SCOPES) {
-    // This keeps it from the node, but not from other handlers.
+    // This protects the node from the handler, but does not protect other handlers.
     prctl(PR_CAPBSET_DROP, CAP_SYS_PTRACE, 0, 0, 0);
     return 0;
   }
@@ -61,7 +62,7 @@ static int hide_processes(void) {
   return rules < 0 ? -1 : (int)syscall(SYS_landlock_restrict_self, rules, 0);
 }
 
-// Here and below, the C library's functions would not be safe after a fork.
+// Raw system calls are used here and below, because the C library's wrappers are not safe after a fork.
 int carillon_take_groups(const struct carillon_confinement *to) {
   return to->changes_user ? (int)syscall(SYS_setgroups, to->group_count, to->groups) : 0;
 }

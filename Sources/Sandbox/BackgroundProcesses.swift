@@ -2,17 +2,17 @@ import CLinux
 import Glibc
 import Units
 
-/// What a supervisor needs for attempts that keep their background processes.
+/// The supervisor's state for attempts that keep their background processes.
 ///
-/// At the end of such an attempt its keeper is released and becomes a *drain*: it stays the parent of
-/// the remaining processes and discards their output, whatever becomes of the worker.
+/// When such an attempt ends, its keeper is released and becomes a *drain*. The drain remains the
+/// parent of the remaining processes and discards their output, whatever happens to the worker.
 struct BackgroundProcesses {
-  /// Replaces `SupervisorID.variable`, because the end of the supervisor alone does not make such a
-  /// process an orphan.
+  /// Used instead of `SupervisorID.variable`, because such a process does not count as an orphan
+  /// merely because its supervisor has exited.
   static let variable = "CARILLON_BACKGROUND"
 
   private let supervisor: SupervisorID
-  /// Has an entry for each such attempt until it has ended.
+  /// A directory with an entry for each such attempt that has not ended yet.
   private let runningDirectory: String
   private var userNamespace: Int32?
   /// The children of the supervisor that belong to no attempt, and must not be killed.
@@ -23,7 +23,8 @@ struct BackgroundProcesses {
     runningDirectory = workerDirectory + "/unreleased"
   }
 
-  /// Whether `/tmp` is that of a unit with `PrivateTmp=yes`, which systemd deletes at each stop.
+  /// Whether `/tmp` belongs to a unit with `PrivateTmp=yes`. systemd deletes it whenever the unit
+  /// stops.
   static let hasPrivateTmp = MountTable.current.entries.contains {
     $0.path == "/tmp"
       && String(decoding: $0.root, as: UTF8.self).split(separator: "/")
@@ -35,7 +36,8 @@ struct BackgroundProcesses {
 
   // MARK: Attempts that have not ended
 
-  /// Records that the next supervisor has to kill the attempt's processes, if this one is killed.
+  /// Records that the next supervisor must kill the attempt's processes if this supervisor is
+  /// killed.
   func begin(_ attempt: UInt64) throws(Kernel.Failure) {
     _ = Kernel.makeDirectory(runningDirectory)
     let path = "\(runningDirectory)/\(supervisor.marker(attempt))"
@@ -62,14 +64,15 @@ struct BackgroundProcesses {
 
   mutating func add(drains pids: some Sequence<Int32>) { drains.formUnion(pids) }
 
-  /// Returns whether the process was a drain.
+  /// Forgets a reaped process, and returns whether it was a drain.
   mutating func reaped(_ pid: Int32) -> Bool { drains.remove(pid) != nil }
 
   // MARK: The user namespace
 
-  /// The user namespace that these attempts share under a worker that is not root. A process can inspect
-  /// only those in its own namespace, and a watchdog has to find the daemon that its last run started.
-  /// Drains hold the namespace open for the next supervisor. Returns nil if there can be none.
+  /// Returns the user namespace that these attempts share on a non-root worker, or nil if none can
+  /// be created. It is shared because a process can inspect only processes in its own namespace,
+  /// and a watchdog must find the daemon that its last run started. Drains hold the namespace open
+  /// for the next supervisor.
   mutating func sharedUserNamespace() -> Int32? {
     if userNamespace == nil { userNamespace = namespaceOfADrain() }
     if userNamespace == nil {
@@ -82,7 +85,7 @@ struct BackgroundProcesses {
   private func namespaceOfADrain() -> Int32? {
     guard let own = Kernel.target(ofLink: "/proc/self/ns/user") else { return nil }
     for pid in ProcessTable.all() where ProcessTable.arguments(of: pid) == [drainTitle] {
-      // A job can take the title, but cannot leave its user namespace for the supervisor's.
+      // A job can imitate the title, but it cannot move to the supervisor's user namespace.
       let held = "/proc/\(pid)/fd/\(CARILLON_HELD_NAMESPACE)"
       guard Kernel.target(ofLink: "/proc/\(pid)/ns/user") == own,
         Kernel.target(ofLink: held)?.hasPrefix("user:") == true,

@@ -1,14 +1,14 @@
 import Units
 
-/// Keeps an attempt to its share of the CPU where no control group does: it is paused while it has
-/// used more than it was due. A value without clock or system call.
+/// Limits an attempt to its CPU share when no control group does, by pausing it while it has used
+/// more than its share. This is a pure value that uses neither the clock nor system calls.
 struct CPUThrottle {
   static let interval = TimeSpan.milliseconds(50)
 
   private let permille: Int64
   private var sampledAt: Monotonic
   private var used = TimeSpan.zero
-  /// In microseconds of CPU time.
+  /// The CPU time that the attempt may still use, in microseconds.
   private var credit: Int64 = 0
 
   init(permille: UInt64, now: Monotonic) {
@@ -18,12 +18,12 @@ struct CPUThrottle {
 
   var isPaused: Bool { credit < 0 }
 
-  /// - Parameter total: the attempt's CPU time so far. It falls when a process ends that nobody waits
-  ///   for.
+  /// - Parameter total: the attempt's CPU time so far. It decreases when a process exits without
+  ///   being waited for.
   mutating func sampled(_ total: TimeSpan, now: Monotonic) {
     let due = (now - sampledAt).microseconds * permille / 1_000
     let spent = max(0, total.microseconds - used.microseconds)
-    // Idle time saves up the share of 100 ms at most.
+    // An idle attempt saves up at most 100 ms worth of its share.
     credit = min(credit + due - spent, permille * 100)
     (sampledAt, used) = (now, total)
   }

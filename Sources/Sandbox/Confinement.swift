@@ -1,7 +1,7 @@
 import CLinux
 import Units
 
-/// What one process is kept from. `carillon_confinement` explains the members.
+/// The restrictions on one process. `carillon_confinement` documents the members.
 struct Confinement {
   struct Step {
     var action: carillon_action
@@ -22,8 +22,9 @@ struct Confinement {
     var hidesDirectory = false
   }
 
-  /// Plans the mounts. It runs in the new process, because it looks at paths that the job names, and
-  /// a file system that hangs must delay no other attempt. Nil leaves the process the host's mounts.
+  /// Plans the mounts. This runs in the new process, because it accesses paths that the job names,
+  /// and a hanging file system must not delay other attempts. If nil, the process keeps the host's
+  /// mounts.
   var plan: (() throws(Kernel.Failure) -> Plan)?
   var sandbox: SandboxPolicy?
   var user: HostUser?

@@ -1,18 +1,20 @@
 import Glibc
 import Units
 
-/// Processes that outlive their attempt leave its groups, so that those can be removed, and so that
-/// neither the next supervisor nor the service's clean-up kills them.
+/// Moves processes that outlive their attempt out of its control groups, so that the groups can be
+/// removed and neither the next supervisor nor the service's cleanup kills the processes.
 ///
-/// In version 2 they all share one leaf beside the supervisor's group, because the group above may hold
-/// no processes. In version 1 they join the worker's own group.
+/// With cgroup v2, they all share one leaf group next to the supervisor's group, because the parent
+/// group may not contain processes. With cgroup v1, they join the worker's own group.
 extension ControlGroups {
-  /// Workers of several users may share the group above, and none could enter another's leaf.
+  /// The name includes the user ID, because workers of several users may share the parent group and
+  /// cannot enter each other's leaf.
   static var backgroundLeaf: String { "carillon-background-\(geteuid())" }
   /// Bounds the time for processes that fork faster than they are moved.
   private static let releaseTime = TimeSpan.seconds(1)
 
-  /// Moves the attempt's processes and its keeper out. Returns why that failed, or nil.
+  /// Moves the attempt's processes and its keeper out of its groups. Returns the reason if that
+  /// fails.
   func release(_ attempt: UInt64, keeper: Int32) -> String? {
     var problem: String?
     for hierarchy in hierarchies {
@@ -29,13 +31,13 @@ extension ControlGroups {
       }
       guard !pids.isEmpty || failure != 0 else { continue }
       problem =
-        "they cannot leave the control group \(source)"
+        "cannot move them out of the control group \(source)"
         + (failure == 0 ? "" : " (\(Kernel.describe(failure)))")
     }
     return problem
   }
 
-  /// Removes the leaf unless processes still run in it.
+  /// Removes the leaf group unless processes are still running in it.
   func removeBackgroundLeaf() {
     for hierarchy in hierarchies where hierarchy.isVersion2 {
       _ = Kernel.removeDirectory(hierarchy.backgroundGroup)
@@ -48,10 +50,10 @@ extension ControlGroups.Hierarchy {
     isVersion2 ? "\(path.parentPath)/\(ControlGroups.backgroundLeaf)" : path.parentPath
   }
 
-  /// Returns 0, also if the process has ended, or an errno.
+  /// Returns 0 on success or if the process has already exited, and otherwise an errno.
   fileprivate func moveToBackground(_ pid: Int32) -> Int32 {
     var result: Int32 = 0
-    // Another worker may remove the leaf as long as it is empty.
+    // Retry, because another worker may remove the leaf while it is empty.
     for _ in 0..<3 {
       result = Kernel.put(String(pid), into: backgroundGroup + "/cgroup.procs")
       guard result == ENOENT || result == ENODEV else { break }

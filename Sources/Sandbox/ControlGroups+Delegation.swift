@@ -1,62 +1,65 @@
 import Glibc
 
-/// In version 2, a group that holds processes cannot give controllers to the groups below it
-/// (cgroups(7), "no internal processes"). The kernel refuses only `memory`. It accepts `pids` and
+/// With cgroup v2, a group that contains processes cannot delegate controllers to its child groups
+/// (cgroups(7), "no internal processes"). The kernel rejects only `memory`. It accepts `pids` and
 /// `cpu`, but then treats the group as the root of a threaded subtree, and no process can enter a
-/// group below it. So no controller is ever written into a group that holds processes.
+/// child group. Therefore no controller is ever enabled in a group that contains processes.
 ///
-/// A service starts in the very group that is delegated to it, so the worker and its supervisor
-/// move into a leaf first.
+/// A service starts in the same group that is delegated to it, so the worker and its supervisor
+/// first move into a leaf group.
 extension ControlGroups {
   static let leaf = "carillon-main"
 
-  /// The group in which a process in the group `path` makes those of attempts.
+  /// Returns the group under which a process in the group `path` creates its attempts' groups.
   static func base(of path: String) -> String {
     path.hasSuffix("/" + leaf) ? String(path.dropLast(leaf.count + 1)) : path
   }
 
-  /// Makes the group at `path` pass its controllers on. Returns why it cannot, or nil.
+  /// Makes the group at `path` delegate its controllers to its children. Returns the reason if it
+  /// cannot.
   static func delegateControllers(of path: String) -> String? {
     undoThreadedMode(path)
     let available = words(path + "/cgroup.controllers")
     guard controllers.contains(where: { available.contains($0[...]) }) else {
-      return "the group \(path) has none of the controllers memory, pids and cpu"
+      return "the memory, pids and cpu controllers are all unavailable in control group \(path)"
     }
-    // Only the kernel's top group has no type, and it alone may have both processes and controllers.
+    // Only the root group has no type, and only that group may have both processes and controllers.
     if Kernel.kind(path + "/cgroup.type") != 0, let problem = vacate(path) { return problem }
     enableControllers(in: path)
     return nil
   }
 
-  /// Enables each controller by itself, because the kernel takes all of one write or nothing, and a
-  /// host may lack one of them.
+  /// Enables each controller separately, because a write succeeds or fails as a whole and a host
+  /// may lack one of them.
   static func enableControllers(in group: String) {
     for name in controllers {
-      // `memory` comes first, and is refused like this if a process has entered meanwhile.
+      // `memory` comes first, and fails with EBUSY if a process has entered the group in the
+      // meantime.
       if Kernel.put("+" + name, into: group + "/cgroup.subtree_control") == EBUSY { return }
     }
   }
 
-  /// Moves the worker and the supervisor into the leaf. Returns why that is not possible, or nil.
+  /// Moves the worker and the supervisor into the leaf group. Returns the reason if that is not
+  /// possible.
   private static func vacate(_ path: String) -> String? {
     let own = [getppid(), getpid()]
     let members = members(path)
     if members.isEmpty { return nil }
     guard members.allSatisfy(own.contains) else {
-      return "the worker shares the group \(path) with other processes"
+      return "the worker shares control group \(path) with other processes"
     }
-    guard isDelegated(path) else { return "the group \(path) is not delegated to the worker" }
+    guard isDelegated(path) else { return "control group \(path) is not delegated to the worker" }
     _ = Kernel.makeDirectory("\(path)/\(leaf)")
     for pid in members {
       let result = Kernel.put(String(pid), into: "\(path)/\(leaf)/cgroup.procs")
       if result != 0 {
-        return "the worker cannot leave the group \(path): \(Kernel.describe(result))"
+        return "cannot move the worker out of control group \(path): \(Kernel.describe(result))"
       }
     }
-    return self.members(path).isEmpty ? nil : "another process has entered the group \(path)"
+    return self.members(path).isEmpty ? nil : "another process has joined control group \(path)"
   }
 
-  /// Root may write to every group, but systemd resets the controllers of those that it has not
+  /// Root may write to any group, but systemd resets the controllers of groups that it has not
   /// marked as delegated.
   private static func isDelegated(_ path: String) -> Bool {
     guard Kernel.isRoot else { return Kernel.status(path)?.st_uid == geteuid() }

@@ -1,11 +1,12 @@
 import Glibc
 import Units
 
-/// The control groups that this process may create below its own, of version 1 or 2, depending on
-/// the host. With them the kernel limits and kills an attempt as a whole.
+/// Manages the control groups (v1 or v2, depending on the host) that this process can create under
+/// its own group. They let the kernel limit and kill an attempt as a whole.
 ///
-/// There is one group per supervisor, `carillon.<owner>.<pid>.<start>`, and in it one per attempt.
-/// If none can be created, `SupervisorLoop` samples and walks the process table instead.
+/// Each supervisor has one group, `carillon.<owner>.<pid>.<start>`, which contains one group for
+/// each attempt. If no group can be created, `SupervisorLoop` samples and walks the process table
+/// instead.
 struct ControlGroups {
   /// A hierarchy in which this process's own group can have children.
   struct Hierarchy {
@@ -21,7 +22,7 @@ struct ControlGroups {
   }
 
   private(set) var hierarchies: [Hierarchy] = []
-  /// Why a hierarchy of this host is not used, or limits nothing.
+  /// The reason why one of this host's hierarchies is unused or enforces no limits.
   private(set) var problem: String?
   /// Groups that could not be removed yet, because the kernel releases dead processes a little
   /// later.
@@ -35,20 +36,21 @@ struct ControlGroups {
   static let prefix = "carillon."
   static let controllers = ["memory", "pids", "cpu"]
 
-  /// Creates the supervisor's groups where it has permission to, and none if they are not wanted.
+  /// Creates the supervisor's groups wherever it has permission, unless `wanted` is false.
   init(supervisor: SupervisorID, wanted: Bool) {
     for parent in wanted ? ControlGroups.parents() : [] {
       let path = parent.path + "/" + supervisor.groupName
       let made = Kernel.makeDirectory(path)
       guard made == 0 else {
-        problem = problem ?? "cannot make a group in \(parent.path): \(Kernel.describe(made))"
+        problem =
+          problem ?? "cannot create a control group in \(parent.path): \(Kernel.describe(made))"
         continue
       }
       var own = Hierarchy(
         path: path, isVersion2: parent.isVersion2, limitsMemory: false, limitsProcesses: false,
         kills: false)
       if parent.isVersion2 {
-        // Without controllers, this group can still kill.
+        // Even without controllers, this group can be used to kill processes.
         let obstacle = ControlGroups.delegateControllers(of: parent.path)
         problem = problem ?? obstacle
         ControlGroups.enableControllers(in: path)
@@ -70,7 +72,7 @@ struct ControlGroups {
     }
   }
 
-  /// Tries whether a process can enter a group with limits, as each attempt will.
+  /// Tests whether a process can enter a group with limits, as every attempt will.
   private mutating func isUsable(_ hierarchy: Hierarchy) -> Bool {
     var trial = self
     trial.hierarchies = [hierarchy]
@@ -83,7 +85,10 @@ struct ControlGroups {
       _ = Kernel.wait(try Kernel.spawn(spawn))
       return true
     } catch {
-      problem = "a trial below \(hierarchy.path.parentPath) failed: \(error)"
+      problem = """
+        cannot start a test process in a control group under \(hierarchy.path.parentPath): \
+        \(error)
+        """
       return false
     }
   }
@@ -95,7 +100,7 @@ struct ControlGroups {
       let path = "\(hierarchy.path)/\(attempt)"
       let made = Kernel.makeDirectory(path)
       guard made == 0 else {
-        throw Kernel.Failure(what: "cannot make the control group \(path)", number: made)
+        throw Kernel.Failure(what: "cannot create control group \(path)", number: made)
       }
       func set(_ file: String, _ value: String) throws(Kernel.Failure) {
         let result = Kernel.put(value, into: path + "/" + file)
@@ -118,14 +123,15 @@ struct ControlGroups {
         try set("pids.max", String(limits.processes))
       }
       if hierarchy.limitsCPU, limits.cpuPermille > 0 {
-        // In microseconds. The kernel takes no quota below a millisecond.
+        // The period is in microseconds. The kernel accepts no quota below one millisecond.
         let period: UInt64 = limits.cpuPermille < 10 ? 1_000_000 : 100_000
         let quota = min(limits.cpuPermille, 1_000_000) * period / 1_000
         if hierarchy.isVersion2 {
           try set("cpu.max", "\(quota) \(period)")
         } else {
           try set("cpu.cfs_period_us", "\(period)")
-          // Version 1 refuses more than the group above has, which then is the limit.
+          // cgroup v1 rejects a quota above that of the parent group, whose limit then applies
+          // instead.
           do { try set("cpu.cfs_quota_us", "\(quota)") } catch {
             if error.number != EINVAL { throw error }
           }
@@ -148,8 +154,8 @@ struct ControlGroups {
     return 0
   }
 
-  /// The most memory that the attempt's group had, with its cache of files. Nil without a group,
-  /// and in version 2 before Linux 5.19.
+  /// Returns the peak memory of the attempt's group, including its page cache. Returns nil without
+  /// a group, and for cgroup v2 before Linux 5.19.
   func peakMemory(_ attempt: UInt64) -> ByteCount? {
     guard let hierarchy = hierarchies.first(where: \.limitsMemory) else { return nil }
     let file = hierarchy.isVersion2 ? "memory.peak" : "memory.max_usage_in_bytes"
@@ -157,7 +163,7 @@ struct ControlGroups {
     return value.flatMap { UInt64($0) }.map { ByteCount($0) }
   }
 
-  /// The CPU time of the attempt's group; nil without one of version 2.
+  /// Returns the CPU time of the attempt's group, or nil without cgroup v2.
   func cpuTime(_ attempt: UInt64) -> TimeSpan? {
     guard let hierarchy = hierarchies.first(where: \.isVersion2) else { return nil }
     let words = ControlGroups.words("\(hierarchy.path)/\(attempt)/cpu.stat")
@@ -165,7 +171,7 @@ struct ControlGroups {
     return value.flatMap { Int64($0) }.map(TimeSpan.microseconds)
   }
 
-  /// Kills all processes in the attempt's group at once, including those that they fork meanwhile.
+  /// Kills all processes in the attempt's group at once, including any that are being forked.
   func kill(_ attempt: UInt64) {
     for hierarchy in hierarchies where hierarchy.kills {
       _ = Kernel.put("1", into: "\(hierarchy.path)/\(attempt)/cgroup.kill")
@@ -181,7 +187,7 @@ struct ControlGroups {
     return members.sorted()
   }
 
-  /// Removes the attempt's groups, which are empty by then.
+  /// Removes the attempt's groups, which must be empty by now.
   mutating func remove(_ attempt: UInt64) {
     pendingRemoval += hierarchies.map { "\($0.path)/\(attempt)" }
     pendingRemoval.removeAll { path in
@@ -200,8 +206,8 @@ struct ControlGroups {
 
   // MARK: The host's tree
 
-  /// The directories of this process's own groups. Only there can it create groups without
-  /// permission from others.
+  /// Returns the directories of this process's own groups, the only ones in which it can create
+  /// groups without further permission.
   static func parents() -> [(path: String, isVersion2: Bool)] {
     var mounts: [(path: String, isVersion2: Bool, options: Set<Substring>)] = []
     for line in lines("/proc/self/mounts") {

@@ -1,10 +1,11 @@
 import Glibc
 public import Units
 
-/// The contents of a directory, to detect changes since it was written. Calls wait for the disk.
+/// A listing of a directory tree, used to detect changes since it was written. Calls block on disk
+/// I/O.
 public struct FileTree: Sendable {
   struct Item: Sendable {
-    /// Relative to the directory.
+    /// The path relative to the root directory.
     var path: String
     var isDirectory: Bool
     var isExecutable: Bool
@@ -12,12 +13,12 @@ public struct FileTree: Sendable {
 
   private let root: String
   private let items: [Item]
-  /// A hash of names, sizes, permissions and times. As long as it is the same, nothing was written.
-  /// It does not show whether a power cut lost any bytes. O(entries).
+  /// A hash of the names, sizes, permissions and times. If it is unchanged, nothing has been
+  /// written, although a power failure may still have lost data. Computing it is O(entries).
   public let metadataHash: Hash128
 
-  /// Nil if the directory contains something that is neither a plain file nor a directory, or that
-  /// cannot be read.
+  /// Returns nil if the directory contains an entry that is unreadable, or that is neither a
+  /// regular file nor a directory.
   public init?(_ root: String) {
     self.root = root
     var items: [Item] = []
@@ -42,8 +43,8 @@ public struct FileTree: Sendable {
     metadataHash = Hash128(of: Bytes(text.utf8))
   }
 
-  /// A hash of names, contents and execute permissions, which does not depend on the tree's
-  /// location. Nil if a file cannot be read. It reads all files.
+  /// Reads all files and returns a hash of their names, contents and execute permissions, which
+  /// does not depend on the tree's location. Returns nil if a file cannot be read.
   public func hash() -> Hash128? {
     var text = ""
     for item in items {
@@ -57,7 +58,7 @@ public struct FileTree: Sendable {
     return Hash128(of: Bytes(text.utf8))
   }
 
-  /// Makes the whole tree durable, with the names in its top directory last.
+  /// Makes the whole tree durable. The root directory is synced last.
   public func sync() throws(HostFiles.Failure) {
     for item in items.reversed() { try HostFiles.sync("\(root)/\(item.path)") }
     try HostFiles.sync(root)

@@ -2,16 +2,16 @@ import CLinux
 import Glibc
 import Units
 
-/// In a user namespace, root's files seem to belong to nobody. ssh ignores that in its system-wide
-/// file, but refuses to run if it is true of an included file or of the user's own configuration.
-/// So the handler sees copies of those files that belong to its user.
+/// In a user namespace, root's files appear to be owned by `nobody`. ssh tolerates that for its
+/// system-wide configuration, but refuses to run if it applies to an included file or to the user's
+/// own configuration. The handler therefore gets copies of those files that are owned by its user.
 extension FileView {
   private static let maxSSHFiles = 64
 
   /// - Parameters:
   ///   - mounts: file systems that may hang. Files on them are not copied, because most jobs never
   ///     use ssh.
-  ///   - staging: an existing directory, which is covered for a moment while the copies are made.
+  ///   - staging: an existing directory, which is briefly covered while the copies are made.
   mutating func copySSHSettings(avoiding mounts: [String], staging: String) {
     var files = SSHFiles(mounts: mounts, hidden: hidden, home: FileView.ownHome ?? "/")
     files.read("/etc/ssh/ssh_config", relativeTo: "/etc/ssh", isChecked: false)
@@ -35,7 +35,7 @@ extension FileView {
     let mounts: [String]
     let hidden: Set<String>
     let home: String
-    /// The files that ssh accepts on the host, but would refuse in a user namespace.
+    /// The files that ssh accepts on the host but would reject in a user namespace.
     var refused: [(path: String, text: Bytes)] = []
     var seen: Set<String> = []
 
@@ -45,7 +45,7 @@ extension FileView {
         let status = Kernel.status(path), status.st_mode & S_IFMT == S_IFREG,
         seen.insert(path).inserted, let text = Kernel.contents(path, limit: 1 << 20)
       else { return }
-      // The keeper of a sandbox is already in its user namespace, where root is not recognizable.
+      // A sandbox's keeper is already in its user namespace, where root cannot be recognized.
       if isChecked, status.st_uid != geteuid(), status.st_mode & 0o022 == 0 {
         refused.append((path, text))
       }

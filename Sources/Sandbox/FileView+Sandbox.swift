@@ -1,7 +1,8 @@
 import CLinux
 import Units
 
-/// What a sandbox has instead of the host's `/proc`, `/dev` and `/tmp`, and what it may write.
+/// Plans a sandbox's replacements for the host's `/proc`, `/dev` and `/tmp`, and its writable
+/// paths.
 extension FileView {
   private static let devices = ["null", "zero", "full", "random", "urandom", "tty"]
   private static let deviceLinks = [
@@ -10,27 +11,32 @@ extension FileView {
   ]
   private static let temporaryDirectories = ["/tmp", "/var/tmp"].filter(HostFiles.isDirectory)
     .map(\.withoutLinks)
-  /// The size of `/dev/shm` for an attempt without a limit of memory.
+  /// The size of `/dev/shm` for an attempt without a memory limit.
   private static let defaultSharedMemory = ByteCount.mebibytes(256)
-  /// What an installation of Python or Node.js has beside `bin`.
+  /// The entries that a Python or Node.js installation has next to `bin`.
   private static let installed = ["lib", "lib64", "libexec", "share", "ssl", "pyvenv.cfg"]
-  /// With these, a handler that has the network could log in to the cluster or the host.
+  /// Directories with credentials that would let a handler with network access log in to the
+  /// cluster or the host.
   private static let logins = ["/.config/carillon", "/.ssh"]
-  /// The supervisor reads this before its first fork, since the lookup may ask a directory service.
+  /// The supervisor reads this before its first fork, because the lookup may query a directory
+  /// service.
   static let ownHome = HostUser.current?.home
 
   mutating func addSandbox(writing writablePaths: [String], temporary: String?) {
-    // The keeper is not shown: its arguments name what is hidden.
+    // Hide the keeper, because its arguments list the hidden paths.
     mount("proc", at: "/proc", "hidepid=ptraceable")
     addDevices()
     if let temporary {
-      for index in FileView.temporaryDirectories { show(temporary, at: index, isWritable: true) }
+      for directory in FileView.temporaryDirectories {
+        show(temporary, at: directory, isWritable: true)
+      }
     }
     for path in programPaths() where !writablePaths.contains(where: path.isWithin) {
       show(path, isWritable: false)
     }
     for path in writablePaths { show(path, isWritable: true, refusesLinks: true) }
-    // The supervisor's trial of the host runs no program, and must not wait for a home on a share.
+    // The supervisor's test of the host runs no program, and must not block on a home directory on
+    // a network share.
     let home = start.arguments.isEmpty ? nil : start.user?.home ?? FileView.ownHome
     let logins = home.map { home in FileView.logins.map { home + $0 } } ?? []
     for path in logins + (Kernel.isRoot ? ["/etc/shadow", "/etc/shadow-"] : [])
@@ -39,8 +45,8 @@ extension FileView {
     }
   }
 
-  /// Has the automounter mount the paths that the job names. A sandbox receives no mounts from the
-  /// host after its start, since they would be writable.
+  /// Triggers the automounter for the paths that the job names. A sandbox receives no mounts from
+  /// the host after it starts, because they would be writable.
   func triggerAutomounts(_ automounts: [String]) {
     if automounts.isEmpty { return }
     // A command that begins with `#!` is a file in the attempt's directory.
@@ -57,12 +63,13 @@ extension FileView {
     let paths =
       [start.directory] + (start.sandbox?.writablePaths ?? []) + words.prefix(256).map(String.init)
     for path in Set(paths) where path.leads(toOneOf: automounts) {
-      // Only a lookup that goes on into a directory mounts it.
+      // Only a lookup that continues into a directory triggers its mount.
       _ = Kernel.reaching(as: start.user) { Kernel.status(path + "/.") }
     }
   }
 
-  /// The writable paths without their links. The mounts refuse links, so none can be put in later.
+  /// Returns the writable paths with symbolic links resolved. The mount steps reject links, so none
+  /// can be substituted later.
   func writablePaths(of policy: SandboxPolicy) throws(Kernel.Failure) -> [String] {
     var paths: [String] = []
     for name in policy.writablePaths {
@@ -73,8 +80,11 @@ extension FileView {
       guard policy.writableRoots.contains(where: path.isWithin) else {
         let roots = policy.writableRoots
         throw Kernel.Failure(
-          what: "this worker does not let jobs write \(name): its --worker-writable allows "
-            + (roots.isEmpty ? "nothing" : roots.joined(separator: ", ")))
+          what: """
+            this worker does not allow jobs to write to \(name): its --worker-writable setting \
+            allows 
+            """
+              + (roots.isEmpty ? "nothing" : roots.joined(separator: ", ")))
       }
       if let problem = problem(writing: path) {
         throw Kernel.Failure(what: "the writable path \(name) \(problem)")
@@ -86,17 +96,17 @@ extension FileView {
 
   private func problem(writing path: String) -> String? {
     if hidden.contains(where: path.isWithin) {
-      return "belongs to a node or worker: choose a directory outside of theirs"
+      return "is inside the files of a node or worker: choose a different directory"
     }
     let isKernels = ["/proc", "/sys", "/dev"].contains(where: path.isWithin)
     return path == "/" || isKernels && !path.isWithin("/dev/shm")
-      ? "would open the sandbox: name the directories that the handler writes to" : nil
+      ? "would defeat the sandbox: list only the directories that the job writes to" : nil
   }
 
   private mutating func addDevices() {
     let slot = mount(at: "/dev", "size=64k,mode=0755")
     last.append(Step(action: CARILLON_ALLOW_WRITES, path: "/dev", slot: slot))
-    // A device on a read-only mount can be written, but its permissions cannot be changed.
+    // A device on a read-only mount is still writable, but its permissions cannot be changed.
     for name in FileView.devices { show("/dev/" + name, isWritable: false) }
     layers += FileView.deviceLinks.map {
       Step(action: CARILLON_LINK, path: "/dev/" + $0.key, data: Bytes($0.value.utf8))
@@ -106,7 +116,8 @@ extension FileView {
     mount(at: "/dev/shm", "mode=1777,nr_inodes=16k,size=\(size.rawValue)", isWritable: true)
   }
 
-  /// What the handler needs to start, as far as its own `/tmp` would hide it.
+  /// Returns the paths that the handler needs in order to start and that its private `/tmp` would
+  /// hide.
   private func programPaths() -> [String] {
     func isReplaced(_ path: String) -> Bool {
       FileView.temporaryDirectories.contains { path != $0 && path.isWithin($0) }

@@ -2,20 +2,20 @@ import CLinux
 import Glibc
 import Units
 
-/// Plans the mounts that turn the host's files into what one handler sees.
+/// Plans the mounts that give one handler its view of the host's files.
 ///
-/// Everything to be shown is taken first. Then covers and shown paths are mounted from the outer
-/// ones inwards, so that a bundle appears within a hidden directory, and a hidden directory stays
-/// hidden within a writable one.
+/// First, every path that must be shown is copied into a slot. Then covers (mounts that hide a
+/// directory) and shown paths are mounted from the outermost to the innermost. That way a bundle
+/// can appear inside a hidden directory, and a hidden directory stays hidden inside a writable one.
 struct FileView {
   typealias Step = Confinement.Step
 
   let start: HandlerStart
   let hidden: Set<String>
-  /// The steps while the host's files are still in view.
+  /// The steps that run while the host's files are still visible.
   var first = [Step(action: CARILLON_ISOLATE)]
   var layers: [Step] = []
-  /// The steps after the layers, while those can still be written.
+  /// The steps that run after the layers are mounted but while they are still writable.
   var additions: [Step] = []
   var last: [Step] = []
   /// The directories whose contents are replaced.
@@ -55,9 +55,10 @@ struct FileView {
       view.pin(HiddenPaths.movable(above: view.hidden), behind: hidden.worker)
     }
     guard view.slots < CARILLON_MAX_SLOTS else {
-      throw Kernel.Failure(what: "the handler needs more than \(CARILLON_MAX_SLOTS) mounts")
+      throw Kernel.Failure(
+        what: "the job needs more than the maximum of \(CARILLON_MAX_SLOTS) mounts")
     }
-    // The sort is stable, so of two layers at one path the later is on top.
+    // The sort is stable, so the later of two layers at the same path ends up on top.
     let layers = view.layers.sorted { $0.path.utf8.count < $1.path.utf8.count }
     let directory = view.resolved(start.directory) ?? "/"
     return Confinement.Plan(
@@ -66,7 +67,8 @@ struct FileView {
         && !view.shown.contains(where: directory.isWithin))
   }
 
-  /// The path without links, if the worker or the handler's user can reach it.
+  /// Returns the path with symbolic links resolved, if the worker or the handler's user can access
+  /// it.
   func resolved(_ path: String) -> String? {
     Kernel.reaching(as: start.user) { HostFiles.resolved(path) }.map { $0.isEmpty ? "/" : $0 }
   }
@@ -88,22 +90,22 @@ struct FileView {
       Step(
         action: CARILLON_MOUNT, path: path, slot: slot, type: type, data: Bytes(options.utf8),
         creates: creates, mayBeAbsent: !creates))
-    // If somebody removes the directory meanwhile, the mount goes with it.
+    // If someone removes the directory in the meantime, the mount disappears with it.
     if !isWritable {
       last.append(Step(action: CARILLON_SEAL, path: path, slot: slot, mayFail: !creates))
     }
     return slot
   }
 
-  /// Shows a file or directory of the host. One that is only to be read may be absent.
+  /// Makes a host file or directory visible. A read-only path is allowed to be missing.
   mutating func show(
-    _ path: String, at place: String? = nil, isWritable: Bool, refusesLinks: Bool = false
+    _ path: String, at mountPoint: String? = nil, isWritable: Bool, refusesLinks: Bool = false
   ) {
     var step = Step(
       action: CARILLON_TAKE, path: path, slot: newSlot(), isReadOnly: !isWritable,
       refusesLinks: refusesLinks, mayBeAbsent: !isWritable)
     first.append(step)
-    (step.action, step.path, step.creates) = (CARILLON_PUT, place ?? path, true)
+    (step.action, step.path, step.creates) = (CARILLON_PUT, mountPoint ?? path, true)
     layers.append(step)
     if isWritable, start.sandbox != nil {
       last.append(Step(action: CARILLON_ALLOW_WRITES, path: path, slot: step.slot))
@@ -111,7 +113,7 @@ struct FileView {
   }
 
   mutating func hide(_ path: String) {
-    // Within a cover it is out of sight, unless something between the two is shown.
+    // A path inside a cover is already hidden, unless a directory between the two is shown.
     if let cover = covered.last(where: path.isWithin), hidden.contains(cover),
       !shown.contains(where: { path.isWithin($0) && path != $0 })
     {
@@ -121,14 +123,14 @@ struct FileView {
     switch kind {
     case nil: break
     case S_IFDIR:
-      // Without the right to read it, listing it fails instead of showing an empty directory.
+      // Without read permission, listing the directory fails instead of showing it as empty.
       mount(at: path, "size=64k,mode=0111", creates: shown.contains { $0.isWithin(path) })
     default: additions.append(Step(action: CARILLON_COVER_FILE, path: path, mayBeAbsent: true))
     }
   }
 
-  /// The way to the attempt's files may lead through a directory that its user cannot enter. A
-  /// cover there takes nothing from that user, and has only this way in it.
+  /// Covers the directories above the attempt's files that its user cannot enter. This hides
+  /// nothing that the user could see, and the cover contains only the path to the attempt's files.
   private mutating func coverClosedDirectories() {
     guard Kernel.isRoot, start.user != nil || start.sandbox != nil else { return }
     let user = start.user ?? HostUser(name: "root", id: 0, group: getegid())
@@ -149,7 +151,8 @@ struct FileView {
     }
   }
 
-  /// The handler is told a path with a link in it, and that link may be hidden.
+  /// Mounts a directory again at `path`, because the handler is given a path that contains a
+  /// symbolic link, and that link may be hidden.
   private mutating func repeatMount(at path: String) {
     let slot = newSlot()
     additions += [
@@ -158,8 +161,9 @@ struct FileView {
     ]
   }
 
-  /// The kernel renames no directory on which something is mounted, by whichever path. These mounts
-  /// are made on a copy that a cover hides, because no file can be moved across a visible one.
+  /// Prevents the handler from renaming these directories. The kernel never renames a directory
+  /// that is a mount point, through whichever path. The mounts are made on a copy that a cover
+  /// hides, because files cannot be moved across a visible mount point.
   private mutating func pin(_ folders: [String], behind cover: String) {
     guard hidden.contains(cover) else { return }
     var pins: [Step] = []
@@ -176,8 +180,8 @@ struct FileView {
     first += pins
   }
 
-  /// What root mounts has to reach the host, and the covers must not. So these mounts leave their
-  /// peer groups only while the covers are made.
+  /// Mounts made by a root handler must reach the host, but the covers must not. These mounts
+  /// therefore leave their peer groups only while the covers are being created.
   private mutating func share(_ mounts: [String]) {
     for path in mounts where !(covered + shown + hidden).contains(where: path.isWithin) {
       let slot = newSlot()

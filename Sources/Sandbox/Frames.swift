@@ -1,15 +1,15 @@
 import Units
 
-/// An invalid frame: too long, too short, or of an unknown kind. Both ends are of the same build,
-/// so it means a defect or a damaged pipe, and the reader ends the connection.
+/// An invalid frame: too long, too short, or of an unknown kind. Both ends of the pipe run the same
+/// build, so this indicates a bug or a corrupt pipe, and the reader closes the connection.
 public struct FrameError: Error, Hashable, Sendable {
   public init() {}
 }
 
 /// Splits a stream of bytes into frames. Holds at most one unfinished frame.
 public struct FrameBuffer: Sendable {
-  /// The longest frame that is accepted, in bytes: a payload of 1 MiB, its environment, and some
-  /// room.
+  /// The maximum frame size in bytes, which fits a 1 MiB payload and its environment with space to
+  /// spare.
   public static let maxFrame = 8 << 20
 
   private var bytes: [UInt8] = []
@@ -25,7 +25,7 @@ public struct FrameBuffer: Sendable {
     bytes.append(contentsOf: more)
   }
 
-  /// The next whole frame (kind and body), or nil if it has not arrived.
+  /// Returns the next complete frame (kind and body), or nil if it has not arrived yet.
   public mutating func next() throws(FrameError) -> ArraySlice<UInt8>? {
     guard bytes.count - start >= 4 else { return nil }
     var length = 0
@@ -97,7 +97,7 @@ struct FrameReader {
 
   mutating func texts() throws(FrameError) -> [String] {
     let count = try integer(UInt32.self)
-    // Each text takes at least the bytes of its length.
+    // Each string takes at least the four bytes of its length.
     guard Int(count) * 4 <= reader.remaining else { throw FrameError() }
     var texts: [String] = []
     for _ in 0..<count { texts.append(try text()) }

@@ -2,71 +2,79 @@ public import Units
 
 /// The definition of one attempt: the process to start and all its limits.
 public struct HandlerStart: Hashable, Sendable {
-  /// The worker's number for the attempt, never used twice with one supervisor.
+  /// The worker's number for the attempt, which is never reused with the same supervisor.
   public var attempt: UInt64
-  /// The program, an absolute path, and its arguments.
+  /// The program's absolute path, followed by its arguments.
   public var arguments: [String]
-  /// `NAME=value`; nothing is inherited.
+  /// The environment, as `NAME=value` strings. Nothing is inherited.
   public var environment: [String]
-  /// The program's role in error messages, such as "shell". If it is empty, they give only the path.
+  /// The program's role in error messages, such as "shell". If it is empty, messages give only the
+  /// path.
   public var programRole = ""
-  /// The directory to run in. The handler enters it as its own user.
+  /// The working directory. The handler enters it as its own user.
   public var directory: String
-  /// Whether `directory` is only the home directory of a command. If that cannot be entered, the
-  /// command starts in `/` with a warning. In the attempt's directory, a backup with a relative path
-  /// would be written and then deleted.
+  /// Whether `directory` is merely a command's default, the user's home directory. If that cannot
+  /// be entered, the command starts in `/` with a warning. It does not start in the attempt's
+  /// directory, because a backup written there with a relative path would be deleted afterwards.
   public var directoryIsHome = false
-  /// The part of the worker's directory that it may change; nil if that is `directory`.
+  /// The part of the worker's directory that the handler may modify, or nil if that is `directory`.
   public var scratch: String?
-  /// What the handler reads on its standard input.
+  /// The handler's standard input.
   public var payload: Bytes
   public var limits: HandlerLimits
-  /// When to end it (SIGTERM, `grace`, SIGKILL), by CLOCK_BOOTTIME.
+  /// The time at which the attempt is stopped (SIGTERM, then SIGKILL after `grace`), on
+  /// CLOCK_BOOTTIME.
   public var deadline: Monotonic
-  /// The time between SIGTERM and SIGKILL at its deadline.
+  /// The time between SIGTERM and SIGKILL at the deadline.
   public var grace: TimeSpan
-  /// How long it goes on after the end of the supervisor's lease.
+  /// How long the attempt keeps running after the supervisor's lease has expired.
   public var beyondLease = TimeSpan.zero
-  /// Directories that it sees even within a hidden one, and cannot change, such as its bundle.
+  /// Directories that the handler can read but not modify, even inside a hidden directory, such as
+  /// its bundle.
   public var readable: [String] = []
-  /// Nil leaves it the host.
+  /// The sandbox policy, or nil to run without a sandbox.
   public var sandbox: SandboxPolicy?
-  /// Whom it runs as, and who gets `scratch`; nil is the worker's user. Only root can name another.
+  /// The user who runs the handler and owns `scratch`, or nil for the worker's user. Only root can
+  /// name another user.
   public var user: HostUser?
-  /// What it reads on the descriptors of `extraDescriptors`.
+  /// The data that the handler can read from each descriptor in `extraDescriptors`.
   public var descriptors: [Int32: Bytes] = [:]
-  /// Files in memory, by their paths relative to `secretsDirectory(in:)`.
+  /// In-memory secret files, by their paths relative to `secretsDirectory(in:)`.
   public var secretFiles: [String: Bytes] = [:]
-  /// Whether the attempt lasts until its last process has ended. The exit code stays the handler's.
+  /// Whether the attempt lasts until its last process has exited. The exit code is still the
+  /// handler's.
   public var waitsForBackground = false
-  /// Whether the processes that the handler leaves keep running if it ends by itself. As under cron,
-  /// such a handler has no descriptors 3 and 4, which its daemons would inherit.
+  /// Whether the handler's background processes keep running if the handler exits on its own. As
+  /// under cron, such a handler has no descriptors 3 and 4, which its daemons would inherit.
   public var keepsBackground = false
-  /// A command gets cron's umask. Outside a sandbox it may run setuid programs where the supervisor
-  /// can still kill them, and under a root worker it may inspect the other processes of its user.
+  /// Whether this is a command job. A command gets cron's umask. Outside a sandbox, it may run
+  /// setuid programs if the supervisor can still kill them. On a root worker, it may also inspect
+  /// its user's other processes.
   public var isCommand = false
 
-  /// Why no supervisor of this user can start it.
+  /// The reason why a supervisor running as this user cannot start the attempt, or nil if it can.
   var problem: String? {
     if arguments.first?.hasPrefix("/") != true {
-      return "the program to start is not an absolute path"
+      return "the program to start must be an absolute path"
     }
-    if let user, !Kernel.isRoot { return "only a worker that runs as root can become \(user.name)" }
+    if let user, !Kernel.isRoot {
+      return "only a worker that runs as root can run jobs as \(user.name)"
+    }
     if keepsBackground, waitsForBackground || sandbox != nil {
       return "keepBackground cannot be combined with waitForBackground or a sandbox"
     }
     if !descriptors.keys.allSatisfy(HandlerStart.extraDescriptors.contains) {
-      return "a handler's own descriptors are 5 to 9"
+      return "a handler's extra file descriptors must be in the range 5 to 9"
     }
     return secretFiles.keys.first { $0.isEmpty || $0.split(separator: "/").contains("..") }
-      .map { "'\($0)' is no name for a secret file" }
+      .map { "invalid secret file name '\($0)'" }
   }
 
   var scratchDirectory: String { scratch ?? directory }
 
   public static let extraDescriptors: ClosedRange<Int32> = 5...9
 
-  /// Where a handler finds its `secretFiles`. The supervisor creates it.
+  /// Returns the directory in which a handler finds its `secretFiles`. The supervisor creates it.
   public static func secretsDirectory(in scratch: String) -> String { scratch + "/secrets" }
 
   public init(
@@ -86,11 +94,12 @@ public struct HandlerStart: Hashable, Sendable {
   }
 }
 
-/// What a handler in a sandbox has of its host, beside the right to read.
+/// The access that a sandboxed handler has to its host, in addition to reading files.
 public struct SandboxPolicy: Hashable, Sendable {
-  /// Absolute paths. Links in them are followed once, before they are checked.
+  /// The absolute paths that the handler may write to. Symbolic links are resolved once, before the
+  /// paths are checked.
   public var writablePaths: [String]
-  /// The directories in which writable paths may lie, without links.
+  /// The directories that may contain writable paths, with symbolic links resolved.
   public var writableRoots = ["/"]
   public var hasNetwork: Bool
 
@@ -102,38 +111,40 @@ public struct SandboxPolicy: Hashable, Sendable {
 
 /// The limits of one attempt. Zero means no limit.
 public struct HandlerLimits: Hashable, Sendable {
-  /// CPU time of each process, in whole seconds.
+  /// The CPU time limit of each process, in whole seconds.
   public var cpuSeconds: UInt64 = 0
-  /// Memory of the whole attempt: by a control group if one can be used, and otherwise by sampling.
+  /// The memory limit of the whole attempt. It is enforced by a control group if possible, and
+  /// otherwise by sampling.
   public var memory: ByteCount = .zero
-  /// Thousandths of one core for the whole attempt: by a control group, and otherwise by pauses.
+  /// The CPU share of the whole attempt, where 1,000 is one core. It is enforced by a control group
+  /// if possible, and otherwise by pausing the processes.
   public var cpuPermille: UInt64 = 0
-  /// The disk space that the attempt may add to its scratch directory, by sampling.
+  /// The disk space that the attempt may add to its scratch directory. It is enforced by sampling.
   public var scratch: ByteCount = .zero
-  /// Open descriptors of each process.
+  /// The maximum number of open files in each process.
   public var openFiles: UInt64 = 1_024
-  /// The largest file that it may write.
+  /// The maximum size of a file that the handler writes.
   public var fileSize: ByteCount = .gibibytes(1)
-  /// Processes and threads of the attempt as a whole.
+  /// The maximum number of processes and threads in the whole attempt.
   public var processes: UInt64 = 256
-  /// Standard output and standard error together. Output above the limit is read, counted and
-  /// dropped.
+  /// The combined limit on standard output and standard error. Output beyond the limit is read,
+  /// counted and dropped.
   public var output: ByteCount = .mebibytes(16)
-  /// How many of the last bytes of each output stream are held back above the limit, instead of being
-  /// dropped. They are reported when the attempt has ended.
+  /// The number of final bytes of each output stream that are kept even beyond the limit. They are
+  /// reported when the attempt ends.
   public var outputTail: ByteCount = .zero
-  /// The most output that is reported before the worker confirms it with
-  /// `SupervisorCommand.outputConsumed`. At this limit the supervisor reads no more, and the
+  /// The maximum amount of output that is reported before the worker acknowledges it with
+  /// `SupervisorCommand.outputConsumed`. At this limit, the supervisor stops reading and the
   /// handler's writes block.
   public var unconsumedOutput: ByteCount = .zero
-  /// Whether output above the limit ends the attempt instead.
+  /// Whether output beyond the limit stops the attempt instead of being dropped.
   public var endsAtOutputLimit = false
-  /// The result on descriptor 3.
+  /// The maximum size of the result on descriptor 3.
   public var result: ByteCount = .mebibytes(1)
-  /// The lines on descriptor 4, all together.
+  /// The maximum total size of the lines on descriptor 4.
   public var events: ByteCount = .mebibytes(4)
-  /// How long processes that the handler leaves may stay without writing to its streams (see
-  /// `Finishing`). Here zero means that they are killed at once.
+  /// How long processes that the handler leaves behind may run without writing to its streams (see
+  /// `Finishing`). Unlike for the other limits, zero means that they are killed immediately.
   public var finishing = TimeSpan.seconds(2)
 
   public init() {}
@@ -149,24 +160,24 @@ public enum HandlerStream: UInt8, CaseIterable, Hashable, Sendable {
   case events = 4
 }
 
-/// Why an attempt ended.
+/// The reason why an attempt ended.
 public enum HandlerEndReason: UInt8, CaseIterable, Hashable, Sendable {
-  /// The handler ended by itself; exit code or signal tell how.
+  /// The handler ended on its own. The exit code or signal says how.
   case exited = 1
   /// The attempt's own deadline passed.
   case timedOut
-  /// It was asked to end, by the worker or together with the whole service.
+  /// The attempt was asked to stop, either by the worker or together with the whole service.
   case terminated
-  /// The lease's deadline passed without a renewal.
+  /// The lease expired without being renewed.
   case leaseLost
   /// The attempt exceeded its memory limit.
   case memory
   /// The attempt exceeded its CPU limit.
   case cpu
-  /// The attempt exceeded its output limit, if that ends an attempt.
+  /// The attempt exceeded its output limit, and `endsAtOutputLimit` is set.
   case output
-  /// The attempt exceeded its limit of processes, if only sampling enforces it.
+  /// The attempt exceeded its process limit. This is reported only if sampling enforces the limit.
   case processes
-  /// The attempt exceeded its scratch space.
+  /// The attempt exceeded its scratch space limit.
   case scratch
 }

@@ -1,18 +1,19 @@
 import Glibc
 import Units
 
-/// The directories and files that handlers may not see: those of their worker and node, and those of
-/// workers and nodes beside them. Handlers run as the same user, so permissions hide nothing.
+/// The files and directories to hide from handlers: those of their own worker and node, and those
+/// of neighboring workers and nodes. Handlers run as the same user, so file permissions hide
+/// nothing.
 struct HiddenPaths {
-  /// Many programs need what is in these, so they stay visible.
+  /// Many programs need files in these directories, so they stay visible.
   private static let common = [
     "/", "/dev", "/etc", "/etc/pki", "/etc/pki/tls", "/etc/ssl", "/home", "/proc", "/run", "/sys",
     "/tmp", "/usr", "/var", "/var/lib",
   ]
 
-  /// The file in a worker's directory that tells its neighbours what it hides.
+  /// The file in a worker's directory that tells neighboring workers which paths it hides.
   private static let list = "/.private-paths"
-  /// Neighbours are only looked for among this many entries of a directory.
+  /// The maximum number of directory entries that are searched for neighbors.
   private static let maxEntries = 256
   private static let maxNeighbourPaths = 64
   private static let maxSharedMounts = 64
@@ -20,18 +21,20 @@ struct HiddenPaths {
 
   /// The worker's directory.
   let worker: String
-  /// A directory that stays visible because handlers need it.
+  /// A directory that should be hidden, but stays visible because handlers need it.
   let needed: String?
-  /// By every path that leads there. A handler could replace a link, so these have none.
+  /// The worker's own hidden paths, including every alias. Symbolic links are resolved, because a
+  /// handler could replace a link.
   private let own: [String]
-  /// As they were given: a file may appear later, or its link may move on to a new one.
+  /// The hidden files as they were given, because a file may appear later or its link may be
+  /// changed to a new target.
   private let files: [String]
   private var neighbours: [String] = []
   private var refreshAt = Monotonic.zero
-  /// For root: the mounts that pass on to the host what a handler mounts.
+  /// For a root worker, the mounts that propagate a handler's mounts to the host.
   private(set) var sharedMounts: [String] = []
-  /// The mounts that may hang, except those on the way to the worker's own directory. Nothing that
-  /// every attempt needs may touch them.
+  /// The mounts that may hang, except those that contain the worker's own directory. Code that runs
+  /// for every attempt must not access them.
   private(set) var foreignMounts: [String] = []
   /// The directories at or below which an automounter mounts file systems on demand.
   private(set) var automounts: [String] = []
@@ -39,7 +42,8 @@ struct HiddenPaths {
   init(_ paths: [String], worker directory: String) {
     let worker = directory.withoutLinks
     self.worker = worker
-    // These may be links to other disks, and the handlers may lie directly beside them.
+    // These may be symbolic links to other disks, and the handlers may be stored right next to
+    // them.
     let parts = ["/bundles", "/scratch"].map { worker + $0 }
     let common = HiddenPaths.common.map(\.withoutLinks)
     let all = (paths + parts + [worker]).map(\.withoutLinks)
@@ -57,22 +61,22 @@ struct HiddenPaths {
     Set(own + neighbours + files.map(\.withoutLinks).filter(HostFiles.isFile))
   }
 
-  /// The directories above the hidden `paths` that a handler could rename. The next handler would
-  /// then see what is in them.
+  /// Returns the directories above the hidden `paths` that a handler could rename, which would
+  /// expose their contents to the next handler.
   static func movable(above paths: Set<String>) -> [String] {
     Set(paths.flatMap(\.ancestors)).sorted().filter { folder in
-      // An owner may give itself the right to write.
+      // An owner can grant itself write permission.
       let parent = folder.parentPath
       return Kernel.isWritable(parent) || Kernel.status(parent)?.st_uid == geteuid()
     }.filter { !paths.contains(where: $0.isWithin) && HostFiles.isDirectory($0) }
   }
 
-  /// Looks at the host again, unless it has just done so.
+  /// Rereads the host's mounts and neighbors, unless that was done recently.
   mutating func refresh(_ now: Monotonic) {
     guard now >= refreshAt else { return }
     refreshAt = now + HiddenPaths.refreshInterval
     readMounts()
-    // Those that are known stay, whatever a handler adds to their directory.
+    // Known neighbors stay hidden, however many entries a handler adds to their parent directory.
     neighbours.removeAll { Kernel.kind($0) == 0 }
     for path in listedByNeighbours() where neighbours.count < HiddenPaths.maxNeighbourPaths {
       if !(own + neighbours).contains(where: path.isWithin) { neighbours.append(path) }
@@ -85,7 +89,7 @@ struct HiddenPaths {
     foreignMounts = remote.filter { !worker.isWithin($0) }
     automounts = table.entries.filter { $0.type == "autofs" }.map(\.path)
     guard Kernel.isRoot else { return }
-    // The way to a mount point below a share leads through that share.
+    // Reaching a mount point inside a network share would access that share.
     let shared = table.entries.filter(\.isShared).map(\.path).filter { path in
       !["/proc", "/sys", "/dev", "/snap"].contains(where: path.isWithin)
         && !remote.contains { path != $0 && path.isWithin($0) }
@@ -95,7 +99,7 @@ struct HiddenPaths {
   }
 
   private func listedByNeighbours() -> [String] {
-    // A node's worker has a directory within the node's.
+    // A node's worker has its directory inside the node's directory.
     let folder = (own.contains(worker.parentPath) ? worker.parentPath : worker).parentPath
     return Kernel.names(in: folder, limit: HiddenPaths.maxEntries)
       .flatMap { name in ["", "/worker"].map { "\(folder)/\(name)\($0)\(HiddenPaths.list)" } }
@@ -107,20 +111,20 @@ struct HiddenPaths {
       .filter { $0.isWithin(folder) && !worker.isWithin($0) && !HiddenPaths.common.contains($0) }
   }
 
-  /// The other places at which these directories, or parts of them, are mounted.
+  /// Returns the other paths at which these directories, or parts of them, are mounted.
   private static func aliases(of directories: [String]) -> [String] {
     let table = MountTable.current
     var found: [String] = []
     for directory in directories {
       guard let path = Kernel.resolved(RawPath(directory)) else { continue }
       for alias in table.aliases(of: path) {
-        let index = String(decoding: alias.path, as: UTF8.self)
-        // Something else may be mounted over that place.
-        guard let there = Kernel.status(index),
+        let aliasPath = String(decoding: alias.path, as: UTF8.self)
+        // Something else may be mounted on top of the alias.
+        guard let there = Kernel.status(aliasPath),
           let original = Kernel.status(String(decoding: alias.original, as: UTF8.self)),
           there.st_dev == original.st_dev, there.st_ino == original.st_ino
         else { continue }
-        found.append(index)
+        found.append(aliasPath)
       }
     }
     return found

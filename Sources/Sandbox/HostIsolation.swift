@@ -2,22 +2,22 @@ import CLinux
 import Glibc
 import Units
 
-/// How far this host lets handlers be isolated. It is tried once; after that, a handler that cannot
-/// get the same is not started.
+/// Determines how much isolation this host supports. The host is tested once. After that, a handler
+/// is not started if it cannot get the same isolation.
 struct HostIsolation {
   private(set) var hidden: HiddenPaths
-  /// Why handlers outside a sandbox see all files; nil if they do not.
+  /// The reason why files cannot be hidden from handlers outside a sandbox, or nil if they can.
   private(set) var hidingProblem: String?
-  /// Why there is no sandbox; nil if there is one.
+  /// The reason why sandboxes are unavailable, or nil if they are available.
   private(set) var sandboxProblem: String?
 
   init(_ hidden: HiddenPaths, isolates: Bool) {
     self.hidden = hidden
     _ = FileView.ownHome
-    hidingProblem = isolates ? problem(trying: nil) : "the worker's isolation is 'none'"
+    hidingProblem = isolates ? problem(trying: nil) : "the worker's isolation is set to 'none'"
     sandboxProblem =
       hidden.paths.contains(hidden.worker)
-      ? problem(trying: SandboxPolicy()) : "the worker needs a directory of its own"
+      ? problem(trying: SandboxPolicy()) : "the worker needs a dedicated directory"
   }
 
   private func problem(trying sandbox: SandboxPolicy?) -> String? {
@@ -32,14 +32,15 @@ struct HostIsolation {
         plan: plan(for: start, temporary: nil), sandbox: sandbox, hidesProcesses: Kernel.isRoot,
         forbidsPrivileges: true)
       let keeper = try Kernel.spawn(spawn, within: .seconds(30))
-      // A filter of system calls may kill instead of refusing.
+      // A seccomp filter may kill the process instead of returning an error.
       let end = Kernel.readEnd(pipe.read) ?? .killed
       let signal = end.signal
       Kernel.kill(keeper, SIGKILL)
       _ = Kernel.wait(keeper)
-      // Outside a sandbox, the process has now become a child of this one.
+      // Outside a sandbox, the test process has now become a child of this process.
       if sandbox == nil, end.pid > 0 { _ = Kernel.wait(end.pid) }
-      return signal == 0 ? nil : "signal \(signal) ended the attempt to make namespaces"
+      return signal == 0
+        ? nil : "the test process was killed by signal \(signal) while it was creating namespaces"
     } catch {
       return error.description
     }
@@ -55,7 +56,7 @@ struct HostIsolation {
 
   func hidesFiles(from start: HandlerStart) -> Bool { start.sandbox != nil || hidingProblem == nil }
 
-  /// Completes the attempt's directory, and returns what keeps its handler in.
+  /// Finishes setting up the attempt's directory, and returns the handler's confinement.
   ///
   /// - Parameter killsAnyUser: whether the supervisor can kill a process that has changed its user.
   mutating func prepare(
@@ -66,15 +67,16 @@ struct HostIsolation {
     confinement.forbidsPrivileges = !(start.isCommand && start.sandbox == nil && killsAnyUser)
     if start.sandbox != nil {
       if let sandboxProblem {
-        throw Kernel.Failure(what: "this host has no sandbox (\(sandboxProblem))")
+        throw Kernel.Failure(what: "sandboxes are not available on this host (\(sandboxProblem))")
       }
-      // If this fails, so does its mount.
+      // If this fails, the later mount reports the error.
       _ = Kernel.makeDirectory(scratch + "/tmp")
     }
     if hidesFiles(from: start) {
       hidden.refresh(Kernel.now())
       confinement.plan = plan(for: start, temporary: scratch + "/tmp")
-      // Commands use `fuser` and `start-stop-daemon`, which would take a running daemon for dead.
+      // Commands may use `fuser` and `start-stop-daemon`, which would report a hidden daemon as not
+      // running.
       confinement.hidesProcesses = Kernel.isRoot && !start.isCommand
     }
     if start.scratch != nil { _ = Kernel.setMode(scratch, 0o700) }

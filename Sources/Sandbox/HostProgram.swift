@@ -1,21 +1,21 @@
 import Glibc
 public import Units
 
-/// A tool of the host, such as an interpreter that is asked for its version. It runs outside of any
+/// A program on the host, such as an interpreter that is asked for its version. It runs outside any
 /// sandbox, so it must not run a handler's code.
 public struct HostProgram: Sendable {
   public struct Answer: Hashable, Sendable {
-    /// -1 if a signal ended it.
+    /// The exit code, or -1 if the program was killed by a signal.
     public var status: Int32
-    /// Standard output and error together, up to 1 MiB.
+    /// The combined standard output and standard error, up to 1 MiB.
     public var output: String
   }
 
   public let path: String
-  /// Changes when the file is replaced, also behind a link.
+  /// A hash that changes when the file is replaced, even behind a symbolic link.
   public let identity: Hash128
 
-  /// The first executable file of this name in the directories of a `PATH`.
+  /// Finds the first executable file with this name in the directories of a `PATH` value.
   public init?(_ name: String, in directories: String) {
     let candidates = directories.split(separator: ":").map { "\($0)/\(name)" }
     guard
@@ -27,7 +27,7 @@ public struct HostProgram: Sendable {
       of: Bytes("\(path) \(file.st_ino) \(file.st_ctim.tv_sec) \(file.st_size)".utf8))
   }
 
-  /// Runs a command and waits for it, on a thread that may block. Nil if it was killed at the timeout.
+  /// Runs a command and blocks until it exits. Returns nil if the command timed out and was killed.
   public static func run(
     _ arguments: [String], environment: [String], within timeout: TimeSpan
   ) -> Answer? {

@@ -1,11 +1,11 @@
 import Glibc
 
-/// An account of this host.
+/// A user account on this host.
 public struct HostUser: Hashable, Sendable {
   public var name: String
   public var id: UInt32
   public var group: UInt32
-  /// All its groups.
+  /// All groups that the user belongs to.
   public var groups: [UInt32]
   public var home: String
   public var shell: String
@@ -22,8 +22,8 @@ public struct HostUser: Hashable, Sendable {
     self.shell = shell
   }
 
-  /// Looks up a name or, if no account has that name, a numeric user ID. Returns nil if there is no
-  /// such account. It may wait for a directory service.
+  /// Looks up an account by name or, if no account has that name, by numeric user ID. Returns nil
+  /// if there is no such account. May block on a directory service.
   public static func named(_ name: String) -> HostUser? {
     guard !name.utf8.contains(0) else { return nil }
     if let user = find(name) { return user }
@@ -31,11 +31,11 @@ public struct HostUser: Hashable, Sendable {
     return find(nil, id: id)
   }
 
-  /// The user of this process; nil if it has no account, as in some containers.
+  /// The user of this process, or nil if the user has no account, as in some containers.
   public static var current: HostUser? { find(nil) }
 
   private static func find(_ name: String?, id: UInt32 = geteuid()) -> HostUser? {
-    // The entry's texts point into this buffer, and are copied before it is freed.
+    // The entry's strings point into this buffer, and are copied before it is freed.
     let size = 65_536
     let buffer = UnsafeMutablePointer<CChar>.allocate(capacity: size)
     defer { unsafe buffer.deallocate() }

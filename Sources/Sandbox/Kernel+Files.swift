@@ -2,10 +2,10 @@ import CLinux
 import Glibc
 import Units
 
-/// A path as the kernel stores it: bytes that need not be valid text, because a handler may leave
+/// A path as the kernel stores it. The bytes need not be valid UTF-8, because a handler may leave
 /// files with any name.
 struct RawPath {
-  /// Ends with a zero.
+  /// The path, terminated by a zero byte.
   fileprivate var bytes: [CChar]
 
   init(_ text: String) { bytes = Array(text.utf8CString) }
@@ -16,25 +16,27 @@ struct RawPath {
     RawPath(bytes: bytes.dropLast() + [CChar(UInt8(ascii: "/"))] + name.bytes)
   }
 
-  /// For people.
+  /// The path as text for messages.
   var text: String {
     String(decoding: bytes.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
   }
 }
 
-/// An open directory whose contents a handler may change at any time. The calls take names in it
-/// instead of paths, and follow no links, so they reach nothing outside of it.
+/// An open directory whose contents a handler may change at any time. The methods take entry names
+/// instead of paths and follow no symbolic links, so they cannot reach anything outside the
+/// directory.
 final class OpenDirectory {
   private let descriptor: Int32
 
-  /// Follows links. Nil if there is no such directory; `errno` has the reason.
+  /// Opens a directory, following symbolic links. Returns nil and sets `errno` if there is no such
+  /// directory.
   init?(_ path: String) {
     descriptor = unsafe carillon_open_directory(AT_FDCWD, path + "/.")
     if descriptor < 0 { return nil }
   }
 
-  /// Opens a directory in `parent`, and first gives this user all rights to it if they are missing.
-  /// Nil if there is none, or only a link with that name.
+  /// Opens a directory in `parent`, after giving this user full permissions on it if necessary.
+  /// Returns nil if `name` does not exist or is a symbolic link.
   init?(_ name: RawPath, in parent: OpenDirectory) {
     descriptor = unsafe carillon_open_directory(parent.descriptor, name.bytes)
     if descriptor < 0 { return nil }
@@ -42,7 +44,7 @@ final class OpenDirectory {
 
   deinit { Kernel.close(descriptor) }
 
-  /// The names in it, in no order; empty if it cannot be read.
+  /// The names of the entries in no particular order, or empty if the directory cannot be read.
   var names: [RawPath] {
     let copy = unsafe carillon_open_directory(descriptor, ".")
     guard copy >= 0 else { return [] }
@@ -55,7 +57,7 @@ final class OpenDirectory {
     var names: [RawPath] = []
     while let entry = unsafe readdir(stream) {
       let name = unsafe withUnsafeBytes(of: &entry.pointee.d_name) { buffer in
-        // The kernel ends it with a zero within the array.
+        // The kernel terminates the name with a zero byte within the array.
         unsafe buffer.prefix { $0 != 0 }.map { CChar(bitPattern: $0) } + [0]
       }
       let isDots = name == [46, 0] || name == [46, 46, 0]
@@ -64,7 +66,7 @@ final class OpenDirectory {
     return names
   }
 
-  /// These return 0, or an errno.
+  /// This method and the next two return 0 or an errno.
   func removeFile(_ name: RawPath) -> Int32 {
     unsafe unlinkat(descriptor, name.bytes, 0) == 0 ? 0 : errno
   }
@@ -80,10 +82,11 @@ final class OpenDirectory {
 extension Kernel {
   static func removeFile(_ path: RawPath) -> Int32 { unsafe unlink(path.bytes) == 0 ? 0 : errno }
 
-  /// Detaches the file system that is mounted there, even if it is in use. 0, or an errno.
+  /// Detaches the file system mounted at `path`, even if it is in use. Returns 0 or an errno.
   static func unmount(_ path: RawPath) -> Int32 { unsafe carillon_unmount(path.bytes) }
 
-  /// The path without links, or nil if it leads nowhere. The top directory is the empty path.
+  /// Returns the path with symbolic links resolved, or nil if it does not exist. The root directory
+  /// is the empty path.
   static func resolved(_ path: RawPath) -> Bytes? {
     guard let resolved = unsafe realpath(path.bytes, nil) else { return nil }
     defer { unsafe free(resolved) }
@@ -92,23 +95,23 @@ extension Kernel {
     return bytes == [UInt8(ascii: "/")] ? [] : bytes
   }
 
-  /// 0, or an errno.
+  /// Creates a symbolic link. Returns 0 or an errno.
   static func makeLink(_ path: String, to target: String) -> Int32 {
     unsafe symlink(target, path) == 0 ? 0 : errno
   }
 
-  /// Gives a tree that only this user has written to another one. Each directory follows its
-  /// contents, so that the new owner cannot exchange anything on the way.
+  /// Changes the owner of a tree that only this user has written to. Each directory is changed
+  /// after its contents, so that the new owner cannot swap entries during the walk.
   static func give(_ path: String, to user: HostUser) throws(Failure) {
     if (status(path)?.st_mode ?? 0) & S_IFMT == S_IFDIR {
       for name in names(in: path) { try give("\(path)/\(name)", to: user) }
     }
     guard unsafe lchown(path, user.id, user.group) == 0 else {
-      throw Failure(what: "cannot give \(path) to \(user.name)", number: errno)
+      throw Failure(what: "cannot change the owner of \(path) to \(user.name)", number: errno)
     }
   }
 
-  /// Where a link leads; nil if it is none.
+  /// Returns the target of a symbolic link, or nil if `path` is not a link.
   static func target(ofLink path: String) -> String? {
     var bytes = [CChar](repeating: 0, count: Int(PATH_MAX))
     let count = unsafe readlink(path, &bytes, bytes.count)
@@ -127,14 +130,14 @@ extension Kernel {
   /// The mount points at `path` or below it, deepest first.
   static func mounts(in path: RawPath) -> [RawPath] {
     guard let top = resolved(path) else { return [] }
-    return MountTable.current.places(in: top).reversed().map { place in
-      RawPath(bytes: place.map { CChar(bitPattern: $0) } + [0])
+    return MountTable.current.mountPoints(in: top).reversed().map { mountPoint in
+      RawPath(bytes: mountPoint.map { CChar(bitPattern: $0) } + [0])
     }
   }
 
   // MARK: Durability
 
-  /// Makes a file durable, or the names in a directory. 0, or an errno.
+  /// Makes a file's contents or a directory's entries durable. Returns 0 or an errno.
   static func sync(_ path: String) -> Int32 {
     let descriptor = unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return errno }
@@ -142,21 +145,22 @@ extension Kernel {
     return fsync(descriptor) == 0 ? 0 : errno
   }
 
-  /// The status of a file or directory, without following links; nil if there is none.
+  /// Returns the status of a file or directory without following links, or nil if it does not
+  /// exist.
   static func status(_ path: String) -> stat? {
     var status = stat()
     return unsafe lstat(path, &status) == 0 ? status : nil
   }
 
-  /// A hash of a file's bytes and their number; nil if it cannot be read.
+  /// Returns a hash of a file's contents and length, or nil if the file cannot be read.
   static func hash(ofFile path: String) -> Hash128? {
     let descriptor = unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return nil }
     defer { close(descriptor) }
     var hash = Hash128.zero
     while true {
-      // Blocks have a fixed size, however many bytes a call returns. The hash of each block is
-      // seeded with that of the block before.
+      // Blocks have a fixed size, however many bytes each read returns. Each block's hash is seeded
+      // with the previous block's hash.
       var block: Bytes = []
       while block.count < 1 << 20 {
         switch read(descriptor, limit: (1 << 20) - block.count, into: &block) {

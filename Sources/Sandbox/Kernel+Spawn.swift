@@ -5,7 +5,8 @@ import Units
 /// Starts processes.
 extension Kernel {
   struct Spawn {
-    /// Empty: the process only tries whether all the rest is possible.
+    /// The program and its arguments. If empty, the process only tests whether the rest of the
+    /// setup works.
     var arguments: [String]
     var environment: [String]
     var directory: String?
@@ -13,14 +14,15 @@ extension Kernel {
     var directoryIsOptional = false
     /// The program's role in error messages, such as "shell".
     var programRole = ""
-    /// They become descriptors 0 to 9; -1 leaves one closed.
+    /// The descriptors that become 0 to 9 in the new process. A value of -1 leaves that descriptor
+    /// closed.
     var descriptors: [Int32]
     var groups: [String] = []
     var limits: [Limit] = []
     var diesWithParent = false
     var adjustsMemoryKiller = false
-    /// The writing end of a pipe. With it, a keeper process reports how the process ended, and
-    /// adopts the processes that it leaves.
+    /// The write end of a pipe. If it is set, a keeper process reports there how the process ended,
+    /// and adopts the processes that it leaves behind.
     var report: Int32 = -1
     var waitsForAll = false
     var resetsUmask = false
@@ -29,7 +31,7 @@ extension Kernel {
     var confinement = Confinement()
   }
 
-  /// `carillon_release` explains the members.
+  /// The settings for releasing a keeper. `carillon_release` documents the members.
   struct Release {
     var title: String
     var output: Int32
@@ -37,8 +39,9 @@ extension Kernel {
     var userNamespace: Int32?
   }
 
-  /// Starts a process and waits until it runs its program. Returns the new child of this process,
-  /// which is the keeper if there is one. Throws the reason if it cannot run, including a failed exec.
+  /// Starts a process and waits until it is running its program. Returns the pid of the new child,
+  /// which is the keeper if there is one. Throws the reason if the process cannot start, including
+  /// a failed exec.
   static func spawn(_ request: Spawn, within timeout: TimeSpan = .minutes(10)) throws(Failure)
     -> Int32
   {
@@ -52,10 +55,12 @@ extension Kernel {
         _ = wait(start.child)
         throw failure
       case .pending where now() >= end:
-        // The child may not be able to die yet, so nothing waits for it.
+        // The child may be stuck in the kernel, so do not wait for it.
         kill(start.child, SIGKILL)
         close(start.descriptor)
-        throw Failure(what: "\(SupervisorReport.startTimeout) \(timeout); does a file system hang?")
+        throw Failure(
+          what:
+            "\(SupervisorReport.startTimeout) \(timeout); check whether a file system is hanging")
       case .pending:
         var set = [pollfd(fd: start.descriptor, events: Int16(POLLIN), revents: 0)]
         poll(&set, milliseconds: 1_000)
@@ -63,7 +68,7 @@ extension Kernel {
     }
   }
 
-  /// Forks a process and returns at once.
+  /// Forks a process and returns immediately.
   static func beginSpawn(_ request: Spawn) throws(Failure) -> ProcessStart {
     // The parent owns these copies. The child sees them in its copy of memory until execve.
     let memory = unsafe CMemory()
@@ -148,7 +153,7 @@ extension Kernel {
   }
 }
 
-/// Copies of values for C. They are freed with their owner.
+/// Holds copies of values for C, and frees them when it is deallocated.
 @unsafe private final class CMemory {
   private var blocks: [UnsafeMutableRawPointer] = unsafe []
   var plan: (() throws(Kernel.Failure) -> Confinement.Plan)?
@@ -171,5 +176,5 @@ extension Kernel {
     unsafe array(strings.map { unsafe UnsafeMutablePointer(mutating: text($0)) } + [nil])
   }
 
-  deinit { for place in unsafe blocks.indices { unsafe blocks[place].deallocate() } }
+  deinit { for index in unsafe blocks.indices { unsafe blocks[index].deallocate() } }
 }

@@ -3,13 +3,13 @@ import Glibc
 import SystemClock
 import Units
 
-/// The system calls of this target, each with its possible results. All unsafe code of Sandbox is
-/// in this type and its extensions, but for the lookup of users.
+/// Wraps this target's system calls and their possible results. All unsafe code in Sandbox is in
+/// this type and its extensions, except for the lookup of users.
 enum Kernel {
   /// An errno and the operation that failed.
   struct Failure: Error, CustomStringConvertible {
     let what: String
-    /// 0 if `what` says it all.
+    /// The errno, or 0 if `what` is the complete message.
     var number: Int32 = 0
 
     var description: String { number == 0 ? what : "\(what): \(Kernel.describe(number))" }
@@ -33,7 +33,7 @@ enum Kernel {
     let result = unsafe withUnsafeMutablePointer(to: &ends) { pointer in
       unsafe pointer.withMemoryRebound(to: Int32.self, capacity: 2) { unsafe carillon_pipe($0) }
     }
-    guard result == 0 else { throw Failure(what: "cannot make a pipe", number: errno) }
+    guard result == 0 else { throw Failure(what: "cannot create a pipe", number: errno) }
     return (ends.0, ends.1)
   }
 
@@ -46,11 +46,11 @@ enum Kernel {
 
   enum IOResult { case bytes(Int), wouldBlock, end, failed(Int32) }
 
-  /// Appends at most `limit` bytes to `bytes`. `.end` at end of file.
+  /// Appends at most `limit` bytes to `bytes`. Returns `.end` at the end of the file.
   static func read(_ descriptor: Int32, limit: Int, into bytes: inout Bytes) -> IOResult {
     var (count, number) = (0, Int32(0))
-    // The buffer is not filled with zeros first, because a supervisor reads some files of every
-    // process when it starts.
+    // The buffer is not zeroed first, because a starting supervisor reads several files of every
+    // process.
     let new = unsafe Bytes(unsafeUninitializedCapacity: limit) { buffer, size in
       repeat {
         count = unsafe Glibc.read(descriptor, buffer.baseAddress, limit)
@@ -64,7 +64,7 @@ enum Kernel {
     return number == EAGAIN ? .wouldBlock : .failed(number)
   }
 
-  /// Writes as much as fits. `.failed(EPIPE)` if the reading end is closed.
+  /// Writes as much as fits. Returns `.failed(EPIPE)` if the read end is closed.
   static func write(_ descriptor: Int32, _ bytes: ArraySlice<UInt8>) -> IOResult {
     var count: Int
     repeat {
@@ -76,9 +76,10 @@ enum Kernel {
     return errno == EAGAIN ? .wouldBlock : .failed(errno)
   }
 
-  /// Waits until one of `set` is ready or the time is over. A negative time waits without limit.
+  /// Waits until a descriptor in `set` is ready or the timeout expires. A negative timeout waits
+  /// forever.
   static func poll(_ set: inout [pollfd], milliseconds: Int32) {
-    // EINTR counts as nothing ready: the caller checks its clock and calls again.
+    // EINTR is treated as nothing being ready. The caller checks its clock and calls again.
     _ = unsafe set.withUnsafeMutableBufferPointer {
       unsafe Glibc.poll($0.baseAddress, nfds_t($0.count), milliseconds)
     }
@@ -86,7 +87,7 @@ enum Kernel {
 
   static func signalDescriptor() -> Int32 { carillon_signal_descriptor() }
 
-  /// Reads all pending signals. Returns whether one of them asked this process to end.
+  /// Reads all pending signals, and returns whether any was a termination signal.
   static func readSignals(_ descriptor: Int32) -> Bool { carillon_read_signals(descriptor) != 0 }
   static func timerDescriptor() -> Int32 { carillon_timer_descriptor() }
 
@@ -113,7 +114,8 @@ enum Kernel {
     return bytes
   }
 
-  /// The first 8 KiB of a plain file that this user owns; empty for anything else, without waiting.
+  /// Returns the first 8 KiB of a regular file that this user owns. For anything else, it returns
+  /// no bytes and does not block.
   static func contents(ofOwnFile path: String) -> Bytes {
     let descriptor = unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOFOLLOW)
     defer { close(descriptor) }
@@ -131,7 +133,7 @@ enum Kernel {
     return descriptor >= 0 ? descriptor : nil
   }
 
-  /// Writes into an existing file in one call. 0, or an errno.
+  /// Writes to an existing file in one call. Returns 0 or an errno.
   static func put(_ text: String, into path: String) -> Int32 {
     let descriptor = unsafe Glibc.open(path, O_WRONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return errno }
@@ -140,11 +142,11 @@ enum Kernel {
     return 0
   }
 
-  /// Creates a file without a name that holds `bytes`, open for reading from the start.
+  /// Creates an anonymous file that contains `bytes` and is open for reading from the start.
   static func memoryFile(_ bytes: Bytes) throws(Failure) -> Int32 {
     let descriptor = carillon_memory_file()
     guard descriptor >= 0 else {
-      throw Failure(what: "cannot make a file for the payload", number: errno)
+      throw Failure(what: "cannot create a file for the payload", number: errno)
     }
     var rest = bytes[...]
     while !rest.isEmpty {
@@ -159,7 +161,7 @@ enum Kernel {
     return descriptor
   }
 
-  /// 0, or an errno.
+  /// This function and the next three return 0 or an errno.
   static func makeDirectory(_ path: String) -> Int32 { unsafe mkdir(path, 0o755) == 0 ? 0 : errno }
   static func removeDirectory(_ path: String) -> Int32 { unsafe rmdir(path) == 0 ? 0 : errno }
 
@@ -168,7 +170,7 @@ enum Kernel {
     unsafe Glibc.rename(path, new) == 0 ? 0 : errno
   }
 
-  /// Creates a new file. 0, or an errno.
+  /// Creates a new file. Returns 0 or an errno.
   static func makeFile(_ path: String, _ bytes: Bytes, mode: UInt32) -> Int32 {
     var piece = bytes
     return makeFile(path, mode: mode) {
@@ -177,7 +179,7 @@ enum Kernel {
     }
   }
 
-  /// Creates a new file from pieces; an empty piece is the end.
+  /// Creates a new file from the pieces that `next` returns, until a piece is empty.
   static func makeFile(
     _ path: String, mode: UInt32, pieces next: () throws -> Bytes
   ) rethrows -> Int32 {
@@ -201,7 +203,8 @@ enum Kernel {
     unsafe chmod(path, mode_t(mode)) == 0 ? 0 : errno
   }
 
-  /// `S_IFDIR`, `S_IFREG` and so on, following links; 0 if there is nothing.
+  /// Returns the file type (`S_IFDIR`, `S_IFREG` and so on), following links, or 0 if the path does
+  /// not exist.
   static func kind(_ path: String) -> mode_t {
     var status = stat()
     return unsafe fstatat(AT_FDCWD, path, &status, 0) == 0 ? status.st_mode & S_IFMT : 0
@@ -216,7 +219,7 @@ enum Kernel {
 
   static func isWritable(_ path: String) -> Bool { unsafe access(path, W_OK) == 0 }
 
-  /// The names in a directory, in no order; empty if it cannot be read.
+  /// Returns a directory's entries in no particular order, or none if it cannot be read.
   static func names(in path: String, limit: Int = .max) -> [String] {
     guard let stream = unsafe opendir(path) else { return [] }
     defer { _ = unsafe closedir(stream) }
@@ -237,8 +240,8 @@ enum Kernel {
   static var processID: Int32 { getpid() }
   static var isRoot: Bool { geteuid() == 0 }
 
-  /// Runs `lookUp`, and repeats it with the file access of `user` if it finds nothing. A file server
-  /// that squashes root shows a user's files only to that user.
+  /// Runs `lookUp`, and retries with the file permissions of `user` if it finds nothing. A file
+  /// server that squashes root shows a user's files only to that user.
   static func reaching<Value>(as user: HostUser?, _ lookUp: () -> Value?) -> Value? {
     if let value = lookUp() { return value }
     guard let user else { return nil }
@@ -251,7 +254,8 @@ enum Kernel {
   static func ignoreBrokenPipes() { carillon_ignore_broken_pipes() }
 
   static func kill(_ pid: Int32, _ signal: Int32) {
-    // ESRCH means that the process has already ended. 0 and below would address groups.
+    // ESRCH only means that the process has already exited. A pid of 0 or less would signal a
+    // group.
     if pid > 0 { _ = Glibc.kill(pid, signal) }
   }
 
@@ -265,8 +269,8 @@ enum Kernel {
     return pid > 0 ? pid : nil
   }
 
-  /// The keeper's report on how its handler ended; nil while the handler runs. A keeper that was
-  /// killed sends no report, and its handler died with it.
+  /// Returns the keeper's report on how its handler ended, or nil while the handler is running. A
+  /// killed keeper sends no report, and its handler dies with it.
   static func readEnd(_ report: Int32) -> carillon_end? {
     var end = carillon_end()
     switch unsafe carillon_read_end(report, &end) {
@@ -276,13 +280,13 @@ enum Kernel {
     }
   }
 
-  /// Starts a child that measures the memory of these processes (`carillon_measure_memory`).
-  /// Returns it with the reading end of a pipe, which does not block; nil if it cannot start.
+  /// Starts a child that measures the memory of these processes (see `carillon_measure_memory`).
+  /// Returns its pid and the non-blocking read end of its pipe, or nil if it cannot start.
   static func measureMemory(of pids: [Int32]) -> (pid: Int32, answer: Int32)? {
     measure { unsafe carillon_measure_memory(pids, Int32(pids.count), $0) }
   }
 
-  /// The same for a directory's disk space (`carillon_measure_space`).
+  /// Like `measureMemory`, but for a directory's disk usage (see `carillon_measure_space`).
   static func measureSpace(_ directory: String, of pids: [Int32]) -> (pid: Int32, answer: Int32)? {
     measure { unsafe carillon_measure_space(directory, pids, Int32(pids.count), $0) }
   }
@@ -317,7 +321,7 @@ enum Kernel {
     var soft: UInt64
     var hard: UInt64
 
-    /// The requested limit, or a lower one if this process itself has a lower hard limit.
+    /// Creates the requested limit, capped at this process's own hard limit.
     init(_ resource: carillon_resource, _ soft: UInt64, hard: UInt64? = nil) {
       self.resource = Int32(resource.rawValue)
       let maximum = carillon_hard_limit(self.resource)
@@ -330,7 +334,7 @@ enum Kernel {
   static let clockTick = TimeSpan.microseconds(
     1_000_000 / Int64(max(1, sysconf(Int32(_SC_CLK_TCK)))))
 
-  /// A variable of this process's environment as `NAME=value`, or nil.
+  /// Returns one of this process's environment variables as `NAME=value`, or nil if it is not set.
   static func variable(_ name: String) -> String? {
     guard let value = unsafe getenv(name) else { return nil }
     return unsafe name + "=" + String(cString: value)

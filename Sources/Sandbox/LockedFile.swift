@@ -1,11 +1,12 @@
 import Glibc
 public import Units
 
-/// A small file that one process holds at a time. The kernel releases the lock when that process ends,
-/// so it tells a live owner from a dead one across containers too. The calls wait for the disk.
+/// A small file that only one process can hold at a time. The kernel releases the lock when that
+/// process exits, so the lock distinguishes a live owner from a dead one, even across containers.
+/// Calls block on disk I/O.
 public final class LockedFile: Sendable {
   public let path: String
-  /// Differs in a copy of the file.
+  /// The file's inode number, which differs in a copy of the file.
   public let inode: UInt64
   private let descriptor: Int32
 
@@ -35,7 +36,7 @@ public final class LockedFile: Sendable {
     return bytes
   }
 
-  /// Fills a file that was just created, and makes the bytes durable.
+  /// Writes the contents of a newly created file, and makes them durable.
   public func write(_ bytes: Bytes) throws(HostFiles.Failure) {
     var rest = bytes[...]
     while !rest.isEmpty {

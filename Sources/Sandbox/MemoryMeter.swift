@@ -1,14 +1,15 @@
 import CLinux
 import Units
 
-/// What the kernel's counters say about the memory of an attempt's processes. Like a control group
-/// at its limit, it counts neither pages of files nor address space that was never written.
+/// A reading of the kernel's memory counters for an attempt's processes. Like a control group at
+/// its limit, it counts neither file-backed pages nor address space that was never written.
 struct MemorySample {
-  /// The attempt has at least this much: the memory of its largest process.
+  /// A lower bound on the attempt's memory: the memory of its largest process.
   var lowerBound: UInt64 = 0
-  /// It has at most this much: the sum, in which a shared page counts for each process.
+  /// An upper bound on the attempt's memory: the sum over all processes, which counts shared pages
+  /// repeatedly.
   var upperBound: UInt64 = 0
-  /// One thread for each address space.
+  /// One thread ID for each address space.
   var tasks: [Int32] = []
 }
 
@@ -36,11 +37,11 @@ extension MemorySample {
   }
 }
 
-/// Follows the memory of one attempt: its peak, and whether it is over a limit that no control
-/// group enforces. A value without clock or system call.
+/// Tracks an attempt's peak memory, and whether the attempt exceeds a limit that no control group
+/// enforces. This is a pure value that uses neither the clock nor system calls.
 ///
-/// A sample is cheap, but only gives bounds. Where they leave the answer open, the meter asks for a
-/// measurement, which counts each page once and takes some milliseconds for each GiB.
+/// A sample is cheap, but gives only bounds. If the bounds are inconclusive, the meter requests a
+/// measurement, which counts each page once and takes a few milliseconds per GiB.
 struct MemoryMeter {
   enum Step: Equatable {
     case wait
@@ -48,21 +49,21 @@ struct MemoryMeter {
     case kill
   }
 
-  /// The time between samples is chosen for a handler that fills 8 GiB in a second.
+  /// The sampling interval is chosen for a handler that allocates 8 GiB per second.
   static let bytesPerMicrosecond: UInt64 = 8 << 10
   static let minInterval = TimeSpan.milliseconds(10)
   static let maxInterval = TimeSpan.milliseconds(100)
-  /// The peak may be too low by this much and a sixteenth, so that a shell beside a program needs
-  /// no measurement.
+  /// The reported peak may be too low by this amount plus one sixteenth, so that a program and its
+  /// shell need no measurement.
   static let peakTolerance: UInt64 = 4 << 20
 
-  /// In bytes; nil if the meter only looks for the peak.
+  /// The limit in bytes, or nil if the meter only tracks the peak.
   let limit: UInt64?
   private(set) var peak: UInt64 = 0
   private var upperBound: UInt64 = 0
-  /// By how much the upper bound was too high at the last measurement.
+  /// The amount by which the upper bound exceeded the last measurement.
   private var countedTwice: UInt64 = 0
-  /// When the running measurement began, and the upper bound at that time.
+  /// The start time of the measurement in progress, and the upper bound at that time.
   private var measuring: (since: Monotonic, upperBound: UInt64)?
   private var lastMeasurement = (end: Monotonic.zero, duration: TimeSpan.zero)
   private var wasOverLimit = false
@@ -71,7 +72,8 @@ struct MemoryMeter {
 
   private var estimate: UInt64 { upperBound - min(upperBound, countedTwice) }
 
-  /// The time until the next sample: shorter the nearer the limit is. Nil without a limit.
+  /// The time until the next sample, which shrinks as usage approaches the limit. Nil if there is
+  /// no limit.
   var interval: TimeSpan? {
     guard let limit else { return nil }
     let room = limit - min(limit, estimate)
@@ -79,9 +81,9 @@ struct MemoryMeter {
     return min(max(time, MemoryMeter.minInterval), MemoryMeter.maxInterval)
   }
 
-  /// After `.measure`, call `measured`.
+  /// Records a sample. If the result is `.measure`, take a measurement and pass it to `measured`.
   mutating func sampled(_ sample: MemorySample, now: Monotonic) -> Step {
-    // Memory that has gone may be what was counted twice.
+    // The memory that was freed may be the memory that was counted twice.
     countedTwice -= min(countedTwice, upperBound - min(upperBound, sample.upperBound))
     upperBound = sample.upperBound
     peak = max(peak, sample.lowerBound)
@@ -96,23 +98,25 @@ struct MemoryMeter {
       now >= lastMeasurement.end + max(MemoryMeter.maxInterval, lastMeasurement.duration * factor)
     }
     if let limit, upperBound > limit {
-      // A write to a shared page copies it, and changes no counter.
+      // A write to a shared page copies the page without changing any counter.
       return wasOverLimit || estimate > limit || hasRested(4)
     }
     wasOverLimit = false
     return upperBound > peak + peak / 16 + MemoryMeter.peakTolerance && hasRested(50)
   }
 
-  /// Takes the result of a measurement; nil if it failed. `.measure` asks for a sample at once.
+  /// Records the result of a measurement, which is nil if it failed. `.measure` requests a new
+  /// sample immediately.
   mutating func measured(_ bytes: UInt64?, now: Monotonic) -> Step {
     guard let (since, upperBound) = measuring else { return .wait }
     measuring = nil
     lastMeasurement = (now, now - since)
-    // A host that cannot start one more process has no room for the benefit of the doubt.
+    // If the host cannot even start the measuring process, assume the worst.
     let total = bytes ?? (limit.map { upperBound > $0 } == true ? upperBound : 0)
     if bytes != nil { countedTwice = upperBound - min(upperBound, total) }
     if let limit, total > limit, !wasOverLimit {
-      // The processes run while they are read one by one, so a second measurement has to agree.
+      // The processes keep running while they are read one by one, so a second measurement must
+      // confirm this.
       wasOverLimit = true
       return .measure
     }

@@ -2,20 +2,20 @@ import Units
 
 /// The file systems that this process sees, from /proc/self/mountinfo.
 struct MountTable {
-  /// A file system, or a part of one. The top directory is the empty path.
+  /// A mounted file system or a part of one. The root directory is the empty path.
   struct Entry {
     var device: Bytes
-    /// The directory of the file system that is mounted.
+    /// The directory within the file system that is mounted.
     var root: Bytes
-    /// Where it is mounted.
-    var place: Bytes
-    /// Whether mounts below it reach other namespaces.
+    /// The path at which it is mounted.
+    var mountPoint: Bytes
+    /// Whether mounts below this one propagate to other namespaces.
     var isShared = false
     var type = ""
 
-    var path: String { place.isEmpty ? "/" : String(decoding: place, as: UTF8.self) }
-    /// Whether a server or a program has to answer for this file system, so that access may hang.
-    var mayHang: Bool { !place.isEmpty && !MountTable.localTypes.contains(type) }
+    var path: String { mountPoint.isEmpty ? "/" : String(decoding: mountPoint, as: UTF8.self) }
+    /// Whether this file system depends on a server or a program, so that access to it may hang.
+    var mayHang: Bool { !mountPoint.isEmpty && !MountTable.localTypes.contains(type) }
   }
 
   private static let localTypes: Set = [
@@ -23,7 +23,7 @@ struct MountTable {
     "overlay", "proc", "ramfs", "squashfs", "sysfs", "tmpfs", "vfat", "xfs", "zfs",
   ]
 
-  /// A mount comes after the one that contains it.
+  /// The mounts, each listed after the mount that contains it.
   let entries: [Entry]
 
   static var current: MountTable {
@@ -36,7 +36,7 @@ struct MountTable {
       guard fields.count > 4 else { return nil }
       return Entry(
         device: Bytes(fields[2]), root: MountTable.path(fields[3]),
-        place: MountTable.path(fields[4]),
+        mountPoint: MountTable.path(fields[4]),
         isShared: fields.count > 6 && fields[6].starts(with: "shared:".utf8),
         type: String(
           decoding: fields.drop { $0 != [UInt8(ascii: "-")] }.dropFirst().first ?? [], as: UTF8.self
@@ -45,48 +45,48 @@ struct MountTable {
   }
 
   /// The mount points at `folder` or below it.
-  func places(in folder: Bytes) -> [Bytes] {
-    entries.map(\.place).filter { MountTable.isPath($0, in: folder) }
+  func mountPoints(in folder: Bytes) -> [Bytes] {
+    entries.map(\.mountPoint).filter { MountTable.isPath($0, in: folder) }
   }
 
   /// The mount points of network shares, FUSE file systems and automounters.
   var remoteMounts: [String] { entries.filter(\.mayHang).map(\.path) }
 
-  /// The other paths that lead to `directory` or to a part of it, because its file system is
-  /// mounted more than once, or that of a disk within it. Each comes with the path of the same thing
+  /// Returns the other paths that lead to `directory` or a part of it, because its file system, or
+  /// one mounted inside it, is mounted more than once. Each alias comes with the corresponding path
   /// in `directory`.
   func aliases(of directory: Bytes) -> [(path: Bytes, original: Bytes)] {
-    let disks = places(in: directory).filter { $0 != directory }
+    let disks = mountPoints(in: directory).filter { $0 != directory }
     return ([directory] + disks).flatMap { aliases(on: $0) }
   }
 
-  /// Those on the file system that `directory` itself belongs to.
+  /// Returns the aliases on the file system that contains `directory` itself.
   private func aliases(on directory: Bytes) -> [(path: Bytes, original: Bytes)] {
-    guard let own = entries.last(where: { MountTable.isPath(directory, in: $0.place) }) else {
+    guard let own = entries.last(where: { MountTable.isPath(directory, in: $0.mountPoint) }) else {
       return []
     }
-    // Where it is in the file system.
-    let inner = own.root + Bytes(directory.dropFirst(own.place.count))
+    // The directory's path within its file system.
+    let inner = own.root + Bytes(directory.dropFirst(own.mountPoint.count))
     var found: [(path: Bytes, original: Bytes)] = []
     for entry in entries where entry.device == own.device {
       if MountTable.isPath(inner, in: entry.root) {
         let rest = Bytes(inner.dropFirst(entry.root.count))
-        found.append((path: entry.place + rest, original: directory))
+        found.append((path: entry.mountPoint + rest, original: directory))
       } else if MountTable.isPath(entry.root, in: inner) {
         let rest = Bytes(entry.root.dropFirst(inner.count))
-        found.append((path: entry.place, original: directory + rest))
+        found.append((path: entry.mountPoint, original: directory + rest))
       }
     }
     return found.filter { $0.path != $0.original }
   }
 
-  /// Whether the path is that folder, or leads through it.
+  /// Whether the path is `folder` or is inside it.
   private static func isPath(_ path: Bytes, in folder: Bytes) -> Bool {
     path.starts(with: folder)
       && (path.count == folder.count || path[folder.count] == UInt8(ascii: "/"))
   }
 
-  /// Decodes blanks and similar characters, which that file contains as `\040`.
+  /// Decodes spaces and similar characters, which mountinfo escapes in octal, as in `\040`.
   private static func path(_ field: ArraySlice<UInt8>) -> Bytes {
     var result: Bytes = []
     var rest = field

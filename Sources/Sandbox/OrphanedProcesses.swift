@@ -2,18 +2,19 @@ import Glibc
 import Units
 
 /// Finds and kills the processes that killed supervisors left running. A keeper that outlives its
-/// supervisor kills everything below it. If the keeper was killed too, its handler dies with it,
-/// but the processes that the handler started do not. The next supervisor of the same worker finds
-/// them by control group and by the marker in their environment. Before it starts anything, it
-/// kills them and waits for the keepers. It leaves alone what an ended attempt has kept running.
+/// supervisor kills all its descendants. If the keeper was killed too, its handler dies with it,
+/// but the processes that the handler started survive. The same worker's next supervisor finds them
+/// by control group and by the marker in their environment. Before it starts anything, it kills
+/// them and waits for the keepers. Background processes that a finished attempt kept running are
+/// left alone.
 enum OrphanedProcesses {
-  /// Kills everything that dead supervisors of this owner left. Returns the number of processes.
+  /// Kills all processes that this owner's dead supervisors left behind, and returns their number.
   static func kill(of supervisor: SupervisorID, _ background: BackgroundProcesses) -> Int {
     var killed = 0
     let unreleased = background.orphanedMarkers
-    // A dying process may have just forked, so this repeats until none is found. The limit is for
-    // processes that the kernel cannot kill (in a call to a broken file system). The next start
-    // tries them again.
+    // A dying process may have just forked, so repeat until none is found. The loop is bounded
+    // because the kernel cannot kill a process that is stuck on a broken file system. The next
+    // start tries again.
     for _ in 0..<50 {
       let found = self.found(supervisor, unreleased)
       if found.isEmpty { break }
@@ -38,13 +39,13 @@ enum OrphanedProcesses {
     }
     for pid in ProcessTable.all() {
       if isOrphanedKeeper(pid, supervisor) {
-        // The keeper is killed last, because until then no process below it can escape.
+        // The keeper is killed last, because none of its descendants can escape while it lives.
         let below = ProcessTable.tree(from: pid).map(\.pid).filter { $0 != pid }
         found.formUnion(below.isEmpty ? [pid] : below)
         continue
       }
       guard hasOrphanedMarker(pid, supervisor, unreleased) else { continue }
-      // A child process that lost the marker is still below one that has it.
+      // A child process that has lost the marker still has an ancestor with the marker.
       found.formUnion(ProcessTable.tree(from: pid).map(\.pid))
     }
     found.remove(supervisor.pid)

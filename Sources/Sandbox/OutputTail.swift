@@ -4,7 +4,7 @@ import Units
 struct OutputTail {
   /// The bytes of one read, or of several old ones.
   struct Piece: Equatable {
-    /// Counts the reads of all streams of the attempt.
+    /// The sequence number of the read, counted across all of the attempt's streams.
     var order: UInt64
     var time: Instant
     var bytes: ArraySlice<UInt8>
@@ -15,7 +15,8 @@ struct OutputTail {
 
   private let capacity: Int
   private var bytes: Bytes = []
-  /// Each has the position behind its last byte, counted from the first byte that was appended.
+  /// The recent reads. `end` is the position after a read's last byte, counted from the first byte
+  /// ever appended.
   private var reads: [(end: UInt64, order: UInt64, time: Instant)] = []
   private var total: UInt64 = 0
 
@@ -28,12 +29,12 @@ struct OutputTail {
     bytes += more
     total += UInt64(more.count)
     reads.append((total, order, time))
-    // Trimming only at twice the capacity moves each byte once.
+    // Trimming only at twice the capacity means that each byte is moved just once.
     if bytes.count > 2 * capacity {
       bytes.removeFirst(bytes.count - capacity)
       reads.removeAll { [skipped] in $0.end <= skipped }
     }
-    // The oldest remaining read then stands for those before it.
+    // The oldest remaining read then also represents the reads before it.
     if reads.count > OutputTail.maxReads { reads.removeFirst(OutputTail.maxReads / 2) }
   }
 

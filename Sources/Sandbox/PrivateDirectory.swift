@@ -1,9 +1,9 @@
 import Glibc
 
-/// A new directory below `TMPDIR` that only this user can enter.
+/// Creates temporary directories in `TMPDIR` that only this user can access.
 public enum PrivateDirectory {
-  /// Creates one whose name begins with `prefix`, and returns its absolute path. `/tmp` stands in
-  /// for a `TMPDIR` that is unset or empty.
+  /// Creates a directory whose name begins with `prefix`, and returns its absolute path. Uses
+  /// `/tmp` if `TMPDIR` is unset or empty.
   public static func make(prefix: String = "carillon") throws(HostFiles.Failure) -> String {
     let given = HostFiles.variable("TMPDIR").flatMap { $0.isEmpty ? nil : $0 } ?? "/tmp"
     var template = Array("\(HostFiles.resolved(given) ?? given)/\(prefix)-XXXXXX".utf8CString)
@@ -13,11 +13,11 @@ public enum PrivateDirectory {
     return String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
   }
 
-  /// Calls `body` with an empty one, and removes that afterwards.
+  /// Calls `body` with a new empty directory, and removes the directory afterwards.
   public static func with<Value>(_ body: (String) throws -> Value) throws -> Value {
     let path = try make()
     defer {
-      // A new scratch space clears its root.
+      // Creating a scratch space empties its root directory.
       _ = try? ScratchSpace(root: path)
       _ = Kernel.removeDirectory(path)
     }

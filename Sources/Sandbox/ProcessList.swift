@@ -1,9 +1,9 @@
-/// Some processes of an attempt, named for its log.
+/// A list of an attempt's processes, for display in its log.
 public struct ProcessList: Hashable, Sendable, CustomStringConvertible {
   private static let maxNames = 10
 
   public var count: UInt32
-  /// The first few, each as `gpg-agent (pid 812)`.
+  /// The first few processes, each in the form `gpg-agent (pid 812)`.
   public var names: [String]
 
   public init(count: UInt32 = 0, names: [String] = []) {

@@ -2,17 +2,17 @@ import CLinux
 import Glibc
 import Units
 
-/// Follows a new process from its fork until it runs its program. That can take any time, because
-/// its directory or its program may lie on a file system that hangs.
+/// Tracks a new process from its fork until it runs its program. That can take arbitrarily long,
+/// because its directory or program may be on a file system that hangs.
 struct ProcessStart {
   enum State {
     case pending
-    /// The process runs its program, or was killed before it got there.
+    /// The process is running its program, or was killed before it got that far.
     case running
     case failed(Kernel.Failure)
   }
 
-  /// The parts of the request that messages name.
+  /// The parts of the request that error messages refer to.
   struct Subject {
     let program: String
     let role: String
@@ -25,13 +25,13 @@ struct ProcessStart {
     }
   }
 
-  /// The child of this process: the keeper if there is one.
+  /// The pid of this process's child, which is the keeper if there is one.
   let child: Int32
   /// The pipe on which the process reports its start. `read` closes it after success or failure.
   let descriptor: Int32
   private let subject: Subject
   private var received: Bytes = []
-  /// The process that runs the program; 0 until it has reported.
+  /// The pid of the process that runs the program, or 0 until it has reported.
   private(set) var pid: Int32 = 0
   /// Set if the process could not enter its optional directory.
   private(set) var warning: String?
@@ -79,43 +79,48 @@ extension ProcessStart.Subject {
     return switch number {
     case 0: "\(directory) is hidden from jobs on \(host)"
     case ENOENT: "\(directory) does not exist on \(host)"
-    case ENOTDIR: "\(directory) is a file on \(host)"
+    case ENOTDIR: "\(directory) is not a directory on \(host)"
     default:
-      "\(directory) on \(host) cannot be entered by \(user ?? "the worker's user") "
-        + "(\(Kernel.describe(number)))"
+      """
+      \(directory) on \(host) is not accessible to \(user ?? "the worker's user") \
+      (\(Kernel.describe(number)))
+      """
     }
   }
 
   func failure(at stage: carillon_stage, _ number: Int32, _ text: String = "") -> Kernel.Failure {
     let path = role.isEmpty ? program : "the \(role) \(program)"
-    let namespaces = "cannot make namespaces for the handler"
+    let namespaces = "cannot create namespaces for the job"
     let what: String
     switch stage {
     case CARILLON_STAGE_PLAN: return Kernel.Failure(what: text)
     case CARILLON_STAGE_DIRECTORY:
-      return Kernel.Failure(what: "the directory \(directoryProblem(number))")
-    case CARILLON_STAGE_GROUP: what = "cannot enter the attempt's control group"
-    case CARILLON_STAGE_DESCRIPTORS: what = "cannot hand over descriptors"
+      return Kernel.Failure(what: "the working directory \(directoryProblem(number))")
+    case CARILLON_STAGE_GROUP: what = "cannot join the attempt's control group"
+    case CARILLON_STAGE_DESCRIPTORS: what = "cannot set up the job's file descriptors"
     case CARILLON_STAGE_LIMIT: what = "cannot set a resource limit"
     case CARILLON_STAGE_EXEC where number == EACCES:
-      what = "\(path) is not executable\(user.map { " for \($0)" } ?? "") (chmod +x it)"
+      what = "\(path) is not executable\(user.map { " by \($0)" } ?? "") (run chmod +x on it)"
     case CARILLON_STAGE_EXEC where number == ENOEXEC:
-      what = "\(path) is neither a program nor a script with a first line such as #!/bin/sh"
+      what = """
+        \(path) is neither a binary program nor a script that begins with a line such as \
+        #!/bin/sh
+        """
     case CARILLON_STAGE_EXEC where number == ENOENT:
       return Kernel.Failure(what: "\(path) does not exist on \(Kernel.hostName)")
     case CARILLON_STAGE_EXEC: what = "cannot run \(path)"
     case CARILLON_STAGE_INTERPRETER:
-      what = "the interpreter in the first line of \(path) does not exist"
+      what = "the interpreter named in the first line of \(path) does not exist"
     case CARILLON_STAGE_NAMESPACE where number == ENOSPC:
-      what = "\(namespaces), as user.max_user_namespaces is reached"
+      what = "\(namespaces) because the limit user.max_user_namespaces has been reached"
     case CARILLON_STAGE_NAMESPACE where number == ENOSYS,
       CARILLON_STAGE_MOUNT where number == ENOSYS:
-      what = "\(namespaces), which needs Linux 5.12"
+      what = "\(namespaces) (Linux 5.12 or later is required)"
     case CARILLON_STAGE_NAMESPACE: what = namespaces
-    case CARILLON_STAGE_MOUNT: what = "cannot set up \(text) for the handler"
-    case CARILLON_STAGE_LANDLOCK: what = "cannot use Landlock, which needs Linux 5.19"
-    case CARILLON_STAGE_RIGHTS: what = "cannot set the handler's user and rights"
-    default: what = "cannot make a process"
+    case CARILLON_STAGE_MOUNT: what = "cannot set up \(text) for the job"
+    case CARILLON_STAGE_LANDLOCK: what = "cannot use Landlock (Linux 5.19 or later is required)"
+    case CARILLON_STAGE_RIGHTS: what = "cannot set the job's user and privileges"
+    default: what = "cannot create a process"
     }
     return Kernel.Failure(what: what, number: number)
   }

@@ -6,28 +6,31 @@ enum ProcessTable {
     var pid: Int32
     var parent: Int32
     var session: Int32
-    /// `Z` and `X` mean that the main thread has ended.
+    /// The state letter. `Z` and `X` mean that the main thread has exited.
     var state: UInt8
-    /// Clock ticks after boot. Together with the pid it identifies a process uniquely.
+    /// The start time in clock ticks since boot. Together with the pid, it uniquely identifies a
+    /// process.
     var start: UInt64
-    /// The number of its threads.
+    /// The number of threads.
     var threads: UInt64
-    /// The number of its resident pages.
+    /// The number of resident pages.
     var resident: UInt64
-    /// The size of its address space, in bytes.
+    /// The size of the address space, in bytes.
     var size: UInt64
-    /// Whether it has not called `execve` since it was forked.
+    /// Whether the process has not called `execve` since it was forked.
     var isFork: Bool
-    /// Whether it has begun to exit, and so never returns to its program.
+    /// Whether the process has begun to exit, and so will never return to its program.
     var isExiting = false
-    /// Its CPU time and that of the children that it waited for.
+    /// The CPU time of the process and of the children that it waited for.
     var cpu: TimeSpan
 
     var hasMainThread: Bool { state != UInt8(ascii: "Z") && state != UInt8(ascii: "X") }
-    /// The state is that of the main thread, which may end before the others.
+    /// Whether any thread is alive. `state` describes only the main thread, which may exit before
+    /// the others.
     var isAlive: Bool { hasMainThread || threads > 1 }
-    /// Whether SIGKILL can do no more: the process waits where no signal reaches it, or it is exiting
-    /// and waits for such a thread, or for such a process in its PID namespace.
+    /// Whether SIGKILL can have no further effect. The process is either in an uninterruptible
+    /// wait, or is exiting and waiting for a thread or a process in its PID namespace that is in
+    /// such a wait.
     var isBeyondSignals: Bool { state == UInt8(ascii: "D") || isExiting || !hasMainThread }
   }
 
@@ -36,10 +39,10 @@ enum ProcessTable {
   /// The kernel's `PF_EXITING`.
   private static let exitingFlag: UInt64 = 0x4
 
-  /// The entry of one process, or nil if it does not exist.
+  /// Returns the entry for a process, or nil if the process does not exist.
   static func entry(_ pid: Int32) -> Entry? {
     guard let bytes = Kernel.contents("/proc/\(pid)/stat"),
-      // The name is in brackets and may contain anything, also brackets and spaces.
+      // The name is in parentheses and may contain any character, including parentheses and spaces.
       let close = bytes.lastIndex(of: UInt8(ascii: ")"))
     else { return nil }
     let fields = String(decoding: bytes[(close + 1)...], as: UTF8.self)
@@ -70,7 +73,7 @@ enum ProcessTable {
 
   static func all() -> [Int32] { Kernel.names(in: "/proc").compactMap { Int32($0) } }
 
-  /// The living children of a process, zombies included.
+  /// Returns the children of a process, including zombies.
   static func children(of pid: Int32) -> [Int32] {
     var children: [Int32] = []
     for task in Kernel.names(in: "/proc/\(pid)/task") {
@@ -85,7 +88,7 @@ enum ProcessTable {
     return children
   }
 
-  /// A process and its live descendants, at most `limit` of them.
+  /// Returns a process and its live descendants, at most `limit` entries in all.
   static func tree(from pid: Int32, limit: Int = 65_536) -> [Entry] {
     var found: [Entry] = []
     var open = [pid]
@@ -108,15 +111,16 @@ enum ProcessTable {
   }
 }
 
-/// Identifies one supervisor by owner, pid and start time. Its handlers and control groups carry
-/// this name.
+/// Identifies a supervisor by owner, pid and start time. Its handlers and control groups are marked
+/// with this ID.
 struct SupervisorID: Hashable {
   /// The environment variable that every handler is started with.
   static let variable = "CARILLON_SANDBOX"
   /// The name that CLinux gives to keepers.
   static let keeperName = "carillon-keeper"
 
-  /// A hash of the worker's directory. A supervisor only cleans up after those with the same owner.
+  /// A hash of the worker's directory. A supervisor cleans up only after supervisors with the same
+  /// owner.
   var owner: String
   var pid: Int32
   var start: UInt64
@@ -146,7 +150,8 @@ struct SupervisorID: Hashable {
 
   func marker(_ attempt: UInt64) -> String { "\(owner).\(pid).\(start).\(attempt)" }
 
-  /// Whether this very process still runs, and not another one with its pid.
+  /// Whether this exact process is still running, as opposed to another process that reuses its
+  /// pid.
   var isAlive: Bool {
     guard let entry = ProcessTable.entry(pid) else { return false }
     return entry.isAlive && entry.start == start

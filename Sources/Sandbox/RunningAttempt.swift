@@ -8,31 +8,31 @@ struct RunningAttempt {
     case running
     /// SIGTERM was sent; SIGKILL follows.
     case stopping(killAt: Monotonic)
-    /// SIGKILL was sent to all its known processes.
+    /// SIGKILL was sent to all of the attempt's known processes.
     case killed
-    /// The handler itself has ended, and its other processes may still end by themselves.
+    /// The handler has exited, and its other processes have time to exit on their own.
     case finishing(Finishing)
-    /// The handler itself has ended. The processes that it left are being killed or released.
+    /// The handler has exited, and the processes that it left behind are being killed or released.
     case cleaningUp
   }
 
-  /// The reading end of one of the handler's streams.
+  /// The read end of one of the handler's streams.
   struct Channel {
     let stream: HandlerStream
-    /// -1 once the stream has ended.
+    /// The descriptor, or -1 once the stream has ended.
     var descriptor: Int32
     var kept: UInt64 = 0
     var dropped: UInt64 = 0
-    /// Set once output has come above the limit, if the attempt keeps its end.
+    /// Set once the output has exceeded the limit, if the attempt keeps the end of its output.
     var tail: OutputTail?
   }
 
-  /// Follows the disk space of its scratch directory.
+  /// Tracks the disk usage of the attempt's scratch directory.
   struct SpaceMeter {
-    /// The bytes that the worker has put there.
+    /// The number of bytes that the worker itself put in the directory.
     let initial: UInt64
     var child: (pid: Int32, answer: Int32)?
-    /// When the next measurement may begin, or the running one began.
+    /// The earliest time for the next measurement, or the start time of the one in progress.
     var dueAt = Monotonic.zero
     var isFinal = false
   }
@@ -41,63 +41,66 @@ struct RunningAttempt {
   /// The handler's pid. It is not reused as long as the keeper lives, unless the attempt waits for
   /// its background processes. It is 0 while the attempt is `starting`.
   var pid: Int32 = 0
-  /// Set until the handler runs its program, or has failed to.
+  /// Set until the handler is running its program or has failed to start.
   var starting: ProcessStart?
-  /// Why the handler could not be started.
+  /// The reason why the handler could not be started.
   var refusal: String?
-  /// When its processes were first sent SIGKILL.
+  /// The time at which the attempt's processes were first sent SIGKILL.
   var killedAt: Monotonic?
-  /// The parent of the handler and of all processes that it leaves. Everything below it belongs to
-  /// this attempt. 0 once it has ended.
+  /// The pid of the keeper, or 0 once it has exited. The keeper is the parent of the handler and of
+  /// all processes that the handler leaves behind, so all its descendants belong to this attempt.
   var keeper: Int32
   /// The pipe on which the keeper reports how the handler ended.
   let keeperReport: Int32
   let began: Monotonic
   var deadline: Monotonic
   var phase = Phase.running
-  /// Why it was ended; nil as long as it was not ended from outside.
+  /// The reason why the attempt was stopped, or nil if nothing has stopped it.
   var reason: HandlerEndReason?
   var channels: [Channel]
-  /// Bytes of output that were reported but not confirmed (`HandlerLimits.unconsumedOutput`).
+  /// The number of output bytes reported but not yet acknowledged (see
+  /// `HandlerLimits.unconsumedOutput`).
   var unconsumed: UInt64 = 0
   var end: carillon_end?
   var survivors: Set<Int32> = []
-  /// When its keeper was released, and with which processes.
+  /// The time at which the keeper was released. `kept` lists the processes released with it.
   var releasedAt: Monotonic?
   var kept = ProcessList()
-  /// When to report that it only waits for background processes; nil while the handler runs.
+  /// The time at which to report that the attempt is only waiting for background processes. Nil
+  /// while the handler is running.
   var waitingNoticeAt: Monotonic?
-  /// The number of reads that went into the tails of its channels, and when that was last reported.
+  /// The number of reads that went into the channels' tails, and the time at which that activity
+  /// was last reported.
   var tailReads: UInt64 = 0
   var tailReportedAt = Monotonic.zero
   var endedAt = Monotonic.zero
-  /// Whether it ran when every process of this service was asked to end.
+  /// Whether the attempt was running when all processes of this service were asked to terminate.
   var wasAskedToEnd = false
-  /// When its last process had ended; nil while one may run.
+  /// The time at which the attempt's last process exited, or nil while any may be running.
   var goneAt: Monotonic?
   var memory: MemoryMeter
-  /// The child that measures its memory, and the pipe with the answer.
+  /// The child that is measuring the attempt's memory, and the pipe for its result.
   var measurement: (pid: Int32, answer: Int32)?
   var space: SpaceMeter?
   var throttle: CPUThrottle?
-  /// From `SharedMemorySecrets`.
+  /// The name of the attempt's directory in `SharedMemorySecrets`.
   var secrets: String?
-  /// The next time to check it for changes that the kernel does not report.
+  /// The next time to check the attempt for changes that the kernel does not report.
   var sampleAt: Monotonic
 
-  /// The children that measure it.
+  /// The children that are measuring the attempt.
   var measurements: [(pid: Int32, answer: Int32)] { [measurement, space?.child].compactMap { $0 } }
 
   static let samplingInterval = TimeSpan.milliseconds(100)
   static let cleanUpInterval = TimeSpan.milliseconds(5)
   /// How long the end of an attempt waits for killed processes that are stuck in the kernel.
   static let stuckTime = TimeSpan.seconds(5)
-  /// When a service is stopped, its processes are asked to end one after the other. If a handler
-  /// ended as if it had been asked, its end is held back for this time, until the supervisor is
-  /// asked too.
+  /// When a service is stopped, its processes are signalled one after another. If a handler appears
+  /// to have been terminated that way, its report is delayed for this long, in case the supervisor
+  /// is signalled too.
   static let terminationWindow = TimeSpan.milliseconds(250)
-  /// Replaces `HandlerLimits.finishing` if the processes are kept, because that only decides about
-  /// their last lines.
+  /// Replaces `HandlerLimits.finishing` if the processes are kept, because the wait then affects
+  /// only their last lines of output.
   static let finishingBeforeRelease = TimeSpan.milliseconds(250)
 
   init(
@@ -115,7 +118,7 @@ struct RunningAttempt {
     self.sampleAt = now + (memory.interval ?? RunningAttempt.samplingInterval)
   }
 
-  /// The time at which it needs attention if nothing else happens.
+  /// Returns the time at which the attempt next needs attention if nothing else happens.
   func wakeUp(lease: Monotonic) -> Monotonic {
     let lease = lease + start.beyondLease
     return switch phase {
@@ -126,7 +129,7 @@ struct RunningAttempt {
     }
   }
 
-  /// Notes the end of the handler itself. Its other processes get time to finish, unless the whole
+  /// Records that the handler has exited. Its other processes get time to finish, unless the whole
   /// attempt is being killed.
   mutating func handlerEnded(_ end: carillon_end, now: Monotonic) {
     self.end = end
@@ -143,7 +146,7 @@ struct RunningAttempt {
     }
   }
 
-  /// Whether its processes should have died of SIGKILL by now.
+  /// Whether SIGKILL should have killed the attempt's processes by now.
   func isOverdue(_ now: Monotonic) -> Bool {
     killedAt.map { now >= $0 + RunningAttempt.stuckTime } ?? false
   }
@@ -153,22 +156,22 @@ struct RunningAttempt {
     sampleAt = .zero
   }
 
-  /// The reason that is reported for its end.
+  /// Returns the reason to report for the attempt's end.
   func endReason(memoryKills: Int) -> HandlerEndReason {
     if let reason { return reason }
     guard let end else { return .exited }
-    // A part of its work was not done, whatever exit code the handler returned.
+    // Part of the work was not done, whatever exit code the handler returned.
     if memoryKills > 0 { return .memory }
     if start.limits.cpuSeconds > 0 {
       let spent = UInt64(max(0, end.cpu_microseconds)) >= start.limits.cpuSeconds * 1_000_000
       if end.signal == SIGXCPU || end.signal == SIGKILL && spent { return .cpu }
     }
-    // A handler that exited with 0 has finished its work, even if it was asked to end.
+    // A handler that exited with code 0 has finished its work, even if it was asked to terminate.
     return wasAskedToEnd && end.exit_code != 0 ? .terminated : .exited
   }
 
-  /// Whether it ended like a process that was asked to end: by the signal, or with the exit code
-  /// that a shell gives for it.
+  /// Whether the handler appears to have been terminated: it was killed by a termination signal, or
+  /// returned the exit code that a shell uses for one.
   var endedAsAsked: Bool {
     guard reason == nil, let end else { return false }
     let signals = [SIGTERM, SIGINT, SIGHUP, SIGQUIT]
@@ -177,7 +180,8 @@ struct RunningAttempt {
 }
 
 extension RunningAttempt {
-  /// The number of bytes of a stream that may still be kept. Output and errors share one limit.
+  /// Returns the number of bytes of a stream that can still be kept. Standard output and standard
+  /// error share one limit.
   func room(for channel: Channel) -> UInt64 {
     let limit: ByteCount
     var kept = channel.kept
@@ -191,8 +195,8 @@ extension RunningAttempt {
     return limit == .zero ? .max : limit.rawValue - min(limit.rawValue, kept)
   }
 
-  /// The number of bytes to read from a stream at once; 0 while the worker has enough unconfirmed
-  /// output. Bytes above the limit are dropped, so they are always read.
+  /// Returns the number of bytes to read from a stream at once, which is 0 while the worker has too
+  /// much unacknowledged output. Bytes beyond the limit are dropped, so they are always read.
   func readLimit(for channel: Channel) -> Int {
     let ahead = start.limits.unconsumedOutput.rawValue
     guard channel.isOutput, ahead > 0, room(for: channel) > 0 else { return SupervisorLoop.chunk }

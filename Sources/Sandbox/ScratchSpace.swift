@@ -1,25 +1,26 @@
 import Glibc
 
-/// The directories in which attempts run. Each attempt has its own, which is empty at its start and
-/// removed after its end.
+/// Manages the directories in which attempts run. Each attempt has its own directory, which starts
+/// empty and is removed when the attempt ends.
 ///
-/// Their contents are untrusted, and a process that outlived its attempt may still change them.
-/// Links are removed but never followed, and neither long or deep paths nor missing permissions
-/// prevent the removal.
+/// The contents are untrusted, and a process that outlived its attempt may still be changing them.
+/// Symbolic links are removed but never followed. Long paths, deep trees and missing permissions do
+/// not prevent removal.
 public struct ScratchSpace: Sendable {
-  /// Why a directory could not be created or cleared.
+  /// The reason why a directory could not be created or cleared.
   public struct Failure: Error, CustomStringConvertible, Sendable {
     public let description: String
   }
 
-  /// An absolute path. Everything in it belongs to this space.
+  /// The absolute path of the root directory. Everything in it belongs to this scratch space.
   public let root: String
-  /// Directories of an earlier process that this user may not remove, with one sentence for each.
-  /// They are renamed out of the way, and the next process tries again.
+  /// One message for each directory of an earlier process that this user cannot remove. Such
+  /// directories are renamed out of the way, and the next process tries again.
   public let leftBehind: [String]
 
-  /// Creates `root` if it is missing (its parent must exist), and removes what an earlier process
-  /// left in it. Call it once the supervisor is ready, because then no old handler writes there.
+  /// Creates `root` if it is missing (its parent must exist), and removes whatever an earlier
+  /// process left in it. Call this only once the supervisor is ready, so that no old handler is
+  /// still writing there.
   public init(root: String) throws(Failure) {
     precondition(root.hasPrefix("/"), "the scratch root must be an absolute path")
     self.root = root
@@ -35,7 +36,7 @@ public struct ScratchSpace: Sendable {
         try ScratchSpace.remove(name, in: space, at: root)
       } catch {
         left.append(error.description)
-        // It has the name of an attempt that may run again. No attempt uses the new name.
+        // Its name belongs to an attempt that may run again. No attempt uses the new name.
         while space.move(name, to: space, as: "left-\(number)") == ENOTEMPTY { number += 1 }
         number += 1
       }
@@ -43,7 +44,7 @@ public struct ScratchSpace: Sendable {
     leftBehind = left
   }
 
-  /// The directory of an attempt, whether it exists or not.
+  /// Returns the directory for an attempt, whether or not it exists.
   public func directory(of attempt: UInt64) -> String { "\(root)/\(attempt)" }
 
   /// Creates the directory of an attempt and returns its path.
@@ -61,7 +62,7 @@ public struct ScratchSpace: Sendable {
     try ScratchSpace.remove(String(attempt), in: root)
   }
 
-  /// Removes an entry of any directory in the same way. It need not exist.
+  /// Removes an entry of any directory with the same precautions. The entry need not exist.
   public static func remove(_ name: String, in directory: String) throws(Failure) {
     try remove(RawPath(name), in: try open(directory), at: directory)
   }
@@ -83,8 +84,8 @@ public struct ScratchSpace: Sendable {
     if let top { empty(top) }
     let result = space.removeDirectory(name)
     guard result == 0 || result == ENOENT else {
-      let entry = top?.names.first.map { ", \(path.appending($0).text) among others" } ?? ""
-      throw Failure(description: "cannot clear \(path.text)\(entry): \(Kernel.describe(result))")
+      let entry = top?.names.first.map { " (it still contains \(path.appending($0).text))" } ?? ""
+      throw Failure(description: "cannot remove \(path.text)\(entry): \(Kernel.describe(result))")
     }
   }
 
@@ -114,18 +115,20 @@ public struct ScratchSpace: Sendable {
     }
   }
 
-  /// Unmounts what a handler has mounted in its directory. Otherwise the removal would delete files
-  /// that belong to others.
+  /// Unmounts anything that a handler has mounted in its directory. Otherwise the removal would
+  /// delete unrelated files.
   private static func unmount(in top: RawPath) throws(Failure) {
     // Only root can create mounts that this process sees.
     guard Kernel.isRoot else { return }
-    for index in Kernel.mounts(in: top) {
-      let result = Kernel.unmount(index)
+    for mountPoint in Kernel.mounts(in: top) {
+      let result = Kernel.unmount(mountPoint)
       guard result == 0 else {
         throw Failure(
           description:
-            "cannot clear \(top.text): something is mounted at \(index.text), and cannot "
-            + "be unmounted: \(Kernel.describe(result))")
+            """
+            cannot remove \(top.text) because the file system mounted at \(mountPoint.text) \
+            cannot be unmounted: \(Kernel.describe(result))
+            """)
       }
     }
   }
@@ -133,7 +136,7 @@ public struct ScratchSpace: Sendable {
   private static func moveUp(
     _ name: RawPath, from folder: OpenDirectory, to top: OpenDirectory, _ number: inout Int
   ) -> Bool {
-    // Only a directory that this user may write into can move. Opening it sees to that.
+    // Moving a directory requires write permission on it, which opening it grants.
     _ = OpenDirectory(name, in: folder)
     while true {
       number += 1

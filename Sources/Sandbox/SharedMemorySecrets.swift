@@ -1,22 +1,24 @@
 import Glibc
 import Units
 
-/// The secret files of a handler that has no mounts of its own: in `/dev/shm`, behind a link in its
-/// directory.
+/// Stores the secret files of a handler that has no mount namespace. They are in `/dev/shm`, and a
+/// symbolic link in the handler's directory points to them.
 enum SharedMemorySecrets {
   private static let folder = "/dev/shm"
 
-  /// Returns the name to `remove` after the attempt.
+  /// Writes the files, and returns the name to pass to `remove` after the attempt.
   static func write(_ start: HandlerStart, of supervisor: SupervisorID) throws(Kernel.Failure)
     -> String
   {
     let mounts = ControlGroups.words("/proc/self/mounts")
     guard zip(mounts, mounts.dropFirst()).contains(where: { $0 == folder && $1 == "tmpfs" }) else {
       throw Kernel.Failure(
-        what: "secret files need a tmpfs at \(folder) on this host: mount one, or pass the secret "
-          + "in a variable or a descriptor")
+        what: """
+          secret files require a tmpfs at \(folder) on this host: mount one, or pass the secret \
+          in an environment variable or on a file descriptor
+          """)
     }
-    // Other users cannot take this name in advance.
+    // The random part prevents other users from creating this name in advance.
     let name = "\(supervisor.groupName).\(UInt64.random(in: 0 ... .max))"
     let directory = "\(folder)/\(name)"
     func check(_ result: Int32, _ path: String) throws(Kernel.Failure) {
@@ -44,7 +46,7 @@ enum SharedMemorySecrets {
     if let name { try? ScratchSpace.remove(name, in: folder) }
   }
 
-  /// Removes those of this worker's dead supervisors.
+  /// Removes the secret files of this worker's dead supervisors.
   static func removeOrphans(of supervisor: SupervisorID) {
     for name in Kernel.names(in: folder) where name.hasPrefix(ControlGroups.prefix) {
       if OrphanedProcesses.isDead(name.dropFirst(ControlGroups.prefix.count), supervisor) {

@@ -1,40 +1,42 @@
 import Glibc
 import Units
 
-/// Gives attempts a `TMPDIR` that leaves room for the names of sockets, whose whole path has at most
+/// Gives attempts a `TMPDIR` that is short enough for Unix sockets, whose whole path is limited to
 /// 107 bytes (unix(7)).
 ///
-/// Where an attempt's own path is too long, a link in a directory such as `/tmp` leads to it. The
-/// files stay on the worker's disk, and the link grants no access that the long path does not. It
-/// is not the last part of `TMPDIR`, because programs like `find` do not follow a link there. Calls
-/// wait for the disk.
+/// If an attempt's own path is too long, a symbolic link in a directory such as `/tmp` points to
+/// it. The files stay on the worker's disk, and the link grants no access that the long path does
+/// not. The link is not the last component of `TMPDIR`, because programs such as `find` do not
+/// follow a link in that position. Calls block on disk I/O.
 public struct ShortPaths: Sendable {
-  /// This leaves 47 bytes; Python's multiprocessing needs 32.
+  /// The maximum length of `TMPDIR`. It leaves 47 bytes, of which Python's multiprocessing needs
+  /// 32.
   public static let maxLength = 60
-  /// A container with a read-only root still has the second one.
-  public static let defaultPlaces = ["/tmp", "/dev/shm", "/var/tmp"]
+  /// The directories in which to create links. A container with a read-only root still has
+  /// `/dev/shm`.
+  public static let defaultDirectories = ["/tmp", "/dev/shm", "/var/tmp"]
   private static let prefix = "carillon-"
 
-  private let places: [String]
-  /// Other users cannot take a name in advance, since they do not know this.
+  private let directories: [String]
+  /// Makes the link names unpredictable, so that other users cannot create them in advance.
   private let salt = UInt64.random(in: 0...UInt64.max)
 
   /// - Parameter hidden: directories that handlers do not see.
-  public init(places: [String] = ShortPaths.defaultPlaces, hidden: [String] = []) {
+  public init(directories: [String] = ShortPaths.defaultDirectories, hidden: [String] = []) {
     let folders = hidden.map { (HostFiles.resolved($0) ?? $0) + "/" }
-    self.places = places.filter { index in
-      let path = (HostFiles.resolved(index) ?? index) + "/"
+    self.directories = directories.filter { directory in
+      let path = (HostFiles.resolved(directory) ?? directory) + "/"
       return !folders.contains { path.hasPrefix($0) }
     }
   }
 
   private func links(to directory: String) -> [String] {
     let name = Hash128(of: Bytes(directory.utf8), seed: salt).description.prefix(10)
-    return places.map { "\($0)/\(ShortPaths.prefix)\(name)" }
+    return directories.map { "\($0)/\(ShortPaths.prefix)\(name)" }
   }
 
-  /// A path to `name` in an attempt's directory: its own if that is short enough or no link can be
-  /// made, and otherwise one through a link.
+  /// Returns a path to `name` in an attempt's directory. The path goes through a link if the direct
+  /// path is too long and a link can be created.
   public func path(to name: String, in directory: String) -> String {
     let own = "\(directory)/\(name)"
     guard own.utf8.count > ShortPaths.maxLength else { return own }
@@ -53,9 +55,9 @@ public struct ShortPaths: Sendable {
 
   /// Removes the links that an earlier process made to directories in `root`.
   public func removeAll(in root: String) {
-    for index in places {
-      for name in Kernel.names(in: index) where name.hasPrefix(ShortPaths.prefix) {
-        let link = "\(index)/\(name)"
+    for directory in directories {
+      for name in Kernel.names(in: directory) where name.hasPrefix(ShortPaths.prefix) {
+        let link = "\(directory)/\(name)"
         if isOwn(link, to: { $0.hasPrefix(root + "/") }) { _ = Kernel.removeFile(link) }
       }
     }
@@ -65,15 +67,18 @@ public struct ShortPaths: Sendable {
     Kernel.status(link)?.st_uid == geteuid() && Kernel.target(ofLink: link).map(accepts) == true
   }
 
-  /// Tries it for the longest path that an attempt in `root` can have. Returns a warning if that
-  /// stays too long.
+  /// Tests the longest path that an attempt in `root` can have, and returns a warning if it cannot
+  /// be shortened enough.
   public func warning(about name: String, in root: String) -> String? {
     let directory = "\(root)/\(UInt64.max)"
     defer { remove(directory) }
     let found = path(to: name, in: directory)
     guard found.utf8.count > ShortPaths.maxLength, found.hasPrefix(directory) else { return nil }
-    return "the TMPDIR of handlers has up to \(found.utf8.count) bytes, so sockets in it may fail "
-      + "(their paths have at most 107): make one of \(places.joined(separator: ", ")) writable, "
-      + "or give the data directory a shorter path"
+    return """
+      the TMPDIR of handlers can be up to \(found.utf8.count) bytes long, so creating Unix \
+      sockets in it may fail (socket paths are limited to 107 bytes): make one of \
+      \(directories.joined(separator: ", ")) writable, or use a shorter path for the data \
+      directory
+      """
   }
 }

@@ -1,12 +1,12 @@
-/// For absolute paths without `.`, `..` or doubled slashes. They are compared by bytes, like the
-/// kernel does.
+/// Helpers for absolute paths without `.`, `..` or repeated slashes. Like the kernel, they compare
+/// paths byte by byte.
 extension String {
-  /// Whether this path is that folder, or leads through it.
+  /// Whether this path is `folder` or is inside it.
   func isWithin(_ folder: String) -> Bool {
     folder == "/" || (self + "/").utf8.starts(with: (folder + "/").utf8)
   }
 
-  /// The directories above it, outer ones first, without `/`.
+  /// The directories above this path, outermost first, excluding `/`.
   var ancestors: [String] {
     let bytes = Array(utf8)
     return bytes.indices.dropFirst().filter { bytes[$0] == UInt8(ascii: "/") }
@@ -15,8 +15,8 @@ extension String {
 
   var parentPath: String { ancestors.last ?? "/" }
 
-  /// Whether following this path would enter one of these mount points. It follows links, but
-  /// accesses nothing on those mounts.
+  /// Whether resolving this path would enter one of these mount points. This follows symbolic
+  /// links, but accesses nothing on those mounts.
   func leads(toOneOf mounts: [String]) -> Bool {
     if mounts.isEmpty { return false }
     var (current, rest, links) = ("/", Array(split(separator: "/").reversed()), 0)
@@ -35,6 +35,6 @@ extension String {
     return false
   }
 
-  /// The path itself if it leads nowhere.
+  /// The path with symbolic links resolved, or the path itself if it does not exist.
   var withoutLinks: String { HostFiles.resolved(self).map { $0.isEmpty ? "/" : $0 } ?? self }
 }

@@ -1,14 +1,14 @@
 public import Units
 
-/// The commands from a worker to its supervisor. Frames on the pipe consist of length (u32, without
-/// itself), kind (u8) and body. Numbers are little-endian; texts and bytes have a length prefix
-/// (u32).
+/// A command from a worker to its supervisor. Each frame on the pipe consists of a length (u32,
+/// excluding itself), a kind (u8) and a body. Numbers are little-endian, and strings and byte
+/// arrays have a length prefix (u32).
 public enum SupervisorCommand: Hashable, Sendable {
   case start(HandlerStart)
-  /// All leases are valid until this time, by CLOCK_BOOTTIME. Attempts that still run then are
-  /// killed, each after its `beyondLease`.
+  /// All leases are valid until this time on CLOCK_BOOTTIME. Attempts that are still running then
+  /// are killed, each after its `beyondLease`.
   case lease(until: Monotonic)
-  /// SIGTERM, `grace`, SIGKILL.
+  /// Sends SIGTERM, and SIGKILL after `grace`.
   case terminate(attempt: UInt64, grace: TimeSpan)
   /// A new deadline for a running attempt.
   case extend(attempt: UInt64, deadline: Monotonic)

@@ -10,13 +10,16 @@ extension SupervisorLoop {
     var start = start
     if start.user?.id == geteuid() { start.user = nil }
     func refuse(_ message: String) { report(.refused(attempt: start.attempt, message: message)) }
-    guard place(start.attempt) == nil else {
-      return refuse("attempt \(start.attempt) runs already")
+    guard attemptIndex(of: start.attempt) == nil else {
+      return refuse("attempt \(start.attempt) is already running")
     }
     guard attempts.count < SupervisorLoop.maxAttempts else {
-      return refuse("\(SupervisorLoop.maxAttempts) attempts run already")
+      return refuse(
+        "the worker is already running the maximum of \(SupervisorLoop.maxAttempts) attempts")
     }
-    guard Kernel.now() < lease else { return refuse("the lease was over before the start") }
+    guard Kernel.now() < lease else {
+      return refuse("the worker's lease expired before the attempt could start")
+    }
     if let problem = start.problem { return refuse(problem) }
     var secrets: String?
     var childDescriptors: [Int32] = []
@@ -34,7 +37,7 @@ extension SupervisorLoop {
         childDescriptors.append(pipe.write)
         channels.append(RunningAttempt.Channel(stream: stream, descriptor: pipe.read))
         Kernel.setNonblocking(pipe.read)
-        // Only its owner can open a pipe again, as `/dev/stdout`.
+        // Only a pipe's owner can reopen it as `/dev/stdout`.
         if let user = start.user { _ = fchown(pipe.write, user.id, user.group) }
       }
       for number in HandlerStart.extraDescriptors {
@@ -55,7 +58,7 @@ extension SupervisorLoop {
       if !start.secretFiles.isEmpty, !isolation.hidesFiles(from: start) {
         secrets = try SharedMemorySecrets.write(start, of: identity)
       }
-      // The allowance is for the mount points in it.
+      // The extra bytes allow for the mount points in the directory.
       let space =
         start.limits.scratch == .zero
         ? nil : HostFiles.diskSpace(start.scratchDirectory).rawValue + 65_536
@@ -90,8 +93,8 @@ extension SupervisorLoop {
     }
   }
 
-  /// Reports the attempts whose handlers now run their programs. One that has failed to start ends
-  /// like any other, and is then reported as refused.
+  /// Reports the attempts whose handlers are now running their programs. An attempt that failed to
+  /// start is cleaned up like any other, and is then reported as refused.
   mutating func readStarts() {
     for index in attempts.indices {
       guard var process = attempts[index].starting else { continue }
@@ -121,12 +124,12 @@ extension SupervisorLoop {
       list.append(Kernel.Limit(CARILLON_FILE_SIZE, limits.fileSize.rawValue))
     }
     if limits.openFiles > 0 { list.append(Kernel.Limit(CARILLON_OPEN_FILES, limits.openFiles)) }
-    // No limit of a process fits memory: they count address space, of which threads and runtimes
+    // No rlimit is set for memory, because those count address space, and threads and runtimes
     // reserve far more than they use.
     if limits.processes > 0, !groups.limitsProcesses {
-      // This limit counts all threads of the user, of any program, so it cannot be the attempt's
-      // own limit, which is sampled. It stops processes that multiply faster than the sampling
-      // notices.
+      // This rlimit counts all threads of the user in any program, so it cannot enforce the
+      // attempt's own limit, which is sampled instead. It only stops processes that multiply too
+      // fast for sampling.
       let running = ProcessTable.all().reduce(0) { $0 + (ProcessTable.entry($1)?.threads ?? 0) }
       list.append(
         Kernel.Limit(CARILLON_PROCESSES, running + limits.processes + SupervisorLoop.processRoom))
@@ -136,8 +139,8 @@ extension SupervisorLoop {
 
   // MARK: Streams
 
-  /// Reads once from the channel with this descriptor, if there is one. It reads as much as the
-  /// worker has room for, or everything at the last read. Returns whether there may be more.
+  /// Reads once from the channel with this descriptor, if there is one. Reads only as much as the
+  /// worker can accept, unless `isLast` is true. Returns whether more data may be available.
   @discardableResult
   mutating func readChannel(_ descriptor: Int32, isLast: Bool = false) -> Bool {
     for index in attempts.indices {
@@ -148,7 +151,7 @@ extension SupervisorLoop {
         isLast
         ? SupervisorLoop.chunk
         : attempts[index].readLimit(for: attempts[index].channels[number])
-      // The attempt's other stream has just used up the room.
+      // The attempt's other stream has just used up the allowance.
       guard limit > 0 else { return true }
       var bytes: Bytes = []
       switch Kernel.read(descriptor, limit: limit, into: &bytes) {
@@ -166,7 +169,7 @@ extension SupervisorLoop {
 
   private mutating func keep(_ bytes: Bytes, _ index: Int, _ number: Int) {
     let limits = attempts[index].start.limits
-    // A copy of the whole channel would make each append copy its tail.
+    // Copying the whole channel would make each append copy its tail.
     let (stream, offset, isOutput) = attempts[index].channels[number].position
     let room = attempts[index].room(for: attempts[index].channels[number])
     let kept = Int(min(UInt64(bytes.count), room))
@@ -197,7 +200,7 @@ extension SupervisorLoop {
     attempts[index].tailReads += 1
     tail.append(bytes, order: attempts[index].tailReads, at: Kernel.wall())
     attempts[index].channels[number].tail = tail
-    // The worker ends an attempt that shows no activity.
+    // Report the activity, because the worker stops an attempt that shows none.
     let now = Kernel.now()
     guard now >= attempts[index].tailReportedAt + RunningAttempt.samplingInterval else { return }
     attempts[index].tailReportedAt = now
@@ -208,7 +211,7 @@ extension SupervisorLoop {
         at: Kernel.wall(), bytes: []))
   }
 
-  /// Reports the ends of the output streams, in the order in which they were read.
+  /// Reports the tails of the output streams, in the order in which they were read.
   mutating func reportTails(of attempt: RunningAttempt) {
     var reports: [(order: UInt64, report: SupervisorReport)] = []
     for channel in attempt.channels {
@@ -238,7 +241,7 @@ extension SupervisorLoop {
   /// Sends SIGTERM to the handler's process group, and SIGKILL after `grace`.
   mutating func stop(_ index: Int, _ reason: HandlerEndReason, grace: TimeSpan) {
     if case .finishing = attempts[index].phase { return attempts[index].beginCleanUp() }
-    // A handler that does not run yet has no use for a grace period.
+    // A handler that has not started yet needs no grace period.
     if attempts[index].starting != nil { return kill(index, reason) }
     guard attempts[index].phase == .running else {
       // A second request may only shorten the remaining time.
@@ -251,7 +254,7 @@ extension SupervisorLoop {
     attempts[index].phase = .stopping(killAt: Kernel.now() + grace)
     stopThrottling(index)
     if attempts[index].start.waitsForBackground {
-      // The handler may be gone, and its pid another process's.
+      // The handler may have exited, and its pid may have been reused.
       for process in processes(of: index) { Kernel.kill(process.pid, SIGTERM) }
     } else {
       Kernel.killGroup(attempts[index].pid, SIGTERM)
@@ -264,7 +267,7 @@ extension SupervisorLoop {
     case .running: attempts[index].reason = reason
     case .stopping: break
     case .finishing, .cleaningUp:
-      // The handler has ended in time, so only a limit changes the outcome.
+      // The handler exited in time, so only an exceeded limit changes the outcome.
       guard attempts[index].releasedAt == nil else { return }
       if reason != .leaseLost { attempts[index].reason = attempts[index].reason ?? reason }
       if attempts[index].phase != .cleaningUp { attempts[index].beginCleanUp() }
@@ -275,16 +278,18 @@ extension SupervisorLoop {
     if attempts[index].starting != nil, Kernel.now() >= attempts[index].began + .seconds(1) {
       let paths = [start.directory, start.arguments[0]] + (start.sandbox?.writablePaths ?? [])
       let message =
-        "the attempt ended before its program had started: check whether a file system hangs on "
-        + "\(Kernel.hostName). The start needs \(paths.joined(separator: ", "))"
-        + (start.sandbox == nil ? "" : ", the directories of PATH and the user's home")
+        """
+        the attempt ended before its program started: check whether a file system is hanging on \
+        \(Kernel.hostName). Starting the job requires access to \(paths.joined(separator: ", "))
+        """
+        + (start.sandbox == nil ? "" : ", the directories in PATH and the user's home directory")
       report(.warning(attempt: start.attempt, message: message))
     }
     attempts[index].phase = .killed
     sendKill(index, Kernel.now())
   }
 
-  /// Sends SIGKILL to the handler and to all processes below its keeper.
+  /// Sends SIGKILL to the handler and to all other descendants of its keeper.
   mutating func sendKill(_ index: Int, _ now: Monotonic) {
     let pid = attempts[index].pid
     attempts[index].killedAt = attempts[index].killedAt ?? now
@@ -301,10 +306,11 @@ extension SupervisorLoop {
     return ProcessTable.tree(from: keeper).filter { $0.pid != keeper }
   }
 
-  /// Whether a process is left of an attempt whose handler has ended.
+  /// Whether any process remains of an attempt whose handler has exited.
   ///
-  /// Each live process is a child of the keeper or below a live one. The keeper reaps no more, so
-  /// its list only grows, and a process that forks and exits meanwhile shows in the second reading.
+  /// Each live process is a child of the keeper or a descendant of a live child. The keeper has
+  /// stopped reaping, so its list of children only grows, and a process that forks and exits during
+  /// the check appears in the second reading.
   func hasProcesses(_ index: Int) -> Bool {
     let children = ProcessTable.children(of: attempts[index].keeper)
     if children == [attempts[index].pid] { return false }
@@ -312,10 +318,10 @@ extension SupervisorLoop {
       || ProcessTable.children(of: attempts[index].keeper).count != children.count
   }
 
-  /// The live processes that must be gone before the attempt ends.
+  /// Returns the live processes that must be gone before the attempt ends.
   ///
-  /// Each attempt's keeper adopts all orphans below it, so everything that the attempt started is
-  /// in the tree below the keeper. Any other process below the supervisor that is neither a
+  /// Each attempt's keeper adopts all orphans below it, so every process that the attempt started
+  /// is a descendant of the keeper. Any other descendant of the supervisor that is neither a
   /// measurement nor a drain has lost its keeper, and belongs to no attempt.
   private func remainingProcesses(_ index: Int) -> Set<Int32> {
     var found = Set(
@@ -327,7 +333,7 @@ extension SupervisorLoop {
     return found
   }
 
-  /// The processes that this one has adopted.
+  /// The processes that the supervisor has adopted.
   var unknownChildren: [Int32] {
     ProcessTable.children(of: identity.pid).filter { child in
       !attempts.contains { $0.keeper == child } && !measurements.contains(child)
@@ -335,7 +341,7 @@ extension SupervisorLoop {
     }
   }
 
-  /// Kills the processes that the handler left. True once none is found.
+  /// Kills the processes that the handler left behind. Returns true once none remains.
   mutating func killRemaining(_ index: Int) -> Bool {
     let found = remainingProcesses(index)
     groups.kill(attempts[index].start.attempt)
@@ -346,9 +352,9 @@ extension SupervisorLoop {
     return found.isEmpty && !hasProcesses(index)
   }
 
-  /// Stops waiting for killed processes that a hung file system keeps in the kernel. They die as
-  /// soon as their call returns, and run none of their own code before that. Returns whether only
-  /// such processes are left.
+  /// Stops waiting for killed processes that are stuck in the kernel on a hung file system. They
+  /// die as soon as their system call returns, and run none of their own code before that. Returns
+  /// whether only such processes are left.
   mutating func abandonStuckProcesses(_ index: Int, _ now: Monotonic) -> Bool {
     guard attempts[index].isOverdue(now) else { return false }
     if abandoned.contains(attempts[index].keeper) { return true }
@@ -361,8 +367,10 @@ extension SupervisorLoop {
     attempts[index].survivors.subtract(stuck)
     let pids = stuck.sorted().prefix(10).map(String.init).joined(separator: ", ")
     let message =
-      "killed processes are stuck in the kernel on \(Kernel.hostName) (pid \(pids)), usually because "
-      + "a file system hangs; they will end when it answers or is unmounted by force"
+      """
+      killed processes are stuck in the kernel on \(Kernel.hostName) (pid \(pids)), usually \
+      because a file system is hanging; they will exit when it responds or is forcibly unmounted
+      """
     report(.warning(attempt: attempts[index].start.attempt, message: message))
     return true
   }

@@ -4,9 +4,9 @@ import Units
 
 /// Handles the background processes of attempts that keep them or wait for them.
 extension SupervisorLoop {
-  /// The value that handlers get, so that the kernel kills them before the worker.
+  /// The `oom_score_adj` of handlers, which makes the kernel kill them before the worker.
   private static let memoryKillerScore = Bytes("500\n".utf8)
-  /// A filter of the output ends sooner, and is not worth a line in the log.
+  /// An output filter exits sooner than this, and is not worth a line in the log.
   private static let waitingNoticeDelay = TimeSpan.seconds(1)
 
   /// Completes the request for a handler that keeps its background processes.
@@ -19,7 +19,7 @@ extension SupervisorLoop {
     if !Kernel.isRoot, isolation.hidesFiles(from: start),
       let namespace = background.sharedUserNamespace()
     {
-      // The handler has no use for this number.
+      // The handler does not use this descriptor number.
       let number = Int32(HandlerStream.result.rawValue)
       spawn.descriptors[Int(number)] = namespace
       (spawn.confinement.userNamespace, release.userNamespace) = (number, namespace)
@@ -27,8 +27,8 @@ extension SupervisorLoop {
     spawn.release = release
   }
 
-  /// Whether the attempt has processes that are to outlive it. That requires that its handler ended
-  /// by itself: a timeout, a cancellation and a limit kill everything.
+  /// Whether the attempt has processes that should outlive it. The handler must have exited on its
+  /// own, because a timeout, a cancellation or an exceeded limit kills everything.
   func keepsProcesses(_ index: Int) -> Bool {
     let attempt = attempts[index]
     if attempt.releasedAt != nil { return true }
@@ -39,12 +39,13 @@ extension SupervisorLoop {
       && hasProcesses(index)
   }
 
-  /// Takes the remaining processes out of the attempt, and releases its keeper. Returns true once the
-  /// keeper has confirmed that; until then the supervisor's death would still kill them.
+  /// Detaches the remaining processes from the attempt, and releases its keeper. Returns true once
+  /// the keeper has confirmed the release. Until then, the supervisor's death would still kill
+  /// them.
   mutating func releaseProcesses(_ index: Int, _ now: Monotonic) -> Bool {
     let attempt = attempts[index]
     if let releasedAt = attempt.releasedAt {
-      // The signal is repeated, because one that the job itself has sent can swallow it.
+      // Repeat the signal, because it can be merged with one that the job itself sent.
       Kernel.kill(attempt.keeper, SIGUSR2)
       return Kernel.readEnd(attempt.keeperReport) != nil
         || now >= releasedAt + RunningAttempt.stuckTime
@@ -58,8 +59,10 @@ extension SupervisorLoop {
     }
     if BackgroundProcesses.hasPrivateTmp {
       let message =
-        "background processes lose their /tmp when the worker's service stops: if they need it, set "
-        + "PrivateTmp=no in its unit"
+        """
+        background processes will lose their /tmp when the worker's service stops: if they need \
+        it, set PrivateTmp=no in the worker's systemd unit
+        """
       report(.warning(attempt: attempt.start.attempt, message: message))
     }
     let remaining = processes(of: index)
@@ -71,7 +74,8 @@ extension SupervisorLoop {
     return false
   }
 
-  /// A daemon must not stay the kernel's first victim for the rest of its life.
+  /// Resets `oom_score_adj`, so that a daemon does not remain the OOM killer's first choice
+  /// forever.
   private func resetMemoryKillerScore(of processes: [ProcessTable.Entry]) {
     guard let own = Kernel.contents("/proc/self/oom_score_adj") else { return }
     for path in processes.map({ "/proc/\($0.pid)/oom_score_adj" })
@@ -80,7 +84,7 @@ extension SupervisorLoop {
     }
   }
 
-  /// Reports once that an attempt only waits for its background processes, and names them.
+  /// Reports once that an attempt is only waiting for its background processes, and lists them.
   mutating func noteWaiting(_ index: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
     let attempt = attempts[index]
     guard attempt.start.waitsForBackground, attempt.phase == .running, !tree.isEmpty,

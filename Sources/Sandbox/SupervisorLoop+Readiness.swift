@@ -1,15 +1,19 @@
 import Units
 
 extension SupervisorLoop {
-  /// What this host can enforce and by which means, and what it cannot.
+  /// The report of which limits this host enforces and how, and which it cannot enforce.
+  /// `clusterctl doctor` matches some of the enforced entries by their text, also those of older
+  /// workers.
   var readiness: SupervisorReport {
     var features: Set<WorkerFeature> = [.scratch]
     var enforced = ["CPU time, open files and file size of each process"]
     var unenforced: [String] = []
     if let problem = groups.problem, !groups.limitsMemory || !groups.limitsProcesses {
       unenforced.append(
-        "\(SupervisorReport.controlGroups) (\(problem); for limits that the kernel enforces, start the "
-          + "worker alone in a delegated group, as systemd's Delegate=yes provides)")
+        """
+        \(SupervisorReport.controlGroups) (\(problem); to have the kernel enforce limits, run \
+        the worker alone in a delegated control group, such as a systemd unit with Delegate=yes)
+        """)
     }
     if groups.limitsMemory {
       features.insert(.memory)
@@ -29,10 +33,17 @@ extension SupervisorLoop {
       features.insert(.cpu)
       enforced.append("\(SupervisorReport.cpuShare) by control group")
     } else {
-      unenforced.append("\(SupervisorReport.cpuShare) (no writable control group; kept by pauses)")
+      unenforced.append(
+        """
+        \(SupervisorReport.cpuShare) (no writable control group; limited by pausing the \
+        processes)
+        """)
     }
     enforced.append("scratch space by sampling")
-    enforced.append(groups.kills ? "whole kill by control group" : "whole kill by process tree")
+    enforced.append(
+      groups.kills
+        ? "termination of all processes by control group"
+        : "termination of all processes by process tree")
     if let problem = isolation.sandboxProblem {
       unenforced.append("\(SupervisorReport.sandbox) (\(problem))")
     } else {

@@ -1,11 +1,11 @@
 import CLinux
 import Units
 
-/// Watches what the kernel does not report: the memory and the processes of an attempt, and what it
-/// has used at its end.
+/// Monitors what the kernel does not report by itself: an attempt's memory, its number of
+/// processes, and its total usage at the end.
 extension SupervisorLoop {
-  /// Notes the attempt's memory, enforces the limits that no control group does, and checks whether
-  /// a group's limit has already killed a part of the attempt.
+  /// Samples the attempt's memory, enforces the limits that no control group enforces, and checks
+  /// whether a control group's limit has already killed part of the attempt.
   mutating func sample(_ index: Int, _ now: Monotonic) {
     guard attempts[index].starting == nil else {
       // The process is still a copy of the supervisor, whose memory is not the attempt's.
@@ -22,7 +22,7 @@ extension SupervisorLoop {
     noteWaiting(index, tree, now)
     let sample = MemorySample(of: tree)
     let step = attempts[index].memory.sampled(sample, now: now)
-    // An attempt that is only watched for its peak is sampled less often as it gets older.
+    // An attempt that is sampled only for its peak memory is sampled less often as it gets older.
     let age = now - attempts[index].began
     let interval =
       limits.memory != .zero || limits.scratch != .zero || countsProcesses
@@ -35,15 +35,15 @@ extension SupervisorLoop {
     case .wait: break
     case .kill: kill(index, .memory)
     case .measure:
-      // A measurement waits for locks of the handler's processes. This process must not, because it
-      // keeps the deadlines.
+      // A child does the measurement, which may block on locks of the handler's processes. The
+      // supervisor must not block, because it enforces the deadlines.
       guard let child = Kernel.measureMemory(of: sample.tasks) else { return measured(index, nil) }
       attempts[index].measurement = child
       measurements.insert(child.pid)
     }
   }
 
-  /// Reads the answers of measurements that have ended.
+  /// Reads the results of finished measurements.
   mutating func readMeasurements() {
     for index in attempts.indices {
       readSpace(index)
@@ -67,20 +67,21 @@ extension SupervisorLoop {
 
   // MARK: Totals
 
-  /// The CPU time of an attempt that has no live processes. Its keeper still holds those that ended
-  /// after the handler.
+  /// Returns the CPU time of an attempt that has no live processes. Its keeper has not reaped the
+  /// processes that exited after the handler.
   func cpuTime(of attempt: RunningAttempt) -> TimeSpan {
     let reported = attempt.end.map { $0.cpu_microseconds + $0.orphans_cpu_microseconds } ?? 0
     let total = ProcessTable.children(of: attempt.keeper).filter { $0 != attempt.pid }
       .reduce(TimeSpan(microseconds: reported)) { $0 + (ProcessTable.entry($1)?.cpu ?? .zero) }
-    // Only a group knows of children whose parent ignores SIGCHLD.
+    // Only a control group accounts for children whose parent ignores SIGCHLD.
     return max(total, groups.cpuTime(attempt.start.attempt) ?? .zero)
   }
 
   func peakMemory(of attempt: RunningAttempt, wasKilledByGroup: Bool) -> ByteCount {
     let maxProcess = ByteCount.kibibytes(UInt64(max(0, attempt.end?.peak_kibibytes ?? 0)))
     let peak = max(maxProcess, ByteCount(attempt.memory.peak))
-    // A group's own peak includes its cache of files, but the kernel frees that before it kills.
+    // A control group's peak includes its page cache, but the kernel frees that before it kills a
+    // process.
     guard wasKilledByGroup else { return peak }
     return max(peak, groups.peakMemory(attempt.start.attempt) ?? attempt.start.limits.memory)
   }

@@ -1,7 +1,7 @@
 import Glibc
 import Units
 
-/// Keeps attempts to their scratch space, and to their CPU share where no control group does.
+/// Enforces the scratch space limit of attempts, and their CPU share if no control group does.
 extension SupervisorLoop {
   mutating func throttle(_ index: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
     guard var throttle = attempts[index].throttle else { return }
@@ -14,13 +14,13 @@ extension SupervisorLoop {
     for process in tree { Kernel.kill(process.pid, throttle.isPaused ? SIGSTOP : SIGCONT) }
   }
 
-  /// A paused handler could not use its grace time.
+  /// Resumes the attempt, because a paused handler could not use its grace period.
   mutating func stopThrottling(_ index: Int) {
     guard attempts[index].throttle.take()?.isPaused == true else { return }
     for process in processes(of: index) { Kernel.kill(process.pid, SIGCONT) }
   }
 
-  /// Starts a measurement if one is due. A child does it, because it waits for the disk.
+  /// Starts a measurement if one is due. A child process does it, because it blocks on disk I/O.
   mutating func measureSpace(_ index: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
     guard var meter = attempts[index].space, meter.child == nil, now >= meter.dueAt else { return }
     meter.child = Kernel.measureSpace(attempts[index].start.scratchDirectory, of: tree.map(\.pid))
@@ -36,7 +36,7 @@ extension SupervisorLoop {
     Kernel.close(child.answer)
     let now = Kernel.now()
     attempts[index].space?.child = nil
-    // Walking a large tree takes at most a tenth of the time.
+    // Spend at most a tenth of the time on walking a large tree.
     attempts[index].space?.dueAt = now + max((now - meter.dueAt) * 9, .milliseconds(50))
     var reader = ByteReader(bytes[...])
     let used = reader.littleEndian(UInt64.self) ?? 0
@@ -45,8 +45,8 @@ extension SupervisorLoop {
     }
   }
 
-  /// Measures once more after the last process, so that the outcome does not depend on when the
-  /// samples fell. True when that is done.
+  /// Measures once more after the last process has exited, so that the outcome does not depend on
+  /// the timing of the samples. Returns true when that is done.
   mutating func hasFinalSpace(_ index: Int, _ now: Monotonic) -> Bool {
     guard let meter = attempts[index].space, attempts[index].reason == nil,
       now < min(lease, attempts[index].deadline)

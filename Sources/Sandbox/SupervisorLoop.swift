@@ -2,20 +2,20 @@ import CLinux
 import Glibc
 import Units
 
-/// The supervisor: a separate process with one thread that starts handlers, enforces every deadline
-/// and kills. All it knows about leases is when they end.
+/// The supervisor: a separate single-threaded process that starts handlers, enforces all deadlines
+/// and kills processes. All it knows about leases is when they expire.
 ///
 /// It is separate from the worker so that no delay in the worker, such as a lock, a long call or
-/// the release of much memory, can keep an attempt alive beyond its lease. It ends, with all running
-/// attempts, when the worker's end of the pipe closes.
+/// freeing a lot of memory, can keep an attempt alive beyond its lease. It exits, together with all
+/// running attempts, when the worker's end of the pipe closes.
 struct SupervisorLoop {
-  /// If more bytes than this wait for the worker, the supervisor does not read the handlers'
-  /// streams, and the handlers block in their writes.
+  /// While more bytes than this are waiting for the worker, the supervisor stops reading the
+  /// handlers' streams, and the handlers' writes block.
   static let fullOutgoing = 1 << 20
   static let maxAttempts = 1_024
   static let chunk = 65_536
-  /// The number of processes that the user's other programs may start while an attempt runs, if its
-  /// limit of processes applies to the whole user.
+  /// The number of processes that the user's other programs may start during an attempt, if the
+  /// attempt's process limit applies to the whole user.
   static let processRoom: UInt64 = 4_096
 
   let commands: Int32
@@ -37,7 +37,8 @@ struct SupervisorLoop {
   private var incoming = FrameBuffer()
   private var outgoing = Bytes()
   private var sent = 0
-  /// The worker has ended or sent an invalid frame: end all attempts, then this process.
+  /// Whether the worker has exited or sent an invalid frame. The supervisor then kills all attempts
+  /// and exits.
   private var closing = false
 
   init(
@@ -51,9 +52,10 @@ struct SupervisorLoop {
     self.isolation = isolation
     signals = Kernel.signalDescriptor()
     timer = Kernel.timerDescriptor()
-    precondition(signals >= 0 && timer >= 0, "no descriptors for signals and time at the start")
+    precondition(signals >= 0 && timer >= 0, "cannot create the signal and timer descriptors")
     groups = ControlGroups(supervisor: identity, wanted: controlGroups)
-    // These are trials of the host that did not start in time, and have been killed.
+    // Any children at this point are test processes that did not start in time and have been
+    // killed.
     abandoned = Set(ProcessTable.children(of: identity.pid))
     Kernel.setNonblocking(commands)
     Kernel.setNonblocking(reports)
@@ -150,17 +152,17 @@ struct SupervisorLoop {
     case .start(let start): self.start(start)
     case .lease(let until): lease = until
     case .terminate(let attempt, let grace):
-      if let index = place(attempt) { stop(index, .terminated, grace: grace) }
+      if let index = attemptIndex(of: attempt) { stop(index, .terminated, grace: grace) }
     case .extend(let attempt, let deadline):
-      if let index = place(attempt) { attempts[index].deadline = deadline }
+      if let index = attemptIndex(of: attempt) { attempts[index].deadline = deadline }
     case .outputConsumed(let attempt, let bytes):
-      if let index = place(attempt) {
+      if let index = attemptIndex(of: attempt) {
         attempts[index].unconsumed -= min(attempts[index].unconsumed, bytes)
       }
     }
   }
 
-  func place(_ attempt: UInt64) -> Int? {
+  func attemptIndex(of attempt: UInt64) -> Int? {
     attempts.firstIndex { $0.start.attempt == attempt }
   }
 
@@ -177,7 +179,7 @@ struct SupervisorLoop {
         }
         return
       case .end, .failed:
-        // The worker does not read any more.
+        // The worker has stopped reading.
         closing = true
         sent = outgoing.count
       }
@@ -198,7 +200,8 @@ struct SupervisorLoop {
       if background.reaped(pid) { hasLostDrain = true }
     }
     guard hasLostDrain else { return }
-    // A drain that was killed leaves its processes here. Those of a killed keeper look the same.
+    // The processes of a killed drain are adopted here. They cannot be told apart from those of a
+    // killed keeper.
     if attempts.allSatisfy({ ProcessTable.entry($0.keeper)?.isAlive ?? false }) {
       background.add(drains: unknownChildren)
     }
@@ -237,18 +240,18 @@ struct SupervisorLoop {
         // The handler is stuck in the kernel, so its keeper reports nothing.
         attempts[index].handlerEnded(.killed, now: now)
       case .killed:
-        // The last signal may have come during a fork.
+        // The last signal may have arrived during a fork.
         if now >= attempt.sampleAt { sendKill(index, now) }
       case .cleaningUp: break
       }
     }
   }
 
-  /// Ends the time for finishing when it is over or no process is left.
+  /// Ends the finishing phase when its time is up or no process is left.
   private mutating func awaitRemaining(_ index: Int, _ finishing: Finishing) {
     var finishing = finishing
     let now = Kernel.now()
-    // A process whose output is not read may be blocked in a write.
+    // A process whose output is not being read may be blocked in a write.
     let attempt = attempts[index]
     if !hasRoom || attempt.channels.contains(where: { attempt.readLimit(for: $0) == 0 }) {
       finishing.noteOutput(now)
@@ -267,7 +270,8 @@ struct SupervisorLoop {
     where attempts[index].phase == .cleaningUp && now >= attempts[index].sampleAt {
       let keeps = keepsProcesses(index)
       guard keeps || killRemaining(index) || abandonStuckProcesses(index, now) else {
-        // Most processes die at once. One that is stuck must not keep this process busy.
+        // Most processes die immediately. Poll less often for a stuck one, so that it does not keep
+        // the supervisor busy.
         let isSlow = now - (attempts[index].killedAt ?? now) > .milliseconds(250)
         attempts[index].sampleAt =
           now + (isSlow ? RunningAttempt.samplingInterval : RunningAttempt.cleanUpInterval)
@@ -283,8 +287,8 @@ struct SupervisorLoop {
         attempts[index].sampleAt = windowEnd
         continue
       }
-      // The reads are limited, because a process that is kept, or another attempt that has inherited
-      // the pipe, may still write. A pipe holds at most 16 chunks unless root has enlarged it.
+      // The number of reads is limited, because a kept process, or another attempt that inherited
+      // the pipe, may still be writing. A pipe holds at most 16 chunks unless root has enlarged it.
       for descriptor in attempts[index].channels.map(\.descriptor) where descriptor >= 0 {
         var reads = 0
         while reads < (keeps ? 16 : 64), readChannel(descriptor, isLast: true) { reads += 1 }
@@ -327,7 +331,8 @@ struct SupervisorLoop {
           survivorsKilled: UInt32(clamping: attempt.survivors.count), kept: attempt.kept)))
   }
 
-  /// Frees what an ended attempt holds, and ends its keeper unless that has become a drain.
+  /// Frees the resources of a finished attempt, and kills its keeper unless that has become a
+  /// drain.
   private mutating func release(_ attempt: RunningAttempt) {
     Kernel.close(attempt.keeperReport)
     if let starting = attempt.starting { Kernel.close(starting.descriptor) }
@@ -339,15 +344,15 @@ struct SupervisorLoop {
     if attempt.start.keepsBackground { background.end(attempt.start.attempt) }
     if attempt.keeper > 0, attempt.releasedAt == nil {
       Kernel.kill(attempt.keeper, SIGKILL)
-      // This takes no time, because the keeper only waits for the signal. But the keeper of a
-      // sandbox cannot end before its stuck processes do.
+      // The wait is short, because the keeper is only waiting for the signal. But a sandbox's
+      // keeper cannot exit before its stuck processes do.
       if !abandoned.contains(attempt.keeper) { _ = Kernel.wait(attempt.keeper) }
     }
-    // The dead processes that it held are now children of this process.
+    // The keeper's unreaped children are now children of this process.
     reap()
   }
 
-  /// Closes a handler's stream at this end.
+  /// Closes the supervisor's end of a handler's stream.
   mutating func close(_ descriptor: Int32) {
     for index in attempts.indices {
       for channel in attempts[index].channels.indices

@@ -1,11 +1,11 @@
-/// The entry point of the supervisor. The same binary is started a second time for it.
+/// The entry point of the supervisor, which is a second instance of the same binary.
 ///
-/// Call it first in `main`, before any thread starts, because the supervisor forks.
+/// Call `run` at the start of `main`, before any thread exists, because the supervisor forks.
 public enum SupervisorMain {
-  /// The hidden first argument; a directory follows.
+  /// The hidden first argument that selects the supervisor. It is followed by a directory.
   public static let argument = "sandbox-supervisor"
 
-  /// What follows the directory among the arguments, in any order.
+  /// The arguments that may follow the directory, in any order.
   struct Options: Equatable {
     private static let noControlGroups = "no-control-groups"
     private static let noIsolation = "no-isolation"
@@ -13,7 +13,7 @@ public enum SupervisorMain {
 
     var controlGroups = true
     var isolates = true
-    /// Absolute paths.
+    /// The absolute paths to hide from handlers.
     var hidden: [String] = []
 
     var arguments: [String] {
@@ -22,11 +22,12 @@ public enum SupervisorMain {
     }
   }
 
-  /// Runs the supervisor and returns its exit status if `arguments` (including the program's name)
-  /// ask for it. Otherwise returns nil at once.
+  /// If `arguments` (including the program's name) select the supervisor, runs it and returns its
+  /// exit status. Otherwise returns nil immediately.
   ///
-  /// It reads commands from standard input and writes reports to standard output. It ends when the
-  /// input ends, and only the background processes that ended attempts have kept outlive it.
+  /// The supervisor reads commands from standard input and writes reports to standard output. It
+  /// exits when the input ends. Only the background processes that finished attempts have kept
+  /// outlive it.
   public static func run(_ arguments: [String]) -> Int32? {
     guard arguments.count >= 2, arguments[1] == argument else { return nil }
     guard arguments.count >= 3, let options = Options(arguments.dropFirst(3)) else { return 64 }
@@ -46,7 +47,7 @@ public enum SupervisorMain {
 }
 
 extension SupervisorMain.Options {
-  /// Nil if an argument is unknown, or no absolute path follows `hide`.
+  /// Returns nil if an argument is unknown, or if `hide` is not followed by an absolute path.
   init?(_ arguments: ArraySlice<String>) {
     self.init()
     var rest = arguments

@@ -1,40 +1,40 @@
 import Glibc
 public import Units
 
-/// The worker's handle on a supervisor: a process and this end of its two pipes.
+/// The worker's handle on a supervisor: its process and the worker's ends of its two pipes.
 ///
-/// Closing the command pipe ends the supervisor and everything that runs under it.
+/// Closing the command pipe stops the supervisor and everything that runs under it.
 public final class SupervisorProcess {
-  /// Why a supervisor could not be started, or communication with it failed.
+  /// The reason why a supervisor could not be started, or why communication with it failed.
   public struct Failure: Error, CustomStringConvertible {
     public let description: String
   }
 
   public let pid: Int32
-  /// The writing end; -1 once it is closed or handed over.
+  /// The write end of the command pipe, or -1 once it is closed or handed over.
   public private(set) var commands: Int32
-  /// The reading end; -1 once it is closed or handed over.
+  /// The read end of the report pipe, or -1 once it is closed or handed over.
   public private(set) var reports: Int32
   private var buffer = FrameBuffer()
 
   /// Starts a supervisor, which first kills everything that an earlier supervisor of `directory`
   /// left running. Its first report says that it is ready.
   ///
-  /// `program` is run as `program sandbox-supervisor DIRECTORY`; the default is this very binary.
-  /// Without `controlGroups` the supervisor samples and walks the process table even if it could
-  /// create groups. After this call, a write to a broken pipe is an error in the whole calling
-  /// process, not a signal.
+  /// `program` is run as `program sandbox-supervisor DIRECTORY`, and defaults to the current
+  /// binary. If `controlGroups` is false, the supervisor samples and walks the process table even
+  /// if it could create groups. After this call, a write to a broken pipe anywhere in the calling
+  /// process returns an error instead of raising a signal.
   ///
   /// - Parameters:
-  ///   - hiding: directories and files that handlers do not see, beside `directory`, as absolute
-  ///     paths. The first report says if this host cannot hide them.
-  ///   - isolates: false hides nothing from handlers outside a sandbox.
+  ///   - hiding: the absolute paths of files and directories to hide from handlers, in addition to
+  ///     `directory`. The first report says whether this host can hide them.
+  ///   - isolates: if false, nothing is hidden from handlers outside a sandbox.
   public init(
     program: String = "/proc/self/exe", directory: String, controlGroups: Bool = true,
     hiding: [String] = [], isolates: Bool = true
   ) throws(Failure) {
     if let path = hiding.first(where: { !$0.hasPrefix("/") }) {
-      throw Failure(description: "'\(path)' cannot be hidden from handlers: write its whole path")
+      throw Failure(description: "cannot hide '\(path)' from handlers: use an absolute path")
     }
     Kernel.ignoreBrokenPipes()
     do {
@@ -70,11 +70,11 @@ public final class SupervisorProcess {
       commands = commandPipe.write
       reports = reportPipe.read
     } catch {
-      throw Failure(description: "cannot start the supervisor: \(error)")
+      throw Failure(description: "cannot start the supervisor process: \(error)")
     }
   }
 
-  /// Hands both descriptors over; the caller has to close them.
+  /// Hands both descriptors over to the caller, which must close them.
   public func releaseDescriptors() -> (reports: Int32, commands: Int32) {
     defer {
       reports = -1
@@ -83,19 +83,19 @@ public final class SupervisorProcess {
     return (reports, commands)
   }
 
-  /// Sends a command. It waits for room in the pipe, so it belongs on a thread that may block.
+  /// Sends a command. This blocks while the pipe is full.
   public func send(_ command: SupervisorCommand) throws(Failure) {
     var rest = command.encoded[...]
     while !rest.isEmpty {
       guard case .bytes(let count) = Kernel.write(commands, rest) else {
-        throw Failure(description: "the supervisor is gone")
+        throw Failure(description: "the supervisor process has exited")
       }
       rest = rest.dropFirst(count)
     }
   }
 
-  /// Waits for the next report for at most `timeout`, on a thread that may block. Nil if the time
-  /// is over or the supervisor has ended.
+  /// Blocks for up to `timeout` until the next report arrives. Returns nil if the timeout expires
+  /// or the supervisor has exited.
   public func receive(within timeout: TimeSpan) throws(Failure) -> SupervisorReport? {
     let end = Kernel.now() + timeout
     do {
@@ -111,11 +111,11 @@ public final class SupervisorProcess {
         buffer.append(bytes[...])
       }
     } catch {
-      throw Failure(description: "the supervisor sent an invalid report")
+      throw Failure(description: "the supervisor process sent an invalid report")
     }
   }
 
-  /// Closes the pipes. The supervisor then kills all attempts and ends.
+  /// Closes the pipes. The supervisor then kills all attempts and exits.
   public func close() {
     Kernel.close(commands)
     Kernel.close(reports)
@@ -123,8 +123,7 @@ public final class SupervisorProcess {
     reports = -1
   }
 
-  /// Waits for the process to end, on a thread that may block. Returns its exit code (-1: a
-  /// signal).
+  /// Blocks until the process exits. Returns its exit code, or -1 if it was killed by a signal.
   @discardableResult
   public func wait() -> Int32 { Kernel.wait(pid) }
 

@@ -1,37 +1,39 @@
 import Glibc
 public import Units
 
-/// The reports from a supervisor to its worker, framed like `SupervisorCommand`.
+/// A report from a supervisor to its worker, framed like `SupervisorCommand`.
 public enum SupervisorReport: Hashable, Sendable {
-  /// The first report: which limits are enforced by which means, and which this host cannot
-  /// enforce. `features` are those that depend on the host: the sandbox and the limits.
+  /// The first report, which says how each limit is enforced and which limits this host cannot
+  /// enforce. `features` lists the features that depend on the host: the sandbox and the limits.
   case ready(enforced: [String], unenforced: [String], features: Set<WorkerFeature> = [])
   case started(attempt: UInt64, pid: Int32)
-  /// The attempt was not started; one sentence says why.
+  /// The attempt was not started, for the reason in `message`.
   case refused(attempt: UInt64, message: String)
   /// A line for the attempt's log about how it was started or ended.
   case warning(attempt: UInt64, message: String)
-  /// Bytes of a stream. `offset` is the position of the first one among all bytes that were kept.
-  /// Without bytes, it says that the handler still writes to its `HandlerLimits.outputTail`.
+  /// Output from a stream. `offset` is the position of the first byte among all bytes that were
+  /// kept. A report without bytes means that the handler is still writing to its
+  /// `HandlerLimits.outputTail`.
   case output(attempt: UInt64, stream: HandlerStream, offset: UInt64, at: Instant, bytes: Bytes)
   /// This many bytes of a stream were dropped. Its `HandlerLimits.outputTail` follows.
   case skipped(attempt: UInt64, stream: HandlerStream, bytes: UInt64)
-  /// The handler has ended, and the attempt only waits for these processes.
+  /// The handler has exited, and the attempt is only waiting for these processes.
   case waiting(attempt: UInt64, processes: ProcessList)
-  /// The attempt has ended, and all its output was reported. So have all its descendants, except
-  /// those that it keeps.
+  /// The attempt has ended and all its output has been reported. All its processes have exited,
+  /// except the background processes that it keeps.
   case ended(HandlerExit)
 
-  /// How `ready` says that the trial of a protection timed out.
+  /// The text in `ready` that says that the test of a protection timed out.
   public static let startTimeout = "a process did not start within"
-  /// How `ready` names the directories that handlers should not see, in one list or the other.
+  /// The prefix of the entry in `ready` about hidden directories, in either list.
   public static let hiddenFiles = "the node's files hidden"
-  /// How `ready` begins to name the memory limit, in one list or the other.
+  /// The prefix of the entry in `ready` about the memory limit, in either list.
   public static let memoryLimit = "memory of the attempt"
-  /// The same for the CPU share and the sandbox.
+  /// The prefixes of the entries in `ready` about the CPU share and the sandbox.
   public static let cpuShare = "CPU share of the attempt"
   public static let sandbox = "sandbox"
-  /// How `ready` begins the entry that says why control groups limit nothing on this host.
+  /// The prefix of the entry in `ready` that says why control groups enforce no limits on this
+  /// host.
   public static let controlGroups = "control groups"
 
   public var encoded: Bytes {
@@ -143,23 +145,23 @@ extension HandlerStream {
   }
 }
 
-/// How an attempt ended and what it used.
+/// The outcome and resource usage of an attempt.
 public struct HandlerExit: Hashable, Sendable {
   public var attempt: UInt64
   public var reason: HandlerEndReason
-  /// -1 if a signal ended the handler.
+  /// The exit code, or -1 if the handler was killed by a signal.
   public var exitCode: Int32
-  /// 0 if the handler exited.
+  /// The signal that killed the handler, or 0 if it exited normally.
   public var signal: Int32
-  /// CPU time of all its processes.
+  /// The CPU time of all of the attempt's processes.
   public var cpu: TimeSpan
-  /// From its start until its last process had ended.
+  /// The time from the attempt's start until its last process exited.
   public var wall: TimeSpan
-  /// The most memory that a sample found in all its processes together, or the peak resident size
-  /// of the largest one if that is more.
+  /// The highest sampled memory usage of all the attempt's processes together, or the peak resident
+  /// size of the largest process if that is higher.
   public var peakMemory: ByteCount
-  /// Bytes above the limits, which were read and dropped: of standard output and error, of the
-  /// result, and of the events.
+  /// The numbers of bytes beyond the limits that were read and dropped: from standard output and
+  /// standard error, from the result, and from the events.
   public var droppedOutput: UInt64
   public var droppedResult: UInt64
   public var droppedEvents: UInt64
@@ -168,7 +170,7 @@ public struct HandlerExit: Hashable, Sendable {
   /// The processes that keep running (`HandlerStart.keepsBackground`).
   public var kept: ProcessList
 
-  /// Whether the kernel ended it because it exceeded the limit of a file's size.
+  /// Whether the kernel killed the handler for exceeding the file size limit.
   public var exceededFileSize: Bool { signal == SIGXFSZ }
 
   public init(

@@ -85,7 +85,8 @@ struct ConfinedHandlerTests {
   @Test func onlyRootBecomesAnotherUser() throws {
     let node = try TestHost(.plain).node()
     let attempt = try node.start("true") { $0.user = TestHost.guest }
-    #expect(try node.refusal(of: attempt) == "only a worker that runs as root can become guest")
+    #expect(
+      try node.refusal(of: attempt) == "only a worker that runs as root can run jobs as guest")
     #expect(HostUser.named("root")?.id == 0 && HostUser.named("root") == HostUser.current)
     #expect(HostUser.named("no such user") == nil && HostUser.named("root\0x") == nil)
   }

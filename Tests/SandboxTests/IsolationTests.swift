@@ -63,8 +63,9 @@ struct IsolationTests {
 
     try host.prepare("ln -s nodes/n1 link")
     for (path, reason) in [
-      ("/srv/link", "belongs to a node"), ("/srv/nodes/n2/log", "belongs to a node"),
-      ("/srv/absent", "does not exist"), ("/", "would open"), ("/sys/fs", "would open"),
+      ("/srv/link", "is inside the files of a node"),
+      ("/srv/nodes/n2/log", "is inside the files of a node"),
+      ("/srv/absent", "does not exist"), ("/", "would defeat"), ("/sys/fs", "would defeat"),
     ] {
       let attempt = try node.start("true") {
         $0.place(sandbox: SandboxPolicy(writablePaths: [path]))
@@ -148,7 +149,7 @@ struct IsolationTests {
         $0.place()
         $0.directory = "/proc/self/fd/\(number)"
       }
-      #expect(try node.refusal(of: attempt).hasPrefix("the directory"))
+      #expect(try node.refusal(of: attempt).hasPrefix("the working directory"))
     }
   }
 
@@ -156,9 +157,11 @@ struct IsolationTests {
   @Test func hostWithoutNamespacesSaysSoAndRunsHandlers() throws {
     let node = try TestHost(.root, rights: "--bounding-set=-sys_admin").node()
     #expect(try !node.features().contains(.sandbox))
-    #expect(try node.unenforced().contains("the node's files hidden (cannot make namespaces"))
+    #expect(try node.unenforced().contains("the node's files hidden (cannot create namespaces"))
     #expect(try node.succeeding(Self.own) { $0.place() } == Self.own)
     let attempt = try node.start("true") { $0.place(sandbox: SandboxPolicy()) }
-    #expect(try node.refusal(of: attempt).hasPrefix("this host has no sandbox (cannot make"))
+    #expect(
+      try node.refusal(of: attempt).hasPrefix(
+        "sandboxes are not available on this host (cannot create"))
   }
 }

@@ -201,7 +201,7 @@ import Units
     for _ in 0..<2 {
       let again = try ScratchSpace(root: parent.path + "/scratch")
       #expect(again.leftBehind.count == 1)
-      #expect(again.leftBehind.first?.contains("stays among others") ?? false)
+      #expect(again.leftBehind.first?.contains("stays): ") ?? false)
       try FileManager.default.createDirectory(
         atPath: try again.make(7) + "/x", withIntermediateDirectories: false)
       try again.remove(7)

@@ -45,8 +45,8 @@ import Units
   }
 
   @Test func findsTheMountsBelowADirectory() {
-    let found = MountTableTests.table.places(in: Bytes("/mnt".utf8))
+    let found = MountTableTests.table.mountPoints(in: Bytes("/mnt".utf8))
     #expect(found.map { String(decoding: $0, as: UTF8.self) } == ["/mnt/a b", "/mnt/c", "/mnt/d"])
-    #expect(MountTableTests.table.places(in: []).count == 7)
+    #expect(MountTableTests.table.mountPoints(in: []).count == 7)
   }
 }

@@ -14,7 +14,7 @@ import Units
         nil
       }
     }
-    #expect(ready.0.contains("whole kill by process tree"))
+    #expect(ready.0.contains("termination of all processes by process tree"))
     #expect(ready.1.contains { $0.contains("memory of the attempt") && $0.contains("sampled") })
     #expect((ready.0 + ready.1).contains { $0.hasPrefix(SupervisorReport.sandbox) })
   }
@@ -116,8 +116,8 @@ import Units
   @Test(
     arguments: [
       ("missing", nil, "does not exist"), ("plain", "#!/bin/sh\n", "is not executable"),
-      ("text", "hello\n", "neither a program nor a script"),
-      ("lost", "#!/no/such/interpreter\n", "the interpreter in the first line"),
+      ("text", "hello\n", "neither a binary program nor a script"),
+      ("lost", "#!/no/such/interpreter\n", "the interpreter named in the first line"),
     ] as [(String, String?, String)])
   func reportsWhyAProgramCannotRun(_ name: String, _ text: String?, _ sentence: String) throws {
     let fixture = try SupervisorFixture()
@@ -140,7 +140,7 @@ import Units
     #expect(try fixture.refusal(of: nowhere).contains("/no/such/place"))
     let first = try fixture.start("sleep 20")
     let second = try fixture.start("true") { $0.attempt = first }
-    #expect(try fixture.refusal(of: second).contains("runs already"))
+    #expect(try fixture.refusal(of: second).contains("is already running"))
   }
 
   @Test func runsManyAtOnce() throws {

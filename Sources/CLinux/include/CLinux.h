@@ -1,6 +1,6 @@
-// The Linux calls that Sandbox, Storage and clusterd need and Swift cannot make: variadic functions
-// (prctl), functions that the Glibc module lacks (sync_file_range), and everything between fork and
-// exec or in a signal handler, where no Swift code may run.
+// The Linux calls that Sandbox, Storage and clusterd need but Swift cannot make: variadic functions
+// (prctl), functions that the Glibc module lacks (sync_file_range), and all code that runs between fork
+// and exec or in a signal handler, where Swift code is not allowed.
 #ifndef CARILLON_CLINUX_H
 #define CARILLON_CLINUX_H
 
@@ -18,30 +18,30 @@ enum carillon_resource {
   CARILLON_OPEN_FILES = RLIMIT_NOFILE,
 };
 
-// The calling process's own hard limit.
+// Returns the calling process's own hard limit.
 uint64_t carillon_hard_limit(int32_t resource);
 
-// One resource limit: an RLIMIT_ number and both its values.
+// One resource limit: an RLIMIT_ number with its soft and hard values.
 struct carillon_limit {
   int32_t resource;
   uint64_t soft;
   uint64_t hard;
 };
 
-// What a step does in a new mount namespace. A slot holds a mount for later steps.
+// The action of a step in a new mount namespace. A slot holds a mount for use by later steps.
 enum carillon_action {
-  CARILLON_ISOLATE,       // no mount reaches the host; in a sandbox, none comes from it
+  CARILLON_ISOLATE,       // no mounts propagate to the host, or from the host into a sandbox
   CARILLON_TAKE,          // copies the mounts at `path` and below it into the slot
   CARILLON_PUT,           // mounts the slot at `path`
   CARILLON_TAKE_PEER,     // before ISOLATE: keeps the peer group of the mount at `path`
   CARILLON_REJOIN,        // puts the mount at `path` back into that group
-  CARILLON_MOUNT,         // mounts a new file system of `type` with the options `data`, into the slot
+  CARILLON_MOUNT,         // mounts a new file system of `type` with options `data` into the slot
   CARILLON_UNMOUNT,       // detaches what is mounted at `path`
-  CARILLON_COVER_FILE,    // nobody can open the file at `path`
+  CARILLON_COVER_FILE,    // prevents anyone from opening the file at `path`
   CARILLON_SEAL,          // makes the slot's own mount read-only
-  CARILLON_SEAL_ALL,      // makes every mount read-only and closes its devices
+  CARILLON_SEAL_ALL,      // makes every mount read-only and disables its devices
   CARILLON_WRITE,         // creates a file with `data`, which only the handler's user can read
-  CARILLON_LINK,          // creates a link to `data`
+  CARILLON_LINK,          // creates a symbolic link to `data`
   CARILLON_ALLOW_WRITES,  // lets a sandbox write below the slot
 };
 
@@ -51,26 +51,26 @@ struct carillon_step {
   enum carillon_action action;
   const char *path;
   const char *type;
-  const char *data;  // `size` bytes and a zero
+  const char *data;  // `size` bytes, followed by a zero byte
   size_t size;
   int32_t slot;
-  bool creates;        // makes `path` and its parents first
+  bool creates;        // creates `path` and its parents first
   bool is_read_only;   // for TAKE
   bool refuses_links;  // for TAKE and PUT
-  bool may_be_absent;  // it is no failure if there is nothing at `path`
+  bool may_be_absent;  // the step succeeds if `path` does not exist
   bool may_fail;
 };
 
-// What a handler is kept from. All zero: nothing.
+// The restrictions on a handler. All zeros means no restrictions.
 struct carillon_confinement {
-  const struct carillon_step *steps;  // with any, it gets a mount namespace
+  const struct carillon_step *steps;  // if there are any, the handler gets a mount namespace
   int32_t step_count;
   bool is_sandbox;  // needs a keeper, which becomes the first process of a PID namespace
   bool has_network;
-  // If not 0: the number, among the new process's `descriptors`, of a user namespace that it joins
-  // instead of making its own. The program does not inherit that descriptor.
+  // If not 0, the index in the new process's `descriptors` of a user namespace to join instead of
+  // creating a new one. The program does not inherit that descriptor.
   int32_t user_namespace;
-  bool hides_processes;  // for root: it cannot look into processes that are not its own
+  bool hides_processes;  // for root: the handler cannot inspect other processes
   bool forbids_privileges;
   bool changes_user;
   uint32_t user;
@@ -81,12 +81,13 @@ struct carillon_confinement {
 
 enum { CARILLON_DESCRIPTORS = 10 };
 
-// What a keeper needs to outlive its attempt. After its report, SIGUSR2 from its parent releases it:
-// it stops watching the parent, takes `title` as its command line and closes the report's pipe. It then
-// reaps its children and discards their output, and exits when neither is left.
+// The settings that let a keeper outlive its attempt. After the keeper has sent its report, SIGUSR2
+// from its parent releases it: it stops watching the parent, sets `title` as its command line and
+// closes the report pipe. It then reaps its children and discards their output, and exits when neither
+// remains.
 struct carillon_release {
   const char *title;       // NULL: the keeper cannot be released
-  int32_t output;          // the reading ends of the process's streams, which do not block
+  int32_t output;          // the non-blocking read ends of the process's output streams
   int32_t error;
   int32_t user_namespace;  // stays open as CARILLON_HELD_NAMESPACE; -1: none
 };
@@ -95,34 +96,34 @@ enum { CARILLON_HELD_NAMESPACE = 3 };
 
 // The process to start. All pointers are only read during the call.
 typedef struct carillon_spawn_t {
-  const char *path;          // NULL: it exits where it would start the program
+  const char *path;          // NULL: the process exits instead of running a program
   char *const *arguments;    // ends with NULL
   char *const *environment;  // ends with NULL
-  const char *directory;     // NULL: the caller's
-  bool directory_is_optional;  // if it cannot be entered, the process reports that and starts in /
-  bool directory_is_hidden;    // it counts as one that cannot be entered
+  const char *directory;     // NULL: the caller's working directory
+  bool directory_is_optional;  // if `directory` cannot be entered, report that and start in /
+  bool directory_is_hidden;    // treat `directory` as one that cannot be entered
   const int32_t *descriptors; // become 0 to 9; all others are closed; -1: closed
   char *const *groups;       // cgroup.procs files to enter, ends with NULL
   const struct carillon_limit *limits;
   int32_t limit_count;
   int32_t dies_with_parent;  // SIGKILL when the calling thread ends
-  int32_t adjusts_oom;       // oom_score_adj of 500: the kernel kills it before the supervisor
-  int32_t report;            // the writing end of a pipe for a keeper (see below); -1: no keeper
+  int32_t adjusts_oom;       // sets oom_score_adj to 500, so it is killed before the supervisor
+  int32_t report;            // the write end of the keeper's report pipe (see below); -1: no keeper
   bool waits_for_all;        // the keeper reports once all processes have ended
-  bool resets_umask;         // to 022
+  bool resets_umask;         // sets the umask to 022
   struct carillon_release release;
   struct carillon_confinement confinement;
-  // If set, the new process calls this first, to complete its own copy of this struct. The function
-  // may wait for any file system without delaying the caller, which must have only one thread.
+  // If set, the new process calls this function first to complete its own copy of this struct. The
+  // function may block on any file system without delaying the caller, which must be single-threaded.
   // It returns NULL, or a message that says why the process cannot start.
   const char *(*plan)(struct carillon_spawn_t *spawn);
   void *plan_context;
 } carillon_spawn_t;
 
-// The subject of a `carillon_start_record`. From FORK on, it is the step that failed.
+// The subject of a `carillon_start_record`. FORK and all later values name the step that failed.
 enum carillon_stage {
   CARILLON_STAGE_PID,                 // `value` is the pid of the process
-  CARILLON_STAGE_OPTIONAL_DIRECTORY,  // like DIRECTORY, but the start goes on
+  CARILLON_STAGE_OPTIONAL_DIRECTORY,  // like DIRECTORY, but the start continues
   CARILLON_STAGE_FORK,
   CARILLON_STAGE_PLAN,  // the message follows the record
   CARILLON_STAGE_GROUP,
@@ -137,75 +138,76 @@ enum carillon_stage {
   CARILLON_STAGE_MOUNT,  // the path of the step follows the record
 };
 
-// What a new process reports about its start. Unless noted above, `value` is an errno.
+// A record that a new process writes about its start. Unless noted above, `value` is an errno.
 struct carillon_start_record {
   int32_t stage;
   int32_t value;
 };
 
-// Starts a process in its own session with default signal handling, and does not wait for it.
-// Returns the pid of the caller's new child, or -1 with errno.
+// Starts a process in its own session with default signal handling, without waiting for it. Returns the
+// pid of the caller's new child, or -1 with errno.
 //
-// The process writes records to `progress`, the writing end of a close-on-exec pipe. So that pipe
-// ends when execve has succeeded, or after the record of a failure.
+// The process writes records to `progress`, the write end of a close-on-exec pipe. The pipe therefore
+// closes when execve succeeds, or after a failure record.
 //
-// With a report, the child is a keeper, which starts the process. The keeper adopts all processes
-// that the program leaves, and kills them if the caller dies.
+// If `report` is set, the child is a keeper, which starts the process. The keeper adopts all processes
+// that the program leaves behind, and kills them if the caller dies.
 pid_t carillon_spawn(const carillon_spawn_t *spawn, int32_t progress);
 
-// Makes a user namespace that maps only the caller's user and group. Returns a close-on-exec
-// descriptor for it, or -1. Only for a process with one thread.
+// Creates a user namespace that maps only the caller's user and group. Returns a close-on-exec
+// descriptor for it, or -1. The caller must be single-threaded.
 int32_t carillon_make_user_namespace(void);
 
-// Makes the calling thread of a root process access files as this user and group, or as root again
-// with 0 and 0. A file server that squashes root lets such a thread reach the user's files.
+// Makes the calling thread of a root process access files as this user and group. Pass 0 and 0 to
+// return to root. This lets the thread reach the user's files on a file server that squashes root.
 void carillon_access_files_as(uint32_t user, uint32_t group);
 
 // How a process with a keeper ended.
 struct carillon_end {
   pid_t pid;
-  int32_t exit_code;  // -1 if a signal ended it
-  int32_t signal;     // 0 if it exited
-  int64_t cpu_microseconds;          // its own, and of the children that it waited for
-  int64_t orphans_cpu_microseconds;  // of those that the keeper adopted, and that ended earlier
-  int64_t peak_kibibytes;            // of the largest of all these processes
+  int32_t exit_code;  // -1 if the process was killed by a signal
+  int32_t signal;     // 0 if the process exited normally
+  int64_t cpu_microseconds;          // includes the children that the process waited for
+  int64_t orphans_cpu_microseconds;  // for adopted processes that ended earlier
+  int64_t peak_kibibytes;            // the peak of the largest of all these processes
 };
 
-// Reads the keeper's report from the other end of the pipe, which must not block. Returns 1 and
-// sets *end, 0 if the process has not ended, or -1 if the keeper ended without a report.
+// Reads the keeper's report from the read end of the pipe, which must be non-blocking. Returns 1 and
+// sets *end if the process has ended, 0 if it has not, or -1 if the keeper exited without a report.
 int32_t carillon_read_end(int32_t report, struct carillon_end *end);
 
-// The memory of a process that no file backs, in bytes. Other processes may map the same pages.
+// A process's memory that is not backed by files, in bytes. Other processes may map the same pages.
 struct carillon_memory {
   uint64_t anonymous;  // resident or swapped out
   uint64_t shared;     // resident shared memory, once for each mapping
 };
 
-// Reads the kernel's counters, which takes no lock of the process. Zero if it has ended.
+// Reads the kernel's counters without taking any of the process's locks. Returns zeros if the process
+// has ended.
 struct carillon_memory carillon_process_memory(pid_t pid);
 
-// Starts a child that adds up such memory of these processes, with each page counted once, and
-// writes the sum to `answer` as a uint64_t. Returns the child's pid, or -1 with errno. Only for a
-// process with one thread.
+// Starts a child that sums the memory of these processes that is not backed by files, counting each
+// page once, and writes the sum to `answer` as a uint64_t. Returns the child's pid, or -1 with errno.
+// The caller must be single-threaded.
 pid_t carillon_measure_memory(const pid_t *pids, int32_t count, int32_t answer);
 
-// The same for the disk space below `directory`, with the removed files of its disk that these
-// processes hold open.
+// Like `carillon_measure_memory`, but measures the disk usage of `directory`, including deleted files
+// on the same file system that these processes hold open.
 pid_t carillon_measure_space(
     const char *directory, const pid_t *pids, int32_t count, int32_t answer);
 
 // Reaps one ended child without waiting. Returns its pid, or 0 if none has ended.
 pid_t carillon_reap(void);
 
-// Makes the calling process a supervisor: it adopts orphaned descendants, and
-// ignores signals of the terminal and the service manager. Returns 0 or an errno.
+// Makes the calling process a supervisor, which adopts orphaned descendants and ignores signals from
+// the terminal and the service manager. Returns 0 or an errno.
 int32_t carillon_become_supervisor(void);
 
-// Returns a close-on-exec, non-blocking descriptor that becomes readable when a child ends or when
-// this process receives a signal that asks it to end. Blocks those signals.
+// Returns a close-on-exec, non-blocking descriptor that becomes readable when a child exits or this
+// process receives a termination signal. Blocks those signals.
 int32_t carillon_signal_descriptor(void);
 
-// Reads all pending signals. Returns 1 if one of them asked this process to end, else 0.
+// Reads all pending signals. Returns 1 if any was a termination signal, and otherwise 0.
 int32_t carillon_read_signals(int32_t descriptor);
 
 // Creates a close-on-exec, non-blocking timer on CLOCK_BOOTTIME, and sets it to an absolute time in
@@ -213,31 +215,31 @@ int32_t carillon_read_signals(int32_t descriptor);
 int32_t carillon_timer_descriptor(void);
 int32_t carillon_timer_set(int32_t descriptor, uint64_t nanoseconds);
 
-// CLOCK_BOOTTIME in nanoseconds. It is monotonic and counts suspend.
+// Returns CLOCK_BOOTTIME in nanoseconds. This clock is monotonic and keeps running during suspend.
 uint64_t carillon_boottime(void);
 
-// A pipe, close-on-exec at both ends. 0, or -1 with errno.
+// Creates a pipe with both ends close-on-exec. Returns 0, or -1 with errno.
 int32_t carillon_pipe(int32_t ends[2]);
 int32_t carillon_set_nonblocking(int32_t descriptor);
 
-// Raises the limit of open files to the hard limit, and returns the limit in force.
+// Raises the open file limit to the hard limit, and returns the limit in effect.
 uint64_t carillon_raise_open_files(void);
 
-// Detaches the file system that is mounted there, even if it is in use. Returns 0 or an errno.
+// Detaches the file system mounted at `path`, even if it is in use. Returns 0 or an errno.
 int32_t carillon_unmount(const char *path);
 
-// Opens a directory by its name in another one, to list and empty it, and first gives its owner all
-// rights to it. Follows no link with that name. Returns -1 and sets errno on failure.
+// Opens the directory `name` in `parent` so that it can be listed and emptied, after giving its owner
+// full permissions. Does not follow a symbolic link at `name`. Returns -1 and sets errno on failure.
 int32_t carillon_open_directory(int32_t parent, const char *name);
 
-// Creates a close-on-exec file in memory, without a name. Returns -1 and sets errno on failure.
+// Creates an anonymous, close-on-exec file in memory. Returns -1 and sets errno on failure.
 int32_t carillon_memory_file(void);
 
-// What is known of a file. Modules that see CoreFoundation cannot use `struct stat`: Swift takes its
-// members for that module's.
+// A file's metadata. Modules that can see CoreFoundation cannot use `struct stat`, because Swift
+// attributes its members to that module.
 typedef struct carillon_file_t {
   int64_t size;
-  int64_t blocks;  // of 512 bytes
+  int64_t blocks;  // in units of 512 bytes
   uint32_t mode;
   uint64_t device;
   uint64_t inode;
@@ -250,23 +252,24 @@ int32_t carillon_opened_file(int32_t descriptor, carillon_file_t *file);
 // Whether the file has this extended attribute.
 bool carillon_has_attribute(const char *path, const char *name);
 
-// Gives memory that the process has freed back to the kernel.
+// Returns memory that the process has freed to the kernel.
 void carillon_trim_memory(void);
 
 // Names the calling thread; the kernel keeps 15 bytes.
 void carillon_name_thread(const char *name);
 
-// Explains aborts: if a thread whose name begins with prefix (at most 15 bytes) aborts, the process
-// writes sentence (at most 511 bytes) to standard error and exits with status. Other aborts are
-// unchanged. Copies both texts. Call it once, before such threads exist.
+// Installs a handler that explains aborts. If a thread whose name begins with `prefix` (at most 15
+// bytes) aborts, the process writes `sentence` (at most 511 bytes) to standard error and exits with
+// `status`. Other aborts are unaffected. Both strings are copied. Call this once, before such threads
+// exist.
 void carillon_explain_aborts(const char *prefix, const char *sentence, int32_t status);
 
-// Starts to write that range to the disk without waiting. A later sync still reports every error,
-// because only calls that wait clear it.
+// Starts writing the range to disk without waiting. A later sync still reports every error, because
+// only calls that wait clear the error state.
 void carillon_begin_sync(int32_t descriptor, int64_t offset, int64_t count);
 
-// Forbids core dumps of this process, and other processes of its user to read its memory and its
-// open files. Programs that it starts are not affected.
+// Disables core dumps of this process, and prevents other processes of the same user from reading its
+// memory and open files. Programs that it starts are not affected.
 void carillon_forbid_dumps(void);
 
 // Makes a write to a pipe without a reader an error (EPIPE) instead of a signal.
