@@ -7,11 +7,10 @@ import Testing
 /// A page of `docs/` whose commands run as written, in one shell, against real processes. Only the
 /// ports from 7601 on, and 7681, are replaced by free ones.
 struct ManualPage {
-  let name: String
   let text: String
 
+  /// - Parameter name: The page's path below `docs/`, without the extension, such as `operate/nodes`.
   init(_ name: String) throws {
-    self.name = name
     let page = URL(filePath: #filePath).deletingLastPathComponent()
       .appending(path: "../../docs/\(name).md")
     text = try String(contentsOf: page, encoding: .utf8)
@@ -52,8 +51,7 @@ struct ManualPage {
     if script.contains("127.0.0.1:7681"), let address = try await Ports.free(1).first {
       script = script.replacingOccurrences(of: "127.0.0.1:7681", with: address.description)
     }
-    let shell = try Program(
-      "/bin/bash", ["-c", script], log: directory + "/\(name).log")
+    let shell = try Program("/bin/bash", ["-c", script], log: directory + "/page.log")
     let status = try await shell.exitStatus(within: limit)
     let output = shell.output
     // The summary of a run has only the first lines of a message.

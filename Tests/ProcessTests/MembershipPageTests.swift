@@ -3,11 +3,11 @@ import GRPC
 import TestKit
 import Testing
 
-/// Runs the commands of `docs/operate/nodes.md`, as `OperationsTests` does for its page.
+/// Runs the commands of `docs/operate/nodes.md` against real nodes.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct MembershipPageTests {
     @Test func commandsOfThePageSucceed() async throws {
-      let page = try ManualPage("membership")
+      let page = try ManualPage("operate/nodes")
       #expect(page.blocks.count == 6)
       let directory = try TemporaryDirectory()
       let parts = try await page.run(in: directory.path, ports: 6, within: .seconds(60))
