@@ -1,8 +1,10 @@
 import Foundation
 import Testing
 
-/// Checks that every page of the manual can be found, and that every link leads somewhere.
+/// Checks that an index lists every page of the manual, and that every link has a target.
 @Suite struct ManualTests {
+  static let mainIndex = "docs/README.md"
+  static let decisionIndex = "docs/internals/decisions/README.md"
   static let manual = Tree.paths(in: "docs").filter { $0.hasSuffix(".md") }
   static let pages =
     ["README.md", "CONTRIBUTING.md"] + manual
@@ -12,7 +14,7 @@ import Testing
     try Markdown(Tree.read(page)).links.compactMap { Link($0, on: page) }
   }
 
-  /// Why the link leads nowhere; nil if it is good.
+  /// Returns why the link is dead, or nil if its file and heading exist.
   static func problem(of link: Link) -> String? {
     guard FileManager.default.fileExists(atPath: Tree.root.appending(path: link.path).path) else {
       return "there is no file \(link.path)"
@@ -22,12 +24,34 @@ import Testing
     return anchors.contains(anchor) ? nil : "\(link.path) has no heading for #\(anchor)"
   }
 
-  @Test(arguments: ["docs", "docs/internals/decisions"])
-  func indexListsEveryPage(of folder: String) throws {
-    let index = "\(folder)/README.md"
+  /// Returns why the link would be dead in the package, which ships `docs/` without `docs/internals`,
+  /// or nil if the page may have this link. The index is exempt, because it lists the internals too.
+  static func packagingProblem(of link: Link, on page: String) -> String? {
+    guard isShipped(page), page != mainIndex, !isShipped(link.path) else { return nil }
+    return "the package does not ship \(link.path): remove the link"
+  }
+
+  static func isShipped(_ path: String) -> Bool {
+    path.hasPrefix("docs/") && !(path + "/").hasPrefix("docs/internals/")
+  }
+
+  /// Returns the index that must list the page.
+  static func index(for page: String) -> String {
+    page.hasPrefix("docs/internals/decisions/") && page != decisionIndex ? decisionIndex : mainIndex
+  }
+
+  @Test func everyPageIsInOneOfTheFiveFolders() {
+    let folders = ["start", "guides", "operate", "reference", "internals"].map { "docs/\($0)/" }
+    for page in Self.manual where page != Self.mainIndex && !folders.contains(where: page.hasPrefix)
+    {
+      Issue.record("move \(page) into one of \(folders.joined(separator: ", "))")
+    }
+  }
+
+  @Test(arguments: [mainIndex, decisionIndex])
+  func indexListsEveryPage(index: String) throws {
     let listed = Set(try Self.links(on: index).map(\.path) + [index])
-    let pages = Self.manual.filter { $0.hasPrefix(folder + "/") }
-      .filter { !$0.dropFirst(folder.count + 1).contains("/") }
+    let pages = Self.manual.filter { Self.index(for: $0) == index }
     #expect(pages.count > 20)
     for page in pages where !listed.contains(page) {
       Issue.record("\(page) is not in the index: add a row to \(index)")
@@ -37,15 +61,14 @@ import Testing
   @Test func linksLeadToFilesAndHeadings() throws {
     for page in Self.pages {
       for link in try Self.links(on: page) {
-        if let problem = Self.problem(of: link) { Issue.record("\(page): \(problem)") }
-        if page.hasPrefix("docs/"), !link.path.hasPrefix("docs/") {
-          Issue.record("\(page): the package ships only docs/, so name \(link.path) without a link")
+        if let problem = Self.problem(of: link) ?? Self.packagingProblem(of: link, on: page) {
+          Issue.record("\(page): \(problem)")
         }
       }
     }
   }
 
-  /// Comments, messages, units and alarms send people to pages too.
+  /// Comments, messages, systemd units and alarms also refer to pages of the manual.
   @Test func pagesThatOtherFilesNameExist() {
     for path in ["Sources", "cluster", "proto", "tools"].flatMap(Tree.paths) {
       guard let text = try? Tree.read(path), text.range(of: ".md") != nil else { continue }
@@ -55,9 +78,7 @@ import Testing
       for rest in rests {
         let target = rest.prefix { $0.isLetter || $0.isNumber || "-_/.#".contains($0) }
           .trimmingCharacters(in: ["."])
-        guard target.contains(".md"), let link = Link(target, on: "docs/README.md") else {
-          continue
-        }
+        guard target.contains(".md"), let link = Link(target, on: Self.mainIndex) else { continue }
         if let problem = Self.problem(of: link) { Issue.record("\(path): \(problem)") }
       }
     }
@@ -80,11 +101,25 @@ import Testing
   }
 
   @Test(arguments: [
-    ("../schedules.md#overlap", true), ("#decisions", true), ("../images", true),
-    ("schedules.md", false), ("../schedules.md#overlaps", false), ("#overlap", false),
+    ("../testing.md#steps", true), ("#decisions", true), ("../../images", true),
+    ("testing.md", false), ("../testing.md#step", false), ("#steps", false),
   ])
   func deadLinksAreFound(target: String, isGood: Bool) throws {
-    let link = try #require(Link(target, on: "docs/internals/decisions/README.md"))
+    let link = try #require(Link(target, on: Self.decisionIndex))
     #expect((Self.problem(of: link) == nil) == isGood)
+  }
+
+  @Test(arguments: [
+    ("docs/guides/jobs.md", "../operate/nodes.md", true),
+    ("docs/guides/jobs.md", "../internals/testing.md", false),
+    ("docs/guides/jobs.md", "../internals", false),
+    ("docs/guides/jobs.md", "../../CONTRIBUTING.md", false),
+    ("docs/README.md", "internals/testing.md", true),
+    ("docs/internals/testing.md", "../../CONTRIBUTING.md", true),
+    ("CONTRIBUTING.md", "docs/internals/testing.md", true),
+  ])
+  func shippedPagesLinkOnlyToShippedFiles(page: String, target: String, isAllowed: Bool) throws {
+    let link = try #require(Link(target, on: page))
+    #expect((Self.packagingProblem(of: link, on: page) == nil) == isAllowed)
   }
 }
