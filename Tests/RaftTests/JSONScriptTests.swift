@@ -43,8 +43,9 @@ import Units
       contentsOf: root.appending(path: "docs/internals/histories.md"), encoding: .utf8)
     let files = try ["core.jsonl", "core.out.jsonl", "core.trace.jsonl"].map(JSONScriptTests.read)
     let known = Set(files.flatMap { $0.split(separator: "\n").map(String.init) })
+    // The page also shows lines of a history, which begin with "type".
     let shown = page.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
-      .filter { $0.hasPrefix("{\"") }
+      .filter { $0.hasPrefix("{\"") && !$0.hasPrefix("{\"type\"") }
     #expect(shown.count > 8)
     for line in shown where !known.contains(line) {
       Issue.record("no line of the example: \(line)")
