@@ -2,8 +2,8 @@ import Raft
 import Replica
 import StateMachine
 
-/// The catalogue of known bugs. Each is a switch in the target that would contain the bug, and most
-/// were seen in systems like this one.
+/// The catalogue of known bugs. Each bug is a switch in the target that would contain it, and most
+/// have been seen in similar systems.
 package struct Bug: Sendable {
   package enum Module: String, Sendable, CaseIterable {
     case raft = "Raft"
@@ -14,10 +14,10 @@ package struct Bug: Sendable {
 
   package var name: String
   package var module: Module
-  /// What the bug does.
+  /// A description of what the bug does.
   package var effect: String
   package var mutations: SimulatorMutations
-  /// Faults that are needed to expose it.
+  /// The faults that are needed to expose the bug.
   package var needs: [FaultKind] = []
 
   private static func raft(
@@ -95,10 +95,13 @@ package struct Bug: Sendable {
       "An election timeout starts an election without a PreVote (section 9.6)"),
     raft(
       "ignores-stickiness", .ignoresStickiness,
-      "A node that hears from a leader votes for other candidates all the same (section 4.2.3)"),
+      "A node that hears from a leader still votes for other candidates (section 4.2.3)"),
     raft(
       "counts-foreigners", .countsForeigners,
-      "The votes and acknowledgements of a wiped node count as those of the member it was",
+      """
+      The votes and acknowledgements of a wiped node count as those of the member that it used \
+      to be
+      """,
       needs: [.foreigner]),
     raft(
       "acknowledges-unmatched", .acknowledgesUnmatched,
@@ -130,56 +133,62 @@ package struct Bug: Sendable {
 
     state(
       "takes-old-tokens", .takesOldTokens,
-      "The end of a lease is accepted whatever token it names"),
+      "The end of a lease is accepted without checking its token"),
     state("forgets-keys", .forgetsKeys, "A repeated idempotency key does the work again"),
-    state("forgets-keys-early", .forgetsKeysEarly, "Keys are forgotten as soon as time moves on"),
+    state(
+      "forgets-keys-early", .forgetsKeysEarly,
+      "Idempotency keys are forgotten as soon as time advances"),
     state(
       "fires-twice", .firesTwice,
-      "A due time is decided although it has been decided before", replica: .schedulesAhead),
+      "A scheduled run is decided although it has been decided before", replica: .schedulesAhead),
     state(
       "fires-old-versions", .firesOldVersions,
-      "A due time is decided although it was computed from an older version of the schedule"),
+      "A scheduled run is decided although it was computed from an older version of the schedule"),
     state("fires-while-paused", .firesWhilePaused, "A paused schedule still fires"),
     state("retries-at-once", .retriesAtOnce, "A retry does not wait for its backoff"),
-    state("reuses-attempts", .reusesAttempts, "The next attempt has the number of the last one"),
+    state(
+      "reuses-attempts", .reusesAttempts, "The next attempt reuses the number of the previous one"),
     state(
       "hides-grants", .hidesGrants,
       "A grant is not written, so that the store differs from memory"),
     state("hides-returns", .hidesReturns, "An attempt's return to the queue is not written"),
-    state("skips-offsets", .skipsOffsets, "Event offsets leave numbers out"),
+    state("skips-offsets", .skipsOffsets, "Event offsets skip numbers"),
     state(
       "miscounts-lost", .miscountsLost,
-      "A lost attempt adds its execution to the waiting ones twice"),
+      "A lost attempt counts its execution as waiting twice"),
     state(
       "depends-on-life", .dependsOnLifetime,
       "The digest depends on how many entries the process has applied, and differs after a replay",
       needs: [.kill]),
     state(
       "acts-as-known", .actsAsKnown,
-      "The digest names the newest version that the build knows instead of the one in force",
+      "The digest names the newest version that the build knows instead of the one in effect",
       needs: [.upgrade]),
     state("keeps-lost-leases", .keepsLostLeases, "A session that was lost keeps its leases"),
     state(
       "loses-long-leases", .losesLongLeases,
-      "A silent session loses the leases that may go on without contact, too"),
+      "A silent session also loses the leases that may continue without contact"),
     state(
       "repeats-lost", .repeatsLost,
-      "An attempt that was cut off is repeated, although its job forbids that"),
+      "An interrupted attempt is repeated, although its job forbids that"),
     state(
       "hides-progress", .hidesProgress,
       "The progress of a large batch is not written, so that a restart creates its executions again",
       needs: [.kill]),
     state(
       "drops-read-ahead", .dropsReadAhead,
-      "A consumer's cursor passes the events that were read ahead, and they do not become pending"),
+      "A consumer's cursor skips the events that were read ahead, so they never become pending"),
     state(
       "ignores-key-order", .ignoresKeyOrder,
-      "An event is delivered although an earlier one of its key is pending"),
+      "An event is delivered although an earlier event with its key is pending"),
     state(
       "ends-replay-early", .endsReplayEarly,
-      "A replay counts the last event of its range and does not deliver it"),
-    state("keeps-permits", .keepsPermits, "A start takes no permit of its rates"),
-    state("takes-no-units", .takesNoUnits, "A running execution counts for no pool and no key"),
+      "A replay counts the last event of its range but does not deliver it"),
+    state(
+      "keeps-permits", .keepsPermits, "Starting an execution consumes no permit of its rate limits"),
+    state(
+      "takes-no-units", .takesNoUnits,
+      "A running execution does not count against its pools or its concurrency key"),
     state("closes-late", .closesLate, "A queue stays open for the first half second of its window"),
     state("ignores-skips", .ignoresSkips, "Runs that are skipped for overlap leave a job healthy"),
     state(
@@ -190,33 +199,34 @@ package struct Bug: Sendable {
       "renews-at-once", .renewsAtOnce, "A renewal is acknowledged without a round to a quorum"),
     replica(
       "reads-before-apply", .readsBeforeApply,
-      "A linearizable read is answered before this node has applied the leader's index"),
+      "A linearizable read is answered before this node has applied the leader's commit index"),
     replica(
       "writes-ahead", .writesAhead,
       "The store is written beyond what this node's log holds durably", needs: [.slowSync]),
     replica(
       "cuts-unflushed", .compactsUnflushed,
-      "The log is compacted up to what is applied, flushed or not", needs: [.powerLoss, .kill]),
+      "The log is compacted up to the applied index, even if the store is not flushed",
+      needs: [.powerLoss, .kill]),
     replica("loses-deletes", .losesDeletes, "Deletes never reach the store", needs: [.kill]),
     replica(
       "expires-at-once", .expiresAtOnce,
-      "A new leader counts the silence of sessions from before its time"),
+      "A new leader counts the time that sessions were silent before it was elected"),
     replica(
       "keeps-old-changes", .keepsOldChanges,
-      "Changes made before a snapshot are written over it", needs: [.absence, .kill]),
+      "Changes made before a snapshot overwrite the snapshot", needs: [.absence, .kill]),
     replica(
-      "credits-twice", .creditsTwice, "Grants on their way to a worker do not use up its credit"),
+      "credits-twice", .creditsTwice, "Grants in flight to a worker do not use up its credit"),
     replica(
       "applies-damaged", .appliesDamaged,
-      "Damaged bodies are read, and applied", needs: [.flippedBody, .kill]),
+      "Damaged bodies are read and applied", needs: [.flippedBody, .kill]),
     replica(
-      "takes-back-held", .takesBackHeld, "Leases are taken back from a worker that holds them"),
+      "takes-back-held", .takesBackHeld, "Leases are revoked from a worker that still holds them"),
     replica(
       "skips-missed", .skipsMissed,
-      "A new leader continues from the present, and leaves out what fell due before"),
+      "A new leader continues from the present, and skips the runs that were scheduled earlier"),
     replica(
       "stamps-own-clock", .stampsOwnClock,
-      "The leader stamps entries with its own clock, however wrong that is",
+      "The leader stamps entries with its own clock, however wrong that clock is",
       needs: [.clockJump, .skew]),
     replica(
       "raises-early", .raisesEarly,
@@ -258,7 +268,8 @@ package struct Bug: Sendable {
       needs: [.absence, .kill]),
     disk(
       "believes-names", .believesNames,
-      "A start does not sync the names of the segments that it found", needs: [.kill, .powerLoss]),
+      "A starting node does not sync the names of the segments that it found",
+      needs: [.kill, .powerLoss]),
     disk(
       "writes-before-name", .writesBeforeName,
       "A new segment is written before its name is on disk", needs: [.powerLoss]),
@@ -279,7 +290,8 @@ package struct Bug: Sendable {
     self.needs = needs
   }
 
-  /// Runs seeds until one finds the bug. Returns how many it took, the seed and the violation.
+  /// Runs seeds until one finds the bug. Returns the number of seeds tried, the seed and the
+  /// violation.
   package func findSeed(
     from first: UInt64 = 0, through last: UInt64
   ) -> (seeds: Int, seed: UInt64, violation: String)? {

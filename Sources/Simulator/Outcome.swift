@@ -4,42 +4,43 @@ public import Units
 /// The result of a run.
 public struct Outcome: Sendable {
   public var seed: UInt64
-  /// The first violation that was found, in one line; nil if every guarantee was kept.
+  /// The first violation that was found, in one line, or nil if every guarantee was kept.
   public var violation: String?
-  /// When it was found, measured from the start of the run.
+  /// When the violation was found, measured from the start of the run.
   public var violatedAt: TimeSpan
   /// The kinds of faults that the seed drew and the options allowed.
   public var kinds: FaultKinds
-  /// Hash over every input and effect of every node, in order: equal for equal seeds, whatever the
-  /// build and the process.
+  /// A hash of every input and effect of every node, in order. Equal seeds give equal hashes in
+  /// every build and process.
   public var trace: UInt64
-  /// How often each kind of fault happened, by `FaultKind.rawValue`.
+  /// How many times each kind of fault happened, indexed by `FaultKind.rawValue`.
   public var coverage: [Int]
   public var statistics: Statistics
   /// The readable history, if it was kept.
   public var history: [String]
 
-  /// Figures of a run.
+  /// The statistics of a run.
   public struct Statistics: Hashable, Sendable {
     /// Simulated time.
     public var milliseconds: Int64 = 0
-    /// Nodes at the end of the run, including removed ones.
+    /// The number of nodes at the end of the run, including removed ones.
     public var nodes = 0
     public var firstNodes = 0
-    /// Events of the simulation.
+    /// The number of simulation events.
     public var steps = 0
     public var messages = 0
     public var elections = 0
     public var restarts = 0
-    /// Snapshots installed.
+    /// The number of snapshots installed.
     public var snapshots = 0
     public var applied: UInt64 = 0
     public var calls = 0
     public var answered = 0
-    /// Records that the linearizability checker could not decide, and schedules whose due times are
-    /// uncertain.
+    /// The number of records that the linearizability checker could not decide, plus the schedules
+    /// whose scheduled times are uncertain.
     public var undecided = 0
-    /// Attempts that ran to their end although their session's time to live had passed.
+    /// The number of attempts that ran to completion although their session's time to live had
+    /// passed.
     public var outlasted = 0
     public var consumers = ConsumerCounts()
 

@@ -13,7 +13,7 @@ public final class Simulation {
   public let seed: UInt64
   public let options: SimulatorOptions
   let mix: FaultMix
-  /// For directed tests: every snapshot stream fails.
+  /// Makes every snapshot stream fail. Used by directed tests.
   var breaksSnapshots = false
   var random: RandomStreams
 
@@ -21,7 +21,7 @@ public final class Simulation {
   var queue = EventQueue<Event>()
   var now = Monotonic(nanoseconds: 1_000_000_000)
   var network = Network()
-  /// The faults have ended.
+  /// Whether the faults have ended.
   var isHealed = false
   /// The follower that all faults affect, and the leader that must keep leading.
   var steady: (victim: Int, leader: NodeID)?
@@ -30,10 +30,10 @@ public final class Simulation {
   var oracle = Oracle()
   var report: Report
 
-  /// Called after each step, start and death of a node; the core is nil if the node is down.
+  /// Called after each step, start and death of a node. The core is nil if the node is down.
   package var observer: ((NodeID, Monotonic, NodeEvent, Raft?) -> Void)?
 
-  /// What may change a core's state.
+  /// An event that may change a core's state.
   package enum NodeEvent {
     case input(ReplicaInput)
     case start
@@ -43,19 +43,19 @@ public final class Simulation {
   private var spareEffects = ReplicaEffects()
   var nextCall: UInt64 = 0
   var nextReceived: UInt64 = 0
-  /// Snapshots received from streams, until they are installed or dropped.
+  /// Snapshots received from streams, kept until they are installed or dropped.
   var receivedSnapshots: [UInt64: SimulatedStore] = [:]
   var nextIncarnation: UInt64 = 0
-  /// An operator's membership change is in progress; there is one at a time.
+  /// Whether an operator's membership change is in progress. Only one runs at a time.
   var changeIsUnderWay = false
-  /// The nodes run two builds.
+  /// Whether the nodes run two different builds.
   var hasMixedBuilds = false
-  /// A connection first reports the version that its node's build knows, as it does between mixed
-  /// builds. Without that, the cluster stays at the first machine version.
+  /// Whether a connection first reports the version that its node's build knows, as it does between
+  /// mixed builds. Without that report, the cluster stays at the first machine version.
   var reportsBuilds = false
-  /// The highest index applied a while after the faults. Every member must reach it soon.
+  /// The highest index that was applied a while after the faults. Every member must reach it soon.
   var catchUpTarget: LogIndex?
-  /// A test has changed a node's state from outside, so the node is expected to stop.
+  /// Set when a test has changed a node's state from outside, so that the node is expected to stop.
   var expectsStops = false
 
   public init(seed: UInt64, options: SimulatorOptions = SimulatorOptions()) {
@@ -78,12 +78,13 @@ public final class Simulation {
   /// Injects faults while clients work, then ends them, gives the cluster time to recover and
   /// checks everything.
   public func run() -> Outcome {
-    // A few seeds keep the first version, by which a cluster acts until its last node is upgraded.
+    // A few seeds stay at the first machine version, as a cluster does until its last node is
+    // upgraded.
     reportsBuilds = seed % 16 != 14
     beginClients()
     advance(until: now + mix.duration)
     heal()
-    advance(until: now + mix.busySpan + .milliseconds(5_500))
+    advance(until: now + mix.busyDuration + .milliseconds(5_500))
     drainConsumers()
     if violation == nil { checkEnd() }
     return outcome
@@ -146,8 +147,8 @@ public final class Simulation {
     checkTurn(index)
   }
 
-  /// Queues one event for a node's alarm, and another only if the first comes too late: usually the
-  /// alarm is just postponed.
+  /// Queues an event for a node's alarm, unless an earlier one is already queued. Usually an alarm
+  /// is only postponed, which needs no new event.
   func wake(_ index: Int, at time: Monotonic) {
     guard time < nodes[index].wakesAt else { return }
     nodes[index].wakesAt = time
@@ -168,8 +169,8 @@ public final class Simulation {
     step(index, .timer)
   }
 
-  /// Fails if a node is woken too often. An alarm that the node does not handle fires again at once
-  /// and keeps its loop busy.
+  /// Fails if a node is woken too often. An alarm that the node does not handle fires again
+  /// immediately and keeps its event loop busy.
   private func countWakeUp(_ index: Int) {
     let node = nodes[index]
     if now >= node.wakeUps.since + .milliseconds(100) { node.wakeUps = (now, 0) }
@@ -181,7 +182,7 @@ public final class Simulation {
 
   private static let maxWakeUps = 500
 
-  /// Passes one input to a node and opens a turn if there is none; several inputs may share a turn.
+  /// Passes one input to a node, and opens a turn if none is open. Several inputs may share a turn.
   func step(_ index: Int, _ input: ReplicaInput) {
     let node = nodes[index]
     guard node.replicaBox != nil else { return }
@@ -220,10 +221,10 @@ public final class Simulation {
 
   // MARK: State
 
-  /// The place of the node with this id; nil if there is none.
+  /// Returns the index of the node with this ID, or nil if there is none.
   func index(of id: NodeID) -> Int? { nodes.firstIndex { $0.id == id && $0.id != NodeID(0) } }
 
-  /// A node that leads and is ready.
+  /// The index of a node that is the leader and is ready.
   var leader: Int? { nodes.firstIndex { $0.replicaBox?.isReady ?? false } }
 
   var outcome: Outcome {
@@ -245,7 +246,7 @@ extension Simulation {
     indirect case input(at: Int, generation: Int, ReplicaInput)
     /// A sync of the log returns.
     case log(Int, generation: Int)
-    /// The log's thread begins.
+    /// The log's thread starts.
     case pump(Int, generation: Int)
     case settle(Int, generation: Int, cycle: UInt64)
     indirect case state(Int, generation: Int, StateWork)
@@ -267,7 +268,8 @@ extension Simulation {
     /// Clients have worked for a while without faults.
     case setCatchUpTarget
 
-    /// The node that the event belongs to, and its generation; nil for events outside of all nodes.
+    /// The node that the event belongs to, and its generation. Nil for events that belong to no
+    /// node.
     var target: (Int, Int)? {
       switch self {
       case .input(let index, let generation, _), .log(let index, let generation),

@@ -1,21 +1,21 @@
 public import Units
 
-/// The options of a run besides its seed. The seed draws everything that they leave open.
+/// The options of a run besides its seed. Anything that they leave unset is drawn from the seed.
 public struct SimulatorOptions: Sendable {
-  /// Nodes at the start; nil draws 3 to 7.
+  /// The initial number of nodes. If nil, 3 to 7 are drawn.
   public var nodes: Int?
-  /// Simulated time under faults; nil draws some seconds.
+  /// The simulated time with faults. If nil, a few seconds are drawn.
   public var duration: TimeSpan?
   /// Kinds of faults that must not happen, whatever the seed draws.
   public var without: FaultKinds = []
-  /// Kinds that happen whether the seed draws them or not.
+  /// Kinds of faults that happen whether the seed draws them or not.
   public var with: FaultKinds = []
-  /// How many of the drawn calls clients make, in parts of 1,000.
+  /// The share of the drawn calls that clients make, in thousandths.
   public var load = 1_000
-  /// Keep the newest lines of the readable history.
+  /// Whether to keep the newest lines of the readable history.
   public var keepsHistory = false
-  /// Receives each line of the history at once, because a process that traps loses the lines it has
-  /// kept.
+  /// Receives each line of the history immediately, because a process that traps loses the lines
+  /// that it has kept.
   public var echo: (@Sendable (String) -> Void)?
   /// Known bugs to reintroduce.
   package var mutations = SimulatorMutations()

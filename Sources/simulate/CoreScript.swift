@@ -2,19 +2,22 @@ import ArgumentParser
 import Glibc
 import RaftScripts
 
-/// `simulate core`: lets external checkers drive consensus cores by commands.
+/// `simulate core`: lets external checkers drive Raft cores with commands.
 struct CoreScript: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "core",
-    abstract: "Drive consensus cores by commands on standard input, one JSON object a line.",
+    abstract: "Drive Raft cores with commands from standard input, one JSON object per line.",
     discussion: """
-      What the cores do and say is printed as JSON objects, one a line; 'status' prints all that each \
-      node knows. docs/internals/histories.md#interfaces-for-external-checkers lists commands and lines. Everything is decided by the \
-      commands: the same input gives the same output, byte for byte.
-      Exit status: 0 all was done, 64 usage, 65 a line that is no command or cannot be done.
+      The cores' actions and messages are printed as JSON objects, one per line. The command \
+      'status' prints the full state of each node. \
+      docs/internals/histories.md#interfaces-for-external-checkers lists the commands and the \
+      output. The output is deterministic: the same input gives the same output, byte for byte.
+
+      Exit status: 0 on success, 64 for an invalid command line, 65 if an input line is invalid \
+      or cannot be run.
       """)
 
-  @Flag(help: "Print each change of a core's state, and its cause, as a line of its own.")
+  @Flag(help: "Also print each change of a core's state, with its cause.")
   var trace = false
 
   func run() throws {
@@ -22,7 +25,7 @@ struct CoreScript: ParsableCommand {
     while let line = readLine() {
       do throws(JSONScript.Failure) {
         for line in try script.run(line) { print(line) }
-        // A program that drives this through a pipe waits for the answer.
+        // A program that drives this command through a pipe waits for the response.
         fflush(nil)
       } catch {
         fflush(nil)

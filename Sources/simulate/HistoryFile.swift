@@ -12,7 +12,7 @@ enum HistoryFile {
     try write(bytes, to: file, path)
   }
 
-  /// Creates or empties the file and opens it; it is closed when the process ends.
+  /// Creates or truncates the file and opens it. The file is closed when the process ends.
   static func begin(_ path: String) throws(WriteError) -> Int32 {
     let file = unsafe open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_APPEND, 0o644)
     guard file >= 0 else { throw WriteError(path: path, number: errno) }
@@ -44,7 +44,7 @@ enum HistoryFile {
 
     var description: String {
       let reason = unsafe String(cString: strerror(number))
-      return "'\(path)' cannot be written: \(reason)"
+      return "cannot write '\(path)': \(reason)"
     }
   }
 }

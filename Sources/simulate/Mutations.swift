@@ -7,32 +7,37 @@ import Simulator
 struct Mutations: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "mutations",
-    abstract: "Put a known bug back, and run seeds until one finds it.",
+    abstract: "Reintroduce a known bug, and run seeds until one finds it.",
     discussion: """
-      Prints a table row: bug, module, what the bug does, how many seeds it took, the seed that \
-      found it, and the violation. Each seed is named on standard error before it is run, so that \
-      the seed of a trap is known.
-      Exit status: 0 found, 1 not found within the seeds, 64 usage.
+      Prints a table row with the bug, its module, what it does, the number of seeds tried, the \
+      seed that found it, and the violation. Each seed is printed to standard error before it \
+      runs, so that the seed is known if the process crashes.
+
+      Exit status: 0 if the bug was found, 1 if no seed found it, 64 for an invalid command \
+      line.
       """)
 
   @Flag(help: "Print the names of all bugs.") var list = false
-  @Flag(help: "Print the bug's module and what it does, and run nothing.") var describe = false
-  @Option(help: "The bug.") var bug: String?
-  @Option(help: "The first seed.") var first: UInt64 = 0
-  @Option(help: "How many seeds are tried at most.") var most: UInt64 = 200
+  @Flag(help: "Print the bug's module and description, and exit.") var describe = false
+  @Option(help: "The name of the bug.") var bug: String?
+  @Option(help: "The first seed to try.") var first: UInt64 = 0
+  @Option(help: "The maximum number of seeds to try.") var most: UInt64 = 200
 
   func run() throws {
     if list {
       for bug in Bug.all { print(bug.name) }
       return
     }
-    guard let name = bug else { throw ValidationError("--bug names a bug, --list all of them") }
+    guard let name = bug else {
+      throw ValidationError("--bug is required: use --list to see the names of all bugs")
+    }
     guard let bug = Bug(named: name) else {
-      throw ValidationError("there is no bug '\(name)'; --list names all")
+      throw ValidationError("unknown bug '\(name)': use --list to see the names of all bugs")
     }
     if describe { return print("\(bug.module.rawValue) | \(bug.effect)") }
     guard most > 0, first <= UInt64.max - most else {
-      throw ValidationError("--most is at least 1")
+      throw ValidationError(
+        "--most must be at least 1, and --first plus --most must fit into 64 bits")
     }
     for seed in first..<(first + most) {
       let text = "seed \(seed)\n"
@@ -47,7 +52,7 @@ struct Mutations: ParsableCommand {
   }
 
   private func row(_ bug: Bug, _ seeds: String, _ seed: String, _ how: String) {
-    // The row holds only the start of a violation; a run of that seed shows all of it.
+    // The row holds only the start of a violation. Running that seed shows the full text.
     let line = how.split(separator: "\n").first.map { $0.replacing("|", with: "/") } ?? ""
     let how = line.count > 160 ? line.prefix(159) + "…" : line
     print(

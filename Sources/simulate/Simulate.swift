@@ -9,41 +9,45 @@ import Units
 struct Simulate: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "tools/simulate",
-    abstract: "Whole clusters under faults in one thread; a seed decides everything.",
+    abstract: "Simulate whole clusters under faults, deterministically from a seed.",
     discussion: """
-      Each seed draws its own nodes, faults and calls. A failing seed is made smaller; the last that \
-      happened is printed, and one command that runs it again and tells all of it.
+      Each seed determines its own nodes, faults and calls. When a seed fails, the simulator \
+      shrinks the run, then prints its last events and a command that replays it in full.
       """,
     subcommands: [CoreScript.self, Mutations.self])
 
   @Option(help: "Run this seed only.") var seed: UInt64?
-  @Option(help: "Run the seeds from A up to and including B: A..B.") var seeds: String?
-  @Option(help: "Run seeds from the first of --seeds on (0) for so many minutes.")
+  @Option(help: "Run the seeds from A through B, written as A..B.") var seeds: String?
+  @Option(help: "Run for this many minutes, starting at the first of --seeds (default: 0).")
   var minutes: Double?
-  @Flag(help: "Tell what happened, line by line; in the last seed that was run.") var replay = false
-  @Flag(help: "Print seed and trace digest of each run, and nothing else.") var digests = false
-  @Option(help: "Nodes at the start, 1 to 9.") var nodes: Int?
-  @Option(help: "Simulated milliseconds under faults.") var milliseconds: Int64?
-  @Option(help: "Kinds of faults to leave out, by commas.") var without: String?
-  @Option(help: "Kinds of faults to have in any case, by commas.") var with: String?
-  @Option(help: "Calls of clients, in parts of 1,000 of what the seed draws.") var load: Int?
-  @Option(help: "Write what clients saw as JSON lines; of the last seed that was run.")
+  @Flag(help: "Print every event of the last seed that was run.") var replay = false
+  @Flag(help: "Print only the seed and trace digest of each run.") var digests = false
+  @Option(help: "The initial number of nodes (1 to 9).") var nodes: Int?
+  @Option(help: "The simulated time with faults, in milliseconds.") var milliseconds: Int64?
+  @Option(help: "Kinds of faults to exclude, comma-separated.") var without: String?
+  @Option(help: "Kinds of faults to include in every run, comma-separated.") var with: String?
+  @Option(help: "The client load, in thousandths of the load that the seed draws.") var load: Int?
+  @Option(help: "Write the clients' history of the last seed to this file, as JSON lines.")
   var history: String?
-  @Option(help: "Write each change of a core's state as JSON lines; of the last seed that was run.")
+  @Option(help: "Write the Raft state changes of the last seed to this file, as JSON lines.")
   var trace: String?
 
   @Option(help: ArgumentHelp(visibility: .hidden)) var progress: String?
 
   func validate() throws {
-    if let nodes, !(1...9).contains(nodes) { throw ValidationError("--nodes wants 1 to 9") }
+    if let nodes, !(1...9).contains(nodes) {
+      throw ValidationError("--nodes must be between 1 and 9")
+    }
     if seed != nil, seeds != nil || minutes != nil {
-      throw ValidationError("--seed is one seed: leave out --seeds and --minutes")
+      throw ValidationError("--seed cannot be combined with --seeds or --minutes")
     }
-    if let minutes, !(minutes > 0) { throw ValidationError("--minutes wants more than 0") }
+    if let minutes, !(minutes > 0) { throw ValidationError("--minutes must be greater than 0") }
     if let milliseconds, !(1...3_600_000).contains(milliseconds) {
-      throw ValidationError("--milliseconds wants 1 to 3600000")
+      throw ValidationError("--milliseconds must be between 1 and 3600000")
     }
-    if let load, !(0...1_000).contains(load) { throw ValidationError("--load wants 0 to 1000") }
+    if let load, !(0...1_000).contains(load) {
+      throw ValidationError("--load must be between 0 and 1000")
+    }
     _ = try range()
   }
 
@@ -101,10 +105,11 @@ struct Simulate: ParsableCommand {
     smallest.keepsHistory = true
     let history = Simulation(seed: outcome.seed, options: smallest).run().history
     if history.count > Simulate.lastLines {
-      print("its last \(Simulate.lastLines) lines of \(history.count), in microseconds:")
+      print(
+        "the last \(Simulate.lastLines) of \(history.count) events, with times in microseconds:")
     }
     for line in history.suffix(Simulate.lastLines) { print(line) }
-    print("all of it: \(shrinker.options.command(seed: outcome.seed))")
+    print("to replay it in full: \(shrinker.options.command(seed: outcome.seed))")
   }
 
   /// How many lines of a failing seed's history are printed without --replay.
@@ -126,14 +131,14 @@ struct Simulate: ParsableCommand {
     for name in (list ?? "").split(separator: ",") {
       guard let kind = FaultKind(name: String(name)) else {
         throw ValidationError(
-          "'\(name)' is no kind of fault; there are \(FaultKinds.all.names)")
+          "unknown kind of fault '\(name)': use one of \(FaultKinds.all.names)")
       }
       kinds.insert(kind)
     }
     return kinds
   }
 
-  /// The processor time of this process in nanoseconds; other work on the machine does not count.
+  /// The CPU time of this process in nanoseconds. Other work on the machine does not count.
   private static var processorTime: UInt64 { UInt64(clock()) * 1_000 }
 
   private func range() throws -> ClosedRange<UInt64> {
@@ -144,7 +149,8 @@ struct Simulate: ParsableCommand {
     guard parts.count == 2, let first = parts[0], let last = parts[1], first <= last,
       last < UInt64.max
     else {
-      throw ValidationError("--seeds wants A..B with A at most B, not '\(seeds)'")
+      throw ValidationError(
+        "invalid value '\(seeds)' for --seeds: use A..B, with A no greater than B")
     }
     return first...last
   }

@@ -28,7 +28,7 @@ final class StateTrace {
 }
 
 extension Simulation.NodeEvent {
-  /// `append_request from n1`, `timer`, `start`.
+  /// The event's name in a trace, such as `append_request from n1`, `timer` or `start`.
   fileprivate var text: String {
     switch self {
     case .start: "start"
@@ -41,7 +41,8 @@ extension Simulation.NodeEvent {
     case .input(.snapshotReceived(_, _, let from, _)): "snapshot from \(from)"
     case .input(.snapshotSent(let peer, _)): "snapshot sent to \(peer)"
     case .input(.snapshotInstalled): "snapshot installed"
-    // The name of the case: `endOfTurn`, in which commands become an entry and entries are applied.
+    // Use the name of the case, such as `endOfTurn`, in which commands become an entry and entries
+    // are applied.
     case .input(let input): String("\(input)".prefix { $0 != "(" })
     }
   }

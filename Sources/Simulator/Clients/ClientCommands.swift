@@ -6,7 +6,7 @@ import StateMachine
 import Units
 import Workload
 
-/// Creates commands as the Services target does, and decodes their answers.
+/// Creates commands as the Services target does, and decodes their responses.
 enum ClientCommands {
   static func keyed(_ kind: CommandKind, _ key: String, _ body: Bytes) -> Command {
     Command(
@@ -28,7 +28,7 @@ enum ClientCommands {
       ).encoded())
   }
 
-  /// A job with many retries after short delays.
+  /// Creates a job with many retries and short retry delays.
   static func createJob(_ name: String) -> Command {
     var job = Job(name: name, handler: "run")
     var retry = RetryPolicy()
@@ -66,7 +66,7 @@ enum ClientCommands {
     return (response?.welcome?.session).flatMap { RecordID(text: $0) }
   }
 
-  /// A worker's report that an attempt has ended.
+  /// Creates a worker's report that an attempt has ended.
   static func report(
     _ execution: RecordID, _ token: RecordID, _ outcome: Attempt.Outcome, session: RecordID
   ) -> Command {
@@ -82,7 +82,7 @@ enum ClientCommands {
     return Command(CommandHeader(.fail, principal: "test", session: session), body: body)
   }
 
-  /// The execution's state in the answer to a worker's report.
+  /// Returns the execution's state from the response to a worker's report.
   static func state(of answer: Bytes, _ request: Ask.Request) -> History.State? {
     guard case .command(let command) = request else { return nil }
     let state: Execution.State?
@@ -94,7 +94,7 @@ enum ClientCommands {
     return state.flatMap { History.State($0) }
   }
 
-  /// The request that Services creates for a client's call.
+  /// Returns the request that Services would create for a client's call.
   static func request(_ plan: RequestPlan, _ process: UInt32) -> Ask.Request {
     let kind: CommandKind
     switch plan.operation {
@@ -117,7 +117,7 @@ enum ClientCommands {
     case .enqueue: kind = .enqueue
     case .publish: kind = .publishEvents
     case .report, .openSession, .renew:
-      preconditionFailure("\(plan.operation) is no client's")
+      preconditionFailure("\(plan.operation) is not a client operation")
     }
     let principal = "p\(process)"
     guard !plan.key.isEmpty else {

@@ -10,23 +10,23 @@ import Workload
 struct Clients {
   static let capacity = 4
   static let ttl = TimeSpan.seconds(1)
-  /// Jobs that the workload runs.
+  /// The names of the jobs that the workload runs.
   static let work = "work"
   static let tick = "tick"
 
-  /// Every call, answer and observation.
+  /// Every call, response and observation.
   var recording = Recording()
   var workload = Workload(seed: 0)
   var asks: [Ask] = []
-  /// Streams of workers to nodes, in the order in which they were opened.
+  /// The streams from workers to nodes, in the order in which they were opened.
   var streams: [WorkerStream] = []
   var workers: [Worker] = []
   var subscribers: [EventReader] = []
   var importer = Importer()
   var consumers = ConsumerGroups()
-  /// The resource outside of the cluster that handlers change.
+  /// The resource outside the cluster that handlers change.
   var resource = FencedResource()
-  /// The first answer for each idempotency key; a repeated call must get the same.
+  /// The first response for each idempotency key. A repeated call must get the same response.
   var firstAnswers: [String: Bytes] = [:]
   /// The time zones of the schedules, as the checkers interpret them.
   var zones: [String: ReferenceZone] = [:]
@@ -35,29 +35,30 @@ struct Clients {
   var opens = 0
   var pushed = 0
   var renewalsConfirmed = 0
-  /// Leases that a worker lost after receiving them, so that they were returned.
+  /// The number of leases that a worker lost after receiving them, and that were therefore
+  /// returned.
   var dropped = 0
-  /// Renewals in progress, by number: worker, session, sending time, and the newest term that had a
-  /// leader then.
+  /// Renewals in progress, by number: the worker, the session, the send time, and the newest term
+  /// that had a leader at that time.
   var renewals: [UInt64: (Int, RecordID, Monotonic, Term)] = [:]
-  /// Answers to calls that have no `Ask`.
+  /// Responses to calls that have no `Ask`.
   var directAnswers: [CallID: CallAnswer] = [:]
-  /// Join calls that succeeded, and the node id that each got.
+  /// Maps each successful join call to the node ID that it got.
   var joined: [CallID: NodeID] = [:]
-  /// Clients start no new calls.
+  /// Whether clients have stopped starting new calls.
   var isClosing = false
-  /// The log index, the stamped time and the number of executions for workers when clients stopped
-  /// starting calls.
+  /// The log index, the log time and the number of executions for workers at the moment when
+  /// clients stopped starting calls.
   var closed: (index: LogIndex, time: Instant, created: UInt64)?
 }
 
-/// An event at a client; `Simulation.Event.client` puts it into the queue.
+/// An event at a client. It is queued as `Simulation.Event.client`.
 enum ClientEvent {
   /// An `Ask` is sent, for the first time or again.
   case ask(Int)
   /// The caller of an `Ask` gives up.
   case callTimeout(Int)
-  /// A process of the closed loop, by place, makes its next call.
+  /// The closed-loop process at this index makes its next call.
   case process(Int)
   /// Calls of the open loop arrive.
   case arrival
@@ -79,15 +80,15 @@ enum ClientEvent {
   case message(to: Int, session: RecordID, epoch: Int, WorkerMessage)
   /// A worker sends a report late or again.
   case lateReport(worker: Int, Worker.HeldLease, session: RecordID)
-  /// A while after the faults, clients start no new calls (`close`); later they make their final
-  /// reads (`finalReads`).
+  /// Some time after the faults end, clients stop starting calls (`close`). Later they make their
+  /// final reads (`finalReads`).
   case close
   case finalReads
 }
 
 /// The interface between the simulation and its clients. Clients call `step(_:_:)` with commands,
-/// queries and messages of workers, draw from `random.clients`, add events to `queue`, and call
-/// `fail` if a guarantee is broken.
+/// queries and worker messages, draw from `random.clients`, add events to `queue`, and call `fail`
+/// if a guarantee is violated.
 extension Simulation {
   /// Sets up jobs and time zones at the start of a run, then starts workers and the workload.
   func beginClients() {
@@ -97,8 +98,8 @@ extension Simulation {
     if mix.imports { ask(ClientCommands.createJob(Importer.job), .setup) }
     installZones()
     advance(until: now + .seconds(1))
-    // The workload starts after the jobs exist: no checker can judge calls that are refused without
-    // them.
+    // The workload starts only after the jobs exist, because no checker can judge calls that are
+    // rejected for a missing job.
     var tenths = 0
     while violation == nil, tenths < 100, clients.asks.contains(where: { !$0.isDone }) {
       advance(until: now + .milliseconds(100))
@@ -115,7 +116,8 @@ extension Simulation {
     if mix.imports { queue.add(.client(.batch), at: now + .milliseconds(500)) }
   }
 
-  /// Starts processes, arrivals and subscribers in a cluster that has its jobs.
+  /// Starts the closed-loop processes, the open-loop arrivals and the subscribers. The jobs must
+  /// already exist.
   func beginWorkload(_ adjust: (inout WorkloadMix) -> Void = { _ in }) {
     var mix = WorkloadMix()
     mix.job = Clients.work
@@ -135,9 +137,10 @@ extension Simulation {
     }
   }
 
-  /// The faults have ended: calls in progress must be answered, and clients soon start no new ones.
+  /// Called when the faults have ended. Calls in progress must now be answered, and clients soon
+  /// stop starting new ones.
   func healClients() {
-    let end = now + mix.busySpan
+    let end = now + mix.busyDuration
     if mix.staysBusy { queue.add(.setCatchUpTarget, at: now + .milliseconds(4_500)) }
     queue.add(.client(.close), at: end)
     queue.add(.client(.finalReads), at: end + .seconds(3))
@@ -186,7 +189,7 @@ extension Simulation {
           clients.directAnswers[call] = answer
           return
         }
-        return fail("call \(call.rawValue) was answered twice, or never asked")
+        return fail("call \(call.rawValue) was answered twice, or was never made")
       }
       receive(answer, ask: ask, from: index)
     case .joined(let call, let node): clients.joined[call] = node
@@ -199,8 +202,8 @@ extension Simulation {
     }
   }
 
-  /// A process died while these calls waited in it, in order of arrival. Its workers lose their
-  /// connection.
+  /// Handles the death of a node's process. `calls` were waiting in it, in order of arrival. The
+  /// node's workers lose their connections.
   func processDied(_ index: Int, _ calls: [Int]) {
     for ask in calls { receive(.lost(hasKey: true), ask: ask, from: index) }
     for number in clients.workers.indices where clients.workers[number].attachedTo == index {
@@ -209,21 +212,22 @@ extension Simulation {
     }
   }
 
-  /// All calls, answers and observations so far.
+  /// All calls, responses and observations so far.
   public var recording: Recording { clients.recording }
 
   /// Microseconds since the run began.
   var timestamp: Int64 { (now - Monotonic(nanoseconds: 1_000_000_000)).microseconds }
 }
 
-/// The stream on which a node sends to a worker. The worker may have left it already.
+/// The stream on which a node sends messages to a worker. The worker may already have left the
+/// stream.
 struct WorkerStream {
-  var place: Int
+  var nodeIndex: Int
   /// The generation of the node's process.
   var generation: Int
   var session: RecordID
   /// The worker's `epoch` when it attached.
   var epoch: Int
-  /// The node has received the attachment.
+  /// Whether the node has received the worker's `attach` message.
   var isOpen = false
 }

@@ -3,13 +3,14 @@ import Messages
 import StateMachine
 import Units
 
-/// A durable consumer of each mode, the clients that share it, and the publisher of their events.
+/// One durable consumer for each mode, the clients that share each consumer, and the publisher of
+/// their events.
 struct ConsumerGroups {
   struct Group {
     let mode: ConsumerObservation.Mode
-    /// The offsets that its members have received.
+    /// The offsets that the group's members have received.
     var received: [UInt64] = []
-    /// The id of its replay, while that runs.
+    /// The ID of the group's replay while it is running.
     var replay: String?
     var hasReplayed = false
     var isDrained = false
@@ -19,7 +20,8 @@ struct ConsumerGroups {
 
   struct Member {
     let group: Int
-    /// 0 is the operator, who creates the consumer, replays into it and watches it drain.
+    /// Member 0 is the operator, which creates the consumer, starts the replay and waits for the
+    /// consumer to drain.
     var number = 0
 
     var process: UInt32 { UInt32(300 + 10 * group + number) }
@@ -33,7 +35,7 @@ struct ConsumerGroups {
     case operate(Member)
   }
 
-  /// What a member has asked for.
+  /// A request that a member has made.
   enum Call {
     case create
     case plan
@@ -47,11 +49,12 @@ struct ConsumerGroups {
   }
 
   static let event = "order.placed"
-  /// The filter's bound. The publisher's other markers begin at half of it, above the workload's.
+  /// The lowest marker that the filter selects. The publisher's other markers start at half of this
+  /// value, which is above the workload's markers.
   static let minMarker: UInt64 = 2_000_000_000
   static let timeout = TimeSpan.milliseconds(250)
 
-  /// Empty until the cluster's machine version has consumers.
+  /// Empty until the cluster's machine version supports consumers.
   var groups: [Group] = []
   var published: UInt64 = 0
   var isPublishing = false

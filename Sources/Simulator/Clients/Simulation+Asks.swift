@@ -6,21 +6,21 @@ import StateMachine
 import Units
 import Workload
 
-/// A command or query of a client, kept until its outcome is known or given up.
+/// A client's command or query, kept until its outcome is known or the client gives up.
 struct Ask {
   enum Owner {
     case setup
-    /// Its end may have passed before it is applied, so a refusal is no fault.
+    /// A freeze may expire before it is applied, so a rejection is not a violation.
     case freeze
     case open(worker: Int)
     case report(worker: Int, token: RecordID)
-    /// A process of the closed loop, which waits for the answer.
+    /// A closed-loop process, which waits for the response.
     case process(Int, RequestPlan)
-    /// A call of the open loop, or a final read: nothing waits for the answer.
+    /// An open-loop call or a final read. Nothing waits for the response.
     case alone(RequestPlan)
     case events(subscriber: Int)
     case batch(Int)
-    /// Of the consumers' events.
+    /// The publisher of the consumers' events.
     case publisher
     case consumer(ConsumerGroups.Member, ConsumerGroups.Call)
   }
@@ -32,17 +32,17 @@ struct Ask {
 
   var request: Request
   var owner: Owner
-  /// Its number in the recording.
+  /// The call's number in the recording.
   var call: Int?
-  /// The node to ask next; nil for any node.
+  /// The node to contact next, or nil for any node.
   var target: Int?
   var isDone = false
-  /// How often it was sent to a node.
+  /// How many times the request was sent to a node.
   var tries = 0
-  /// How often the answer was lost although the call may have succeeded.
+  /// How many times the response was lost although the call may have succeeded.
   var lostAnswers: UInt32 = 0
-  /// The commit index when it was last sent to a node. A linearizable read must see this index or a
-  /// later one.
+  /// The commit index when the request was last sent to a node. A linearizable read must see this
+  /// index or a later one.
   var commitWhenSent = LogIndex.zero
   var asked: Monotonic
 }
@@ -61,7 +61,7 @@ extension Simulation {
   func submit(_ number: Int) {
     guard !clients.asks[number].isDone else { return }
     clients.asks[number].tries += 1
-    if clients.asks[number].tries > 4_000 { return fail("ask \(number) is never answered") }
+    if clients.asks[number].tries > 4_000 { return fail("request \(number) is never answered") }
     var index = clients.asks[number].target ?? Int(random.clients.below(UInt64(nodes.count)))
     if random.clients.happens(100) { index = Int(random.clients.below(UInt64(nodes.count))) }
     guard nodes[index].replicaBox != nil else { return retry(number, nil) }
@@ -81,7 +81,7 @@ extension Simulation {
   }
 
   func receive(_ answer: CallAnswer, ask number: Int, from position: Int) {
-    // A caller that has given up ignores the answer.
+    // A caller that has given up ignores the response.
     guard !clients.asks[number].isDone else { return }
     switch answer {
     case .success(let bytes, let index, _): succeeded(number, bytes, index)
@@ -103,7 +103,7 @@ extension Simulation {
     }
   }
 
-  /// The caller gives up; the call may still take effect.
+  /// Makes the caller give up. The call may still take effect.
   func giveUp(_ number: Int) {
     guard !clients.asks[number].isDone else { return }
     finish(number, .unknown)
@@ -115,8 +115,10 @@ extension Simulation {
       index < clients.asks[number].commitWhenSent
     {
       fail(
-        "ask \(number) reads at \(index), and \(clients.asks[number].commitWhenSent) was "
-          + "committed before")
+        """
+        request \(number) read at index \(index), but \(clients.asks[number].commitWhenSent) \
+        was already committed
+        """)
     }
     switch clients.asks[number].owner {
     case .setup, .freeze: clients.asks[number].isDone = true
@@ -126,17 +128,17 @@ extension Simulation {
       opened(worker, bytes)
     case .report(let worker, let token):
       let state = ClientCommands.state(of: bytes, clients.asks[number].request)
-      if state == nil { fail("a worker's report was answered \(bytes)") }
+      if state == nil { fail("invalid response to a worker's report: \(bytes)") }
       finish(number, state.map { .acknowledged(.state($0)) } ?? .unknown, index)
       clients.workers[worker].leases.removeAll { $0.token == token }
       clients.workers[worker].completed += 1
     case .process(_, let plan), .alone(let plan):
       guard let answer = plan.answer(bytes) else {
-        return fail("\(plan.operation) was answered \(bytes)")
+        return fail("invalid response to \(plan.operation): \(bytes)")
       }
       if !plan.key.isEmpty {
         let first = clients.firstAnswers[plan.key] ?? bytes
-        if first != bytes { fail("key '\(plan.key)' was answered \(first), and now \(bytes)") }
+        if first != bytes { fail("key '\(plan.key)' got two responses: \(first), then \(bytes)") }
         clients.firstAnswers[plan.key] = first
       }
       finish(number, .acknowledged(answer), index)
@@ -163,7 +165,7 @@ extension Simulation {
     case .setup, .open, .events, .batch, .publisher, .consumer:
       switch failure.code {
       case .unavailable, .resourceExhausted: retry(number, nil)
-      default: fail("ask \(number) is refused: \(failure)")
+      default: fail("request \(number) was rejected: \(failure)")
       }
     case .report(let worker, let token):
       switch failure.code {
@@ -176,7 +178,7 @@ extension Simulation {
     }
   }
 
-  /// Ends a call whose outcome is known or will never be.
+  /// Ends a call whose outcome is known or will never be known.
   private func finish(
     _ number: Int, _ outcome: History.Outcome<Answer>, _ index: LogIndex = .zero
   ) {
@@ -197,8 +199,8 @@ extension Simulation {
     begin(clients.workload.next(index), .process(index))
   }
 
-  /// Freezes the queues every three seconds. Nobody unfreezes them, so the run ends well only if each
-  /// freeze ends by itself, whoever leads by then.
+  /// Freezes the queues every three seconds. Nothing unfreezes them, so the run passes only if each
+  /// freeze expires on its own, even if the leader has changed.
   func freeze() {
     guard !clients.isClosing else { return }
     queue.add(.client(.freeze), at: now + .seconds(3))

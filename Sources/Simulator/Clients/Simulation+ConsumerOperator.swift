@@ -25,12 +25,13 @@ extension Simulation {
     schedule(.publish, in: 0...20)
   }
 
-  /// Prolongs the run for consumers that are behind: a STRICT one needs two entries for each event.
+  /// Extends the run for consumers that are behind, because a STRICT consumer needs two entries for
+  /// each event.
   func drainConsumers() {
     let deadline = now + .seconds(20) + .milliseconds(500) * Int64(clients.consumers.published)
     while violation == nil, let group = clients.consumers.groups.first(where: { !$0.isDrained }) {
       guard now < deadline else {
-        return fail("consumer \(group.name) is not drained long after the faults ended")
+        return fail("consumer \(group.name) is still not drained long after the faults ended")
       }
       advance(until: now + .milliseconds(500))
     }
@@ -49,7 +50,8 @@ extension Simulation {
     }
   }
 
-  /// The newest events, of which some are still pending; slowly, so that faults hit between the steps.
+  /// Replays the newest events, some of which are still pending. The replay is slow, so that faults
+  /// occur between its steps.
   private func replay(_ member: ConsumerGroups.Member) {
     let offsets = group(of: member).received.suffix(8)
     var request = ReplayEventsRequest(
@@ -62,7 +64,7 @@ extension Simulation {
       let start = StartOperationCommand(try OperationSpec(replay: request))
       read(.operationCount, start.encoded(), .countReplay, member)
     } catch {
-      fail("the replay of \(member) is refused: \(error)")
+      fail("the replay of \(member) was rejected: \(error)")
     }
   }
 
@@ -71,7 +73,7 @@ extension Simulation {
     switch replay.state {
     case .running: break
     case .succeeded: record(.replayed(done: replay.done, skipped: replay.skipped), by: member)
-    default: fail("the replay into \(replay.subject) has ended \(replay.state)")
+    default: fail("the replay into \(replay.subject) ended in state \(replay.state)")
     }
     schedule(.operate(member), in: 300...600)
   }

@@ -6,7 +6,7 @@ import Units
 import Workload
 
 /// Publishes events, and consumes them as `Services` does for its clients. Members plan their
-/// deliveries independently and at any node, so plans overlap and come late.
+/// deliveries independently and at any node, so plans overlap and arrive late.
 extension Simulation {
   func handle(_ event: ConsumerGroups.Event) {
     switch event {
@@ -48,7 +48,7 @@ extension Simulation {
       case .listDeadLetters: saw(try ListDeadLettersResponse(decoding: bytes), member)
       }
     } catch {
-      fail("\(call) of \(member) was answered \(bytes)")
+      fail("invalid response to \(call) of \(member): \(bytes)")
     }
   }
 
@@ -73,7 +73,8 @@ extension Simulation {
 
   // MARK: The publisher
 
-  /// Some events have another name or a marker that the filter excludes, and some have no key.
+  /// Publishes a few events. Some have a name or marker that the filter excludes, and some have no
+  /// key.
   private func publishForConsumers() {
     guard !clients.isClosing else { return }
     let drafts = (0..<random.consumers.draw(1...6)).map { _ in
@@ -94,7 +95,7 @@ extension Simulation {
 
   func published(_ bytes: Bytes) {
     guard let last = (try? PublishEventsResponse(decoding: bytes))?.items.last else {
-      return fail("the publisher was answered \(bytes)")
+      return fail("invalid response to the publisher: \(bytes)")
     }
     clients.consumers.lastOffset = last.offset
     clients.consumers.isPublishing = false
@@ -114,7 +115,7 @@ extension Simulation {
 
   private func work(on response: FetchResponse, _ member: ConsumerGroups.Member) {
     if let gap = response.gap { record(ConsumerObservation(gap), by: member) }
-    // The answer is lost on its way from the node.
+    // Simulate a response that is lost on its way from the node.
     if random.consumers.happens(30) { return fetchLater(member) }
     var done: [DeliveryMark] = []
     for delivery in response.deliveries {
@@ -123,7 +124,8 @@ extension Simulation {
         ConsumerObservation(delivery, marker: Marker.read(delivery.event?.payload ?? [])),
         by: member)
       clients.consumers.groups[member.group].received.append(mark.offset)
-      // What has failed once is likely to fail again, so that some events use up their deliveries.
+      // An event that has failed once is likely to fail again, so that some events exhaust their
+      // deliveries.
       switch random.consumers.below(delivery.count > 1 ? 40 : 100) {
       case 0..<4: break
       case 4..<8: schedule(.reply(member, .acknowledge, [mark]), in: 200...700)
@@ -136,7 +138,7 @@ extension Simulation {
     schedule(.fetch(member), in: 20...120)
   }
 
-  /// Without an idempotency key, so that a reply whose answer was lost is applied twice.
+  /// Sends a reply without an idempotency key, so that it is applied twice if its response is lost.
   private func send(
     _ reply: ConsumerObservation.Reply, _ marks: [DeliveryMark], by member: ConsumerGroups.Member
   ) {

@@ -6,17 +6,17 @@ import Units
 import Workload
 
 extension Simulation {
-  /// Checks after the faults that every call was answered, that everything was done once, and that
-  /// all nodes hold the same.
+  /// Checks after the faults that every call was answered, that all work was done exactly once, and
+  /// that all nodes have the same state.
   func checkEnd() {
     guard violation == nil else { return }
-    guard let leader else { return fail("nobody leads after the faults ended") }
+    guard let leader else { return fail("there is no leader after the faults ended") }
     let last = nodes[leader].replicaBox?.read { $0.raft.configuration }
     if let last, last.configuration.isJoint {
-      return fail("\(last) is joint long after the faults ended")
+      return fail("\(last) is still joint long after the faults ended")
     }
     // A voter whose disk was lost before its name was recorded is never replaced. It stays silent
-    // for ever and rightly holds the machine version back.
+    // forever, and correctly holds back the machine version.
     let areAllThere =
       last?.configuration.members.allSatisfy { member in
         nodes.contains {
@@ -25,26 +25,26 @@ extension Simulation {
       } ?? false
     let isNewest = nodes[leader].replicaBox?.summary.version == SimulatedNode.newestBuild
     if hasMixedBuilds, areAllThere, !isNewest {
-      return fail("the machine version has not gone up, and all members run the newer build")
+      return fail("the machine version was not raised, although all members run the newer build")
     }
     // A node that was partitioned when it was removed may not know of its removal.
     retire()
     for (number, ask) in clients.asks.enumerated()
     where !ask.isDone && now > ask.asked + .seconds(2) {
-      return fail("ask \(number), \(ask.owner), was not answered, tried \(ask.tries)")
+      return fail("request \(number) of \(ask.owner) got no response after \(ask.tries) tries")
     }
     let newest = nodes.compactMap { $0.replicaBox?.applied.rawValue }.max() ?? 0
     for node in nodes where !node.isRetired {
       guard let replicaBox = node.replicaBox else { return fail("\(node.id) is down") }
-      // The newest entries may still be on their way.
+      // The newest entries may still be in flight.
       if replicaBox.applied.rawValue + 8 < newest {
-        fail("\(node.id) is left behind at \(replicaBox.applied): \(replicaBox.status)")
+        fail("\(node.id) is stuck at index \(replicaBox.applied): \(replicaBox.status)")
       }
       checkCounts(node.id, replicaBox.read { $0.machine.counts })
     }
     checkLeases()
-    // If few calls were drawn, few succeeded during the faults; some must have succeeded after
-    // them.
+    // If the seed drew few calls, few succeeded during the faults, but some must have succeeded
+    // afterwards.
     let completed = UInt64(clients.workers.reduce(0) { $0 + $1.completed })
     let created = clients.closed?.created ?? 0
     if completed < max(1, min(10, created)) {
@@ -57,11 +57,11 @@ extension Simulation {
     runCheckers(leader)
   }
 
-  /// Checks under load that every running member has applied what was applied a while ago, and that
-  /// learners marked for promotion have become voters.
+  /// Checks under load that every running member has caught up with an index that was applied a
+  /// while ago, and that learners marked for promotion have become voters.
   func checkCaughtUp(to target: LogIndex) {
     guard let leader, let placed = nodes[leader].replicaBox?.read({ $0.raft.configuration }) else {
-      return fail("nobody leads six seconds after the faults ended")
+      return fail("there is no leader six seconds after the faults ended")
     }
     let running = nodes.filter { node in
       node.replicaBox != nil && !node.isRetired
@@ -70,21 +70,23 @@ extension Simulation {
     for node in running {
       guard let replicaBox = node.replicaBox, replicaBox.applied < target else { continue }
       fail(
-        "\(node.id) stays behind at \(replicaBox.applied) under load, \(target) was there: "
-          + "\(replicaBox.status)")
+        """
+        \(node.id) lags at index \(replicaBox.applied) under load, but should have reached \
+        \(target): \(replicaBox.status)
+        """)
     }
     func runs(_ member: Member) -> Bool { running.contains { $0.id == member.id } }
     guard placed.index < target, !placed.configuration.isJoint else { return }
     for learner in placed.configuration.learners where learner.promotes && runs(learner.member) {
       let others = placed.configuration.voters.filter { $0.id != learner.replaces }
       if others.allSatisfy(runs) {
-        fail("\(learner.member.id) gets no vote under load: \(placed)")
+        fail("\(learner.member.id) is not promoted to voter under load: \(placed)")
       }
     }
   }
 
-  /// Checks that no execution is leased to a worker that does not know of it: it would wait for its
-  /// timeout.
+  /// Checks that no execution is leased to a worker that does not know about it. Such an execution
+  /// would have to wait for its timeout.
   private func checkLeases() {
     guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine }) else { return }
     for session in machine.allSessions {
@@ -95,9 +97,9 @@ extension Simulation {
       where lease.number <= worker.lastGrant
         && !worker.leases.contains(where: { $0.token == lease.token })
       {
-        // The leader may not know yet that the worker has ended or lost it.
+        // The leader may not know yet that the worker has ended or lost the lease.
         let age = machine.time - (machine.grant(of: lease.execution)?.granted ?? machine.time)
-        if age > .seconds(3) { fail("\(lease.execution) is held for a worker that lost it") }
+        if age > .seconds(3) { fail("\(lease.execution) is still leased to a worker that lost it") }
       }
     }
   }
@@ -106,14 +108,19 @@ extension Simulation {
   private func checkCounts(_ node: NodeID, _ counts: Counts) {
     let ended = counts.ended.reduce(0, +)
     if counts.created != ended + counts.running + counts.waiting {
-      fail("\(node): \(counts.created) executions are \(ended) ended and \(counts)")
+      fail(
+        """
+        the counters of \(node) do not add up: \(counts.created) executions created, \(ended) \
+        ended, \(counts)
+        """)
     }
   }
 
   // MARK: The final state
 
-  /// Checks record by record that the other nodes hold what this one holds; equal digests only show
-  /// that they applied the same entries. The record of the applied index may differ between stores.
+  /// Checks record by record that the other nodes have the same data as this one. Equal digests
+  /// only show that they applied the same entries. The record of the applied index may differ
+  /// between stores.
   func compareStores(with index: Int) {
     guard var replica = nodes[index].replicaBox?.read({ $0 }) else { return }
     let store = nodes[index].disk.store
@@ -128,13 +135,16 @@ extension Simulation {
         guard found != records else { continue }
         let key = zip(found, records).first { $0 != $1 }.map { $0.0.key } ?? []
         return fail(
-          "\(node.id) holds \(found.count) records of \(kind) at \(other.machine.index), "
-            + "\(nodes[index].id) \(records.count), first different at \(key)")
+          """
+          \(node.id) holds \(found.count) records of \(kind) at index \(other.machine.index) \
+          and \(nodes[index].id) holds \(records.count); the first difference is at \(key)
+          """)
       }
     }
   }
 
-  /// Records every execution and every event as one node holds them; the others hold the same.
+  /// Records every execution and every event from one node's store. The other nodes have the same
+  /// data.
   private func recordFinalState(_ index: Int) {
     guard var replica = nodes[index].replicaBox?.read({ $0 }) else { return }
     let store = nodes[index].disk.store
@@ -150,9 +160,9 @@ extension Simulation {
     let ended = finals.count { $0.state.isTerminal }
     let made = finals.count + imported.count
     if UInt64(made) != counts.created || UInt64(ended) != counts.ended.reduce(0, +) {
-      fail("\(made) executions were made, \(ended) ended, and the counters say \(counts)")
+      fail("\(made) executions were created and \(ended) ended, but the counters say \(counts)")
     }
-    // The checkers know no parents, so `checkGuardedJobs` judges them.
+    // The checkers do not model parent executions, so `checkGuardedJobs` checks them.
     let parents = Set(
       created.compactMap(Simulation.execution).filter {
         GuardedJobs.parents.contains($0.record.jobName) || $0.record.jobName == WatchedJobs.flow
@@ -177,7 +187,8 @@ extension Simulation {
     clients.recording.record(.end(offset: last), process: 0, at: timestamp)
   }
 
-  /// The checkers know no batches, so they do not get the importer's executions.
+  /// Separates the importer's executions from the others, because the checkers do not model
+  /// batches.
   private func separateImported(
     _ records: [StoreRecord]
   ) -> (imported: [(id: RecordID, payload: Bytes)], others: [StoreRecord]) {
@@ -231,10 +242,11 @@ extension Simulation {
         list.append(last)
       }
       list.sort { $0.number < $1.number }
-      // Half of the jobs' retry delay, because the actual delay is drawn around it.
+      // The bound is half of the jobs' retry delay, because the actual delay is drawn around that
+      // value.
       for (attempt, next) in zip(list, list.dropFirst())
       where attempt.outcome == .failed && next.started < attempt.ended + .milliseconds(50) {
-        fail("\(id) is tried again \(next.started - attempt.ended) after a failure")
+        fail("\(id) was retried only \(next.started - attempt.ended) after a failure")
       }
       let state = ends[id.rawValue].flatMap { History.State(rawValue: $0.state.name.lowercased()) }
       finals.append(
@@ -262,17 +274,18 @@ extension Simulation {
     nodes.compactMap { $0.replicaBox?.read { $0.machine.time } }.max() ?? .epoch
   }
 
-  /// The guarantees that this run must keep. Schedules are checked up to the timestamp `end`.
+  /// Returns the checkers for the guarantees that this run must keep. Schedules are checked up to
+  /// the timestamp `end`.
   func checkers(until end: Instant) -> CheckerSuite {
-    // Until the faults end, nothing guarantees when schedules fire; how often and in which order is
-    // always guaranteed.
+    // Until the faults end, there is no guarantee of when schedules fire. How often and in which
+    // order they fire is always guaranteed.
     var outages: [ClosedRange<Instant>] = []
     if let closed = clients.closed { outages = [.epoch...max(.epoch, closed.time)] }
     var suite = CheckerSuite(
       schedules: ScheduleReconstruction(
         zones: clients.zones, lateness: .seconds(3), outages: outages),
       end: end, limit: 20_000)
-    // Executions that schedules created last may still be running.
+    // The last executions that schedules created may still be running.
     suite.mustHaveEndedThrough = clients.closed?.index
     suite.hasAllWorkers = true
     return suite

@@ -11,13 +11,13 @@ struct EventReader {
   /// The next offset.
   var next: UInt64 = 1
   var isReading = false
-  /// How often it has asked for events.
+  /// How many times the subscriber has requested events.
   var polls = 0
 }
 
 extension Simulation {
-  /// Asks any node for the next events, and sometimes for earlier ones again, like a subscriber
-  /// that has lost its offset.
+  /// Requests the next events from any node. Sometimes it requests earlier events again, like a
+  /// subscriber that has lost its offset.
   func poll(_ number: Int) {
     guard !clients.isClosing else { return }
     queue.add(
@@ -44,10 +44,10 @@ extension Simulation {
   func received(_ bytes: Bytes, by number: Int) {
     clients.subscribers[number].isReading = false
     guard let response = try? ListEventsResponse(decoding: bytes) else {
-      return fail("events were answered \(bytes)")
+      return fail("invalid response to a request for events: \(bytes)")
     }
     for event in response.events {
-      guard let id = RecordID(text: event.id) else { return fail("'\(event.id)' is no event's id") }
+      guard let id = RecordID(text: event.id) else { return fail("invalid event ID '\(event.id)'") }
       clients.recording.record(
         .event(
           Observation.Event(
@@ -61,12 +61,13 @@ extension Simulation {
 }
 
 extension Observation.Event {
-  /// An event as a subscriber records it, with only the part of the payload that the checkers read.
+  /// Creates an event as a subscriber records it, with only the part of the payload that the
+  /// checkers read.
   init(
     offset: UInt64, id: RecordID, name: String, key: String, time: Instant, cause: RecordID,
     payload: Bytes
   ) {
-    // The checkers know neither calendars nor what operators do, so these schedules have their own
+    // The checkers model neither calendars nor operator actions, so these schedules have their own
     // checks.
     let isApart = key == QuietJob.schedule || WatchedJobs.schedules.contains(key)
     let name = isApart ? "apart.\(name)" : name

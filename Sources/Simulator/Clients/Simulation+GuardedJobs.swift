@@ -3,7 +3,7 @@ import Replica
 import StateMachine
 import Units
 
-/// Jobs behind limits and an approval, and a flow of some of them.
+/// Jobs that are subject to limits or an approval, and a flow that uses some of them.
 enum GuardedJobs {
   static let pool = Pool(name: "units", units: 3)
   static let interval = TimeSpan.milliseconds(150)
@@ -34,14 +34,15 @@ enum GuardedJobs {
     return job
   }
 
-  /// Their executions complete without an attempt of their own.
+  /// The jobs whose executions complete without an attempt of their own.
   static let parents = ["flow", "fleet"]
 }
 
 extension Simulation {
   var hasGuardedJobs: Bool { seed % 8 == 2 }
 
-  /// Sets the jobs up until that has succeeded. Then it enqueues bursts of them, and approves.
+  /// Creates the jobs, retrying until that succeeds. After that, each call enqueues a burst of
+  /// executions and approves blocked ones.
   func driveGuardedJobs() {
     guard !isHealed else { return }
     func send(_ kind: CommandKind, _ request: some WireMessage) {
@@ -76,7 +77,8 @@ extension Simulation {
     }
   }
 
-  /// Checks by the stored attempts that no limit was exceeded, and that no parent is left.
+  /// Uses the stored attempts to check that no limit was exceeded, and that no parent execution is
+  /// still blocked.
   func checkGuardedJobs(_ index: Int) {
     guard hasGuardedJobs, var replica = nodes[index].replicaBox?.read({ $0 }) else { return }
     let store = nodes[index].disk.store
@@ -107,19 +109,19 @@ extension Simulation {
         GuardedJobs.all.first { $0.name == run.jobName }?.pools.map(\.units) ?? []
       }
       if units.reduce(0, +) > GuardedJobs.pool.units {
-        fail("units \(units) of the pool are in use at \(attempt.started)")
+        fail("the pool is exceeded at \(attempt.started): units \(units) are in use")
       }
       if ["keyed", "single"].contains(run.jobName),
         beside.contains(where: { $0.jobName == run.jobName && $0.payload == run.payload })
       {
-        fail("two of \(run.jobName) run with one key at \(attempt.started)")
+        fail("two executions of \(run.jobName) run with the same key at \(attempt.started)")
       }
       if run.jobName == "paced",
         earlier.contains(where: {
           $0.run.jobName == "paced" && $0.attempt.started + GuardedJobs.interval > attempt.started
         })
       {
-        fail("the rate is exceeded at \(attempt.started)")
+        fail("the rate limit is exceeded at \(attempt.started)")
       }
     }
   }

@@ -4,11 +4,13 @@ import StateMachine
 import Units
 
 extension Simulation {
-  /// Longer than some silences of workers and outages of the cluster, and shorter than others.
+  /// How long attempts may continue without contact. Some worker silences and cluster outages are
+  /// shorter than this, and some are longer.
   private static let withoutContact = TimeSpan.milliseconds(1_500)
 
-  /// In half of the runs an operator lets the workload's job go on without contact, forbids to start it
-  /// twice, or both. Scheduled executions keep short leases, so that sessions hold both kinds.
+  /// In half of the runs, an operator lets the workload's job continue without contact, forbids
+  /// starting it twice, or both. Scheduled executions keep short leases, so that sessions hold both
+  /// kinds of lease.
   func restrictWork() {
     let (outlasts, isOnce) = ([1, 3].contains(seed / 4 % 6), [3, 5].contains(seed / 4 % 6))
     guard outlasts || isOnce, !clients.isClosing else { return }

@@ -3,11 +3,13 @@ import Replica
 import StateMachine
 import Units
 
-/// A job that is due every second, with a calendar, a queue that has a window, and freezes of its own.
+/// A job that is scheduled every second, with a calendar, a queue that has an exclusion window, and
+/// its own freezes.
 enum QuietJob {
   static let name = "quiet"
   static let schedule = "quiet/every"
-  /// In seconds. Each window lasts one, so the checks need no cron.
+  /// The periods of the windows, in seconds. Each window lasts one second, so the checks need no
+  /// cron evaluation.
   static let calendarPeriod: Int64 = 4
   static let queuePeriod: Int64 = 3
 
@@ -17,8 +19,9 @@ enum QuietJob {
 }
 
 extension Simulation {
-  /// Sets the job up until that has succeeded. Then it freezes it, and changes the calendar on a day
-  /// that never comes, which voids the leader's commands.
+  /// Creates the job, retrying until that succeeds. After that, each call freezes the job and
+  /// changes its calendar on a day that never comes, which invalidates the leader's pending
+  /// commands.
   func keepQuiet() {
     guard !clients.isClosing else { return }
     func send(_ kind: CommandKind, _ request: some WireMessage) {
@@ -49,8 +52,8 @@ extension Simulation {
       FreezeRequest(filter: "name = \(name)", untilTime: latestTimestamp + .milliseconds(700)))
   }
 
-  /// Checks that each due time has one decision, that none has run which was excluded or frozen, and
-  /// that no attempt has started in a window or a freeze.
+  /// Checks that each scheduled time has one decision, that no excluded or frozen time was run, and
+  /// that no attempt started during a window or a freeze.
   func checkQuietTimes(_ index: Int) {
     guard var replica = nodes[index].replicaBox?.read({ $0 }),
       let schedule = replica.machine.schedule(named: QuietJob.schedule)
@@ -69,14 +72,17 @@ extension Simulation {
       own.insert(record.key[9..<17])
       decided += run.standsFor
       if run.due.seconds % QuietJob.calendarPeriod == 0 || story.isFrozen(at: run.due) {
-        fail("the due time \(run.due) has run, although it was excluded or frozen")
+        fail("the run scheduled for \(run.due) was started, although it was excluded or frozen")
       }
     }
     let (first, last) = (schedule.created.seconds, schedule.decided.seconds)
     let excluded = last / QuietJob.calendarPeriod - first / QuietJob.calendarPeriod
     if decided != last - first || story.excluded != excluded {
       fail(
-        "\(decided) of \(last - first) due times are decided, \(story.excluded) of \(excluded) excluded"
+        """
+        \(decided) of \(last - first) scheduled times are decided, and \(story.excluded) of \
+        \(excluded) are excluded
+        """
       )
     }
     let earlier = records(.attempt).filter { own.contains($0.key[1..<9]) }
@@ -86,12 +92,13 @@ extension Simulation {
       + final.compactMap { FinishedExecution($0.value)?.last }
     for start in attempts.map(\.started)
     where story.isClosed(at: start) || story.isFrozen(at: start) {
-      fail("an attempt has started at \(start), in a window or a freeze")
+      fail("an attempt started at \(start), during a window or a freeze")
     }
   }
 }
 
-/// What the events say about `QuietJob`. What shares an entry with a change may have come before it.
+/// The history of `QuietJob` according to its events. Anything in the same entry as a change may
+/// have happened before that change.
 private struct QuietStory {
   private(set) var excluded: Int64 = 0
   private var windowsSince = Instant.distantFuture

@@ -3,8 +3,8 @@ import Replica
 import StateMachine
 import Units
 
-/// Jobs that are due every second and notify somebody. An operator moves them between hosts, of which one
-/// does not exist, changes their recipients and pauses their schedules.
+/// Jobs that are scheduled every second and send notifications. An operator moves them between
+/// hosts, one of which does not exist, changes their recipients and pauses their schedules.
 enum WatchedJobs {
   static let flow = "watched-flow"
   static let step = "watched-step"
@@ -33,7 +33,8 @@ enum WatchedJobs {
 extension Simulation {
   var hasWatchedJobs: Bool { seed % 8 == 7 }
 
-  /// Sets the jobs up until that has succeeded. Then it checks their health and changes one of them.
+  /// Creates the jobs, retrying until that succeeds. After that, each call checks their health and
+  /// changes one of them.
   func driveWatchedJobs() {
     queue.add(.client(.watchedJobs), at: now + .milliseconds(isHealed ? 200 : 500))
     guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine }),
@@ -44,7 +45,7 @@ extension Simulation {
     }
     for job in jobs { checkHealth(of: job, among: jobs, in: machine) }
     if isHealed {
-      // Every execution has to end.
+      // Remove the placement rules, because every execution has to end.
       for job in jobs where job.placement?.required.isEmpty == false { move(job.name, to: nil) }
     } else if WatchedJobs.schedules.allSatisfy({ machine.schedule(named: $0) != nil }) {
       changeWatchedJob()
@@ -98,8 +99,9 @@ extension Simulation {
     operate(.updateJob, UpdateJobRequest(job: job, updateMask: ["placement"]))
   }
 
-  /// If an enabled job has missed three scheduled runs in a row, and nobody paused them, it is unhealthy
-  /// and its recipients have a notification queued. What was missed follows from the times alone.
+  /// Checks that an enabled job that has missed three scheduled runs in a row, without being
+  /// paused, is unhealthy and has a notification queued for its recipients. The missed runs are
+  /// derived from the times alone.
   private func checkHealth(of job: Job, among jobs: [Job], in machine: StateMachine) {
     guard let schedule = machine.schedule(named: "\(job.name)/every"), schedule.isActive else {
       return
@@ -124,7 +126,7 @@ extension Simulation {
 }
 
 extension StateMachine {
-  /// Nil if the query is refused or needs the store.
+  /// Returns nil if the query is rejected or needs the store.
   fileprivate func answer<Answer: WireMessage>(
     _ kind: QueryKind, _ request: some WireMessage, as: Answer.Type
   ) -> Answer? {

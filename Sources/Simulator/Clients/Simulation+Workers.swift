@@ -13,13 +13,15 @@ struct Worker {
     var token: RecordID
     var until: Monotonic
     var plan: AttemptPlan
-    /// The attempt has ended and is being reported. The lease is held until that is answered.
+    /// Whether the attempt has ended and is being reported. The lease is held until the report is
+    /// answered.
     var isEnded = false
-    /// How much longer than the session's time to live it goes on without a renewal.
+    /// How long the attempt may continue without a renewal after the session's time to live has
+    /// passed.
     var withoutContact = TimeSpan.zero
-    /// The supervisor has killed it, or has refused to start it.
+    /// Whether the supervisor has killed the attempt or refused to start it.
     var isInterrupted = false
-    /// It went on while the session's time to live had passed.
+    /// Whether the attempt continued after the session's time to live had passed.
     var hasOutlasted = false
   }
 
@@ -39,13 +41,13 @@ struct Worker {
   /// When the last acknowledged renewal was sent.
   var confirmed = Monotonic.zero
   var renewAt = Monotonic.zero
-  /// Until then it is cut off from all nodes but continues to work.
+  /// Until this time the worker cannot reach any node, but continues to work.
   var silentUntil = Monotonic.zero
-  /// The credit that it last sent.
+  /// The credit that the worker sent last.
   var credit: Credit?
 
   struct Credit: Equatable {
-    var place: Int
+    var nodeIndex: Int
     var count: Int
     var lastGrant: UInt64
   }
@@ -71,7 +73,7 @@ extension Simulation {
   func opened(_ number: Int, _ bytes: Bytes) {
     clients.workers[number].isOpening = false
     guard let session = ClientCommands.session(of: bytes) else {
-      return fail("no session was opened")
+      return fail("the response to OpenSession names no session")
     }
     clients.workers[number].session = session
     clients.workers[number].confirmed = now
@@ -122,7 +124,8 @@ extension Simulation {
     credit(number, session, at: index)
   }
 
-  /// No renewal was confirmed in time: ends the attempts that may not go on. False if none may.
+  /// Called when no renewal was confirmed in time. Ends the attempts that may not continue without
+  /// contact. Returns false if no attempt may continue.
   private func outlast(_ number: Int, _ session: RecordID) -> Bool {
     let worker = clients.workers[number]
     guard worker.leases.contains(where: { worker.runs($0, at: now) }) else { return false }
@@ -145,8 +148,8 @@ extension Simulation {
   /// The worker's process number in the recording.
   private func process(_ number: Int) -> UInt32 { UInt32(100 + number) }
 
-  /// The worker dies, killed by its supervisor or by accident, and everything it runs ends.
-  /// Sometimes it was only frozen and reports its results afterwards.
+  /// Kills the worker and everything that it runs, as its supervisor or an accident would.
+  /// Sometimes the worker was only frozen, and reports its results afterwards.
   private func killWorker(_ number: Int) {
     if let session = clients.workers[number].session {
       if let index = clients.workers[number].attachedTo {
@@ -175,7 +178,7 @@ extension Simulation {
     clients.workers[number].credit = nil
     clients.streams.append(
       WorkerStream(
-        place: index, generation: nodes[index].generation, session: session,
+        nodeIndex: index, generation: nodes[index].generation, session: session,
         epoch: clients.workers[number].epoch))
     sendToNode(
       index,
@@ -189,7 +192,7 @@ extension Simulation {
 
   private func credit(_ number: Int, _ session: RecordID, at index: Int) {
     let credit = Worker.Credit(
-      place: index, count: Clients.capacity - clients.workers[number].leases.count,
+      nodeIndex: index, count: Clients.capacity - clients.workers[number].leases.count,
       lastGrant: clients.workers[number].lastGrant)
     guard credit != clients.workers[number].credit else { return }
     clients.workers[number].credit = credit
@@ -211,11 +214,14 @@ extension Simulation {
   func renewed(_ id: RenewalID, _ isConfirmed: Bool, by index: Int) {
     guard let (number, session, sent, led) = clients.renewals.removeValue(forKey: id.rawValue)
     else {
-      return fail("renewal \(id.rawValue) is answered twice")
+      return fail("renewal \(id.rawValue) was answered twice")
     }
     if isConfirmed, let term = nodes[index].replicaBox?.summary.term, term < led {
       fail(
-        "\(nodes[index].id) renews in term \(term), and \(led) had a leader before it was asked")
+        """
+        \(nodes[index].id) confirmed a renewal in term \(term), although term \(led) had a \
+        leader before the renewal was sent
+        """)
     }
     guard isConfirmed, clients.workers[number].session == session else { return }
     clients.workers[number].confirmed = max(clients.workers[number].confirmed, sent)
@@ -245,7 +251,7 @@ extension Simulation {
     }
   }
 
-  /// The handler is done: applies its effect, then reports the result.
+  /// Finishes a handler: applies its effect, then reports the result.
   func report(_ lease: Worker.HeldLease, of number: Int, session: RecordID) {
     let isSuccess = !lease.isInterrupted && (lease.plan.end != .fails || isHealed)
     let outcome: Attempt.Outcome =
@@ -269,7 +275,8 @@ extension Simulation {
       process: process(number), at: timestamp)
   }
 
-  /// Sends from a worker to a node, with a constant delay so that the order is kept.
+  /// Sends a message from a worker to a node. The delay is constant, so that messages stay in
+  /// order.
   private func sendToNode(_ index: Int, _ input: ReplicaInput) {
     queue.add(
       .input(at: index, generation: nodes[index].generation, input), at: now + .milliseconds(4))
@@ -277,11 +284,12 @@ extension Simulation {
 
   // MARK: Messages from nodes
 
-  /// A node learns of a stream and uses it for everything it sends to the worker from then on.
+  /// Tells a node about a new stream, which it uses from then on for everything that it sends to
+  /// the worker.
   func streamOpens(_ session: RecordID, at index: Int) {
     let generation = nodes[index].generation
     func isMeant(_ stream: WorkerStream) -> Bool {
-      stream.place == index && stream.generation == generation && stream.session == session
+      stream.nodeIndex == index && stream.generation == generation && stream.session == session
     }
     guard let next = clients.streams.firstIndex(where: { isMeant($0) && !$0.isOpen }) else {
       return fail("\(session) attaches to \(nodes[index].id) without a stream")
@@ -290,7 +298,7 @@ extension Simulation {
     let epoch = clients.streams[next].epoch
     // Earlier streams are closed, as are those to processes that have died.
     clients.streams.removeAll {
-      isMeant($0) && $0.epoch < epoch || $0.generation != nodes[$0.place].generation
+      isMeant($0) && $0.epoch < epoch || $0.generation != nodes[$0.nodeIndex].generation
     }
   }
 
@@ -298,7 +306,7 @@ extension Simulation {
     let generation = nodes[index].generation
     guard
       let stream = clients.streams.last(where: {
-        $0.isOpen && $0.place == index && $0.generation == generation && $0.session == session
+        $0.isOpen && $0.nodeIndex == index && $0.generation == generation && $0.session == session
       }), let number = clients.workers.firstIndex(where: { $0.session == session })
     else { return }
     queue.add(
@@ -332,19 +340,21 @@ extension Simulation {
   private func received(_ bytes: Bytes, _ grant: UInt64, at number: Int) {
     guard let lease = try? Lease(decoding: bytes), let execution = RecordID(text: lease.execution),
       let session = clients.workers[number].session
-    else { return fail("no lease: \(bytes)") }
+    else { return fail("cannot decode a lease: \(bytes)") }
     let (token, attempt) = (RecordID(lease.token), lease.attempt)
     guard grant > clients.workers[number].lastGrant else {
-      return fail("grant \(grant) comes after \(clients.workers[number].lastGrant)")
+      return fail("grant \(grant) arrived after grant \(clients.workers[number].lastGrant)")
     }
     clients.workers[number].lastGrant = grant
-    // Two workers never run one execution at the same time: a supervisor kills the work at the
-    // deadline.
+    // Two workers must never run one execution at the same time, because a supervisor kills the
+    // work at the deadline.
     for (other, worker) in clients.workers.enumerated() {
       for lease in worker.leases where lease.execution == execution && worker.runs(lease, at: now) {
         fail(
-          "\(execution) runs at worker \(other) under \(lease.token), and is given to \(number) "
-            + "under \(token)")
+          """
+          \(execution) is running on worker \(other) under \(lease.token), but was granted to \
+          worker \(number) under \(token)
+          """)
       }
     }
     clients.recording.record(
@@ -357,7 +367,7 @@ extension Simulation {
     }
     // Only the job of `restrictWork` has no retries.
     if lease.maxAttempts == 1, !clients.startedOnce.insert(execution).inserted {
-      fail("\(execution) must never start twice, and starts again under \(token)")
+      fail("\(execution) must never start twice, but started again under \(token)")
     }
     var plan = clients.workload.attemptPlan()
     // Only an attempt that is longer than the session's time to live can outlast a silence.
@@ -369,11 +379,16 @@ extension Simulation {
         execution: execution, token: token, until: now + plan.duration, plan: plan,
         withoutContact: lease.withoutContact ?? .zero))
     if lease.withoutContact != nil, now >= clients.workers[number].confirmed + Clients.ttl {
-      // A supervisor starts nothing without a lease, however long it could go on.
+      // A supervisor starts nothing after its session has expired, even an attempt that could
+      // continue without contact.
       interrupt(clients.workers[number].leases.count - 1, of: number, session)
     }
     if clients.workers[number].leases.count > Clients.capacity {
-      fail("worker \(number) holds \(clients.workers[number].leases.count) leases")
+      fail(
+        """
+        worker \(number) holds \(clients.workers[number].leases.count) leases, which exceeds \
+        its capacity
+        """)
     }
   }
 }

@@ -16,7 +16,7 @@ extension Simulation {
     do {
       ask(ClientCommands.setZones(try ZoneBundle(release: "2025b", zones: zones)), .setup)
     } catch {
-      fail("the zones of the workload are refused: \(error)")
+      fail("the workload's time zones were rejected: \(error)")
     }
   }
 }

@@ -15,8 +15,8 @@ extension Simulation {
 
   // MARK: Names
 
-  /// Registers the names of the first nodes with the leader, so that a wiped node can take its own
-  /// place again.
+  /// Registers the names of the initial nodes with the leader, so that a wiped node can replace its
+  /// former self.
   func recordMembers() {
     let members = nodes[leader ?? 0].replicaBox?.read { $0.machine.allMembers } ?? []
     let unnamed = nodes.indices.filter { index in
@@ -32,7 +32,7 @@ extension Simulation {
     for index in unnamed {
       let record = MemberRecord(
         node: nodes[index].id, name: nodes[index].name, address: address(index))
-      let call = nextCallID(for: .record(place: index), at: leader)
+      let call = nextCallID(for: .record(nodeIndex: index), at: leader)
       step(
         leader,
         .command(call, Command(CommandHeader(.setMember), body: MemberCommand(record).encoded())))
@@ -56,7 +56,7 @@ extension Simulation {
     boot(nodes.count - 1)
   }
 
-  /// Adds a machine with an empty directory that already has an id.
+  /// Adds a machine that has an empty directory but already has an ID.
   func add(_ id: NodeID, _ incarnation: Incarnation) {
     addMachine(
       SimulatedNode(
@@ -74,7 +74,7 @@ extension Simulation {
     return Incarnation(1_000 + nextIncarnation)
   }
 
-  /// Asks to join, and repeats the request until it is answered, whichever node leads.
+  /// Sends a join request, and repeats it until it is answered, whichever node is the leader.
   func askToJoin(_ index: Int) {
     guard nodes[index].isRunning, nodes[index].isJoining else { return }
     queue.add(
@@ -84,7 +84,7 @@ extension Simulation {
     guard target != index, nodes[target].replicaBox != nil,
       !network.isBlocked(index, target), !network.isBlocked(target, index)
     else { return }
-    let operatorCall = OperatorCall.join(place: index, incarnation: nodes[index].incarnation)
+    let operatorCall = OperatorCall.join(nodeIndex: index, incarnation: nodes[index].incarnation)
     let call = nextCallID(for: operatorCall, at: target)
     step(
       target,
@@ -99,7 +99,7 @@ extension Simulation {
     guard case .join(let index, let incarnation) = operatorCall, nodes[index].isJoining,
       nodes[index].incarnation == incarnation, nodes[index].isRunning
     else { return }
-    report.note("\(nodes[index].name) is let in as \(node)", now)
+    report.note("\(nodes[index].name) joins as \(node)", now)
     nodes[index].isJoining = false
     nodes[index].id = node
     nodes[index].isRunning = false
@@ -110,12 +110,12 @@ extension Simulation {
     switch operatorCall {
     case .remove(let index):
       changeIsUnderWay = false
-      if case .success = answer { report.note("\(nodes[index].id) is taken out", now) }
+      if case .success = answer { report.note("\(nodes[index].id) is removed", now) }
     case .replace(let old):
       changeIsUnderWay = false
       guard case .success = answer else { return }
       report.note("\(nodes[old].id) will be replaced by \(newcomerName)", now)
-      // Not at once, because the leader has more to do in the same turn.
+      // Start the new node after a delay, because the leader has more to do in the same turn.
       queue.add(.newcomer, at: now + .milliseconds(Int64(random.processes.draw(1...500))))
     case .join, .record: break
     }
@@ -123,8 +123,8 @@ extension Simulation {
 
   // MARK: Wiping
 
-  /// Deletes a machine's directory: it restarts empty, under a new incarnation, and asks to join.
-  /// The oracle keeps the old log, because what it acknowledged still counts.
+  /// Deletes a machine's directory. The node restarts empty, with a new incarnation, and asks to
+  /// join. The oracle keeps the old log, because the entries that it acknowledged still count.
   func wipe(_ index: Int) {
     if nodes[index].isRunning { kill(index) }
     report.note("\(nodes[index].id) is wiped", now)
@@ -156,8 +156,8 @@ extension Simulation {
     return placed.configuration
   }
 
-  /// Whether the cluster can lose this node's disk and recover by itself: without this node, the
-  /// sound voters must still be a majority of the configuration.
+  /// Whether the cluster can lose this node's disk and recover on its own. The sound voters (those
+  /// that have lost no data) must still be a majority of the configuration without this node.
   func canLoseDisk(_ index: Int) -> Bool {
     guard let configuration = stableConfiguration, configuration.learners.isEmpty, !changeIsUnderWay
     else {
@@ -173,7 +173,7 @@ extension Simulation {
     return sound > configuration.voters.count / 2
   }
 
-  /// Whether every voter is sound.
+  /// Whether every voter is sound, meaning that it has lost no data or has recovered from the loss.
   var isSound: Bool {
     guard let configuration = stableConfiguration, configuration.learners.isEmpty else {
       return false
@@ -186,7 +186,7 @@ extension Simulation {
     }
   }
 
-  /// Marks nodes as sound that are voters again and have everything that was committed when they
+  /// Marks nodes as sound if they are voters again and have everything that was committed when they
   /// lost data.
   private func markRecovered(_ configuration: Configuration) {
     for index in nodes.indices {
@@ -210,9 +210,9 @@ extension Simulation {
       let index = index(of: member.id)
     else { return }
     changeIsUnderWay = true
-    let call = nextCallID(for: .remove(place: index), at: leader)
+    let call = nextCallID(for: .remove(nodeIndex: index), at: leader)
     report.count(.removeMember)
-    report.note("\(member.id) is to be taken out", now)
+    report.note("an operator removes \(member.id)", now)
     step(leader, .changeMembers(call, .remove(member.id)))
     queue.add(.changeTimeout, at: now + .seconds(4))
   }
@@ -221,7 +221,8 @@ extension Simulation {
   /// The name of the next machine.
   private var newcomerName: String { "node\(nodes.count + 1)" }
 
-  /// Like `clusterctl member replace`: the new node is announced and then starts.
+  /// Replaces a member as `clusterctl member replace` does: the new node is announced and then
+  /// starts.
   func replaceMember() {
     guard !changeIsUnderWay, isSound, nodes.count < Simulation.maxMachines, let leader,
       let configuration = stableConfiguration, configuration.voters.count >= 3,
@@ -229,7 +230,7 @@ extension Simulation {
       index != leader
     else { return }
     report.count(.replaceMember)
-    report.note("\(member.id) is to be replaced by \(newcomerName)", now)
+    report.note("an operator replaces \(member.id) with \(newcomerName)", now)
     changeIsUnderWay = true
     if random.faults.happens(500), nodes[index].isRunning {
       kill(index)
@@ -248,7 +249,7 @@ extension Simulation {
     queue.add(.changeTimeout, at: now + .seconds(4))
   }
 
-  /// Stops the process; it starts again with the other build.
+  /// Stops a node's process, so that it restarts with the other build.
   func changeBuild(_ index: Int) {
     guard !nodes[index].isRetired else { return }
     report.count(.upgrade)
@@ -256,7 +257,8 @@ extension Simulation {
     let isNewest = nodes[index].build == SimulatedNode.newestBuild
     nodes[index].isDowngraded = isNewest
     nodes[index].build = SimulatedNode.newestBuild - (isNewest ? 1 : 0)
-    report.note("\(nodes[index].name) is started with the build of \(nodes[index].build)", now)
+    report.note(
+      "\(nodes[index].name) restarts with a build for machine version \(nodes[index].build)", now)
   }
 
   /// Shuts down nodes that are no longer in the configuration.

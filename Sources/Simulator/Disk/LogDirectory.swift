@@ -1,6 +1,7 @@
 import Units
 
-/// The directory of a log: files, their names, and which changes of names a power cut could undo.
+/// The directory of a log: its files, their names, and the name changes that a power cut could
+/// undo.
 struct LogDirectory {
   enum Name: Hashable {
     case segment(UInt64)
@@ -22,14 +23,14 @@ struct LogDirectory {
   private var files: [SimulatedFile?] = []
   private var names: [Entry] = []
   private var durable: [Entry] = []
-  /// Changes of names that are not synced yet, in order.
+  /// The name changes that are not synced yet, in order.
   private var pending: [Change] = []
 
   // MARK: Files
 
   func inode(of name: Name) -> Int? { names.first { $0.name == name }?.inode }
 
-  /// Numbers of the segments, ascending.
+  /// The segment numbers, in ascending order.
   var segments: [UInt64] {
     names.compactMap { if case .segment(let number) = $0.name { number } else { nil } }.sorted()
   }
@@ -40,7 +41,7 @@ struct LogDirectory {
 
   func contents(_ inode: Int) -> Bytes { files[inode]?.cache ?? [] }
 
-  /// Bytes of the range as a process reads them.
+  /// Returns the bytes in a range, as a process would read them.
   func read(_ inode: Int, _ range: Range<Int>) -> ArraySlice<UInt8>? {
     guard let file = files[inode], range.upperBound <= file.cache.count else { return nil }
     return file.cache[range]
@@ -62,7 +63,7 @@ struct LogDirectory {
 
   // MARK: Names
 
-  /// Creates a file whose zeros are on disk; its name may still be lost.
+  /// Creates a file of zeros. The contents are on disk, but the name may still be lost.
   mutating func create(_ name: Name, size: Int) -> Int {
     files.append(SimulatedFile(size: size))
     change(.create(name, files.count - 1))
@@ -96,8 +97,8 @@ struct LogDirectory {
     }
   }
 
-  /// The file system's journal keeps the order of its changes, so a prefix of them survives.
-  /// Returns how many sectors were torn.
+  /// Simulates a power loss. The file system's journal keeps changes in order, so a prefix of them
+  /// survives. Returns the number of torn sectors.
   mutating func losePower(_ generator: inout SeededGenerator, torn: UInt64) -> Int {
     if !pending.isEmpty {
       let kept = Int(generator.below(UInt64(pending.count + 1)))

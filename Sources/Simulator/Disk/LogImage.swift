@@ -2,8 +2,8 @@ import Journal
 import Raft
 import Units
 
-/// What a log must contain after its batches. It is kept outside of the log, to compare with what
-/// recovery reads from the bytes.
+/// The expected contents of a log after its batches. The image is kept outside the log, to be
+/// compared with what recovery reads from the bytes.
 struct LogImage: Equatable {
   var hardState = HardState()
   var base = LogPosition.zero
@@ -11,7 +11,7 @@ struct LogImage: Equatable {
 
   var last: LogPosition { entries.last?.position ?? base }
 
-  /// The term at `index`; nil if there is no such entry.
+  /// Returns the term at `index`, or nil if there is no such entry.
   func term(at index: LogIndex) -> Term? {
     if index == base.index { return base.term }
     let position = index.distance(from: base.index) - 1

@@ -82,8 +82,8 @@ struct SimulatedDisk {
     log.append(batch, .repair(entries.map(\.header.index)))
   }
 
-  /// Replaces the log by a snapshot. If `keepsLog`, the log is only compacted up to the snapshot's
-  /// position and keeps the entries after it.
+  /// Replaces the log with a snapshot. If `keepsLog` is true, the log is only compacted up to the
+  /// snapshot's position and keeps the later entries.
   mutating func reset(to meta: SnapshotMeta, keepsLog: Bool) {
     let position = LogPosition(term: meta.position.term, index: meta.position.index)
     if keepsLog {
@@ -106,7 +106,8 @@ struct SimulatedDisk {
 
   // MARK: Starting
 
-  /// Reads what a starting process finds. The log has steps to complete before it may be used.
+  /// Opens the disk as a starting process does. The log must complete its pending steps before it
+  /// may be used.
   mutating func open(
     knows version: UInt32
   ) throws -> (SimulatedLog.Found, StateMachine) {
@@ -116,7 +117,8 @@ struct SimulatedDisk {
     return (found, machine)
   }
 
-  /// The state that consensus starts from once the log is open; nil if an entry cannot be decoded.
+  /// Returns the state that consensus starts from once the log is open, or nil if an entry cannot
+  /// be decoded.
   mutating func restore(_ recovered: RecoveredLog, applied: LogIndex) -> RestoredState? {
     var state = RestoredState(
       hardState: HardState(term: recovered.hardState.term, vote: recovered.hardState.vote),
@@ -148,7 +150,7 @@ struct SimulatedDisk {
     return state
   }
 
-  /// The checksums that the headers contain for the damaged bodies.
+  /// Returns the checksums that the headers record for the damaged bodies.
   func checksums(of damaged: [LogIndex]) -> [UInt32] {
     damaged.compactMap { log.replay.location(of: $0)?.checksum }
   }

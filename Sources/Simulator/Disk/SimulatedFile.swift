@@ -24,7 +24,8 @@ struct SimulatedFile {
   mutating func write(_ bytes: some Collection<UInt8>, at start: Int) {
     guard !bytes.isEmpty else { return }
     let end = start + bytes.count
-    precondition(end <= cache.count, "a write up to \(end) into a file of \(cache.count) bytes")
+    precondition(
+      end <= cache.count, "a write up to offset \(end) exceeds a file of \(cache.count) bytes")
     cache.replaceSubrange(start..<end, with: bytes)
     for sector in start / SimulatedFile.sector...(end - 1) / SimulatedFile.sector {
       isDirty[sector] = true
@@ -35,8 +36,8 @@ struct SimulatedFile {
   mutating func sync() {
     guard hasDirt else { return }
     for sector in isDirty.indices where isDirty[sector] {
-      let span = self.span(of: sector)
-      durable.replaceSubrange(span, with: cache[span])
+      let range = byteRange(of: sector)
+      durable.replaceSubrange(range, with: cache[range])
       isDirty[sector] = false
     }
     hasDirt = false
@@ -51,28 +52,28 @@ struct SimulatedFile {
       if generator.happens(500) {
         hasLostWrites = true
       } else {
-        let span = self.span(of: sector)
-        durable.replaceSubrange(span, with: cache[span])
+        let range = byteRange(of: sector)
+        durable.replaceSubrange(range, with: cache[range])
       }
     }
     hasDirt = false
   }
 
-  /// Any subset of the unsynced sectors survives; `torn` of 1,000 of them survive only up to some
-  /// byte.
+  /// Simulates a power loss. Any subset of the unsynced sectors survives, and `torn` out of 1,000
+  /// of those survive only up to some byte. Returns the number of torn sectors.
   mutating func losePower(_ generator: inout SeededGenerator, torn: UInt64) -> Int {
     guard hasDirt || hasLostWrites else { return 0 }
     let kept = generator.draw(0...1_000)
     var tornSectors = 0
     for sector in isDirty.indices where isDirty[sector] {
-      var span = self.span(of: sector)
+      var range = byteRange(of: sector)
       isDirty[sector] = false
       guard generator.happens(kept) else { continue }
       if generator.happens(torn) {
         tornSectors += 1
-        span = span.lowerBound..<span.lowerBound + Int(generator.below(UInt64(span.count)))
+        range = range.lowerBound..<range.lowerBound + Int(generator.below(UInt64(range.count)))
       }
-      durable.replaceSubrange(span, with: cache[span])
+      durable.replaceSubrange(range, with: cache[range])
     }
     cache = durable
     hasDirt = false
@@ -86,7 +87,7 @@ struct SimulatedFile {
     durable[offset] ^= 1 << bit
   }
 
-  private func span(of sector: Int) -> Range<Int> {
+  private func byteRange(of sector: Int) -> Range<Int> {
     let start = sector * SimulatedFile.sector
     return start..<min(cache.count, start + SimulatedFile.sector)
   }

@@ -1,8 +1,8 @@
 import Journal
 import Units
 
-/// Flips bits in synced data, but only where the sync is certain: damage to the last batch of a
-/// process cannot be distinguished from a torn write.
+/// Flips bits in synced data, but only where the sync is certain, because damage to the last batch
+/// of a process cannot be distinguished from a torn write.
 extension SimulatedLog {
   private func flippable(_ isBody: Bool, upTo commit: LogIndex = .zero) -> [Written] {
     written.filter { record in
@@ -15,9 +15,9 @@ extension SimulatedLog {
     }
   }
 
-  /// Flips a bit in the payload of a committed entry, which other nodes have too: an entry that no
-  /// node has is lost, and the cluster rightly waits for it. Returns false if there is no such
-  /// entry.
+  /// Flips a bit in the payload of a committed entry. Other nodes have such an entry too, whereas
+  /// an entry that no node has intact is lost, and the cluster would correctly wait for it forever.
+  /// Returns false if there is no such entry.
   mutating func flipBody(_ generator: inout SeededGenerator, upTo commit: LogIndex) -> Bool {
     guard let record = generator.pick(flippable(true, upTo: commit)),
       let inode = directory.inode(of: .segment(record.segment))

@@ -1,16 +1,16 @@
 import Journal
 import Units
 
-/// Recovers the log at a start and continues it.
+/// Recovers the log when a node starts, and prepares it for further writes.
 extension SimulatedLog {
   enum Found {
-    /// Ready once the steps up to `opened` are done.
+    /// The log is ready once the steps up to `opened` are done.
     case readable(RecoveredLog)
     case unreadable(RecoveryDecision.Damage)
   }
 
-  /// Reads the whole log; the steps that follow make it durable again. `applied` is the position of
-  /// the state.
+  /// Reads the whole log, and queues the steps that make it durable again. `applied` is the
+  /// position of the state.
   mutating func open(applied: LogPosition) -> Found {
     var files: [LogRecovery.File] = []
     for number in directory.segments {
@@ -69,7 +69,7 @@ extension SimulatedLog {
       return .unreadable(
         RecoveryDecision.Damage(
           segment: 0, offset: 0,
-          reason: "the log begins after \(recovered.base), the state ends at \(applied)"))
+          reason: "the log begins after \(recovered.base), but the state ends at \(applied)"))
     }
     log = restored.segments[0].log
     replay = restored.replay

@@ -14,7 +14,7 @@ extension SimulatedLog {
     }
   }
 
-  /// The parts of the batch that each fit into one segment. A crash may leave the first parts
+  /// Splits a batch into parts that each fit into one segment. A crash may leave the first parts
   /// without the others.
   func records(of batch: LogBatch) -> [LogBatch] {
     guard LogEncoder.span(of: batch) > capacity else { return [batch] }
@@ -90,8 +90,8 @@ extension SimulatedLog {
     encoder.synced()
   }
 
-  /// A file for a new segment, either of zeros or recycled. Files that a pending step already uses
-  /// are skipped.
+  /// Returns a file for a new segment, either zeroed or recycled. Files that a pending step already
+  /// uses are skipped.
   private mutating func takeSpare() -> (Int, Int) {
     var taken: [Int] = []
     for case .rename(.spare(let number), _) in steps { taken.append(number) }
@@ -112,7 +112,8 @@ extension SimulatedLog {
     forgetSegments(before: segments[0].header.name.number)
   }
 
-  /// At most one spare is kept. A spare that a pending step will create counts as well.
+  /// Whether another spare file is needed. At most one is kept, and a spare that a pending step
+  /// will create counts too.
   func needsSpare() -> Bool {
     directory.spares.isEmpty
       && !steps.contains { if case .rename(_, .spare) = $0 { true } else { false } }

@@ -31,7 +31,7 @@ struct SimulatedLog {
 
   /// Why the log stopped running steps.
   enum Progress {
-    /// A sync is in progress: call `completeSync` when it returns.
+    /// A sync is in progress. Call `completeSync` when it returns.
     case syncing
     case done([Mark])
     case opened
@@ -47,7 +47,7 @@ struct SimulatedLog {
   struct Written {
     var sequence: UInt64
     var segment: UInt64
-    /// The offset of its header.
+    /// The offset of the record's header.
     var offset: Int
     var payload: Int
     var index: LogIndex?
@@ -58,7 +58,7 @@ struct SimulatedLog {
   var directory = LogDirectory()
   var generator: SeededGenerator
 
-  // What the process keeps in memory.
+  // The state that the process keeps in memory.
   var segments: [Segment] = []
   var replay: LogReplay
   var encoder: LogEncoder
@@ -69,25 +69,26 @@ struct SimulatedLog {
   private(set) var queue: [(batch: LogBatch, mark: Mark?)] = []
   private(set) var steps: ArraySlice<Step> = []
 
-  // What the simulation knows from outside.
+  // The state that the simulation tracks from outside the process.
   private(set) var acknowledged = LogImage()
   /// Batches that were submitted and are not known to be durable yet.
   private(set) var submitted: [LogBatch] = []
   private(set) var written: [Written] = []
-  /// Records up to here are certainly synced, so that damage to them is detected.
+  /// Records up to this sequence number are certainly synced, so damage to them must be detected.
   private(set) var proven: UInt64 = 0
 
   /// Known bugs to reintroduce.
   let mutations: DiskMutations
-  /// Only faults need the places of records.
-  private let tracksPlaces: Bool
-  /// Why a batch did not fit the contents of the log; in production the process ends.
+  /// Whether to track the locations of records, which only faults need.
+  private let tracksLocations: Bool
+  /// Why a batch was inconsistent with the contents of the log. In production, the process would
+  /// exit.
   var mismatch: String?
 
   init(_ mix: FaultMix, _ mutations: DiskMutations, seed: UInt64) {
     segmentSize = mix.segmentSize
     ringSlots = mix.ringSlots
-    tracksPlaces = mix.rate(.flippedBody) + mix.rate(.flippedHeader) > 0
+    tracksLocations = mix.rate(.flippedBody) + mix.rate(.flippedHeader) > 0
     self.mutations = mutations
     generator = SeededGenerator(seed: seed)
     let name = SegmentName(number: 1, salt: generator.next())
@@ -96,9 +97,10 @@ struct SimulatedLog {
       segment: name, offset: SegmentHeader.span, sequence: 1, chain: 0, syncedUpTo: 0)
   }
 
-  /// Segments with flipped bits; they stay damaged until they are released.
+  /// The segments with flipped bits. They stay damaged until they are released.
   var damaged: [UInt64] = []
-  /// The last damaged entry that a start has compacted, or was about to compact when it died.
+  /// The last damaged entry that a starting process has compacted, or was about to compact when it
+  /// died.
   var compactedDamage = LogIndex.zero
 
   // MARK: Writing
@@ -146,7 +148,7 @@ struct SimulatedLog {
     perform(step)
   }
 
-  /// The sync in progress fails, after which the process must end.
+  /// Makes the sync in progress fail. The process must exit afterwards.
   mutating func failSync() {
     if case .sync(let inode)? = steps.first { directory.failSync(inode, &generator) }
   }
@@ -176,7 +178,7 @@ struct SimulatedLog {
 
   // MARK: Crashes
 
-  /// The process ends and loses what it had in memory and had not written.
+  /// Simulates the end of the process, which loses everything that it had not written yet.
   mutating func kill() {
     if case .write(let inode, let bytes, let start)? = steps.first, generator.happens(500) {
       directory.write(inode, bytes.prefix(Int(generator.below(UInt64(bytes.count)))), at: start)
@@ -187,7 +189,7 @@ struct SimulatedLog {
     isRingDirty = false
   }
 
-  /// The machine loses power; returns how many sectors were torn.
+  /// Simulates a power loss. Returns the number of torn sectors.
   mutating func losePower(torn: UInt64) -> Int {
     kill()
     return directory.losePower(&generator, torn: torn)
@@ -206,7 +208,7 @@ struct SimulatedLog {
     case damaged(LogIndex)
   }
 
-  /// Entries from `first` on, at least one; nil if they are not in the log.
+  /// Reads at least one entry, starting at `first`. Returns nil if the entries are not in the log.
   func read(
     from first: LogIndex, through last: LogIndex, maxBytes: Int
   ) throws(ReadFailure) -> [LoggedEntry]? {
@@ -235,14 +237,14 @@ struct SimulatedLog {
   }
 
   /// Returns nil if the payload does not match its checksum.
-  func payload(of place: EntryLocation) -> Bytes? {
-    guard let segment = segments.first(where: { $0.header.name.number == place.segment }),
+  func payload(of location: EntryLocation) -> Bytes? {
+    guard let segment = segments.first(where: { $0.header.name.number == location.segment }),
       let bytes = directory.read(
-        segment.inode, place.offset..<place.offset + Int(place.header.size))
+        segment.inode, location.offset..<location.offset + Int(location.header.size))
     else { return nil }
     let payload = Bytes(bytes)
     let isWhole =
-      mutations.contains(.believesBodies) || CRC32C(payload).value == place.checksum
+      mutations.contains(.believesBodies) || CRC32C(payload).value == location.checksum
     return isWhole ? payload : nil
   }
 
@@ -250,10 +252,10 @@ struct SimulatedLog {
 
   mutating func add(_ step: Step) { steps.append(step) }
 
-  /// Remembers where the records of these slots were written, and drops older places of the same
-  /// sequence numbers.
+  /// Remembers where the records of these slots were written, and forgets older locations of the
+  /// same sequence numbers.
   mutating func note(_ slots: [HeaderRing.Slot]) {
-    guard tracksPlaces, let first = slots.first else { return }
+    guard tracksLocations, let first = slots.first else { return }
     if let last = written.last, last.sequence >= first.header.sequence {
       written.removeAll { $0.sequence >= first.header.sequence }
     }

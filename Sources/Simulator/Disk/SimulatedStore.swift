@@ -7,7 +7,7 @@ import Units
 /// already sorted and becomes a run; runs of similar size are merged.
 struct SimulatedStore {
   private var runs: [[Change]] = []
-  /// How many of `runs` are on disk.
+  /// The number of `runs` that are on disk.
   private var flushed = 0
   /// The configurations that the log contained up to the last write and up to the last flush.
   private(set) var configurations: [PlacedConfiguration] = []
@@ -29,7 +29,7 @@ struct SimulatedStore {
   /// A known bug: the applied index is flushed separately from the state.
   var flushesApart = false
 
-  /// A crash of the process or of the machine: both lose only what is in memory.
+  /// Simulates a crash of the process or of the machine. Both lose only the data in memory.
   mutating func crash() {
     if flushesApart, runs.count > flushed, let meta = runs.last?.first {
       runs.insert([meta], at: flushed)
@@ -108,13 +108,13 @@ struct SimulatedStore {
   private func scan(
     _ range: Keys.Range, reversed: Bool, limit: Int, bytes: Int
   ) -> StoreReadResult {
-    var spans = runs.map { run in
+    var ranges = runs.map { run in
       SimulatedStore.first(
         notBefore: range.lower, in: run)..<SimulatedStore.first(notBefore: range.upper, in: run)
     }
     var records: [StoreRecord] = []
     var size = 0
-    while let change = next(&spans, reversed: reversed) {
+    while let change = next(&ranges, reversed: reversed) {
       guard let value = change.value else { continue }
       if records.count >= limit || size >= bytes {
         return StoreReadResult(records: records, isComplete: false)
@@ -125,12 +125,12 @@ struct SimulatedStore {
     return StoreReadResult(records: records, isComplete: true)
   }
 
-  /// The newest change of the next key; removes the key from all spans.
-  private func next(_ spans: inout [Range<Int>], reversed: Bool) -> Change? {
+  /// Returns the newest change of the next key, and removes that key from all ranges.
+  private func next(_ ranges: inout [Range<Int>], reversed: Bool) -> Change? {
     var best: Change?
     // The newest run comes last, so that it wins for equal keys.
-    for (number, span) in spans.enumerated() where !span.isEmpty {
-      let change = runs[number][reversed ? span.upperBound - 1 : span.lowerBound]
+    for (number, range) in ranges.enumerated() where !range.isEmpty {
+      let change = runs[number][reversed ? range.upperBound - 1 : range.lowerBound]
       if let other = best {
         let isWorse =
           reversed
@@ -140,11 +140,11 @@ struct SimulatedStore {
       best = change
     }
     guard let best else { return nil }
-    for (number, span) in spans.enumerated() where !span.isEmpty {
-      let index = reversed ? span.upperBound - 1 : span.lowerBound
+    for (number, range) in ranges.enumerated() where !range.isEmpty {
+      let index = reversed ? range.upperBound - 1 : range.lowerBound
       guard runs[number][index].key == best.key else { continue }
-      spans[number] =
-        reversed ? span.lowerBound..<span.upperBound - 1 : span.lowerBound + 1..<span.upperBound
+      ranges[number] =
+        reversed ? range.lowerBound..<range.upperBound - 1 : range.lowerBound + 1..<range.upperBound
     }
     return best
   }
@@ -152,12 +152,12 @@ struct SimulatedStore {
   /// Loads the state machine from this store.
   func load(knows version: UInt32) throws -> StateMachine {
     var loader = StateMachine.Loader(knows: version)
-    var spans = runs.map { run in
+    var ranges = runs.map { run in
       SimulatedStore.first(
         notBefore: Keys.decisions.lower, in: run)..<SimulatedStore.first(
           notBefore: Keys.decisions.upper, in: run)
     }
-    while let change = next(&spans, reversed: false) {
+    while let change = next(&ranges, reversed: false) {
       if let value = change.value { try loader.add(change.key, value) }
     }
     return try loader.finish()

@@ -1,8 +1,8 @@
-/// A kind of fault. A seed draws a subset of them (swarm testing: Groce and others, ISSTA 2012),
-/// and coverage counts each.
+/// A kind of fault. Each seed draws a subset of the kinds (swarm testing: Groce and others, ISSTA
+/// 2012), and the coverage statistics count each kind.
 public enum FaultKind: Int, CaseIterable, Sendable {
   // Processes and machines.
-  /// The process dies; what it wrote stays in the page cache.
+  /// The process dies. Its writes stay in the page cache.
   case kill
   /// The machine loses power: any sectors that were not synced may be lost.
   case powerLoss
@@ -52,11 +52,12 @@ public enum FaultKind: Int, CaseIterable, Sendable {
   case removeMember
   case transfer
   case interruptedSnapshot
-  /// Another process answers in place of a member, with the member's id and another data directory.
+  /// Another process answers in place of a member, with the member's ID but a different data
+  /// directory.
   case foreigner
-  /// An operator replaces a voter by a new node; sometimes the old one is dead.
+  /// An operator replaces a voter with a new node. Sometimes the old node is dead.
   case replaceMember
-  /// The first nodes run an older build, which knows one machine version less. A process restarts
+  /// The initial nodes run an older build, which knows one machine version less. A process restarts
   /// with the newer build, or with the older one again.
   case upgrade
 
@@ -87,6 +88,6 @@ public struct FaultKinds: OptionSet, Hashable, Sendable {
 
   public mutating func remove(_ kind: FaultKind) { rawValue &= ~(1 << UInt64(kind.rawValue)) }
 
-  /// In the order of `FaultKind.allCases`.
+  /// The kinds in this set, in the order of `FaultKind.allCases`.
   public var kinds: [FaultKind] { FaultKind.allCases.filter(contains) }
 }

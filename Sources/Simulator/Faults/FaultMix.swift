@@ -3,46 +3,49 @@ import Replica
 import Units
 
 /// The faults and limits that a seed draws before a run begins. Faults are injected every 20 to 120
-/// ms. Rates are parts of 1,000 for each injection, and zero for kinds that the seed left out.
+/// ms. Each rate is a probability per injection in thousandths, and is zero for kinds that the seed
+/// omitted.
 struct FaultMix: Sendable {
   var nodes = 3
   var duration = TimeSpan.seconds(8)
   var kinds: FaultKinds = []
   var rates = [UInt64](repeating: 0, count: FaultKind.allCases.count)
-  /// Microseconds that a message takes.
+  /// The delay of a message, in microseconds.
   var delay: ClosedRange<UInt64> = 100...2_000
-  /// Microseconds that a sync takes.
+  /// The duration of a sync, in microseconds.
   var sync: ClosedRange<UInt64> = 100...2_000
-  /// Microseconds that a write, flush or checkpoint of the store takes.
+  /// The duration of a write, flush or checkpoint of the store, in microseconds.
   var storeWork: ClosedRange<UInt64> = 20...4_000
   var segmentSize = 16_384
   var ringSlots = 128
   var limits = ReplicaLimits()
-  /// Whether the names of the first nodes are registered with the leader.
+  /// Whether the names of the initial nodes are registered with the leader.
   var recordsMembers = true
-  /// The rate of client calls, in parts of 1,000 of the full rate. Many seeds have few calls, with
+  /// The rate of client calls, in thousandths of the full rate. Many seeds have few calls, with
   /// more time between them.
   var load = 1_000
-  /// How many of 1,000 leases a worker loses after receiving them.
+  /// How many out of 1,000 leases a worker loses after receiving them.
   var drops: UInt64 = 20
-  /// Offsets of the first nodes' wall clocks; drawn if there are none.
+  /// The offsets of the initial nodes' wall clocks. If empty, they are drawn at random.
   var skews: [TimeSpan] = []
-  /// Faults affect only one follower, so that the leader must stay.
+  /// Whether faults affect only one follower, in which case the leader must not change.
   var isSteady = false
-  /// How many of 1,000 injections target the current leader.
+  /// How many out of 1,000 injections target the current leader.
   var leaderBias: UInt64 = 0
-  /// Clients continue for seconds after the faults, so that nodes must catch up under load.
+  /// Whether clients continue for seconds after the faults, so that nodes must catch up under load.
   var staysBusy = false
-  /// A client sends large batches. Few seeds have one: a batch costs as much as all other calls.
+  /// Whether a client sends large batches. Few seeds do this, because a batch costs as much as all
+  /// other calls together.
   var imports = false
-  /// Groups of clients use durable consumers. Few seeds have them: they double the cost of a run.
+  /// Whether groups of clients use durable consumers. Few seeds do this, because it doubles the
+  /// cost of a run.
   var consumes = false
-  /// From the end of the faults until clients start no new calls.
-  var busySpan: TimeSpan { staysBusy ? .seconds(6) : .milliseconds(1_500) }
+  /// The time from the end of the faults until clients stop starting calls.
+  var busyDuration: TimeSpan { staysBusy ? .seconds(6) : .milliseconds(1_500) }
 
   func rate(_ kind: FaultKind) -> UInt64 { rates[kind.rawValue] }
 
-  /// Sets the rate of a kind; zero removes the kind from the mix.
+  /// Sets the rate of a kind of fault. Zero removes the kind from the mix.
   mutating func set(_ kind: FaultKind, _ rate: UInt64) {
     rates[kind.rawValue] = rate
     if rate > 0 { kinds.insert(kind) } else { kinds.remove(kind) }
@@ -114,7 +117,7 @@ extension FaultMix {
   }
 
   private mutating func drawLimits(_ generator: inout SeededGenerator) {
-    // Sometimes so long that a snapshot arrives while changes wait.
+    // The age is sometimes so long that a snapshot arrives while changes are waiting.
     let age = Int64(generator.draw(5...400))
     limits.overlayAge = .milliseconds(age % 4 == 0 ? age * 10 : age)
     limits.flushAge = .milliseconds(Int64(generator.draw(100...4_000)))
@@ -132,7 +135,7 @@ extension FaultMix {
     limits.raft.catchUpEntries = Int(generator.draw(4...64))
   }
 
-  /// Low enough that the few clients of a run meet each of them.
+  /// Draws pacing limits that are low enough for the few clients of a run to reach each of them.
   private mutating func drawPacing(_ generator: inout SeededGenerator) {
     limits.pacing.heavyLoad = [40, 400, 4_000][Int(generator.below(3))]
     limits.pacing.overlayChanges = [4, 64, 1_000, 1_000][Int(generator.below(4))]
@@ -149,7 +152,7 @@ extension FaultMix {
     set(kind, rate)
   }
 
-  /// How many of 100 seeds have this kind.
+  /// Returns how many out of 100 seeds have this kind of fault.
   private static func chance(_ kind: FaultKind) -> UInt64 {
     switch kind {
     case .kill, .powerLoss, .loss, .reordering, .tornSector: 60

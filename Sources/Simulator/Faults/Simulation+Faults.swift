@@ -20,7 +20,7 @@ extension Simulation {
     injectClusterFaults(index)
   }
 
-  /// The node that this injection affects.
+  /// Picks the node that this injection affects.
   private func target() -> Int? {
     if mix.isSteady {
       if let steady { return steady.victim }
@@ -30,7 +30,9 @@ extension Simulation {
       }
       let victim = (leader + 1 + Int(random.faults.below(UInt64(nodes.count - 1)))) % nodes.count
       steady = (victim, nodes[leader].id)
-      report.note("\(nodes[victim].id) has faults, and \(nodes[leader].id) must keep leading", now)
+      report.note(
+        "faults affect only \(nodes[victim].id), so \(nodes[leader].id) must remain the leader", now
+      )
       return victim
     }
     if let leader, random.faults.happens(mix.leaderBias) { return leader }
@@ -40,7 +42,7 @@ extension Simulation {
   /// Whether a fault of this kind happens in this injection.
   private func isDue(_ kind: FaultKind) -> Bool { random.faults.happens(mix.rate(kind)) }
 
-  /// Like `isDue`, and counts the fault.
+  /// Like `isDue`, but also counts the fault.
   private func injects(_ kind: FaultKind) -> Bool {
     guard isDue(kind) else { return false }
     report.count(kind)
@@ -67,12 +69,12 @@ extension Simulation {
       stayDown(index)
     }
     if injects(.blackout) {
-      report.note("the lights go out", now)
+      report.note("all machines lose power", now)
       for index in nodes.indices where !nodes[index].isRetired { losePower(index) }
     }
     if injects(.pause) {
       nodes[index].pausedUntil = moment(10...1_500)
-      report.note("\(nodes[index].name) stands still", now)
+      report.note("\(nodes[index].name) is paused", now)
     }
   }
 
@@ -83,17 +85,17 @@ extension Simulation {
   // MARK: Network
 
   private func injectNetworkFaults(_ index: Int) {
-    let places = Array(nodes.indices)
+    let indexes = Array(nodes.indices)
     if injects(.isolation) {
-      changeLinks { network in for other in places { network.cut(index, other) } }
+      changeLinks { network in for other in indexes { network.cut(index, other) } }
     }
     if injects(.oneWay) {
-      // Only the leader's messages to this node are lost: the voters that the node then asks still
-      // hear the leader.
+      // Drop only the leader's messages to this node, so that the voters that the node then asks
+      // still hear from the leader.
       if let leader, leader != index, random.faults.happens(mix.isSteady ? 600 : 100) {
         return changeLinks { $0.block(leader, index) }
       }
-      for other in places where random.faults.happens(600) {
+      for other in indexes where random.faults.happens(600) {
         if random.faults.happens(500) {
           network.block(index, other)
         } else {
@@ -124,7 +126,7 @@ extension Simulation {
   private func changeLinks(_ change: (inout Network) -> Void) {
     change(&network)
     network.partitionEndsAt = moment(random.faults.happens(200) ? 1_000...4_000 : 50...1_000)
-    report.note("the network is cut", now)
+    report.note("the network is partitioned", now)
   }
 
   private func split(around middle: Int?) {
@@ -138,7 +140,7 @@ extension Simulation {
     }
   }
 
-  /// Each node hears only its neighbours.
+  /// Partitions the network so that each node hears only its neighbours.
   private func connectInLine(closed: Bool) {
     var order = Array(nodes.indices)
     for index in order.indices.reversed() {
@@ -163,7 +165,8 @@ extension Simulation {
       random.faults.happens(100)
       ? .hours(random.faults.happens(500) ? 1 : -1)
       : .milliseconds(random.faults.happens(500) ? duration : -duration)
-    report.note("\(nodes[index].name) has another clock: \(nodes[index].clock.skew)", now)
+    report.note(
+      "the clock of \(nodes[index].name) jumps to an offset of \(nodes[index].clock.skew)", now)
   }
 
   // MARK: Disk
@@ -196,15 +199,15 @@ extension Simulation {
     }
   }
 
-  /// Fills disks and frees them again. Usually a node notices in time by its disk level; if
-  /// something else takes all the space at once, a write fails and the process ends.
+  /// Fills disks and frees them again. Usually a node notices in time from its disk level. If
+  /// something else takes all the space at once, a write fails and the process exits.
   private func injectFullDisks(_ index: Int) {
     for other in nodes.indices where now >= nodes[other].fullUntil { setDisk(other, .normal) }
     guard nodes[index].isRunning, isDue(.fullDisk) else { return }
     if random.faults.happens(300) {
       guard !nodes[index].disk.log.isIdle else { return }
       report.count(.fullDisk)
-      report.note("\(nodes[index].id) has no room left", now)
+      report.note("\(nodes[index].id) runs out of disk space", now)
       kill(index)
       nodes[index].downUntil = moment(300...2_000)
       return
@@ -289,13 +292,14 @@ extension Simulation {
       at: now + .milliseconds(Int64(Simulation.maxStall)) + mix.limits.raft.electionTimeout * 5)
   }
 
-  /// The longest stall of a disk in milliseconds, including syncs in progress when the faults end.
+  /// The maximum stall of a disk in milliseconds, including syncs that are in progress when the
+  /// faults end.
   static let maxStall: UInt64 = 2_500
 
   /// Checks that there is a leader five election timeouts after the last fault.
   func checkLeader() {
     if !nodes.contains(where: { $0.replicaBox?.summary.role == .leader }) {
-      fail("nobody leads five election timeouts after the faults and their stalls ended")
+      fail("there is no leader five election timeouts after the faults and their stalls ended")
     }
   }
 }

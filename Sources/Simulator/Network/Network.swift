@@ -1,27 +1,27 @@
 import Raft
 import Units
 
-/// Which links work, and with which delays. Nodes are identified by their places.
+/// Tracks which links work, and with which delays. Nodes are identified by their indexes.
 struct Network {
   static let maximum = 16
 
   struct Link {
-    /// Messages of one connection keep their order: none arrives before this.
+    /// No message arrives before this time, so that the messages of one connection stay in order.
     var lastArrival = Monotonic.zero
     var slowUntil = Monotonic.zero
-    /// Until then the link goes on and off with this period.
+    /// Until this time, the link goes up and down every `period`.
     var flapsUntil = Monotonic.zero
     var period: UInt64 = 1
   }
 
-  /// By the sender's place: a bit for each receiver that gets nothing from it.
+  /// For each sender's index, a bit set of the receivers that get nothing from that sender.
   private var blocked = [UInt16](repeating: 0, count: Network.maximum)
   private var links = [Link](repeating: Link(), count: Network.maximum * Network.maximum)
   private var hasLinkFaults = false
-  /// When a partition ends.
+  /// When the current partition ends.
   var partitionEndsAt = Monotonic.distantFuture
-  /// Old messages, to be delivered again.
-  var kept: [(place: Int, message: Message, payloads: [Bytes])] = []
+  /// Old messages that are kept to be delivered again.
+  var kept: [(nodeIndex: Int, message: Message, payloads: [Bytes])] = []
 
   var isWhole: Bool { blocked.allSatisfy { $0 == 0 } }
 
@@ -73,8 +73,8 @@ struct Network {
     hasLinkFaults && now < links[from * Network.maximum + to].slowUntil
   }
 
-  /// When a message that is sent at `now` with this delay arrives: not before earlier ones on the
-  /// link.
+  /// Returns the arrival time of a message that is sent at `now` with this delay. It never arrives
+  /// before earlier messages on the same link.
   mutating func arrival(_ from: Int, _ to: Int, _ now: Monotonic, _ delay: UInt64) -> Monotonic {
     let index = from * Network.maximum + to
     let time = max(now + .microseconds(Int64(delay)), links[index].lastArrival)

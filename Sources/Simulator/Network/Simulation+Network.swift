@@ -35,8 +35,7 @@ extension Simulation {
     }
   }
 
-  /// The response of a foreign process that answers in place of a member, as favourable as
-  /// possible.
+  /// Returns the most favourable response that a foreign process could give in place of a member.
   private func foreignResponse(to message: Message, _ index: Int) -> Message? {
     let body: Message.Body
     switch message.body {
@@ -53,8 +52,8 @@ extension Simulation {
       term: message.term, body: body)
   }
 
-  /// Before its first message, a connection reports the machine version that the sender's build
-  /// knows.
+  /// Reports the machine version that the sender's build knows, as a connection does before its
+  /// first message.
   func reportBuild(of sender: NodeID, to index: Int) {
     guard hasMixedBuilds || reportsBuilds, nodes[index].replicaBox != nil,
       let other = self.index(of: sender),
@@ -71,7 +70,8 @@ extension Simulation {
       at: time)
   }
 
-  /// Whether a fault of this kind happens, drawn from the network's own generator and counted.
+  /// Whether a fault of this kind happens. The fault is drawn from the network's own generator, and
+  /// counted.
   private func injectsOnLink(_ kind: FaultKind) -> Bool {
     guard random.network.happens(mix.rate(kind)) else { return false }
     report.count(kind)
@@ -94,7 +94,7 @@ extension Simulation {
     return true
   }
 
-  /// Both ends learn that their connection broke, each at its own time.
+  /// Notifies both ends that their connection broke, each at a different time.
   func breakConnection(_ one: Int, _ other: Int) {
     for (here, there) in [(one, other), (other, one)] where nodes[there].id != NodeID(0) {
       queue.add(
@@ -105,7 +105,8 @@ extension Simulation {
 
   // MARK: Replays
 
-  /// Some messages are delivered again much later, to the process that runs there then.
+  /// Keeps some messages and delivers them again much later, to whichever process then runs on the
+  /// target.
   private func keepForReplay(_ message: Message, _ payloads: [Bytes], _ target: Int) {
     let rate = mix.rate(.replay)
     guard rate > 0 else { return }
@@ -119,9 +120,9 @@ extension Simulation {
     guard random.network.happens(rate / 2), let old = random.network.pick(network.kept) else {
       return
     }
-    guard nodes[old.place].id == old.message.to else { return }
+    guard nodes[old.nodeIndex].id == old.message.to else { return }
     report.count(.replay)
-    deliver(old.message, old.payloads, old.place, at: now + .microseconds(500))
+    deliver(old.message, old.payloads, old.nodeIndex, at: now + .microseconds(500))
   }
 
   // MARK: Digests, bodies and snapshots
@@ -144,8 +145,8 @@ extension Simulation {
     }
   }
 
-  /// Streams a snapshot. The stream completes, or is interrupted by a fault or the death of either
-  /// end.
+  /// Streams a snapshot. The stream either completes, or is interrupted by a fault or by the death
+  /// of either end.
   func sendSnapshot(
     _ id: CheckpointID, _ meta: SnapshotMeta, _ term: Term, from index: Int, to peer: NodeID
   ) {

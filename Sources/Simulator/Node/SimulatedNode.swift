@@ -7,10 +7,10 @@ import Units
 /// A simulated machine: a disk, clocks, and a replica while its process runs. It is a class so that
 /// reading it copies nothing.
 final class SimulatedNode {
-  /// Zero until a new or wiped node has joined; a wiped node gets another id.
+  /// Zero until a new or wiped node has joined. A wiped node gets a new ID.
   var id: NodeID
   var incarnation: Incarnation
-  /// The name that operators use; it stays the same after a wipe.
+  /// The name that operators use. It stays the same after a wipe.
   let name: String
   var disk: SimulatedDisk
   var clock = NodeClock()
@@ -19,28 +19,28 @@ final class SimulatedNode {
   var isRunning = false
   /// The recovered log and state, while the log is being opened.
   var opening: (log: RecoveredLog, machine: StateMachine)?
-  /// It has an empty directory and asks to join.
+  /// Whether the node has an empty directory and is asking to join.
   var isJoining = false
-  /// Removed from the cluster for good.
+  /// Whether the node was permanently removed from the cluster.
   var isRetired = false
-  /// It stays down until then.
+  /// The node stays down until this time.
   var downUntil = Monotonic.zero
-  /// It is paused until then.
+  /// The node is paused until this time.
   var pausedUntil = Monotonic.zero
-  /// Increases whenever the process starts or dies; events of an earlier generation are ignored.
+  /// Increases whenever the process starts or dies. Events of an earlier generation are ignored.
   var generation = 0
-  /// In the time of its own clock.
+  /// The time of the next alarm, on the node's own clock.
   var alarm: Monotonic?
-  /// How many alarms have fired since that time: normally a few per heartbeat.
+  /// The number of alarms that have fired since `since`. Normally there are a few per heartbeat.
   var wakeUps = (since: Monotonic.zero, count: 0)
-  /// When the first queued event checks the alarm.
+  /// The time of the first queued event that checks the alarm.
   var wakesAt = Monotonic.distantFuture
-  /// The log's thread is busy.
+  /// Whether the log's thread is busy.
   var logIsBusy = false
   /// Counts the log's write cycles. The log settles if there was none for a while.
   var logCycles: UInt64 = 0
   var syncFails = false
-  /// How full its disk is, and until when.
+  /// How full the node's disk is. The level lasts until `fullUntil`.
   var diskLevel = DiskLevel.normal
   var fullUntil = Monotonic.zero
   var slowUntil = Monotonic.zero
@@ -50,7 +50,7 @@ final class SimulatedNode {
   var stateFree = Monotonic.zero
   /// A snapshot whose store is installed and whose log is being reset.
   var installing: (position: LogPosition, machine: StateMachine)?
-  /// Only with a known bug: the store that is installed after the log's reset.
+  /// The store that is installed after the log's reset. Used only with a known bug.
   var lateStore: SimulatedStore?
   /// Increases when the store is replaced or opened again, which makes earlier reads invalid.
   var storeGeneration = 0
@@ -60,24 +60,25 @@ final class SimulatedNode {
   var operatorCalls: [CallID: OperatorCall] = [:]
   /// Entries whose bodies recovery found damaged and that have not been repaired since.
   var damagedEntries: [LogIndex] = []
-  /// The commit index when its disk was lost or damaged; nil once it has recovered from that.
+  /// The commit index at the time when the node's disk was lost or damaged. Nil once the node has
+  /// recovered.
   var lostDataAt: LogIndex?
   var stopped: StopReason?
-  /// The newest machine version that its build knows.
+  /// The newest machine version that the node's build knows.
   var build = StateMachine.newestVersion
-  /// It was started with the older build after it had run the newer one.
+  /// Whether the node was started with the older build after it had run the newer one.
   var isDowngraded = false
-  /// By place: the generation of each other node whose build this process knows.
+  /// Maps the index of each other node whose build this process knows to that node's generation.
   var knownBuilds: [Int: Int] = [:]
-  /// Its state when the oracle last checked it.
+  /// The node's state when the oracle last checked it.
   var summary: ReplicaSummary?
-  /// The applied index at which its state was last compared.
+  /// The applied index at which the node's state was last compared.
   var lastCompared = LogIndex.zero
-  /// Its commit index before the step whose effects are being run.
+  /// The node's commit index before the step whose effects are being run.
   var commitBefore = LogIndex.zero
 
-  /// The machine version that the newer of the two builds knows; the older build is the current
-  /// one.
+  /// The machine version that the newer of the two simulated builds knows. The older build is the
+  /// current one.
   static let newestBuild = StateMachine.newestVersion + 1
 
   init(id: NodeID, incarnation: Incarnation, name: String, disk: SimulatedDisk) {
@@ -99,8 +100,8 @@ enum StateWork {
 
 /// A call that the simulation itself makes, as an operator or as a node that joins.
 enum OperatorCall {
-  case join(place: Int, incarnation: Incarnation)
-  case record(place: Int)
-  case remove(place: Int)
+  case join(nodeIndex: Int, incarnation: Incarnation)
+  case record(nodeIndex: Int)
+  case remove(nodeIndex: Int)
   case replace(Int)
 }

@@ -19,7 +19,8 @@ extension Simulation {
     let generation = nodes[index].generation
     while nodes[index].generation == generation {
       if let mismatch = nodes[index].disk.log.mismatch {
-        return fail("\(nodes[index].id) writes what does not fit its log: \(mismatch)")
+        return fail(
+          "\(nodes[index].id) wrote a batch that is inconsistent with its log: \(mismatch)")
       }
       switch nodes[index].disk.log.proceed() {
       case .syncing:
@@ -45,7 +46,7 @@ extension Simulation {
     return max(now, nodes[index].stalledUntil) + .microseconds(Int64(duration))
   }
 
-  /// Sometimes cuts the power during a sync, because a power loss at a random time seldom hits
+  /// Sometimes cuts the power during a sync, because a power loss at a random time rarely hits
   /// half-written data.
   private func schedulePowerLoss(_ index: Int, before end: Monotonic) {
     guard !isHealed, mix.rate(.powerLoss) > 0, random.disk.happens(3),
@@ -107,7 +108,7 @@ extension Simulation {
       deliverLater(index, .logRead(id, entries), 20...1_500)
     } catch {
       // The process ends, and recovery determines what can be trusted.
-      report.note("\(nodes[index].id) reads damage: \(error)", now)
+      report.note("\(nodes[index].id) reads damaged data: \(error)", now)
       queue.add(.death(index, generation: nodes[index].generation), at: now)
     }
   }
@@ -145,13 +146,13 @@ extension Simulation {
     }
   }
 
-  /// Replaces the store by one swap, then resets the log. A crash between the two leaves a store
-  /// ahead of its log (`RecoveredLog.fit`).
+  /// Swaps in the snapshot's store atomically, then resets the log. A crash between the two steps
+  /// leaves a store that is ahead of its log (`RecoveredLog.fit`).
   private func install(
     _ id: ReceivedSnapshotID, _ meta: SnapshotMeta, keepsLog: Bool, at index: Int
   ) {
     guard let store = receivedSnapshots.removeValue(forKey: id.rawValue) else {
-      return fail("snapshot \(id.rawValue) is not here")
+      return fail("snapshot \(id.rawValue) is missing")
     }
     do {
       let machine = try store.load(knows: nodes[index].build)
@@ -171,7 +172,7 @@ extension Simulation {
       nodes[index].storeGeneration += 1
       nodes[index].installing = (meta.position, machine)
     } catch {
-      return fail("a snapshot cannot be loaded: \(error)")
+      return fail("cannot load a snapshot: \(error)")
     }
     queue.add(
       .reset(index, generation: nodes[index].generation, meta, keepsLog: keepsLog),
@@ -193,7 +194,7 @@ extension Simulation {
       nodes[index].storeGeneration += 1
     }
     report.statistics.snapshots += 1
-    report.note("\(nodes[index].id) has the snapshot at \(position) in force", now)
+    report.note("\(nodes[index].id) has installed the snapshot at \(position)", now)
     step(index, .snapshotInstalled(position, machine))
   }
 }

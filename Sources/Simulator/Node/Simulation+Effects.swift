@@ -4,7 +4,7 @@ import Replica
 import StateMachine
 import Units
 
-/// Runs a replica's effects, as the input and output of a real node would.
+/// Runs a replica's effects, as the I/O layer of a real node would.
 extension Simulation {
   func run(_ effect: ReplicaEffect, at position: Int) {
     switch effect {
@@ -43,7 +43,7 @@ extension Simulation {
       let applied = nodes[position].replicaBox?.summary.state ?? .zero
       let durable = nodes[position].disk.log.acknowledged.last.index
       if applied > durable {
-        fail("\(nodes[position].id) writes the state at \(applied), its log ends at \(durable)")
+        fail("\(nodes[position].id) wrote the state at \(applied), but its log ends at \(durable)")
       }
       enqueue(.write(number, changes.sorted(), applied: applied), at: position)
     case .flush(let number): enqueue(.flush(number), at: position)
@@ -88,12 +88,13 @@ extension Simulation {
     }
   }
 
-  /// Handles a node that received an entry its older build does not know. This is allowed if the
-  /// node ran the newer build before, because the others may still count on that; it then continues
-  /// with the newer build.
+  /// Handles a node that received an entry that its older build does not know. This is allowed if
+  /// the node ran the newer build before, because the other nodes may still rely on that. The node
+  /// then continues with the newer build.
   private func switchToNewerBuild(_ index: Int) -> Bool {
     guard nodes[index].isDowngraded else { return false }
-    report.note("\(nodes[index].id) stops: its older build does not know what comes", now)
+    report.note(
+      "\(nodes[index].id) stops, because its older build does not know the next entry", now)
     kill(index)
     nodes[index].build = SimulatedNode.newestBuild
     return true
@@ -111,8 +112,10 @@ extension Simulation {
     oracle.checkElection(term, index, nodes)
     if let steady {
       fail(
-        "\(nodes[index].id) leads term \(term), although only \(nodes[steady.victim].name) had "
-          + "faults and \(steady.leader) led")
+        """
+        \(nodes[index].id) leads term \(term), although only \(nodes[steady.victim].name) had \
+        faults and \(steady.leader) was the leader
+        """)
     }
   }
 }

@@ -31,7 +31,7 @@ extension Simulation {
   }
 
   func addMachine(_ node: SimulatedNode) {
-    precondition(nodes.count < Network.maximum, "\(nodes.count) machines are all there can be")
+    precondition(nodes.count < Network.maximum, "cannot simulate more than \(nodes.count) machines")
     nodes.append(node)
     let index = nodes.count - 1
     nodes[index].clock.skew = .milliseconds(Int64(random.processes.draw(0...100)))
@@ -48,7 +48,7 @@ extension Simulation {
 
   /// Starts a process, which opens its disk and then runs a replica.
   func boot(_ index: Int) {
-    precondition(!nodes[index].isRunning, "\(nodes[index].name) runs already")
+    precondition(!nodes[index].isRunning, "\(nodes[index].name) is already running")
     nodes[index].generation += 1
     nodes[index].isRunning = true
     nodes[index].alarm = nil
@@ -73,7 +73,7 @@ extension Simulation {
       guard nodes[index].isDowngraded, oracle.version > nodes[index].build else {
         return fail("\(nodes[index].id) cannot read its store: \(error)")
       }
-      report.note("\(nodes[index].id) does not start with the older build: \(error)", now)
+      report.note("\(nodes[index].id) cannot start with the older build: \(error)", now)
       nodes[index].isRunning = false
       nodes[index].build = SimulatedNode.newestBuild
       boot(index)
@@ -82,7 +82,10 @@ extension Simulation {
 
   private func opened(_ index: Int, _ recovered: RecoveredLog, _ machine: StateMachine) {
     report.note(
-      "\(nodes[index].id) starts, its log ends at \(recovered.last), state \(machine.index)", now)
+      """
+      \(nodes[index].id) starts with its log at \(recovered.last) and its state at \
+      \(machine.index)
+      """, now)
     oracle.checkRecovery(recovered, applied: machine, nodes[index])
     nodes[index].opening = (recovered, machine)
     // The steps that make the recovered log durable come first.
@@ -108,7 +111,7 @@ extension Simulation {
       damaged: nodes[index].disk.checksums(of: restored.damaged), machine: machine,
       seed: random.processes.next())
     if !restored.damaged.isEmpty {
-      report.note("\(nodes[index].id) lacks the bodies of \(restored.damaged)", now)
+      report.note("\(nodes[index].id) is missing the bodies of entries \(restored.damaged)", now)
     }
     nodes[index].damagedEntries = restored.damaged
     enableMutations(options.mutations, in: &replica)
@@ -122,7 +125,7 @@ extension Simulation {
   /// Wipes a node whose log cannot be used. It must never return under its old identity with less
   /// than it acknowledged.
   private func wipeUnreadable(_ index: Int, _ why: String) {
-    report.note("\(nodes[index].id) cannot go on: \(why)", now)
+    report.note("\(nodes[index].id) cannot continue: \(why)", now)
     if nodes[index].lostDataAt == nil {
       fail("\(nodes[index].id) cannot read a log that was not damaged: \(why)")
     }
@@ -144,7 +147,7 @@ extension Simulation {
     }
   }
 
-  /// Cuts the machine's power; no peer is notified.
+  /// Cuts the machine's power. No peer is notified.
   func losePower(_ index: Int) {
     if !endProcess(index) { report.note("\(nodes[index].name) loses power while it is down", now) }
     let torn = nodes[index].disk.losePower(torn: isHealed ? 0 : mix.rate(.tornSector))
@@ -153,7 +156,7 @@ extension Simulation {
 
   private func endProcess(_ index: Int) -> Bool {
     guard nodes[index].isRunning else { return false }
-    // Only sometimes, because the check takes as long as many steps.
+    // Check only occasionally, because the check takes as long as many steps.
     if random.disk.happens(200) { checkMemory(index) }
     report.note("\(nodes[index].id) dies", now)
     // The store may have flushed on its own just before.

@@ -1,15 +1,15 @@
 import Raft
 import Units
 
-/// Every entry that any log ever contained, by position. There is one for nearly every index, and
-/// more where leaders were replaced.
+/// Every entry that any log has ever contained, by position. Nearly every index has one entry, and
+/// some have more because leaders were replaced.
 struct KnownEntries {
   struct Known {
     var header: EntryHeader
     var previous: Term
   }
 
-  /// By index - 1: the first entry that was seen there.
+  /// The first entry that was seen at each log index, stored at index - 1.
   private var first: [Known?] = []
   private var others: [LogPosition: Known] = [:]
 

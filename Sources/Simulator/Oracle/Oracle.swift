@@ -11,7 +11,8 @@ struct Oracle {
 
   // Consensus.
   private var leaders: [Term: NodeID] = [:]
-  /// By index - 1: the term of the committed entry, and the term in which it was first committed.
+  /// For each committed entry, stored at index - 1: its term, and the term in which it was first
+  /// committed.
   private var committed: [(entry: Term, during: Term)] = []
   private var votes: [Ballot: NodeID] = [:]
   private var entries = KnownEntries()
@@ -20,11 +21,11 @@ struct Oracle {
 
   // State.
   private var digests: [Hash128?] = []
-  /// Digests of the state machine's memory at some indexes. Every node must have the same, also
-  /// after a restart.
+  /// Digests of the state machine's memory at some indexes. Every node must have the same digests,
+  /// even after a restart.
   private var memories: [UInt64: Hash128] = [:]
   private(set) var highestApplied: UInt64 = 0
-  /// The newest machine version that was in force anywhere.
+  /// The newest machine version that has been in effect on any node.
   var version = StateMachine.firstVersion
 
   private struct Ballot: Hashable {
@@ -36,10 +37,10 @@ struct Oracle {
   /// The newest term that had a leader.
   private(set) var highestLed = Term.zero
 
-  /// Every entry up to here was committed on some node.
+  /// Every entry up to this index has been committed on some node.
   var commit: LogIndex { LogIndex(UInt64(committed.count)) }
 
-  /// Keeps only the first violation.
+  /// Records a violation. Only the first one is kept.
   mutating func fail(_ what: String) { if violation == nil { violation = what } }
 
   // MARK: Monotony
@@ -47,12 +48,14 @@ struct Oracle {
   /// Checks that term, commit and applied never decrease while a process lives, and that its vote
   /// in a term does not change.
   mutating func checkMonotony(_ id: NodeID, _ now: ReplicaSummary, after before: ReplicaSummary) {
-    if now.term < before.term { fail("\(id): term \(now.term) after \(before.term)") }
-    if now.term == before.term, let vote = before.vote, now.vote != vote {
-      fail("\(id) changes its vote in term \(now.term)")
+    if now.term < before.term {
+      fail("the term of \(id) went back from \(before.term) to \(now.term)")
     }
-    if now.commit < before.commit { fail("\(id) takes back a commit") }
-    if now.applied < before.applied { fail("\(id) takes back what it applied") }
+    if now.term == before.term, let vote = before.vote, now.vote != vote {
+      fail("\(id) changed its vote in term \(now.term)")
+    }
+    if now.commit < before.commit { fail("the commit index of \(id) went back") }
+    if now.applied < before.applied { fail("the applied index of \(id) went back") }
   }
 
   // MARK: Elections
@@ -92,20 +95,21 @@ struct Oracle {
     }
   }
 
-  /// Checks that a node votes once per term, also across crashes (thesis, section 3.8), and that
-  /// what it sends is on its disk.
+  /// Checks that a node votes once per term, even across crashes (thesis, section 3.8), and that
+  /// the votes and acknowledgements that it sends are on its disk.
   mutating func checkSent(_ message: Message, _ node: SimulatedNode) {
     switch message.body {
     case .voteResponse(let response) where response.granted:
       let ballot = Ballot(
         voter: message.from, incarnation: message.incarnation, term: message.term)
       if let other = votes[ballot], other != message.to {
-        fail("\(message.from) votes for \(other) and \(message.to) in term \(message.term)")
+        fail("\(message.from) voted for both \(other) and \(message.to) in term \(message.term)")
       }
       votes[ballot] = message.to
       let state = node.disk.log.acknowledged.hardState
       if state.term < message.term || (state.term == message.term && state.vote != message.to) {
-        fail("\(message.from) votes for \(message.to) in term \(message.term) before its sync")
+        fail(
+          "\(message.from) voted for \(message.to) in term \(message.term) before syncing the vote")
       }
     case .appendResponse(let response):
       if case .accepted(let persisted, _) = response.outcome {
@@ -115,37 +119,40 @@ struct Oracle {
     default: break
     }
     if message.incarnation != node.incarnation || message.from != node.id {
-      fail("\(node.id) speaks as \(message.from) with another directory")
+      fail("\(node.id) sent a message as \(message.from) from a different data directory")
     }
   }
 
-  /// Checks that an acknowledged entry is on disk with its body, and not another entry of that
-  /// index.
+  /// Checks that an acknowledged entry is on disk with its body, and that the disk does not hold a
+  /// different entry at that index.
   private mutating func checkOnDisk(_ index: LogIndex, _ message: Message, _ node: SimulatedNode) {
     let log = node.disk.log.acknowledged
     if let lost = node.damagedEntries.first(where: { $0 <= index }) {
-      fail("\(message.from) acknowledges \(index), and lacks the body of \(lost)")
+      fail("\(message.from) acknowledged \(index), but is missing the body of \(lost)")
     }
-    // A snapshot is resetting the log: the store already contains what the log does not.
+    // While a snapshot is resetting the log, the store already contains entries that the log does
+    // not.
     guard node.disk.log.isIdle || node.installing == nil else { return }
     if index > log.last.index {
-      fail("\(message.from) acknowledges \(index), its disk has \(log.last.index)")
+      fail("\(message.from) acknowledged \(index), but its disk ends at \(log.last.index)")
     } else if let term = node.replicaBox?.logTerm(at: index),
       !log.holds(LogPosition(term: term, index: index))
     {
       fail(
-        "\(message.from) acknowledges \(index)/\(term), its disk has another entry there, of "
-          + "\(log.term(at: index) ?? .zero)")
+        """
+        \(message.from) acknowledged \(index)/\(term), but its disk has an entry of term \
+        \(log.term(at: index) ?? .zero) there
+        """)
     }
   }
 
   // MARK: Logs
 
-  /// Log Matching: a position has the same content and the same predecessor in every log, and only
-  /// the leader of its term creates it.
+  /// Checks Log Matching: a position has the same content and the same predecessor in every log,
+  /// and only the leader of its term creates it.
   mutating func checkAppend(_ persist: Persist, _ node: SimulatedNode) {
     if let first = persist.truncateFrom, first <= node.commitBefore {
-      fail("\(node.id) truncates from \(first), committed \(node.commitBefore)")
+      fail("\(node.id) truncated its log from \(first), but had committed \(node.commitBefore)")
     }
     guard let first = persist.entries.first, let replicaBox = node.replicaBox else { return }
     for placed in persist.configurations { checkVoterChange(placed, node, replicaBox) }
@@ -157,15 +164,19 @@ struct Oracle {
         if let summary = node.summary, entry.term == summary.term,
           summary.role != .leader
         {
-          fail("\(node.id) makes \(entry.index)/\(entry.term) up")
+          fail("\(node.id) created entry \(entry.index)/\(entry.term) without being the leader")
         }
         continue
       }
-      if known.header != entry { fail("two entries at \(entry.index)/\(entry.term)") }
+      if known.header != entry {
+        fail("two different entries exist at \(entry.index)/\(entry.term)")
+      }
       if let before, known.previous != before {
         fail(
-          "\(entry.index)/\(entry.term) follows \(before) at \(node.id), elsewhere "
-            + "\(known.previous)")
+          """
+          \(entry.index)/\(entry.term) follows term \(before) on \(node.id), but term \
+          \(known.previous) elsewhere
+          """)
       }
     }
   }
@@ -182,17 +193,24 @@ struct Oracle {
       committed != summary.term
     {
       fail(
-        "\(node.id) changes members in term \(summary.term), and commits \(committed) as yet"
+        """
+        \(node.id) changed members in term \(summary.term), but its last committed entry is \
+        from term \(committed)
+        """
       )
     }
     let next = placed.configuration
     let last = replicaBox.read { $0.raft.configuration(at: placed.index.previous()).configuration }
     guard next.voters != last.voters, next.outgoing != last.voters else { return }
-    fail("\(node.id) makes voters \(next.voters) of \(last.voters) in one step at \(placed.index)")
+    fail(
+      """
+      \(node.id) changed the voters from \(last.voters) to \(next.voters) in one step at \
+      \(placed.index)
+      """)
   }
 
-  /// State Machine Safety: all nodes commit the same entry at an index, and what a leader commits
-  /// is on the disks of a majority of the configuration in force.
+  /// Checks State Machine Safety: all nodes commit the same entry at an index, and an entry that a
+  /// leader commits is on the disks of a majority of the current configuration.
   mutating func checkCommits(
     _ node: SimulatedNode, _ replicaBox: ReplicaBox, from first: LogIndex, through last: LogIndex,
     _ nodes: [SimulatedNode]
@@ -203,14 +221,17 @@ struct Oracle {
       if let entry = replicaBox.logTerm(at: index) {
         checkCommit(entry, at: index, node.id, during: term)
       } else if index > replicaBox.summary.base {
-        fail("\(node.id) commits \(index) without having it")
+        fail("\(node.id) committed \(index) without having the entry")
       }
       index = index.next()
     }
     if replicaBox.summary.role == .leader, let term = replicaBox.logTerm(at: last) {
       if term != replicaBox.summary.term {
         fail(
-          "\(node.id) counts \(last)/\(term) as its own, leading \(replicaBox.summary.term)")
+          """
+          \(node.id) committed \(last)/\(term) by counting copies, but leads term \
+          \(replicaBox.summary.term)
+          """)
       }
       checkDurable(LogPosition(term: term, index: last), node.id, replicaBox, nodes)
     }
@@ -222,12 +243,16 @@ struct Oracle {
     let offset = Int(index.rawValue) - 1
     if offset < committed.count {
       if committed[offset].entry != term {
-        fail("\(node) commits \(index)/\(term), others \(index)/\(committed[offset].entry)")
+        fail(
+          """
+          \(node) committed \(index)/\(term), but others committed \
+          \(index)/\(committed[offset].entry)
+          """)
       }
     } else if offset == committed.count {
       committed.append((term, during))
     } else {
-      fail("\(node) commits \(index), before it only \(committed.count) are known")
+      fail("\(node) committed \(index), but only \(committed.count) earlier commits are known")
     }
   }
 
@@ -251,7 +276,7 @@ struct Oracle {
     {
       return
     }
-    fail("\(leader) commits \(position) without a durable majority")
+    fail("\(leader) committed \(position) without a durable majority")
   }
 
   private func holds(_ position: LogPosition, _ member: Member, _ nodes: [SimulatedNode]) -> Bool {
@@ -262,8 +287,9 @@ struct Oracle {
     return log(of: member, nodes)?.holds(position) ?? false
   }
 
-  /// The log of the directory that `member` joined with. A lost log counts as it was: messages
-  /// based on it may still be in flight, and losing the disks of a minority undoes no commit.
+  /// Returns the log of the directory that `member` joined with. A lost log counts with the
+  /// contents that it had, because messages based on it may still be in flight, and losing the
+  /// disks of a minority undoes no commit.
   private func log(of member: Member, _ nodes: [SimulatedNode]) -> LogImage? {
     if let node = nodes.first(where: { $0.id == member.id }) {
       return node.incarnation == member.incarnation ? node.disk.log.acknowledged : nil
@@ -277,8 +303,8 @@ struct Oracle {
 
   // MARK: Restarts
 
-  /// Checks that recovery returns everything that was acknowledged, and of the batches in progress
-  /// only a prefix.
+  /// Checks that recovery returns everything that was acknowledged, plus at most a prefix of the
+  /// batches in progress.
   mutating func checkRecovery(
     _ log: RecoveredLog, applied machine: StateMachine, _ node: SimulatedNode
   ) {
@@ -291,47 +317,52 @@ struct Oracle {
       return
     }
     fail(
-      "\(node.id) finds \(log.hardState), \(log.base) to \(log.last); it had acknowledged "
-        + "\(node.disk.log.acknowledged.hardState), \(node.disk.log.acknowledged.base) to "
-        + "\(node.disk.log.acknowledged.last)")
+      """
+      \(node.id) recovered \(log.hardState), \(log.base) to \(log.last), but had acknowledged \
+      \(node.disk.log.acknowledged.hardState), \(node.disk.log.acknowledged.base) to \
+      \(node.disk.log.acknowledged.last)
+      """)
   }
 
   private mutating func checkLoaded(_ machine: StateMachine, _ id: NodeID) {
     let index = Int(machine.index.rawValue)
     if index < digests.count, let known = digests[index], known != machine.digest {
-      fail("\(id) loads another state at \(index)")
+      fail("\(id) loaded a different state at index \(index)")
     }
   }
 
   // MARK: State
 
-  /// State Machine Safety: equal digests at equal indexes.
+  /// Checks State Machine Safety: digests are equal at equal indexes.
   mutating func checkState(_ digest: Hash128, at index: LogIndex, _ node: NodeID) {
     let position = Int(index.rawValue)
     highestApplied = max(highestApplied, index.rawValue)
     while digests.count <= position { digests.append(nil) }
     if let known = digests[position] {
-      if known != digest { fail("\(node) differs at \(index)") }
+      if known != digest { fail("the state of \(node) differs at index \(index)") }
     } else {
       digests[position] = digest
     }
   }
 
-  /// Checks that memory depends only on the index, on every node and however the node got there.
+  /// Checks that the state machine's memory depends only on the index, on every node and however
+  /// the node reached that index.
   mutating func checkMemory(_ machine: StateMachine, at node: NodeID) {
     let memory = machine.memoryDigest
     guard let known = memories[machine.index.rawValue] else {
       memories[machine.index.rawValue] = memory
       return
     }
-    if known != memory { fail("\(node) remembers \(machine.index) otherwise than others") }
+    if known != memory {
+      fail("the memory of \(node) at index \(machine.index) differs from that of other nodes")
+    }
   }
 }
 
 extension StateMachine {
   var position: LogPosition { LogPosition(term: term, index: index) }
 
-  /// A digest of all lines of memory.
+  /// A digest of all `memoryLines`.
   var memoryDigest: Hash128 {
     var digest = Hash128.zero
     for line in memoryLines {

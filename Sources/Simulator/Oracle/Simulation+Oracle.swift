@@ -50,7 +50,8 @@ extension Simulation {
     }
   }
 
-  /// Checks that the state machine's memory equals the one rebuilt from store and overlay.
+  /// Checks that the state machine's memory equals the memory rebuilt from the store and the
+  /// overlay.
   func checkMemory(_ index: Int) {
     // A build stops before an entry that it does not know, and then its memory does not matter.
     guard var replica = nodes[index].replicaBox?.read({ $0 }), nodes[index].installing == nil,
@@ -69,10 +70,13 @@ extension Simulation {
       let lines = zip(replica.machine.memoryLines, rebuilt.memoryLines)
         .filter { $0 != $1 }.prefix(4).map { "\($0) | \($1)" }
       fail(
-        "\(nodes[index].id) would remember \(replica.machine.index) otherwise after a restart: "
+        """
+        the memory of \(nodes[index].id) at index \(replica.machine.index) would differ after a \
+        restart: 
+        """
           + lines.joined(separator: "; "))
     } catch {
-      fail("\(nodes[index].id) could not load what it has: \(error)")
+      fail("\(nodes[index].id) cannot load its own state: \(error)")
     }
   }
 }

@@ -26,7 +26,7 @@ struct Report {
     trace.mix(now.nanoseconds << 4 ^ UInt64(index))
     trace.mix(input)
     guard keepsHistory else { return }
-    // Every turn ends, so this line would say nothing; what follows from it has its own lines.
+    // Every turn ends, so this line would add nothing. Its consequences have their own lines.
     if case .endOfTurn = input { return }
     add("n\(index + 1) < \(input)", now)
   }
@@ -47,7 +47,7 @@ struct Report {
     if history.count >= 2 * Report.maximum { history.removeFirst(Report.maximum) }
   }
 
-  /// Shortens lists of bytes to the first few and their number: `[10, 25, 10, 8, … 87]`.
+  /// Shortens lists of bytes to the first few values and their count: `[10, 25, 10, 8, … 87]`.
   static func short(_ line: String) -> String {
     var result = ""
     var rest = line[...]

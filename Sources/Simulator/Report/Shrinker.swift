@@ -1,7 +1,7 @@
 import Units
 
-/// Reduces a failing run as long as it fails in the same way: fewer kinds of faults, fewer nodes,
-/// less time, fewer calls. Runs are cheap, so it simply tries.
+/// Reduces a failing run for as long as it fails in the same way: fewer kinds of faults, fewer
+/// nodes, less time, fewer calls. Runs are cheap, so the shrinker simply tries each reduction.
 public struct Shrinker: Sendable {
   public let seed: UInt64
   /// The options of the smallest failing run found so far.
@@ -21,7 +21,7 @@ public struct Shrinker: Sendable {
     kind = Shrinker.kind(of: outcome.violation ?? "")
   }
 
-  /// The text of a violation, without its numbers.
+  /// Returns the text of a violation without its numbers.
   static func kind(of violation: String) -> String {
     String(violation.prefix(160).filter { !$0.isNumber }.prefix(60))
   }

@@ -15,12 +15,12 @@ public struct Summary: Sendable {
     for index in coverage.indices { coverage[index] += outcome.coverage[index] }
   }
 
-  /// Kinds that never happened.
+  /// The kinds of faults that never happened.
   public var missing: FaultKinds {
     FaultKinds(FaultKind.allCases.filter { coverage[$0.rawValue] == 0 })
   }
 
-  /// A readable summary; `processor` is the processor time that the runs took.
+  /// Returns a readable summary. `processor` is the CPU time that the runs took.
   public func text(processor: Duration) -> String {
     let hundredths =
       max(
@@ -30,12 +30,12 @@ public struct Summary: Sendable {
     let simulated = statistics.milliseconds / 1_000
     let faults = FaultKind.allCases.map { "\($0.name) \(coverage[$0.rawValue])" }
     return """
-      \(seeds) seeds, clean: \(simulated) cluster-seconds, \
-      \(simulated * 100 / hundredths) in each second of a core
-      \(statistics.steps) steps, \(statistics.messages) messages, \(statistics.applied) entries, \
-      \(statistics.elections) elections, \(statistics.restarts) starts, \
-      \(statistics.snapshots) snapshots, \(statistics.calls) calls, \(statistics.answered) answered, \
-      \(statistics.outlasted) attempts outlasted a silence, \
+      \(seeds) seeds passed: \(simulated) simulated seconds, \(simulated * 100 / hundredths) \
+      per CPU second
+      \(statistics.steps) steps, \(statistics.messages) messages, \(statistics.applied) \
+      entries, \(statistics.elections) elections, \(statistics.restarts) starts, \
+      \(statistics.snapshots) snapshots, \(statistics.calls) calls, \(statistics.answered) \
+      answered, \(statistics.outlasted) attempts survived a loss of contact, \
       \(statistics.undecided) left undecided by checkers
       consumers: \(statistics.consumers)
       faults: \(faults.joined(separator: ", "))
@@ -49,7 +49,7 @@ extension FaultKinds {
 }
 
 extension SimulatorOptions {
-  /// The command that runs a seed with these options again and prints what happened.
+  /// Returns the command that runs a seed again with these options and prints what happened.
   public func command(seed: UInt64) -> String {
     var words = ["tools/simulate --seed \(seed) --replay"]
     if let nodes { words.append("--nodes \(nodes)") }

@@ -3,8 +3,8 @@ import Replica
 import StateMachine
 import Units
 
-/// A running hash over everything that happened: xor and multiply, then a mix (not cryptographic;
-/// for comparing runs). It does not use the standard library's hash, which differs between
+/// A running hash of everything that happened, for comparing runs. It uses xor, multiply and a mix,
+/// and is not cryptographic. The standard library's hash is unsuitable, because it differs between
 /// processes.
 struct TraceDigest {
   private(set) var value: UInt64 = 0xCBF2_9CE4_8422_2325

@@ -1,7 +1,7 @@
 package import Units
 
-/// A queue of events, ordered by time and then by arrival, so that the order of a run follows from
-/// its seed. The heap moves only small keys; the events stay in place.
+/// A queue of events, ordered by time and then by insertion, so that the order of a run is
+/// determined by its seed. The heap moves only small keys, while the events stay in place.
 package struct EventQueue<Event> {
   private var heap: [EventKey] = []
   private var events: [Event?] = []

@@ -1,9 +1,9 @@
 import Units
 
-/// A node's two clocks: a monotonic one that may run fast or slow, and a wall clock that is off by
-/// an amount that may jump.
+/// A node's two clocks: a monotonic clock that may run fast or slow, and a wall clock with an
+/// offset that may jump.
 struct NodeClock {
-  /// Parts per million by which it runs fast.
+  /// How much the clock runs fast, in parts per million.
   private(set) var drift: Int64 = 0
   /// The offset of the wall clock from `start` plus the monotonic time passed.
   var skew = TimeSpan.zero
@@ -12,7 +12,7 @@ struct NodeClock {
 
   init() {}
 
-  /// A clock without drift, whose monotonic time continues at `local`.
+  /// Creates a clock without drift, whose monotonic time continues from `local`.
   init(at now: Monotonic, showing local: Monotonic) {
     anchor = now
     localAtAnchor = local
@@ -33,7 +33,7 @@ struct NodeClock {
     drift = parts
   }
 
-  /// The monotonic time that it shows at the simulation's time `now`.
+  /// Returns the monotonic time that the clock shows at the simulation time `now`.
   func monotonic(_ now: Monotonic) -> Monotonic {
     let passed = (now - anchor).microseconds
     if drift == 0 { return localAtAnchor + TimeSpan(microseconds: passed) }
@@ -44,7 +44,7 @@ struct NodeClock {
     NodeClock.start + (monotonic(now) - .zero) + skew
   }
 
-  /// The simulation's time at which it shows `local`, or a little later.
+  /// Returns the simulation time at which the clock shows `local`, or slightly later.
   func simulationTime(_ local: Monotonic) -> Monotonic {
     let passed = local - localAtAnchor
     if passed > .hours(24) { return .distantFuture }

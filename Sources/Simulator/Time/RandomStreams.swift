@@ -29,7 +29,7 @@ extension SeededGenerator {
     range.lowerBound + below(range.upperBound - range.lowerBound + 1)
   }
 
-  /// True in `parts` of 1,000 cases.
+  /// Returns true in `parts` out of 1,000 cases.
   mutating func happens(_ parts: UInt64) -> Bool { parts > 0 && below(1_000) < parts }
 
   mutating func pick<Element>(_ elements: [Element]) -> Element? {
