@@ -59,6 +59,7 @@ enum ExecutionText {
     let all: [(String, String)] = [
       ("priority", "\(execution.priority)"),
       ("origin", execution.origin == .boot ? "the boot of its host" : ""),
+      ("repeats", execution.requeuedFrom), ("repeated by", execution.requeuedAs),
       ("runs on", execution.placement?.required ?? ""),
       ("prefers", execution.placement?.preferred ?? ""),
       ("key", execution.concurrencyKey), ("fair key", execution.fairnessKey),

@@ -141,6 +141,7 @@ enum BulkAction: String, CaseIterable, Sendable {
     switch self {
     case .requeue:
       CLICommand(noun: "execution", "requeue", ids)
+        .flag("include-completed", if: ids.isEmpty && values.flag("completed"))
         .flag("keep-definition", if: values.flag("keep_definition"))
     case .cancel: CLICommand(noun: "execution", "cancel", ids)
     case .discard: CLICommand(noun: "execution", "discard", ids)

@@ -69,7 +69,10 @@ extension Execution {
 
   /// What brought it about.
   var source: HTML {
-    if let due { return "schedule \(HTML.link(due.schedule, .schedule(job, due.schedule)))" }
+    // A requeued run keeps the scheduled time of the run that it repeats.
+    if let due, origin != .requeue {
+      return "schedule \(HTML.link(due.schedule, .schedule(job, due.schedule)))"
+    }
     switch origin {
     case .boot: return "the boot of its host"
     case .requeue: return "requeue of \(HTML.execution(requeuedFrom))"

@@ -89,6 +89,8 @@ struct ExecutionRequeue: ClusterCommand {
   @OptionGroup var options: OperationOptions
   @Flag(name: [.customLong("failed"), .long], help: "Requeue only those that failed.")
   var failedOnly = false
+  @Flag(help: "Also requeue completed executions that the selection flags match.")
+  var includeCompleted = false
   @Flag(help: "Refuse if the definition of the job has changed since.") var keepDefinition = false
   @Option(help: "For one id: another payload, as JSON or @file.") var payload: String?
   @Flag(help: "For one id: follow the new execution, as 'execution run --wait' does.") var wait =
@@ -123,7 +125,7 @@ struct ExecutionRequeue: ClusterCommand {
       return try await FlowFollower(cluster: cluster, id: id)
         .wait(mayBeFlow: made.state == .blocked || made.children > 0)
     }
-    try await options.perform(on: cluster, selection) {
+    try await options.perform(on: cluster, await omittingCompleted(selection, on: cluster)) {
       "requeue \($0)"
     } start: { selection, validateOnly in
       guard let operation = try await requeue(selection, validateOnly, on: cluster).operation else {
@@ -131,6 +133,28 @@ struct ExecutionRequeue: ClusterCommand {
       }
       return operation
     }
+  }
+
+  /// Completed executions would repeat their work, so a selection by flags includes them only on request.
+  var omitsCompleted: Bool {
+    let flags = targets.flags
+    let asksByFilter = flags.filter?.contains(/(?i)\bstate\s*[=:]\s*["']?completed/) ?? false
+    // These flags already decide which states are selected.
+    let statesAreChosen = failedOnly || flags.deadLetters || !flags.state.isEmpty
+    return !(includeCompleted || asksByFilter || statesAreChosen)
+  }
+
+  /// Narrows the selection if `omitsCompleted`, and reports how many executions that skips.
+  private func omittingCompleted(_ selection: Selection, on cluster: Cluster) async -> Selection {
+    guard omitsCompleted else { return selection }
+    let completed = Selection(filter: FilterText.all([selection.filter, "state = COMPLETED"]))
+    // If the filter is invalid, the next call reports that.
+    if let count = try? await requeue(completed, true, on: cluster).operation, count.total > 0 {
+      Terminal.printError(
+        "note: skipping \(OperationText.count(count)) in state COMPLETED; use --include-completed to "
+          + "requeue completed executions too")
+    }
+    return Selection(filter: FilterText.all([selection.filter, "state != COMPLETED"]))
   }
 
   private func requeue(
