@@ -59,7 +59,7 @@ package struct HTTPProblem: Error {
   static let shuttingDown = HTTPProblem(
     Failure(.unavailable, .shuttingDown, "this node is stopping: ask another one"))
 
-  /// The mapping of google/rpc/code.proto, and 413 for what is too large.
+  /// The mapping of google/rpc/code.proto, except for 413 and two cases of 400.
   private static func status(of failure: Failure) -> HTTPResponse.Status {
     if failure.reason == .payloadTooLarge || failure.reason == .resultTooLarge {
       return .contentTooLarge
@@ -72,6 +72,11 @@ package struct HTTPProblem: Error {
     case .alreadyExists, .aborted: .conflict
     case .resourceExhausted: .tooManyRequests
     case .cancelled: HTTPResponse.Status(code: 499, reasonPhrase: "Client Closed Request")
+    // A deprecated or unknown field is the caller's mistake, and proxies count 5xx as outages.
+    case .unimplemented
+    where !failure.violations.isEmpty
+      && !failure.metadata.contains(where: { $0.key == "required_machine_version" }):
+      .badRequest
     case .unimplemented: .notImplemented
     case .unavailable: .serviceUnavailable
     case .deadlineExceeded: .gatewayTimeout

@@ -53,12 +53,17 @@ enum VersionCheck {
       guard case .newer(let since) = field.cause else { continue }
       sentences.append("\(name(field)) \(newer(since, version))")
     }
+    // If an upgrade alone makes the request valid, the caller has made no mistake.
+    let needed = fields.compactMap { field -> UInt32? in
+      if case .newer(let since) = field.cause { since } else { nil }
+    }
+    let upgrade = needed.count == fields.count ? needed.max() : nil
     return Failure(
       areInvalid ? .invalidArgument : .unimplemented, areInvalid ? .fieldInvalid : .unimplemented,
       sentences.joined(separator: "; "),
       violations: fields.map {
         FieldViolation(field: $0.path, description: description($0))
-      })
+      }, metadata: upgrade.map { [Failure.Entry("required_machine_version", "\($0)")] } ?? [])
   }
 
   static func newer(_ since: UInt32, _ version: UInt32) -> String {

@@ -147,6 +147,7 @@ class Endpoints(unittest.TestCase):
             ("POST", "/jobs", b"{}", {"Content-Encoding": "gzip"}, 415, "Content-Encoding"),
             ("POST", "/jobs", b"{}", {"Content-Length": "9000000"}, 413, "body:"),
             ("POST", "/jobs/there/execute", {"payload": "x" * 1_100_000}, {}, 413, "payload"),
+            ("POST", "/jobs", {"name": "n", "approval": {"by": "ANYONE"}}, {}, 400, "ANYONE"),
             ("POST", "/sessions:work", None, {}, 501, "gRPC"),
             ("GET", "/jobs", None, {"Carillon-Timeout": "2h"}, 400, "Carillon-Timeout"),
             ("GET", "/jobs", None, {"Host": "rebound.example"}, 403, "Host"),
