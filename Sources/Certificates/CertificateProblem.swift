@@ -4,10 +4,18 @@ public struct CertificateProblem: Error, Hashable, Sendable, CustomStringConvert
   public var sentence: String
   /// What would be right.
   public var hint: String?
+  /// Whether the file is intact but in another format, which the command in `hint` converts.
+  var isConvertible = false
 
   public init(_ sentence: String, hint: String? = nil) {
     self.sentence = sentence
     self.hint = hint
+  }
+
+  static func convertible(_ sentence: String, by command: String) -> CertificateProblem {
+    var problem = CertificateProblem(sentence, hint: command)
+    problem.isConvertible = true
+    return problem
   }
 
   public var description: String {

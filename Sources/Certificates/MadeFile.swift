@@ -17,8 +17,7 @@ enum MadeFile {
     do throws(CertificateProblem) {
       return try parse(text, path)
     } catch {
-      // The file is only of another kind, and the hint converts it.
-      if let hint = error.hint, hint.hasPrefix("openssl ") { throw error }
+      if error.isConvertible { throw error }
       throw CertificateProblem(error.sentence, hint: "delete it, and make it again: \(command)")
     }
   }

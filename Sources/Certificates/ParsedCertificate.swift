@@ -57,20 +57,22 @@ public struct ParsedCertificate: Hashable, Sendable {
           hint: error.hint)
       }
     }
-    guard !all.isEmpty else {
-      throw CertificateProblem(
-        "\(file) holds no certificate in PEM form", hint: hint(for: text, parts, of: file))
-    }
+    guard !all.isEmpty else { throw noCertificate(in: text, parts, of: file) }
     return all
   }
 
-  /// What a file without certificates holds, as far as that is known.
-  private static func hint(for text: Bytes, _ parts: [PEMPart], of file: String) -> String? {
+  /// The error for a file without certificates. Its hint says what the file holds, if that is known.
+  private static func noCertificate(in text: Bytes, _ parts: [PEMPart], of file: String)
+    -> CertificateProblem
+  {
+    let sentence = "\(file) holds no certificate in PEM form"
     if let label = parts.first?.label {
-      return label.hasSuffix("PRIVATE KEY") ? "it holds a private key" : "it holds a \(label)"
+      let hint = label.hasSuffix("PRIVATE KEY") ? "it holds a private key" : "it holds a \(label)"
+      return CertificateProblem(sentence, hint: hint)
     }
-    // How a certificate in DER form begins.
-    return text.starts(with: [0x30, 0x82]) ? "openssl x509 -inform der -in \(file)" : nil
+    // A certificate in DER form begins with these bytes.
+    guard text.starts(with: [0x30, 0x82]) else { return CertificateProblem(sentence) }
+    return .convertible(sentence, by: "openssl x509 -inform der -in \(file)")
   }
 
   /// The SHA-256 of `der`, which other tools print as the certificate's fingerprint.

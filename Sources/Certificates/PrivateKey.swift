@@ -21,9 +21,9 @@ struct PrivateKey: Sendable {
 
   private init(_ part: PEMPart, of file: String) throws(CertificateProblem) {
     guard !part.isEncrypted else {
-      throw CertificateProblem(
+      throw CertificateProblem.convertible(
         "\(file) is encrypted, and nobody is there to type its password",
-        hint: "openssl pkey -in \(file) -out key.pem")
+        by: "openssl pkey -in \(file) -out key.pem")
     }
     do {
       key = try Certificate.PrivateKey(

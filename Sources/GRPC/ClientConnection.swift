@@ -52,7 +52,9 @@ public final class ClientConnection {
   private var calls: [ClientStream] = []
   /// Calls that wait for a connection, oldest first; ended ones are skipped.
   private var waiting: [ClientStream] = []
-  private var lastReason: Reason?
+  private var lastReason: Reason? { didSet { lastRejection = nil } }
+  /// Set if `lastReason` is a failure of TLS.
+  private var lastRejection: TLSRejection?
   /// The headers for the last path. They are kept since most connections mostly call one method.
   private var lastPath = ""
   private var lastHeaders = HeaderBlock()
@@ -204,8 +206,9 @@ public final class ClientConnection {
   private func refused(_ transport: ClientTransport, _ text: String) {
     backoff = earlierBackoff
     let reason = Reason.unreachable(text)
-    failed(reason)
-    let status = Status(.unavailable, "\(address): \(reason)")
+    failed(reason, tls: .misconfigured)
+    var status = Status(.unavailable, "\(address): \(reason)")
+    status.tlsRejection = TLSRejection(.misconfigured, text)
     let calls = transport.streams
     for case let call as ClientStream in calls {
       call.abort(status, reset: .cancel, wasNotProcessed: true)
@@ -234,7 +237,7 @@ public final class ClientConnection {
         isInPlaintext = true
         dial()
       } else {
-        failed(reason)
+        failed(reason, tls: transport.failure?.rejectionKind)
       }
     } else if state == .draining {
       state = .idle
@@ -250,10 +253,11 @@ public final class ClientConnection {
     increaseBackoff()
   }
 
-  private func failed(_ reason: Reason) {
+  private func failed(_ reason: Reason, tls kind: TLSRejection.Kind? = nil) {
     guard state != .closed else { return }
     attempt += 1
     lastReason = reason
+    if let kind, case .unreachable(let text) = reason { lastRejection = TLSRejection(kind, text) }
     if options.reconnects {
       state = .backingOff
       retryAt = turn.now + jittered(backoff)
@@ -280,7 +284,10 @@ public final class ClientConnection {
   }
 
   private var unavailable: Status {
-    Status(.unavailable, "\(address): \(lastReason.map(\.description) ?? "not connected")")
+    let why = lastReason.map(\.description) ?? "not connected"
+    var status = Status(.unavailable, "\(address): \(why)")
+    status.tlsRejection = lastRejection
+    return status
   }
 
   /// The message for calls that fail because the connection broke.

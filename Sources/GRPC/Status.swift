@@ -40,6 +40,8 @@ public struct Status: Hashable, Sendable, CustomStringConvertible {
   public var message: String
   /// A serialized `google.rpc.Status`, sent as `grpc-status-details-bin`; empty for none.
   public var details: Bytes
+  /// Set by the client's own connection if TLS prevented it. It is never sent.
+  public var tlsRejection: TLSRejection?
 
   public init(_ code: Code, _ message: String = "", details: Bytes = []) {
     self.code = code

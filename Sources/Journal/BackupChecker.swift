@@ -8,6 +8,9 @@ public struct BackupDamage: Hashable, Sendable, CustomStringConvertible {
   public var range: Range<UInt64>
   public var reason: String
 
+  /// Returns the `part` that stands for a file of the backup.
+  public static func part(file name: String) -> String { "file \(name)" }
+
   public init(part: String, range: Range<UInt64>, reason: String) {
     self.part = part
     self.range = range
@@ -97,7 +100,7 @@ public struct BackupChecker: Sendable {
     case .file(let index, let left, _):
       guard let file = header?.manifest.files[index] else { break }
       damage(
-        "file \(file.name)", count - (file.size - left), file.size - left,
+        BackupDamage.part(file: file.name), count - (file.size - left), file.size - left,
         "the backup ends within it: \(left) of its \(file.size) bytes are missing, and "
           + "\((header?.manifest.files.count ?? 0) - index - 1) files after it")
     case .trailer(let had):
@@ -171,7 +174,8 @@ public struct BackupChecker: Sendable {
         intactFiles += 1
       } else {
         damage(
-          "file \(file.name)", count - file.size, file.size, "it does not match its checksum")
+          BackupDamage.part(file: file.name), count - file.size, file.size,
+          "it does not match its checksum")
       }
     }
   }

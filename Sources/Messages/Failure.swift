@@ -151,6 +151,13 @@ public struct Failure: Error, Hashable, Sendable {
       violations: [FieldViolation(field: field, description: description)])
   }
 
+  /// For `filterSyntax`: the position of the mistake in the filter, in Unicode scalars from 1. Releases
+  /// before 0.4.0 do not send it.
+  public var filterPosition: Int? {
+    let value = metadata.first { $0.key == "character" }.flatMap { UInt16($0.value) }
+    return value.flatMap { $0 > 0 ? Int($0) : nil }
+  }
+
   public static func notFound(_ kind: String, _ name: String) -> Failure {
     Failure(
       .notFound, .notFound, "there is no \(kind) '\(name)'",

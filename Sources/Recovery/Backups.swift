@@ -106,7 +106,7 @@ public struct BackupReport: Hashable, Sendable {
     var hasEnded = false
     return header.manifest.files.map { file in
       var condition = hasEnded ? File.Condition.missing : .intact
-      if let damage = damages.first(where: { $0.part == "file \(file.name)" }) {
+      if let damage = damages.first(where: { $0.part == BackupDamage.part(file: file.name) }) {
         // The damage spans the bytes that the backup has of this file.
         let present = damage.range.upperBound - damage.range.lowerBound
         hasEnded = present < file.size

@@ -24,10 +24,10 @@ extension SupervisorLoop {
     }
     if groups.limitsProcesses {
       features.insert(.processes)
-      enforced.append("processes of the attempt by control group")
+      enforced.append("\(SupervisorReport.processLimit) by control group")
     } else {
       unenforced.append(
-        "processes of the attempt (no writable control group; sampled every 100 ms)")
+        "\(SupervisorReport.processLimit) (no writable control group; sampled every 100 ms)")
     }
     if groups.limitsCPU {
       features.insert(.cpu)

@@ -29,8 +29,9 @@ public enum SupervisorReport: Hashable, Sendable {
   public static let hiddenFiles = "the node's files hidden"
   /// The prefix of the entry in `ready` about the memory limit, in either list.
   public static let memoryLimit = "memory of the attempt"
-  /// The prefixes of the entries in `ready` about the CPU share and the sandbox.
+  /// The prefixes of the entries in `ready` about the CPU share, the process limit and the sandbox.
   public static let cpuShare = "CPU share of the attempt"
+  public static let processLimit = "processes of the attempt"
   public static let sandbox = "sandbox"
   /// The prefix of the entry in `ready` that says why control groups enforce no limits on this
   /// host.

@@ -9,15 +9,18 @@ extension ClusterService {
   static func certificateWarnings(
     _ name: String, _ certificates: [CertificateInUse], _ transport: NodeStatus.Transport,
     _ problem: String?, at now: Instant
-  ) -> [String] {
+  ) -> [Warning] {
     var warnings = certificates.compactMap { $0.warning(of: name, at: now) }
+      .map { Warning(.certificateValidity, about: name, message: $0) }
     if let problem {
-      warnings.append("\(name) does not use its changed certificate files: \(problem)")
+      let text = "\(name) does not use its changed certificate files: \(problem)"
+      warnings.append(Warning(.certificateFiles, about: name, message: text))
     }
     if transport == .mixed {
-      warnings.append(
+      let text =
         "\(name) still accepts plain text: restart it without --allow-plaintext once all nodes and "
-          + "clients use TLS")
+        + "clients use TLS"
+      warnings.append(Warning(.plaintextAllowed, about: name, message: text))
     }
     return warnings
   }

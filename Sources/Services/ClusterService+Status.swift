@@ -45,8 +45,9 @@ extension ClusterService {
           unanswered.insert(other.id.rawValue)
           // Calls have a connection of their own, so they can fail while the member takes part.
           if other.isConnected {
-            merged.warnings.append(
-              "the figures of \(name(of: other.id)) are missing: \(failure.message)")
+            let member = name(of: other.id)
+            let text = "the figures of \(member) are missing: \(failure.message)"
+            merged.codedWarnings.append(Warning(.memberNotReporting, about: member, message: text))
           }
         }
         missing -= 1
@@ -79,9 +80,10 @@ extension ClusterService {
       let member = status.members[index]
       guard member.up else { continue }
       status.members[index].up = false
-      status.warnings.append(
+      let text =
         "\(member.name) (\(member.version)) answers, and takes no part: \(status.leader) hears nothing "
-          + "from it. Its log says why")
+        + "from it. Its log says why"
+      status.codedWarnings.append(Warning(.memberSilent, about: member.name, message: text))
     }
     return status
   }
@@ -117,8 +119,8 @@ extension ClusterService {
     status.members[index].replaces = before.replaces
     if before.role == .leaving { status.members[index].role = .leaving }
     status.members[index].up = true
-    for warning in theirs.warnings where !status.warnings.contains(warning) {
-      status.warnings.append(warning)
+    for warning in theirs.codedWarnings where !status.warnings.contains(warning.message) {
+      status.codedWarnings.append(warning)
     }
     copy(before, to: &status.members[index])
     if report.role == .leader && theirs.term >= status.term {
@@ -188,60 +190,8 @@ extension ClusterService {
     status.changeInProgress = node.isChangingMembers
     for member in own.members + own.announced { status.members.append(describe(member, own)) }
     status.freezes = node.freezes
-    if let since = node.heldSince {
-      status.held = true
-      status.warnings.append(
-        "restored from a backup of \(since), and held: nothing fires and nothing is granted until "
-          + "clusterctl release")
-    }
-    let olderNodes = node.versionHolders.map { name(of: $0) }
-    if !olderNodes.isEmpty {
-      status.warnings.append(
-        "the machine version stays at \(node.machineVersion): older builds, or silent, are "
-          + olderNodes.joined(separator: ", "))
-    }
-    if own.isDisputed {
-      status.warnings.append(
-        "\(own.name) finds that the voters' states differ and no majority agrees: nothing is written "
-          + "until an operator has compared them ('clusterctl cluster check')")
-    }
-    status.warnings += ClusterService.certificateWarnings(
-      status.node, own.certificates, own.transport, own.certificateProblem, at: now)
-    status.warnings += own.certificateWarnings.map(\.withoutNUL)
-    // Also from a node in plain text: the other one may speak TLS only.
-    for member in own.members {
-      guard let why = member.connectFailure else { continue }
-      status.warnings.append("\(status.node) cannot connect to \(name(of: member.id)): \(why)")
-    }
-    if let warning = node.keyWarning { status.warnings.append(warning) }
-    if let failure = node.trial.failure {
-      status.warnings.append("the worker of \(status.node) takes no jobs: \(failure.withoutNUL)")
-    }
-    if let warning = node.adminWarning { status.warnings.append(warning) }
-    if node.readMachine({ !$0.noticeSettings.heartbeatError.isEmpty }) == true {
-      status.warnings.append("the heartbeat URL cannot be reached: 'clusterctl doctor' says why")
-    }
-    if node.hasPendingWork {
-      for worker in node.idleWorkers {
-        let session = visibility?.showsSessions == false ? "" : " (\(worker.session))"
-        status.warnings.append(
-          "work waits, and the worker \(worker.name)\(session) has room and asks for none: its "
-            + "log says why")
-      }
-    }
-    if let warning = SilentWorkers.warning(node.silentWorkers.map { $0.name }) {
-      status.warnings.append(warning)
-    }
-    let draining = node.drainingWorkers
-    if !draining.isEmpty {
-      let names = draining.prefix(8).joined(separator: ", ")
-      let who =
-        draining.count == 1
-        ? "a worker drains and takes" : "\(draining.count) workers drain and take"
-      status.warnings.append(
-        "\(who) no new work: \(names)\(draining.count > 8 ? " and others" : ""); to take that back: "
-          + "clusterctl worker drain \(draining[0]) --undo")
-    }
+    status.held = node.heldSince != nil
+    status.codedWarnings = nodeWarnings(own, at: now) + workerWarnings(visibility)
     if let visibility, visibility.isLimited {
       status.queues = node.totals?.queues.filter { visibility.shows(queue: $0.name) } ?? []
     } else if let totals = node.totals {
@@ -255,7 +205,10 @@ extension ClusterService {
       status.lateP99 = node.lateP99
       if let keys = node.readMachine({ $0.keyUsage }) {
         (status.idempotencyKeys, status.maxIdempotencyKeys) = (keys.count, keys.limit)
-        if let warning = keys.warning { status.warnings.append("\(warning): \(KeyUsage.remedy)") }
+        if let warning = keys.warning {
+          status.codedWarnings.append(
+            Warning(.idempotencyKeysHigh, message: "\(warning): \(KeyUsage.remedy)"))
+        }
       }
     }
     return withTotals(status)

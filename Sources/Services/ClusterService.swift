@@ -21,6 +21,8 @@ struct ClusterService {
             let (now, principal) = (node.wallClock, call.requester.principal.name)
             node.readMachine { $0.alerts(at: now, for: principal, omitJobs: request.omitJobs) }?
               .fill(&status, omitJobs: request.omitJobs)
+            // The alerts about absent hosts report the same problem.
+            status.codedWarnings.removeAll { $0.code == .workersOnAbsentHosts }
           }
           call.respond(status.encoded(), at: node.appliedPosition)
         }

@@ -36,7 +36,7 @@ struct JobWrites {
     try checks.job(job, at: "job")
     let warnings = warnings(aboutWhole: job ?? Job(), WireView(body).messages(1), checks)
     return Converted(
-      kind: .createJob, body: body, warnings: AnswerWarnings(warnings, in: \Job.warnings),
+      kind: .createJob, body: body, warnings: AnswerWarnings(warnings, in: Job.self),
       checksHandlers: true)
   }
 
@@ -46,11 +46,11 @@ struct JobWrites {
     try checks.job(request.job, at: "job")
     // The zone may be meant for the schedule that the job has.
     if mask.contains("zone") { _ = try checks.zone(job.zone, at: "job.zone") }
-    let found = request.ignoredFieldWarnings() + warnings(about: job, checks, mask)
+    let found = request.ignoredFields() + warnings(about: job, checks, mask)
     let namesNetwork =
       mask.contains("resources.network") || hasNetworkField(WireView(body).messages(1))
     let all = AnswerWarnings(Job.self) { answer in
-      answer.warnings +=
+      answer.codedWarnings +=
         found
         + answer.launchWarnings(deniesNetwork: namesNetwork && answer.resources?.network != true)
     }
@@ -70,7 +70,7 @@ struct JobWrites {
     var converted = Converted(kind: .applyJobs, body: body, checksHandlers: !jobs.isEmpty)
     guard !found.isEmpty else { return converted }
     converted.warnings = AnswerWarnings(ApplyJobsResponse.self) { [found] answer in
-      found.forEach(below: answer.items.count) { answer.items[$0].after?.warnings.append($1) }
+      found.forEach(below: answer.items.count) { answer.items[$0].after?.codedWarnings.append($1) }
     }
     return converted
   }
@@ -81,22 +81,23 @@ struct JobWrites {
   }
 
   private static func warnings(aboutWhole job: Job, _ encoded: [WireView], _ checks: Checks)
-    -> [String]
+    -> [Warning]
   {
     warnings(about: job, checks)
       + job.launchWarnings(
         deniesNetwork: job.resources?.network == false && hasNetworkField(encoded))
   }
 
-  private static func warnings(about job: Job, _ checks: Checks, _ mask: [String] = []) -> [String]
+  private static func warnings(about job: Job, _ checks: Checks, _ mask: [String] = []) -> [Warning]
   {
-    var warnings = job.ignoredFieldWarnings(mask: mask)
+    var warnings = job.ignoredFields(mask: mask)
     // Release 0.2.0 accepted any zone without a schedule, so this is no refusal.
     do throws(Failure) {
       if mask.isEmpty { _ = try checks.zone(job.zone, at: "zone") }
     } catch {
       if error.code != .unavailable {
-        warnings.append("\(error.message); a schedule that takes the job's zone will not fire")
+        let text = "\(error.message); a schedule that takes the job's zone will not fire"
+        warnings.append(Warning(.unknownZone, about: job.zone, message: text))
       }
     }
     return warnings
@@ -136,7 +137,7 @@ struct JobWrites {
   private func check(_ jobs: [Job?], _ call: NodeCall, then done: @escaping ([Job?]) -> Void) {
     var jobs = jobs
     for case let (index, job?) in jobs.enumerated() {
-      jobs[index]?.warnings += context.node.warnings(
+      jobs[index]?.codedWarnings += context.node.warnings(
         aboutSecrets: job.secrets.map(\.name), module: job.module, isJob: true)
     }
     var places: [ContentHash: [Int]] = [:]
@@ -144,7 +145,9 @@ struct JobWrites {
       if let bundle = context.node.readMachine({ $0.bundle(ofModule: job.module) }) {
         places[bundle, default: []].append(index)
       } else if let hint = HandlerText.hint(job.handler) {
-        jobs[index]?.warnings.append("the job '\(job.name)' runs \(job.handler): \(hint)")
+        let text = "the job '\(job.name)' runs \(job.handler): \(hint)"
+        jobs[index]?.codedWarnings.append(
+          Warning(.handlerInvalid, about: job.handler, message: text))
       }
     }
     func next() {
@@ -152,12 +155,15 @@ struct JobWrites {
       context.bundles.inspect(bundle, for: call) { result in
         for index in users {
           guard let job = jobs[index] else { continue }
-          let warning: String? =
+          let warning: Warning? =
             switch result {
             case .success(let contents): contents?.warning(job: job.name, handler: job.handler)
-            case .failure(let failure): "its handler was not looked up: \(failure.message)"
+            case .failure(let failure):
+              Warning(
+                .handlerNotChecked, about: job.handler,
+                message: "its handler was not looked up: \(failure.message)")
             }
-          if let warning { jobs[index]?.warnings.append(warning) }
+          if let warning { jobs[index]?.codedWarnings.append(warning) }
         }
         next()
       }

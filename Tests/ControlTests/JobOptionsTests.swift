@@ -64,10 +64,25 @@ import Units
 
   @Test func listSaysWhyAJobOfADisabledModuleIsOff() {
     var job = Job(name: "j", module: "m", enabled: true)
-    job.warnings = ["its module is disabled: it runs again when that is enabled"]
+    job.codedWarnings = [Warning(.moduleDisabled, about: "m", message: "any wording")]
     let table = JobText.table([job], wide: false, now: .epoch)
     #expect(table.columns.last?.title == "DISABLED" && table.rows[0].last == "with module m")
     #expect(table.rows[0].contains("disabled"))
+  }
+
+  /// Release 0.3.0 sends these sentences without codes.
+  @Test(
+    arguments: [
+      (.jobDeleted, "any wording", false), (.noWorker, "deleted; but only in words", true),
+      (.unspecified, "deleted; 2 of its executions live", false),
+      (.unspecified, "its module is disabled: it runs again when that is enabled", false),
+      (.unspecified, "its module is deleted, and it runs the files that it had", true),
+    ] as [(Warning.Code, String, Bool)])
+  func codeDecidesWhetherAJobIsInService(_ code: Warning.Code, _ text: String, _ expected: Bool) {
+    var job = Job(name: "j")
+    job.warnings = [text]
+    if code != .unspecified { job.warningDetails = [Warning(code, message: text)] }
+    #expect(job.isInService == expected)
   }
 
   @Test func labelsAreReplacedOrRemoved() async throws {

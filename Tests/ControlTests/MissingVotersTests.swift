@@ -45,15 +45,12 @@ import Testing
 
   @Test func problemGivesTheReasonsThatNodesReport() {
     var status = MissingVotersTests.status(["n1", "n2!", "n3!", "n30"])
-    let reasons = [
-      "n1 cannot connect to n3: the server at 10.0.0.3:7600 has a client's certificate",
-      "n2 (0.1.0) answers, and takes no part: n1 hears nothing from it. Its log says why",
+    status.codedWarnings = [
+      Warning(.memberUnreachable, about: "n3", message: "a"),
+      Warning(.memberSilent, about: "n2", message: "b"),
+      Warning(.memberUnreachable, about: "n30", message: "c"),
+      Warning(.upgradeIncomplete, about: "n3", message: "d"),
     ]
-    status.warnings =
-      reasons + [
-        "n1 cannot connect to n30: no answer within 5s",
-        "the machine version stays at 4: older builds, or silent, are n3",
-      ]
-    #expect(MissingVoters.problem(status, wanted: 4, after: "30s").excerpt == reasons)
+    #expect(MissingVoters.problem(status, wanted: 4, after: "30s").excerpt == ["a", "b"])
   }
 }

@@ -126,9 +126,10 @@ import Units
   }
 
   @Test func refusedFilterIsShownWithItsPlace() {
-    let problem = Problem(
-      "filter: at character 15: no such field", code: "INVALID_ARGUMENT, FILTER_SYNTAX",
+    var problem = Problem(
+      "filter: no such field", code: "INVALID_ARGUMENT, FILTER_SYNTAX",
       status: .data)
+    problem.filterPosition = 15
     #expect(
       problem.showing(filter: #"job = "ü" AND x = 1"#).excerpt
         == [#"job = "ü" AND x = 1"#, "              ^"])

@@ -1,4 +1,5 @@
 import Foundation
+import Messages
 import Testing
 import Units
 
@@ -15,7 +16,7 @@ import Units
       """
     let warnings = ModuleDeploys.ignoredKeyWarnings(in: Bytes(manifest.utf8))
     #expect(
-      warnings.map { $0.components(separatedBy: " has no effect")[0] } == [
+      warnings.map { $0.message.components(separatedBy: " has no effect")[0] } == [
         "'a': resources.network", "'flow': concurrencyPerKey", "'on.sh': writable_paths",
       ])
   }

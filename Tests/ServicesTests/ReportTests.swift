@@ -162,7 +162,7 @@ import Units
       try await cluster.eventually("a silent worker, reported by node \(node + 1)") {
         let list: ListWorkersResponse = try await cluster.ask(
           node, Methods.WorkerService.listWorkers, ListWorkersRequest())
-        let finding = SilentWorkers.finding(in: try await cluster.status(node).warnings)
+        let finding = SilentWorkers.finding(in: try await cluster.status(node).codedWarnings)
         return list.workers.first?.seenTime != nil && finding?.text.hasSuffix(": w") == true
       }
     }

@@ -49,7 +49,9 @@ func endOfCertificate(left: TimeSpan, words: String?) {
   let own = CertificateInUse(.node, subject: "CN=n1", start: end - .hours(24 * 365), end: end)
   let warnings = ClusterService.certificateWarnings("n1", [own], .tls, nil, at: end - left)
   #expect(warnings.count == (words == nil ? 0 : 1))
-  if let words { #expect(warnings.first?.contains("the certificate of n1 \(words)") == true) }
+  if let words {
+    #expect(warnings.first?.message.contains("the certificate of n1 \(words)") == true)
+  }
 }
 
 @Test("the status warns of files that are not used, and of plain text")
@@ -57,7 +59,7 @@ func otherCertificateWarnings() {
   let warnings = ClusterService.certificateWarnings(
     "n1", [], .mixed, "KEY does not belong to FILE", at: .epoch)
   #expect(
-    warnings == [
+    warnings.map(\.message) == [
       "n1 does not use its changed certificate files: KEY does not belong to FILE",
       "n1 still accepts plain text: restart it without --allow-plaintext once all nodes and clients "
         + "use TLS",

@@ -28,6 +28,18 @@ struct Rules {
     "Tests/NodeTests/LongTurnTests.swift",
   ]
 
+  /// Code that searches the text of other programs, which we cannot reword.
+  static let mayReadSentences: [String] = [
+    "Sources/JobImport/Crontab/CronFlavor.swift", "Sources/Storage/Rocks.swift",
+    "Sources/Worker/State/HostHint.swift", "Sources/Functions/FunctionCheck.swift",
+    "Sources/FaultLab/Cluster/LabDisk.swift", "Sources/Worker/State/AttemptLog.swift",
+  ]
+  static let searchCalls = [
+    ".contains(\"", ".hasPrefix(\"", ".hasSuffix(\"", ".firstRange(of: \"", ".split(separator: \"",
+  ]
+  /// The names of properties and variables that hold text for people.
+  static let sentenceNames = ["message", "detail", "note", "hint", "sentence", "warning", "why"]
+
   static func check(_ file: Tree.File, _ table: ImportTable) -> [String] {
     var found = imports(file, table)
     let lines = file.lines
@@ -61,8 +73,28 @@ struct Rules {
         contains(word, in: split(line).code) ? "\(word): use WallClock.now" : nil
       }
     }
+    if !file.isTest, !mayReadSentences.contains(where: file.path.hasPrefix) {
+      found += sentenceSearches(in: file)
+    }
     if file.isTest, !maySleep.contains(where: file.path.hasPrefix) { found += sleeps(in: file) }
     return found
+  }
+
+  /// The lines that search for several words, or that search text for people for any word.
+  static func sentenceSearches(in file: Tree.File) -> [String] {
+    words(searchCalls, in: file, file.lines) { call, line, _ in
+      guard !line.trimmed.hasPrefix("//"), let found = line.range(of: call) else { return nil }
+      let literal = Array(line[found.upperBound...].prefix { $0 != "\"" && $0 != "\\" })
+      let receiver = line[..<found.lowerBound].reversed().drop { $0 == "?" }.prefix(
+        while: \.isLetter)
+      let hasWords = literal.indices.dropFirst(2).contains {
+        literal[$0 - 2].isLowercase && literal[$0 - 1] == " " && literal[$0].isLowercase
+      }
+      // A literal with a dot is a name, such as that of a protobuf message.
+      let isSentence = sentenceNames.contains(String(receiver.reversed())) && !literal.contains(".")
+      guard hasWords || isSentence && literal.contains(where: \.isLetter) else { return nil }
+      return "a search in a sentence breaks when it is reworded: give the case a code"
+    }
   }
 
   /// The lines that sleep.

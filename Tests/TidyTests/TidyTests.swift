@@ -15,6 +15,12 @@ import Testing
     let files = Tree.files.filter { $0.path.hasPrefix(path) }
     #expect(files.contains { !Rules.sleeps(in: $0).isEmpty }, "take it out of Rules.maySleep")
   }
+
+  @Test(arguments: Rules.mayReadSentences)
+  func everySentenceExceptionIsNeeded(_ path: String) {
+    let files = Tree.files.filter { $0.path.hasPrefix(path) }
+    #expect(files.contains { !Rules.sentenceSearches(in: $0).isEmpty }, "take it out of the list")
+  }
 }
 
 /// Tests the rules themselves: snippets that must be refused, and some that must pass.
@@ -55,6 +61,10 @@ import Testing
   @Test(arguments: [
     Case.bad(raft, "import Foundation"),
     .bad(raft, "internal import Glibc"),
+    .bad(node, #"waiting?.detail.contains("module")"#),
+    .bad(node, #"warnings.first { $0.hasPrefix("its module is") }"#),
+    .good(node, #"mask.contains("zone") && message.hasSuffix(".")"#),
+    .good(test, #"message.contains("no such job")"#),
     .bad(raft, "public import Node"),
     .bad(raft, "import NIOCore"),
     .good(raft, "internal import DequeModule"),

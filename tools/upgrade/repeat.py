@@ -33,10 +33,12 @@ def held(method: str, answer: list[Any]) -> list[Any]:
     held = json.loads(json.dumps(answer))
     if isinstance(held[3], dict):
         held[3].pop("warnings", None)
+        held[3].pop("warning_details", None)
         if method == "JobService.CreateJob":
             held[3].pop("next_run_time", None)
     if isinstance(held[3], dict) and isinstance(held[3].get("waiting"), dict):
         held[3]["waiting"].pop("detail", None)
+        held[3]["waiting"].pop("subject", None)
     return held
 
 

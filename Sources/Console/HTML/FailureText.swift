@@ -25,9 +25,7 @@ extension Failure {
       let length = entry("length").flatMap { UInt16($0) } ?? 1
       return (text, Int(column)..<Int(column) + Int(length))
     }
-    guard reason == .filterSyntax, let found = message.firstRange(of: "at character "),
-      let index = Int(message[found.upperBound...].prefix(5).prefix(while: \.isNumber)), index > 0
-    else { return nil }
+    guard reason == .filterSyntax, let index = filterPosition else { return nil }
     return (filter, index - 1..<index)
   }
 }

@@ -101,6 +101,8 @@ enum LogText {
 extension LogLine {
   /// Whether output is missing before this line, and the line is not the worker's own message about that.
   var followsUnexplainedGap: Bool {
-    droppedBytes > 0 && !(stream == .system && text.hasPrefix("\(droppedBytes) bytes of output"))
+    guard droppedBytes > 0 else { return false }
+    // Workers word that message as they like, but it states the number of bytes.
+    return stream != .system || !text.split { !$0.isNumber }.contains("\(droppedBytes)")
   }
 }

@@ -45,6 +45,8 @@ enum OverviewPage {
       (count(.laggingConsumer) + UInt64(withDeadLetters), "consumer"),
       (count(.expiringToken), "token"),
     ])
+    // The alerts about absent hosts report the same problem.
+    let warnings = status.codedWarnings.filter { alerts == nil || $0.code != .workersOnAbsentHosts }
     let isClusterWell =
       down.isEmpty && status.warnings.isEmpty && !status.held && !status.leader.isEmpty
     let verdict: String
@@ -70,7 +72,7 @@ enum OverviewPage {
       verdict, refresh: summary.note == nil ? refresh : Page.slowRefresh,
       [
         .heading(.text(verdict), actions: [FreezePages.button(visit)]),
-        HTML(down), .warnings(status.warnings), parts.failures, summary.cutWarning,
+        HTML(down), .warnings(warnings.map(\.message)), parts.failures, summary.cutWarning,
         attention == nil ? "" : tiles(summary, isWhole ? status : nil),
         ApprovalPages.section(approvals, visit), alerts?.html ?? "", attention?.html ?? "",
         ConsumerPages.attention(withAlerts, visit), welcome(status, visit), recent ?? "",

@@ -51,11 +51,11 @@ enum ExecutionID {
       // A text that cannot be a name is an id. Any other may be the name of a deleted job.
       if reading.name == nil || takesEvents { return id }
       if try await exists(id, on: cluster) { return id }
-      throw Problem("there is neither a job nor an execution '\(text)'", status: .missing)
+      throw Problem.noJob(text, "there is neither a job nor an execution '\(text)'")
     }
     guard let end = reading.end else {
       if let name = reading.name {
-        throw Problem("there is no job '\(name)'", status: .missing)
+        throw Problem.noJob(name, "there is no job '\(name)'")
       }
       throw Problem(
         "'\(text)' is no id", hint: "13 characters, or at least the last 3 of them",
@@ -122,11 +122,12 @@ enum ExecutionID {
     } while !request.pageToken.isEmpty && seen < 10_000
     guard let first = matches.first else {
       let all = request.pageToken.isEmpty ? "no execution" : "none of the newest \(seen) executions"
-      throw Problem(
-        reading.name == nil
-          ? "\(all) ends with '\(end)'"
-          : "there is no job '\(text)', and \(all) ends with '\(end)'",
-        hint: request.pageToken.isEmpty ? nil : "give the whole id", status: .missing)
+      let hint = request.pageToken.isEmpty ? nil : "give the whole id"
+      guard reading.name != nil else {
+        throw Problem("\(all) ends with '\(end)'", hint: hint, status: .missing)
+      }
+      throw Problem.noJob(
+        text, "there is no job '\(text)', and \(all) ends with '\(end)'", hint: hint)
     }
     guard matches.count == 1 else {
       throw Problem(

@@ -105,7 +105,7 @@ enum JobText {
       cells += [
         ScheduleText.next(job.nextRunTime, isSkipped: job.nextRunSkipped, now: now) ?? "–",
         moment(job.lastRunTime),
-        job.enabled ?? true && !isModuleDisabled(job)
+        job.enabled ?? true && !job.isModuleDisabled
           ? ExecutionText.state(job.lastState) : "disabled",
       ]
       if wide { cells += [job.queue, job.id] }
@@ -144,18 +144,8 @@ enum JobText {
     return "$ " + Table.cut(start, to: wide ? 200 : 40)
   }
 
-  /// The cluster says it only in a warning.
-  static func isModuleDisabled(_ job: Job) -> Bool {
-    job.warnings.contains { $0.hasPrefix("its module is disabled") }
-  }
-
-  /// Whether it is neither deleted nor disabled with its module. Otherwise it shows no schedules.
-  static func isInService(_ job: Job) -> Bool {
-    !isModuleDisabled(job) && !job.warnings.contains { $0.hasPrefix("deleted;") }
-  }
-
   private static func whyDisabled(_ job: Job) -> String {
-    [job.disabled.map(who) ?? "", isModuleDisabled(job) ? "with module \(job.module)" : ""]
+    [job.disabled.map(who) ?? "", job.isModuleDisabled ? "with module \(job.module)" : ""]
       .filter { !$0.isEmpty }.joined(separator: "; ")
   }
 

@@ -54,17 +54,17 @@ struct JobExport: ClusterCommand {
     } else {
       let known = Set(chosen.flatMap { [$0.name, $0.id] })
       if let unknown = names.first(where: { !known.contains($0) }) {
-        throw Problem("there is no job '\(unknown)'", status: .missing)
+        throw Problem.noJob(unknown, "there is no job '\(unknown)'")
       }
       let named = Set(names)
       chosen.removeAll { !named.contains($0.name) && !named.contains($0.id) }
     }
-    for job in chosen where !JobText.isInService(job) {
+    for job in chosen where !job.isInService {
       let why = "job \(job.name) is out of service, and shows no schedules"
       guard names.isEmpty else { throw Problem(why, hint: job.warnings.first, status: .data) }
       notes.append("left out: \(why)")
     }
-    chosen.removeAll { !JobText.isInService($0) }
+    chosen.removeAll { !$0.isInService }
     for schedule in chosen.flatMap({ stored.schedules[$0.name] ?? [] }) where schedule.pause != nil
     {
       notes.append(

@@ -191,6 +191,8 @@ extension Problem {
         : "",
       status: status)
     field = failure.violations.first?.field ?? ""
+    filterPosition = failure.filterPosition
+    if failure.reason == .notFound, entry("kind") == "job" { unknownJob = entry("name") }
     isTransient =
       refusal?.isLasting != true && (error.status.code == .unavailable || !error.isFromServer)
   }

@@ -97,7 +97,7 @@ struct JobPlan {
     let storedSchedules = cluster.schedules[job.name] ?? []
     (source, stored) = (wanted.source, cluster.jobs[job.name])
     isDeclared = cluster.declared.contains(job.name)
-    if let stored, !JobText.isInService(stored) {
+    if let stored, !stored.isInService {
       throw source.problem(
         "the job \(job.name) is out of service: \(stored.warnings.joined(separator: "; "))",
         hint: "apply the file later, or take the job out of it")

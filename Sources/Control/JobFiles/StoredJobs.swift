@@ -24,7 +24,7 @@ struct StoredJobs {
           let job: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: name))
           guard !jobs.contains(where: { $0.id == job.id }) else { continue }
           jobs.append(job)
-          if JobText.isInService(job) { schedules += try await list(of: job.name, on: cluster) }
+          if job.isInService { schedules += try await list(of: job.name, on: cluster) }
         } catch let problem as Problem where problem.status == .missing {
           continue
         }

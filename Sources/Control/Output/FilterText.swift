@@ -48,9 +48,7 @@ extension Problem {
     var problem = self
     problem.excerpt = [filter]
     problem.hint = hint ?? example.map { "a filter reads like: \($0)" }
-    // The cluster counts Unicode scalars, from 1.
-    let rest = message.split(separator: "at character ", maxSplits: 1).dropFirst().first
-    if let index = rest.flatMap({ Int($0.prefix(while: \.isNumber)) }), index > 0 {
+    if let index = filterPosition {
       let before = String(filter.unicodeScalars.prefix(index - 1))
       problem.excerpt.append(String(repeating: " ", count: before.count) + "^")
     }

@@ -7,17 +7,14 @@ enum JobSuggestion {
 
   /// The error with a hint, if it is about an unknown job and there are similar names.
   static func added(to error: any Error, on cluster: Cluster) async -> any Error {
-    // Both the cluster and this program use these words, whichever field or argument named the job.
-    guard var problem = error as? Problem, problem.hint == nil,
-      let match = problem.message.firstMatch(
-        of: /there is (?:no job|neither a job nor [a-z ]+) '([^']+)'/)
+    guard var problem = error as? Problem, problem.hint == nil, let name = problem.unknownJob
     else { return error }
     let jobs = try? await Listing<Job>(limit: maxJobs) { size, token in
       let page: ListJobsResponse = try await cluster.read(
         Methods.JobService.listJobs, ListJobsRequest(pageSize: size, pageToken: token))
       return (page.jobs, page.nextPageToken)
     }
-    let near = names(like: String(match.output.1), in: jobs?.items.map(\.name) ?? [])
+    let near = names(like: name, in: jobs?.items.map(\.name) ?? [])
     guard !near.isEmpty else { return error }
     problem.hint = "did you mean \(near.map { "'\($0)'" }.joined(separator: " or "))?"
     return problem

@@ -20,8 +20,9 @@ enum MissingVoters {
     return Problem(
       reasons.isEmpty ? count : "\(count): \(reasons.joined(separator: "; "))",
       // What the other nodes report of them.
-      excerpt: status.warnings.filter { warning in
-        down.contains { warning.hasPrefix("\($0) ") || warning.contains(" \($0): ") }
-      }, status: .tryAgain)
+      excerpt: status.codedWarnings.filter {
+        [.memberSilent, .memberUnreachable].contains($0.code)
+          && $0.subjects.contains(where: down.contains)
+      }.map(\.message), status: .tryAgain)
   }
 }

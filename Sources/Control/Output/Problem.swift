@@ -9,6 +9,10 @@ struct Problem: Error, Hashable {
   var status = ExitStatus.software
   /// The path of the request's field that was refused; empty if the error names none.
   var field = ""
+  /// For a rejected filter: the position of the mistake, in Unicode scalars from 1.
+  var filterPosition: Int?
+  /// The name of the job that does not exist, if that is the error.
+  var unknownJob: String?
   /// Whether a retry may succeed, at another node or a moment later.
   var isTransient = false
 
@@ -24,6 +28,13 @@ struct Problem: Error, Hashable {
     self.hint = hint
     self.code = code
     self.status = status
+  }
+
+  /// Returns an error that gets suggestions of similar job names, unless it has a hint.
+  static func noJob(_ name: String, _ message: String, hint: String? = nil) -> Problem {
+    var problem = Problem(message, hint: hint, status: .missing)
+    problem.unknownJob = name
+    return problem
   }
 
   /// Refuses a limit below 1: as a page's size, 0 would mean that the server chooses.

@@ -41,12 +41,16 @@ final class FirstAnswer: ChannelInboundHandler, RemovableChannelHandler {
   }
 
   private func failWithoutAnswer(_ context: ChannelHandlerContext) {
-    fail(context, "\(server) does not speak TLS, or takes no connections")
+    fail(context, "\(server) does not speak TLS, or takes no connections", isUnanswered: true)
   }
 
-  private func fail(_ context: ChannelHandlerContext, _ sentence: String) {
+  private func fail(
+    _ context: ChannelHandlerContext, _ sentence: String, isUnanswered: Bool = false
+  ) {
     if hasFailed { return }
     hasFailed = true
-    context.fireErrorCaught(TLSFailure.notTLS(sentence))
+    var failure = TLSFailure.notTLS(sentence)
+    failure.isUnanswered = isUnanswered
+    context.fireErrorCaught(failure)
   }
 }

@@ -23,6 +23,8 @@ struct TLSFailure: Error, Hashable, CustomStringConvertible {
 
   let cause: Cause
   let problem: CertificateProblem
+  /// For `notTLS`: whether the server sent no bytes at all.
+  var isUnanswered = false
 
   var description: String { problem.description }
 

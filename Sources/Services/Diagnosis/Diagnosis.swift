@@ -88,7 +88,7 @@ struct Diagnosis {
 
   /// Asks with `GetStatus`, which every release serves.
   private func askMembers(
-    _ call: NodeCall, _ completion: @escaping ([Facts.Member], _ leaderWarnings: [String]) -> Void
+    _ call: NodeCall, _ completion: @escaping ([Facts.Member], _ leaderWarnings: [Warning]) -> Void
   ) {
     let own = node.status()
     var members = own.members.map { member in
@@ -96,11 +96,11 @@ struct Diagnosis {
         name: node.name(of: member.id), address: member.address,
         isVoter: member.role == .voter || member.role == .leaving)
     }
-    var leaderWarnings: [String] = []
+    var leaderWarnings: [Warning] = []
     /// Only the leader knows who is silent, and who is being sent a snapshot.
     func learn(from status: ClusterStatus) {
       guard status.leader == status.node, status.term >= own.term.rawValue else { return }
-      leaderWarnings = status.warnings
+      leaderWarnings = status.codedWarnings
       let silent = ClusterService.silentVoters(status)
       for (index, member) in own.members.enumerated() {
         let known = status.members.first { $0.id == member.id.rawValue }

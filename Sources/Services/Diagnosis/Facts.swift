@@ -74,7 +74,7 @@ struct Facts {
   var alerts: AlertReport?
   var trial = WorkerTrial()
   /// Those of the leader's status.
-  var leaderWarnings: [String] = []
+  var leaderWarnings: [Warning] = []
   var certificate = Certificate()
   var space = Space()
   /// Nil if the measurement did not return in time.

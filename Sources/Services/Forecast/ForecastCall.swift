@@ -69,10 +69,19 @@ struct ForecastCall {
           schedule: "\(job.name)/\(item.schedule.name)", job: job.name, dueTime: item.due,
           usualDuration: job.usualDuration,
           note: ForecastCall.note(item, job, closed, isHeld: isHeld, isBusy: isBusy),
-          skipped: item.isSkipped, zone: item.schedule.zone))
+          skipped: item.isSkipped, zone: item.schedule.zone,
+          outlook: ForecastCall.outlook(item, job)))
     }
     if hasMore, let last = items.last { response.nextPageToken = page.token(after: last.position) }
     call.respond(response.encoded(), at: node.appliedPosition)
+  }
+
+  private static func outlook(_ item: Forecast.Item, _ job: JobOutlook) -> ForecastResponse.Outlook
+  {
+    if item.exclusion != nil { return .excluded }
+    let isPaused = item.schedule.isPaused && item.schedule.resumption == nil
+    let isOff = isPaused || !item.schedule.isEnabled || !job.isEnabled || item.due < job.frozenUntil
+    return isOff ? .suspended : .expected
   }
 
   private static func note(

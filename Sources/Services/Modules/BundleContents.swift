@@ -50,14 +50,18 @@ struct BundleContents: Sendable {
   }
 
   /// Why a job with this handler would fail, or do nothing; nil if nothing is known.
-  func warning(job: String, handler: String) -> String? {
+  func warning(job: String, handler: String) -> Warning? {
     if handler.isEmpty || isFunction(handler) { return nil }
     guard files.contains(handler) else {
       let file = HandlerFunction(named: handler)?.file ?? handler
       let hint = HandlerText.hint(handler).map { ": \($0)" } ?? ""
-      return "the job '\(job)' runs \(file), which is not in the bundle\(hint)"
+      let text = "the job '\(job)' runs \(file), which is not in the bundle\(hint)"
+      return Warning(.handlerNotInBundle, about: handler, message: text)
     }
-    return uncalled[handler].map { ScriptWarning.sentence(file: handler, function: $0) }
+    return uncalled[handler].map {
+      let text = ScriptWarning.sentence(file: handler, function: $0)
+      return Warning(.handlerNotCalled, about: handler, message: text)
+    }
   }
 }
 

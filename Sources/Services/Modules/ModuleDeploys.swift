@@ -35,7 +35,7 @@ struct ModuleDeploys {
         {
           throw ModuleDeploys.tooEarly(first.handler, node.machineVersion)
         }
-        var seen: Set<String> = []
+        var seen: Set<Warning> = []
         let warnings = (handlers.declared + handlers.attached)
           .compactMap { contents.warning(job: $0.job, handler: $0.handler) }
           .filter { seen.insert($0).inserted }
@@ -49,23 +49,26 @@ struct ModuleDeploys {
   }
 
   private func submit(
-    _ command: Command, warnings: [String], _ call: NodeCall, _ completion: @escaping NodeCompletion
+    _ command: Command, warnings: [Warning], _ call: NodeCall,
+    _ completion: @escaping NodeCompletion
   ) {
     context.submit(command, after: context.stateCheck(of: command), for: call) { answer in
       guard !warnings.isEmpty, case .success(let bytes) = answer.result,
         var response = try? ApplyModuleResponse(decoding: bytes)
       else { return completion(answer) }
       let more = warnings.count - ModuleDeploys.maxWarnings
-      response.warnings +=
-        warnings.prefix(ModuleDeploys.maxWarnings) + (more > 0 ? ["and \(more) more"] : [])
+      response.codedWarnings += warnings.prefix(ModuleDeploys.maxWarnings)
+      if more > 0 {
+        response.codedWarnings.append(Warning(.moreWarnings, message: "and \(more) more"))
+      }
       completion(NodeAnswer(.success(response.encoded()), at: answer.position))
     }
   }
 
   /// Reads the text, because a message cannot tell `"network": false` from an absent key.
-  static func ignoredKeyWarnings(in manifest: Bytes) -> [String] {
+  static func ignoredKeyWarnings(in manifest: Bytes) -> [Warning] {
     let capabilities = (try? JSON(parsing: manifest))?["capabilities"]
-    var warnings: [String] = []
+    var warnings: [Warning] = []
     for case .array(let items)? in [
       capabilities?["jobs"]?["handlers"], capabilities?["events"]?["listeners"],
     ] {
@@ -79,10 +82,10 @@ struct ModuleDeploys {
         if item["isolation"]?.text?.lowercased() == "sandbox" { job.isolation = .sandbox }
         let name = (item["name"] ?? item["handler"])?.text ?? ""
         warnings += job.launchWarnings(deniesNetwork: item["resources"]?["network"] == .bool(false))
-          .map { "'\(name)': \($0)" }
+          .map { $0.prefixed(with: name) }
         guard case .array(let steps)? = item["steps"], !steps.isEmpty else { continue }
         warnings += Job.idleKeysBesideSteps.filter { item[$0] != nil }
-          .map { "'\(name)': \(Job.warning(besideSteps: $0))" }
+          .map { Job.warning(besideSteps: $0).prefixed(with: name) }
       }
     }
     return warnings

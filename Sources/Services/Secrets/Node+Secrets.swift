@@ -37,15 +37,17 @@ extension Node {
   }
 
   /// About the secrets that a job or a hook names and would not get.
-  func warnings(aboutSecrets names: [String], module: String, isJob: Bool) -> [String] {
+  func warnings(aboutSecrets names: [String], module: String, isJob: Bool) -> [Warning] {
     Set(names).sorted().compactMap { name in
       readMachine { $0.refusal(ofSecret: name, module: module, isJob: isJob) }.map {
-        "its \(isJob ? "attempts" : "calls") will fail: \($0.sentence)"
+        Warning(
+          .secretUnavailable, about: name,
+          message: "its \(isJob ? "attempts" : "calls") will fail: \($0.sentence)")
       }
     }
   }
 
-  func warnings(aboutSecretsIn manifest: Bytes) -> [String] {
+  func warnings(aboutSecretsIn manifest: Bytes) -> [Warning] {
     guard let root = try? JSON(parsing: manifest), let parts = root["capabilities"] else {
       return []
     }
@@ -53,7 +55,7 @@ extension Node {
     let lists: [JSON?] = [
       parts["jobs"]?["handlers"], parts["events"]?["listeners"], parts["routes"],
     ]
-    return lists.flatMap(items).flatMap { item -> [String] in
+    return lists.flatMap(items).flatMap { item -> [Warning] in
       let signing = item["secret"]?.text
       let names = items(of: item["secrets"]).compactMap { $0["name"]?.text ?? $0.text }
       let user = (item["name"] ?? item["handler"])?.text ?? ""
@@ -61,7 +63,7 @@ extension Node {
         aboutSecrets: signing.map { [$0] } ?? names, module: root["name"]?.text ?? "",
         isJob: signing == nil
       )
-      .map { "'\(user)': \($0)" }
+      .map { $0.prefixed(with: user) }
     }
   }
 }

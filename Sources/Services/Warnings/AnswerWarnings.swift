@@ -24,6 +24,12 @@ struct AnswerWarnings: Sendable {
     self.init(Answer.self) { [field = field()] in $0[keyPath: field] += warnings }
   }
 
+  /// The same for an answer whose warnings have codes.
+  init?<Answer: WireMessage & HasCodedWarnings>(_ warnings: [Warning], in _: Answer.Type) {
+    guard !warnings.isEmpty else { return nil }
+    self.init(Answer.self) { $0.codedWarnings += warnings }
+  }
+
   fileprivate func added(to answer: NodeAnswer) -> NodeAnswer {
     NodeAnswer(answer.result.map(add), at: answer.position)
   }
@@ -36,23 +42,29 @@ extension NodeAnswer {
 /// The warnings about the items of a batch. Each sentence stands once, at the first item that it is
 /// about, or the answer to 10,000 items would be too large for a client.
 struct ItemWarnings: Sendable {
-  private var found: [(sentence: String, item: Int, count: Int)] = []
+  private var found: [(warning: Warning, item: Int, count: Int)] = []
 
   var isEmpty: Bool { found.isEmpty }
 
   mutating func add(_ sentences: [String], about item: Int) {
-    for sentence in sentences {
-      if let known = found.firstIndex(where: { $0.sentence == sentence }) {
+    for sentence in sentences { add([Warning(.unspecified, message: sentence)], about: item) }
+  }
+
+  mutating func add(_ warnings: [Warning], about item: Int) {
+    for warning in warnings {
+      if let known = found.firstIndex(where: { $0.warning == warning }) {
         found[known].count += 1
       } else {
-        found.append((sentence, item, 1))
+        found.append((warning, item, 1))
       }
     }
   }
 
-  func forEach(below count: Int, _ body: (_ item: Int, _ warning: String) -> Void) {
-    for (sentence, item, all) in found where item < count {
-      body(item, all == 1 ? sentence : "\(sentence) (this and \(all - 1) more of the request)")
+  func forEach(below count: Int, _ body: (_ item: Int, _ warning: Warning) -> Void) {
+    for (warning, item, all) in found where item < count {
+      var warning = warning
+      if all > 1 { warning.message += " (this and \(all - 1) more of the request)" }
+      body(item, warning)
     }
   }
 }
@@ -82,7 +94,7 @@ struct BatchWarnings: Sendable {
       for index in refusing where index < count && answer.responses[index].disposition == .kept {
         warnings.add([BatchWarnings.equalKeys], about: index)
       }
-      warnings.forEach(below: count) { answer.responses[$0].warnings.append($1) }
+      warnings.forEach(below: count) { answer.responses[$0].warnings.append($1.message) }
     }
   }
 }

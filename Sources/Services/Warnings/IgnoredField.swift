@@ -29,12 +29,17 @@ extension HasIdleFields {
   ///
   /// - Parameter mask: of an update, which reads no other fields.
   func ignoredFieldWarnings(mask: [String] = []) -> [String] {
-    var warnings: [String] = []
+    ignoredFields(mask: mask).map(\.message)
+  }
+
+  /// The same warnings with their codes.
+  func ignoredFields(mask: [String] = []) -> [Warning] {
+    var warnings: [Warning] = []
     for field in Self.idleFields where field.isSet(self) {
       if mask.isEmpty
         || mask.contains(where: { field.path == $0 || field.path.hasPrefix($0 + ".") })
       {
-        warnings.append(field.sentence)
+        warnings.append(Warning(.fieldWithoutEffect, about: field.path, message: field.sentence))
       }
     }
     return warnings

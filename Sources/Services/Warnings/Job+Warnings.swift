@@ -6,8 +6,8 @@ extension Job {
   /// About fields whose effect depends on others, so an update asks the job that it has produced.
   ///
   /// - Parameter deniesNetwork: the request has an explicit false, which a message cannot show.
-  func launchWarnings(deniesNetwork: Bool) -> [String] {
-    var warnings: [String] = []
+  func launchWarnings(deniesNetwork: Bool) -> [Warning] {
+    var warnings: [Warning] = []
     let outside = "it acts in a sandbox, and the job's isolation is not sandbox"
     let isOutside = isolation != .sandbox
     for (path, isIdle, why) in [
@@ -20,17 +20,23 @@ extension Job {
         "the backoff is fixed"
       ),
     ] where isIdle {
-      warnings.append("\(path) has no effect: \(why)")
+      warnings.append(
+        Warning(.fieldWithoutEffect, about: path, message: "\(path) has no effect: \(why)"))
     }
     warnings += flowWarnings
     if command.contains("\r\n") {
-      warnings.append("the command has Windows line ends, which a shell does not know")
+      let text = "the command has Windows line ends, which a shell does not know"
+      warnings.append(Warning(.windowsLineEndings, message: text))
     }
     return warnings
   }
 
-  private var flowWarnings: [String] {
-    guard !steps.isEmpty else { return target?.ignoredFieldWarnings ?? [] }
+  private var flowWarnings: [Warning] {
+    guard !steps.isEmpty else {
+      return (target?.ignoredFieldWarnings ?? []).map {
+        Warning(.fieldWithoutEffect, about: "target", message: $0)
+      }
+    }
     let fields: [(path: String, isSet: Bool)] = [
       ("config", !config.isEmpty), ("placement", placement != nil), ("resources", resources != nil),
       ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),
@@ -50,7 +56,9 @@ extension Job {
     "concurrencyPerKey", "retries", "timeout", "progressTimeout",
   ]
 
-  static func warning(besideSteps field: String) -> String {
-    "\(field) has no effect: a job with steps runs on no worker, so set it on the steps' jobs"
+  static func warning(besideSteps field: String) -> Warning {
+    let text =
+      "\(field) has no effect: a job with steps runs on no worker, so set it on the steps' jobs"
+    return Warning(.fieldWithoutEffect, about: field, message: text)
   }
 }

@@ -12,6 +12,7 @@ extension ServiceContext {
       let live = node.liveExecution(id)?.waiting, live.reason == waiting.reason
     else { return answer }
     execution.waiting?.detail = live.detail
+    execution.waiting?.subject = live.subject
     return NodeAnswer(.success(execution.encoded()), at: answer.position)
   }
 }

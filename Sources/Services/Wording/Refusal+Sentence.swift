@@ -6,7 +6,13 @@ internal import Units
 /// neither stored nor compared between nodes, so a release may improve the wording.
 extension Refusal {
   /// The failure that a client receives.
-  var clientFailure: Failure { failure(sentence) }
+  var clientFailure: Failure {
+    var result = failure(sentence)
+    if case .unknownReference(_, let kind, let name) = self {
+      result.metadata += [Failure.Entry("kind", kind.name), Failure.Entry("name", name)]
+    }
+    return result
+  }
 
   var sentence: String {
     switch self {
@@ -97,7 +103,8 @@ extension Refusal {
       "\(LabelSelector.problem(of: text) ?? "it cannot be read"); a selector is like 'host = db1' or "
         + "'rack = b4 AND cores >= 16'"
     case .tooManyPlacements(let maximum):
-      "live executions may have \(maximum) different placements of their own: wait for some, or cancel them"
+      "live executions may have \(maximum) different placements of their own: wait for some, or "
+        + "cancel them"
     case .badFilter: "it is no filter over events, such as 'payload.size > 10'"
     case .offsetOutOfRange(_, let offset, let first, let last):
       "#\(offset) is outside the log: "

@@ -1,18 +1,30 @@
-/// The words about silent workers that keep attempts with `without_contact`. Only the leader knows
-/// them, so a diagnosis on another node takes them from the warnings of the leader's status.
+internal import Messages
+
+/// Describes silent workers that keep attempts with `without_contact`. Only the leader knows them, so a
+/// diagnosis on another node takes their names from the warnings of the leader's status.
 enum SilentWorkers {
-  private static let opening = "silent workers hold attempts that may go on without contact: "
-  static let remedy =
+  private static let remedy =
     "check their hosts; those executions stay RUNNING until their job's without_contact or timeout "
     + "has passed"
 
-  static func warning(_ names: [String]) -> String? {
-    names.isEmpty ? nil : "\(opening)\(Findings.list(names)); \(remedy)"
+  private static func problem(_ names: [String]) -> String {
+    "silent workers hold attempts that may go on without contact: \(Findings.list(names))"
   }
 
-  static func finding(in warnings: [String]) -> Finding? {
-    warnings.first { $0.hasPrefix(opening) }.map {
-      .warning($0.replacing("; \(remedy)", with: ""), remedy)
+  /// Workers on absent hosts get a warning of their own, so that it can be omitted beside the alerts.
+  static func warnings(_ workers: [(name: String, isHostAbsent: Bool)]) -> [Warning] {
+    [false, true].compactMap { isHostAbsent -> Warning? in
+      let names = workers.filter { $0.isHostAbsent == isHostAbsent }.map(\.name)
+      guard !names.isEmpty else { return nil }
+      return Warning(
+        code: isHostAbsent ? .workersOnAbsentHosts : .workersSilent, subjects: names,
+        message: "\(problem(names)); \(remedy)")
     }
+  }
+
+  static func finding(in warnings: [Warning]) -> Finding? {
+    let names = warnings.filter { $0.code == .workersSilent || $0.code == .workersOnAbsentHosts }
+      .flatMap(\.subjects)
+    return names.isEmpty ? nil : .warning(problem(names), remedy)
   }
 }

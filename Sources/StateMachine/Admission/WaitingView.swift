@@ -30,10 +30,12 @@ extension Rendering {
     case .queuePaused:
       let why = queue.note.isEmpty ? "" : ": \(queue.note)"
       return Waiting(
-        reason: .queuePaused, detail: "the queue '\(queue.name)' is paused\(why)", on: [queue.name])
+        reason: .queuePaused, detail: "the queue '\(queue.name)' is paused\(why)", on: [queue.name],
+        subject: .queue)
     case .jobDisabled:
       return Waiting(
-        reason: .jobDisabled, detail: "the job '\(job.name)' is disabled", on: [job.name])
+        reason: .jobDisabled, detail: "the job '\(job.name)' is disabled", on: [job.name],
+        subject: .job)
     case .jobOutOfService:
       let module = machine.moduleName(of: live.job)
       return Waiting(
@@ -41,16 +43,16 @@ extension Rendering {
         detail: job.deletion == .moduleDisabled
           ? "the module '\(module)' of the job '\(job.name)' is disabled"
           : "the job '\(job.name)' is deleted, and this will be cancelled",
-        on: [job.name])
+        on: [job.name], subject: job.deletion == .moduleDisabled ? .module : .job)
     case .jobLimit:
       return Waiting(
         reason: .jobLimit, detail: "\(job.running) of '\(job.name)' run, as many as may at a time",
-        on: [job.name])
+        on: [job.name], subject: .job)
     case .queueLimit:
       return Waiting(
         reason: .queueLimit,
         detail: "\(queue.running) of the queue '\(queue.name)' run, as many as may at a time",
-        on: [queue.name])
+        on: [queue.name], subject: .queue)
     case .noWorker:
       return Waiting(reason: .noWorker, detail: noWorker(machine, live, workers))
     case .workersBusy, .gate, nil:

@@ -82,7 +82,7 @@ extension StateMachine {
     let detail =
       "the queue '\(name)' is closed by a window" + (end.map { " until \($0)" } ?? "")
       + (note.isEmpty ? "" : ": \(note)")
-    return Waiting(reason: .window, detail: detail, on: [name], untilTime: end)
+    return Waiting(reason: .window, detail: detail, on: [name], untilTime: end, subject: .queue)
   }
 
   /// The part of `memoryLines` about calendars, windows, freezes by filter and the last restore.

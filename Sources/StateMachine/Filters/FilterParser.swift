@@ -130,7 +130,9 @@ struct FilterParser {
   func refuse(_ what: String) -> Failure {
     // Bytes that continue a UTF-8 sequence are no characters.
     let character = bytes[..<position].count { $0 & 0xC0 != 0x80 } + 1
-    return .field(path, .filterSyntax, "at character \(character): \(what)")
+    var failure = Failure.field(path, .filterSyntax, "at character \(character): \(what)")
+    failure.metadata = [Failure.Entry("character", "\(character)")]
+    return failure
   }
 
   /// Skips the next token if it is `keyword`, and returns whether it was.

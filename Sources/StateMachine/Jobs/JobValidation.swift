@@ -94,7 +94,8 @@ enum JobValidation {
     plain.bundle = ""
     plain.counts = []
     plain.usualDuration = nil
-    plain.warnings = []
+    plain.codedWarnings = []
+    plain.health = nil
     plain.lastSuccess = nil
     plain.lastFailure = nil
     plain.runtime = ""

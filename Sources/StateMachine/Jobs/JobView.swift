@@ -62,26 +62,39 @@ extension Rendering {
     job.lastSuccess = state.counts.statistics.lastSuccess.message
     job.lastFailure = state.counts.statistics.lastFailure.message
     job.disabled = state.disableRecord?.message
-    job.warnings += machine.noticeWarnings(for: [machine.jobs[version: state.current].definition])
-    if let limit = job.logs?.limitBytes, limit > machine.settings.logLimit {
-      job.warnings.append(
-        "logs.limit_bytes has no effect: the setting log_bytes_per_attempt is lower")
-    }
-    if let warning = placementWarning(ofJob: slot, in: machine) { job.warnings.append(warning) }
-    if state.deletion == .moduleDisabled, state.live == 0 {
-      job.warnings.append("its module is disabled: it runs again when that is enabled")
-    } else if state.deletion == .moduleDisabled {
-      job.warnings.append(
-        "its module is disabled; \(state.live) of its executions live, and what waits starts when "
-          + "it is enabled")
-    } else if state.isDeleting {
-      job.warnings.append("deleted; \(state.live) of its executions live")
-    } else if state.module == .none, !definition.module.isEmpty, machine.version >= .v9,
-      let warning = warning(ofUnattached: definition, machine)
-    {
-      job.warnings.append(warning)
-    }
+    job.codedWarnings = warnings(about: slot, logLimit: job.logs?.limitBytes ?? 0, in: machine)
     return job
+  }
+
+  private static func warnings(about slot: Int32, logLimit: UInt64, in machine: StateMachine)
+    -> [Warning]
+  {
+    let state = machine.jobs[job: slot]
+    let definition = machine.jobs[version: state.current].definition
+    var warnings = machine.noticeWarnings(for: [definition])
+    if logLimit > machine.settings.logLimit {
+      let text = "logs.limit_bytes has no effect: the setting log_bytes_per_attempt is lower"
+      warnings.append(Warning(.fieldWithoutEffect, about: "logs.limit_bytes", message: text))
+    }
+    if let text = placementWarning(ofJob: slot, in: machine) {
+      warnings.append(Warning(.noWorker, message: text))
+    }
+    if state.deletion == .moduleDisabled {
+      let text =
+        state.live == 0
+        ? "its module is disabled: it runs again when that is enabled"
+        : "its module is disabled; \(state.live) of its executions live, and what waits starts when "
+          + "it is enabled"
+      warnings.append(Warning(.moduleDisabled, about: definition.module, message: text))
+    } else if state.isDeleting {
+      warnings.append(
+        Warning(.jobDeleted, message: "deleted; \(state.live) of its executions live"))
+    } else if state.module == .none, !definition.module.isEmpty, machine.version >= .v9,
+      let text = warning(ofUnattached: definition, machine)
+    {
+      warnings.append(Warning(.moduleOutOfSync, about: definition.module, message: text))
+    }
+    return warnings
   }
 
   /// The warning for an update that replaces a disabled job or schedule and has no `enabled`.

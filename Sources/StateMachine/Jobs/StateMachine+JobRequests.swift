@@ -80,7 +80,7 @@ extension StateMachine {
       omissions(of: request, from: before, slot)
       + Rendering.warnings(aboutMoving: slot, to: merged, in: self)
     if request.validateOnly {
-      merged.warnings += warnings
+      merged.codedWarnings += warnings
       return answer(output) { merged.encoded() }
     }
     recordEnabledChange(slot, to: definition, principal: command.principal)
@@ -91,26 +91,28 @@ extension StateMachine {
     }
     return answer(output) {
       var job = Rendering.job(self, slot)
-      job.warnings += warnings
+      job.codedWarnings += warnings
       return job.encoded()
     }
   }
 
   /// What a request that replaces a whole job does to it by leaving a field out.
-  private func omissions(of request: UpdateJobRequest, from before: Job, _ slot: Int32) -> [String]
+  private func omissions(of request: UpdateJobRequest, from before: Job, _ slot: Int32) -> [Warning]
   {
     guard request.updateMask.isEmpty, let new = request.job else { return [] }
-    var warnings: [String] = []
+    var warnings: [Warning] = []
     if before.enabled == false, new.enabled == nil {
       let record = jobs[job: slot].disableRecord
       let author = record.map { $0.author.isEmpty ? "" : " by \($0.author)" } ?? ""
       let note = record.map { $0.note.isEmpty ? "" : " (\($0.note))" } ?? ""
-      warnings.append(Rendering.enabledByOmission("job", decision: author + note))
+      let text = Rendering.enabledByOmission("job", decision: author + note)
+      warnings.append(Warning(.enabledByOmission, message: text))
     }
     if !before.schedule.isEmpty, new.schedule.isEmpty {
-      warnings.append(
+      let text =
         "the schedule '\(before.schedule)' is deleted, because the request replaces the whole job "
-          + "and has no 'schedule'")
+        + "and has no 'schedule'"
+      warnings.append(Warning(.scheduleDeletedByOmission, message: text))
     }
     return warnings
   }

@@ -134,11 +134,11 @@ extension StateMachine {
       }
       item.after = Rendering.job(self, slot)
     }
-    item.after?.warnings += moves
+    item.after?.codedWarnings += moves
     if version >= .v9, !oldOwner.isEmpty, owner != oldOwner {
-      item.after?.warnings.append(
+      let text =
         "job '\(item.job)' passes from the owner '\(oldOwner)' to '\(owner)', whose prune can delete it"
-      )
+      item.after?.codedWarnings.append(Warning(.ownerChanged, about: oldOwner, message: text))
     }
     return item
   }

@@ -40,6 +40,12 @@ extension StateMachine {
       case .concurrencyKey, .rateKey, nil: "the key '\(gate.name)' of \(job)"
       }
     var waiting = Waiting(reason: closure.reason(at: gate.id.kind), on: [gate.name])
+    waiting.subject =
+      switch gate.id.kind {
+      case .job, .concurrencyKey, .rateKey, nil: .job
+      case .queue, .fairnessKey: .queue
+      case .pool: .sharedPool
+      }
     let bucket = gates.buckets[gate.id] ?? Bucket()
     switch closure {
     case .held:
@@ -64,7 +70,7 @@ extension StateMachine {
     return Waiting(
       reason: .pool,
       detail: "the free units of the pool '\(gate.name)' are kept for a larger claim",
-      on: [gate.name])
+      on: [gate.name], subject: .sharedPool)
   }
 
   func usage(ofPool pool: String) -> PoolUsage {

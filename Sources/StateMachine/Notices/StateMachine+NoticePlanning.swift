@@ -41,9 +41,8 @@ extension StateMachine {
       return "\(OutboxTable.maxRecipients) other recipients had undelivered notifications"
     }
     if !recipient.utf8.contains(UInt8(ascii: "@")) {
-      let channel = noticeState.channel(named: recipient)
-      if channel?.addresses.isEmpty == true { return nil }
-      if channel == nil, noticeState.settings.mailDomain.isEmpty {
+      if noticeState.channel(named: recipient)?.addresses.isEmpty == true { return nil }
+      if lacksMailDomain(for: recipient) {
         return
           "there is no channel '\(recipient)' and no mail domain: to mail \(recipient)@DOMAIN, run "
           + "'clusterctl notice setup --mail-domain DOMAIN', or create the channel with "
@@ -54,15 +53,26 @@ extension StateMachine {
       ? "no mail server is set: run 'clusterctl notice setup --smtp URL --from ADDRESS'" : nil
   }
 
-  func noticeWarnings(for definitions: [JobDefinition]) -> [String] {
+  /// Whether the recipient is a local user's name, which needs a mail domain, and none is set.
+  private func lacksMailDomain(for recipient: String) -> Bool {
+    !recipient.utf8.contains(UInt8(ascii: "@")) && noticeState.channel(named: recipient) == nil
+      && noticeState.settings.mailDomain.isEmpty
+  }
+
+  func noticeWarnings(for definitions: [JobDefinition]) -> [Warning] {
     let recipients = definitions.flatMap { $0.policy.notify?.to ?? [] }
-    return Set(recipients.compactMap(noticeObstacle(for:))).sorted().map {
-      "notifications will wait, because \($0)"
+    let warnings = recipients.compactMap { recipient -> Warning? in
+      guard let obstacle = noticeObstacle(for: recipient) else { return nil }
+      let text = "notifications will wait, because \(obstacle)"
+      return heldSince == nil && lacksMailDomain(for: recipient)
+        ? Warning(.noMailDomain, about: recipient, message: text)
+        : Warning(.notificationsBlocked, message: text)
     }
+    return Set(warnings).sorted { $0.message < $1.message }
   }
 
   /// Most manifests have no notices, and are not parsed for this.
-  public func noticeWarnings(about request: ApplyModuleRequest) -> [String] {
+  public func noticeWarnings(about request: ApplyModuleRequest) -> [Warning] {
     guard request.manifest.contains("\"notify\"".utf8), let manifest = try? manifest(of: request)
     else { return [] }
     return noticeWarnings(

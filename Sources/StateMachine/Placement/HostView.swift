@@ -1,5 +1,5 @@
 import Messages
-import Units
+public import Units
 
 /// What decides how a host is listed.
 private struct HostEntry {
@@ -17,6 +17,16 @@ extension StateMachine {
     hostEntries().values.compactMap { host in
       awayTime(of: host).map { AlertReport.AbsentHost(name: host.name, since: $0) }
     }
+  }
+
+  /// Returns those of the sessions whose host has an alert for being absent.
+  public func sessionsOnAbsentHosts(among ids: [RecordID]) -> Set<RecordID> {
+    guard !ids.isEmpty else { return [] }
+    let absent = Set(absentHosts.map(\.name))
+    return Set(
+      ids.filter { id in
+        sessions.index(of: id).map { absent.contains(sessions[$0].hostLabel) } ?? false
+      })
   }
 
   private func hostEntries() -> [UInt64: HostEntry] {

@@ -42,7 +42,7 @@ extension Rendering {
   private static let maxExaminedForMove = 1_000
 
   /// What a new required placement does to the job's live executions. Call it before the change.
-  static func warnings(aboutMoving job: Int32, to new: Job, in machine: StateMachine) -> [String] {
+  static func warnings(aboutMoving job: Int32, to new: Job, in machine: StateMachine) -> [Warning] {
     let old = machine.jobs[version: machine.jobs[job: job].current].placement.required
     let required = new.placement?.required ?? ""
     let (live, running) = (machine.jobs[job: job].live, machine.jobs[job: job].running)
@@ -77,7 +77,7 @@ extension Rendering {
           ? "1 running attempt continues on its current host"
           : "\(running) running attempts continue on their current hosts")
     }
-    return lines
+    return lines.map { Warning(.placementChanged, message: $0) }
   }
 
   private static func waitingRuns(of job: Int32, in machine: StateMachine)

@@ -22,7 +22,7 @@ extension AttemptUsage {
     var unneeded = [SupervisorReport.sandbox, SupervisorReport.controlGroups]
     if !grant.limits.contains(.memory) { unneeded.append(SupervisorReport.memoryLimit) }
     if !grant.limits.contains(.cpu) { unneeded.append(SupervisorReport.cpuShare) }
-    if !grant.limits.contains(.processes) { unneeded.append("processes of the attempt") }
+    if !grant.limits.contains(.processes) { unneeded.append(SupervisorReport.processLimit) }
     self.init(
       wall: ended.wall, cpu: ended.cpu, peakMemory: ended.peakMemory,
       unenforced: unenforcedByHost.filter { text in !unneeded.contains { text.hasPrefix($0) } })

@@ -23,8 +23,7 @@ enum WaitRemedy {
       return visit.button(
         "Its predecessor", .execution(execution.waiting?.on.first ?? ""), for: .viewer)
     case .queuePaused: return overQueue.post("Resume the queue", queue / "resume")
-    case .jobDisabled
-    where !execution.module.isEmpty && execution.waiting?.detail.contains("module") == true:
+    case .jobDisabled where !execution.module.isEmpty && execution.waiting?.subject == .module:
       return visit.over(module: execution.module).button(
         "Module", .module(execution.module), for: .viewer)
     case .jobDisabled: return overJob.post("Enable the job", job / "enable")
@@ -36,7 +35,7 @@ enum WaitRemedy {
     case .parents: return visit.button("Its flow", .execution(execution.parent), for: .viewer)
     case .frozen: return visit.button("Freezes", .freezes, for: .viewer)
     case .keyLimit, .rate:
-      return execution.waiting?.detail.contains("queue '") == true
+      return execution.waiting?.subject == .queue
         ? overQueue.button("Change the limit…", queue / "edit")
         : overJob.button("Change the limit…", job / "edit")
     case .pool:

@@ -143,12 +143,12 @@ struct JobDraft: Sendable {
   }
 
   /// Returns the warnings of a dry run. The API only warns of a missing file, and the form refuses it.
-  private func check() async throws -> [String] {
-    let warnings = try await send(isDryRun: true).warnings
+  private func check() async throws -> [Warning] {
+    let warnings = try await send(isDryRun: true).codedWarnings
     if isNew || values.changed.contains(where: ["handler", "module"].contains),
-      let missing = warnings.first(where: { $0.contains("which is not in the bundle") })
+      let missing = warnings.first(where: { $0.code == .handlerNotInBundle })
     {
-      throw Failure.field("handler", .fieldInvalid, missing)
+      throw Failure.field("handler", .fieldInvalid, missing.message)
     }
     return warnings
   }
@@ -203,10 +203,13 @@ struct JobDraft: Sendable {
     guard !job.name.isEmpty, hasWork else {
       return ""
     }
-    let warnings = try await check() + queueWarnings()
+    // The secret does not exist yet, because the form creates it.
+    let aboutJob = try await check().filter {
+      $0.code != .secretUnavailable || $0.subjects.first != secret?.name
+    }
+    let warnings = try await aboutJob.map(\.message) + queueWarnings()
     guard let secret, !secret.name.isEmpty else { return .warnings(warnings) }
-    return .warnings(
-      warnings.filter { !($0.contains("secret") && $0.contains("'\(secret.name)'")) })
+    return .warnings(warnings)
       + "<p>It makes the secret \(HTML.code(secret.name)), which \(secret.audience) may use.</p>"
   }
 }

@@ -17,8 +17,8 @@ struct PortableJob: Sendable {
     (job.lastState, job.lastExecution, job.lastSuccess, job.lastFailure) = (
       .unspecified, "", nil, nil
     )
-    (job.counts, job.warnings, job.usualDuration, job.disabled) = ([], [], nil, nil)
-    job.nextRunSkipped = false
+    (job.counts, job.codedWarnings, job.usualDuration, job.disabled) = ([], [], nil, nil)
+    (job.nextRunSkipped, job.health) = (false, nil)
     self.schedules = schedules.sorted { $0.name < $1.name }.map { stored in
       var one = stored
       (one.id, one.version, one.job, one.creator, one.words, one.warnings) = ("", 0, "", "", "", [])

@@ -10,7 +10,7 @@ extension ForecastResponse.Item {
   /// A filter for all other schedules.
   var others: String { "NOT (\(FilterText.term("job", job)) AND \(FilterText.term("name", name)))" }
 
-  private var isExcluded: Bool { note.hasPrefix("will not run: excluded") }
+  private var isExcluded: Bool { outlook == .excluded }
 
   var badge: HTML {
     if isExcluded { return Badge.html("EXCLUDED", .quiet) }

@@ -76,7 +76,9 @@ struct Timeline {
   /// - Parameter limit: the second of the next mark, which the count must not cover.
   private func mark(_ items: Items, before limit: Int64) -> HTML {
     guard let due = items.map(\.due).min() else { return "" }
-    let running = items.filter { !$0.skipped && !$0.note.contains("will not run") }
+    let running = items.filter {
+      !$0.skipped && $0.outlook != .excluded && $0.outlook != .suspended
+    }
     let failing = running.count { jobs[$0.job]?.failingSince != nil }
     let look: Badge.Look = running.isEmpty ? .quiet : .running
     let length = max(600, (items.compactMap(\.usualDuration).max()?.milliseconds ?? 0) / 1_000)

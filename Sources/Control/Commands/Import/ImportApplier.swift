@@ -22,9 +22,8 @@ struct ImportApplier {
   /// Compares the import with the cluster, and changes nothing.
   func plan(_ report: inout ImportReport, _ options: JobMerge.Options) async throws -> Plan {
     let all = try await jobs()
-    let isDeleted = { (job: Job) in !JobText.isInService(job) && !JobText.isModuleDisabled(job) }
     report.result.assignNames(
-      among: all.filter { !isDeleted($0) }, reserved: Set(all.filter(isDeleted).map(\.name)))
+      among: all.filter { !$0.isDeleted }, reserved: Set(all.filter(\.isDeleted).map(\.name)))
     let result = report.result
     try result.jobs.forEach(Self.checkOwner)
     let matched = result.jobs.compactMap(\.match?.name)
@@ -44,7 +43,7 @@ struct ImportApplier {
         ? .created : merge.differences.contains { $0.outcome != .editKept } ? .updated : .unchanged
     }
     let gone = all.filter {
-      $0.module.isEmpty && result.sets.contains($0.importSet ?? "") && !isDeleted($0)
+      $0.module.isEmpty && result.sets.contains($0.importSet ?? "") && !$0.isDeleted
         && report.stored[$0.name] == nil
     }
     return Plan(merges: merges, gone: gone)

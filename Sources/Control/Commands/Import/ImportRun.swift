@@ -116,7 +116,7 @@ struct ImportRun {
     } else {
       warnings.append(ImportAdvice.earlierDefaults(report.merges))
       // The cluster's own warnings may have said it.
-      if !report.result.warnings.contains(where: { $0.contains("--mail-domain") }) {
+      if !report.jobs.contains(where: { $0.hasWarning(.noMailDomain) }) {
         let notified = Set(report.jobs.flatMap { $0.notify?.to ?? [] })
         let recipients = report.result.localRecipients.filter(notified.contains)
         warnings.append(await ImportAdvice.mailDomain(for: recipients, on: cluster))

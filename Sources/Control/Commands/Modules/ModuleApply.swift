@@ -54,10 +54,11 @@ struct ModuleApply: ClusterCommand {
     request.functions = folder.functions
     if dryRun {
       var plan = try await plan(request, on: cluster)
-      if let known, !plan.warnings.contains(where: { $0.contains("not in the bundle") }) {
+      if let known, !plan.hasWarning(.handlerNotInBundle) {
         let lost = try await lostHandlers(of: known, on: cluster)
-        plan.warnings += lost
-        Terminal.warn(lost)
+          .filter { !plan.warnings.contains($0.message) }
+        plan.codedWarnings += lost
+        Terminal.warn(lost.map(\.message))
       }
       let schedules = await ScheduleMeaning.lines(folder.manifest, plan.changes, on: cluster)
       return Printer(format: cluster.output).object(plan, name: plan.module?.name ?? "") {
@@ -79,14 +80,17 @@ struct ModuleApply: ClusterCommand {
   }
 
   /// Warns of attached jobs whose files the folder lacks. Before an upload the cluster cannot.
-  private func lostHandlers(of module: Module, on cluster: Cluster) async throws -> [String] {
-    let lost = try await ModuleJobs(of: module, on: cluster).attached.compactMap { job -> String? in
+  private func lostHandlers(of module: Module, on cluster: Cluster) async throws -> [Warning] {
+    let lost = try await ModuleJobs(of: module, on: cluster).attached.compactMap {
+      job -> Warning? in
       if job.handler.isEmpty { return nil }
       let file = HandlerFunction(named: job.handler)?.file ?? job.handler
       let isThere = [file, job.handler].contains { HostFiles.isFile("\(directory)/\($0)") }
-      return isThere ? nil : "the job '\(job.name)' runs \(file), which is not in the bundle"
+      let text = "the job '\(job.name)' runs \(file), which is not in the bundle"
+      return isThere ? nil : Warning(.handlerNotInBundle, about: job.handler, message: text)
     }
-    return lost.prefix(100) + (lost.count > 100 ? ["and \(lost.count - 100) more"] : [])
+    guard lost.count > 100 else { return lost }
+    return lost.prefix(100) + [Warning(.moreWarnings, message: "and \(lost.count - 100) more")]
   }
 
   /// The module as the cluster has it; nil where it is new.
