@@ -1,12 +1,12 @@
 import Masking
 
-/// Finds passwords that are written out in a command line.
+/// Finds literal passwords in a command line.
 enum CommandPasswords {
   /// Limits the work for scripts that nest commands or repeat a program's name.
   private static let (maxDepth, maxArguments) = (3, 64)
   private static let otherNames = Set("pass pw sshpass rediscli_auth".words)
 
-  /// Short options whose value is a password, by program. The value may be the next word.
+  /// The short options that take a password, by program. The value may be the next word.
   private static let options: [String: [String]] = {
     let table: KeyValuePairs = [
       "mongo mongosh mongodump mongorestore mongoexport mongoimport": "-p",
@@ -31,7 +31,7 @@ enum CommandPasswords {
         let following = Array(words[(index + 1)...].prefix(maxArguments))
         found += passwords(in: word, before: following.first)
         found += passwords(of: word.fileName, following)
-        // The word may be a command itself, as after `sh -c` or `ssh HOST`, or inside `$(…)`.
+        // The word may itself be a command, such as after `sh -c` or `ssh HOST`, or inside `$(…)`.
         guard depth < maxDepth, word.unicodeScalars.contains(where: \.isBlank) else { continue }
         found += find(
           in: word.replacing("$(", with: ";").replacing("`", with: ";"), depth: depth + 1)
@@ -40,7 +40,7 @@ enum CommandPasswords {
     return found.filter { !$0.isEmpty && !$0.hasPrefix("$") && !$0.hasPrefix("`") }
   }
 
-  /// The forms that do not depend on the program.
+  /// Returns the passwords in forms that do not depend on the program.
   private static func passwords(in word: String, before next: String?) -> [String] {
     if let (name, value) = word.cut(at: "="), isPasswordName(String(name.drop { $0 == "-" })) {
       return [value]
@@ -59,11 +59,11 @@ enum CommandPasswords {
     func parts(after separator: Unicode.Scalar, _ values: [String]) -> [String] {
       values.compactMap { $0.cut(at: separator)?.1 }
     }
-    // These programs prompt for the password if a blank follows -p.
+    // These programs prompt for the password if -p is followed by a space.
     let attached = { words.filter { $0.hasPrefix("-p") }.map { String($0.dropFirst(2)) } }
     switch program {
     case _ where program.hasPrefix("mysql") || program.hasPrefix("mariadb"):
-      // The word may also be a folder, followed by the options of find(1).
+      // The word may instead be a directory name that is followed by options of find(1).
       return attached().filter { !["rint", "rint0", "rintf", "rune", "ath", "erm"].contains($0) }
         + zip(words, words.dropFirst()).filter { $0.0 == "password" }.map(\.1)
     case "7z", "7za", "rar", "unrar": return attached()

@@ -1,23 +1,24 @@
-/// Chooses the words of a command line by which people would name it, such as `certbot renew`.
+/// Chooses the words that a person would use to name a command line, such as `certbot renew`.
 enum CommandTitle {
   private static let maxDepth = 3
-  /// Commands that only prepare or guard the one that matters.
+  /// Commands that only prepare or guard the main command.
   private static let preludes = Set(
     "cd test [ [[ sleep source . export command if elif umask ulimit set echo printf fi done } for"
       .words)
   private static let shells = Set("sh bash dash zsh su runuser flock".words)
   private static let interpreters = Set("php perl python ruby node".words)
-  /// Programs that run another one, with those of their options that take a value.
+  /// Maps each program that runs another program to its options that take a value.
   private static let wrappers: [String: [String]] = [
     "then": [], "else": [], "do": [], "{": [], "!": [], "exec": [], "time": [], "nohup": [],
     "setsid": [], "chronic": [], "cronic": [], "run-one": [], "nice": [], "ionice": [],
     "env": ["-u"], "sudo": ["-u", "-g"], "timeout": ["-s"], "sshpass": ["-p", "-f", "-P"],
     "systemd-cat": ["-t", "-p"], "runuser": ["-u"], "su": ["-s"], "php": ["-c", "-d"],
   ]
-  /// Options that take no value and do not tell one job from another.
+  /// Options that take no value and do not help to distinguish jobs.
   private static let noise = Set("-q -v --quiet --silent --verbose --cron".words)
 
-  /// The program and up to two arguments. A command with a password gets only the program.
+  /// Returns the program and up to two arguments, or only the program if the command contains a
+  /// password.
   static func words(of command: String) -> [String] {
     let passwords = CommandPasswords.find(in: command)
     let commands = ShellText(command).commands
@@ -75,8 +76,9 @@ enum CommandTitle {
     return nil
   }
 
-  /// Any argument could be a password, so these are only long options, paths, the host of a URL, and the
-  /// first operand if it is a plain word, as a subcommand is.
+  /// Returns the arguments that are safe to use in a name. Any argument could be a password, so
+  /// these are limited to long options, paths, the host of a URL, and a first operand that is a
+  /// plain word, such as a subcommand.
   private static func arguments(_ words: [String]) -> [String] {
     func isPlain(_ word: String, or marks: String) -> Bool {
       !word.isEmpty && word.allSatisfy { $0.isASCII && $0.isLowercase || marks.contains($0) }

@@ -1,11 +1,12 @@
 public import Messages
 
-/// Finds the jobs that earlier imports made of the same lines and timers, and names the new ones.
+/// Finds the jobs that earlier imports created from the same lines and timers, and names the new
+/// jobs.
 extension Import {
   /// Sets the `match` and the name of each job. The order of the lines does not matter.
   /// - Parameters:
-  ///   - stored: all jobs of the cluster.
-  ///   - reserved: further names that are taken.
+  ///   - stored: all jobs in the cluster.
+  ///   - reserved: other names that are already taken.
   public mutating func assignNames(among stored: [Job] = [], reserved: Set<String> = []) {
     let (scope, hashedNames) = (JobName.hash(options.scope), Set(jobs.map(\.hashedName)))
     let placement = options.placement?.required ?? ""
@@ -46,7 +47,8 @@ extension Import {
     )
   }
 
-  /// A name that is taken gets the user if that tells the jobs apart, and otherwise a number.
+  /// Names the new jobs. If a name is taken, the user is appended if that distinguishes the jobs,
+  /// and otherwise a number.
   private mutating func name(_ indices: [Int], avoiding stored: [Job], _ reserved: Set<String>) {
     var users = Dictionary(stored.map { ($0.name, $0.user) }) { $1 }
     let manual = Set(stored.filter { $0.importSet == nil }.map(\.name))
@@ -65,7 +67,10 @@ extension Import {
       jobs[index].rename(to: name)
       if manual.contains(title) {
         warn(
-          "\(jobs[index].place): the job \(title) exists and was not imported, so this one is \(name)"
+          """
+          \(jobs[index].place): a job named \(title) already exists and was not created by an \
+          import, so the new job is named \(name)
+          """
         )
       }
     }
@@ -77,7 +82,8 @@ extension Import {
     var counts: [String: Int] = [:]
     for one in new.sorted().map({ jobs[$0] }) {
       if let other = neighbors[one.identity], other.set != one.job.importSet {
-        warn("\(one.place): the job \(other.job.name), from another file, has this command too")
+        warn(
+          "\(one.place): job \(other.job.name), imported from another file, has the same command")
       }
       for set in Set(others[one.identity]?.map(\.set) ?? []) { counts[set, default: 0] += 1 }
     }
@@ -86,23 +92,29 @@ extension Import {
     let more = sets.count > 3 ? " and \(sets.count - 3) more" : ""
     let target = options.scope.isAlphanumeric(or: "._-") ? options.scope : "NAME"
     warn(
-      "\(count) of the new jobs \(count == 1 ? "is a copy of a job" : "are copies of jobs") imported for "
-        + "another host, in \(sets.prefix(3).joined(separator: ", "))\(more). Once enabled, both run. "
-        + "To move the jobs instead, run 'clusterctl import move \(sets[0]) --on host=\(target)'")
+      """
+      \(count) of the new jobs \(count == 1 ? "duplicates a job" : "duplicate jobs") imported \
+      for another host (in \(sets.prefix(3).joined(separator: ", "))\(more)). Once enabled, \
+      both copies will run. To move the jobs instead, run 'clusterctl import move \(sets[0]) \
+      --on host=\(target)'
+      """)
   }
 
-  /// Warns of the jobs that stay behind in a set whose other jobs this import has taken over.
+  /// Warns about jobs that remain in a set whose other jobs this import has taken over.
   private mutating func warnOfMovedJobs(_ left: [Candidate]) {
     let adopted = Set(jobs.compactMap { $0.match?.importSet }).subtracting(sets)
     for one in left where adopted.contains(one.set) {
       warn(
-        "the job \(one.job.name) was moved here with the set \(one.set), but is not in the files; "
-          + "if it is obsolete, use 'clusterctl job delete'")
+        """
+        job \(one.job.name) was moved to this host with the set \(one.set), but is not in the \
+        imported files; if it is obsolete, remove it with 'clusterctl job delete'
+        """)
     }
   }
 }
 
-/// A job that may stem from one of the lines, described as it was imported rather than as it is now.
+/// A stored job that may have come from one of the lines, described as it was imported rather than
+/// as it is now.
 private struct Candidate {
   let job: Job
   let record: ImportRecord?
@@ -119,7 +131,7 @@ private struct Candidate {
     (record.map { $0.entries["schedule"] } ?? ImportRecord.hash(job.schedule)) ?? ""
   }
 
-  /// The schedule, the zone and the variables, which tell lines with the same command apart.
+  /// The schedule, time zone and variables, which distinguish lines that have the same command.
   var signature: String {
     let entries =
       record?.entries
@@ -136,10 +148,10 @@ private struct Candidate {
   }
 }
 
-/// Pairs lines with jobs in passes, from the most certain evidence to the least.
+/// Pairs lines with jobs in several passes, from the strongest evidence to the weakest.
 private struct Matcher {
   private let lines: [ImportedJob]
-  /// The lines without a job, in an order that does not depend on their order in the files.
+  /// The unmatched lines, in an order that does not depend on their order in the files.
   private(set) var open: [Int]
   private(set) var matches: [Int: Job] = [:]
 
@@ -163,7 +175,7 @@ private struct Matcher {
         { $0.job.importSet == nil ? nil : $0.currentIdentity }
       ),
     ]
-    // A line that is the same in every respect has moved here from its other file.
+    // A line that is identical in every respect has been moved here from another file.
     let likenesses: [(Candidate) -> String] =
       [
         { "\($0.set) \($0.signature)" }, { $0.signature }, { "\($0.set) \($0.schedule)" },
@@ -185,8 +197,8 @@ private struct Matcher {
     pair(with: &free, { $0.line == nil ? $0.hashedName : nil }, { $0.job.name })
   }
 
-  /// A line with a new command replaces one that is gone if both would get the same name, and nothing
-  /// else could be meant.
+  /// Pairs a line whose command was edited with the job of a vanished line, if both would get the
+  /// same name and the match is unambiguous.
   mutating func pairEditedLines(with free: inout [Candidate]) {
     let likenesses: [(Candidate) -> String] = [{ "\($0.set) \($0.schedule)" }, { $0.set }]
     for likeness in likenesses {

@@ -2,19 +2,20 @@ import Masking
 import Messages
 import StateMachine
 
-/// The jobs of crontabs or timers, and what their owner should know about them.
+/// The jobs read from crontabs or timers, with the warnings about them.
 public struct Import: Sendable {
   public static let maxJobs = 50_000
   static let maxWarnings = 100_000
-  /// Of all commands and variables. Each job repeats the variables above its line.
+  /// The maximum total size of all commands and variables. Each job repeats the variables above its
+  /// line.
   static let maxBytes = 128 << 20
 
   public let options: ImportOptions
   public internal(set) var jobs: [ImportedJob] = []
   public private(set) var warnings: [String] = []
-  /// The lines, timers and files that were left out. Each has a warning.
+  /// The number of lines, timers and files that were skipped. Each has a warning.
   public private(set) var skippedCount = 0
-  /// Also those of files without jobs.
+  /// The names of the import sets, including those of files without jobs.
   public internal(set) var sets: Set<String> = []
   private var bytes = 0
   private var generalWarnings: Set<String> = []
@@ -24,22 +25,25 @@ public struct Import: Sendable {
 
   public mutating func warn(_ text: String) {
     if warnings.count < Self.maxWarnings { warnings.append(text) }
-    if warnings.count == Self.maxWarnings { warnings.append("further warnings are left out") }
+    if warnings.count == Self.maxWarnings {
+      warnings.append("too many warnings; the rest are omitted")
+    }
   }
 
-  /// For a warning that applies to many lines or files.
+  /// Adds a warning only once, because it applies to many lines or files.
   mutating func warnOnce(_ text: String) {
     if generalWarnings.insert(text).inserted { warn(text) }
   }
 
-  mutating func skip(_ place: String, _ reason: String) {
+  mutating func skip(_ location: String, _ reason: String) {
     skippedCount += 1
-    warn("\(place): not imported: \(reason)")
+    warn("\(location): not imported: \(reason)")
   }
 
   mutating func add(_ one: ImportedJob) throws(Unimportable) {
     guard jobs.count < Self.maxJobs, bytes < Self.maxBytes else {
-      throw Unimportable("one import takes \(Self.maxJobs) jobs and \(Self.maxBytes >> 20) MiB")
+      throw Unimportable(
+        "a single import is limited to \(Self.maxJobs) jobs and \(Self.maxBytes >> 20) MiB")
     }
     if let problem = JobCheck.problem(of: one.job) { throw Unimportable(problem) }
     bytes += one.job.environment.reduce(one.job.command.utf8.count) { $0 + $1.value.utf8.count }
@@ -59,26 +63,33 @@ public struct Import: Sendable {
       && (CommandPasswords.isPasswordName(variable.key) || hasPassword(variable.value))
   }
 
-  /// Whether a job can have the variable. Warns of a password without repeating it.
-  mutating func admit(_ variable: Label, at place: String) -> Bool {
+  /// Returns whether a job can have the variable. If it looks like a password, warns without
+  /// quoting the value.
+  mutating func admit(_ variable: Label, at location: String) -> Bool {
     let name = variable.key
     guard !name.hasPrefix("CARILLON_") else {
       warn(
-        "\(place): \(name.cited) is left out, as the worker sets CARILLON_*; set it in the command")
+        """
+        \(location): ignoring \(name.cited) because CARILLON_* variables are reserved for the \
+        worker; set it in the command instead
+        """)
       return false
     }
     if isPassword(variable) {
-      warn("\(place): \(name.cited) looks like a password; \(Self.secretAdvice(name))")
+      warn("\(location): \(name.cited) looks like a password; \(Self.secretAdvice(name))")
     }
     return true
   }
 
   private static func secretAdvice(_ variable: String) -> String {
-    "everybody who can see the job can read it. Remove it from the file, and use "
-      + "'clusterctl secret set NAME' and 'clusterctl job update JOB --secret NAME=\(variable)'"
+    """
+    anyone who can view the job can read it. Remove it from the file, and store it as a secret \
+    with 'clusterctl secret set NAME' and 'clusterctl job update JOB --secret NAME=\(variable)'
+    """
   }
 
-  /// Gives the jobs from `index` on a recipient if they have none, as cron does with a crontab's owner.
+  /// Makes `user` the recipient of the jobs from `index` on that have none, as cron does with a
+  /// crontab's owner.
   public mutating func notifyByDefault(_ user: String, from index: Int) {
     guard JobCheck.isRecipient(user) else { return }
     for index in jobs.indices[index...] where jobs[index].job.notify == nil {

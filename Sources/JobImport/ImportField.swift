@@ -1,24 +1,26 @@
 import Messages
 import Units
 
-/// A value of a job or a schedule that a repeated import compares and updates.
+/// A field of a job or schedule that a repeated import compares and updates.
 struct ImportField<Subject>: Sendable {
   /// How a field is treated if the import has no value for it.
   enum Absence {
-    /// The job must not have one either.
+    /// The job's value is removed.
     case removes
-    /// The same, but a job without a record keeps its value, which may be an operator's.
+    /// Like `removes`, but a job without a record keeps its value, which an operator may have set.
     case removesImported
-    /// The same, but an operator's value is not worth reporting, since few files can state one.
+    /// Like `removesImported`, but an operator's value is not reported, because few files can
+    /// specify one.
     case usual
-    /// Nothing: the value comes from a flag that was left out this time.
+    /// The job's value is kept, because it comes from a flag that was omitted this time.
     case keeps
   }
 
-  /// As people see it, and as an update mask has it up to the first dot.
+  /// The path that is shown to users. The part before the first dot is the path in an update mask.
   let path: String
   let absence: Absence
-  /// Empty if there is no value.
+  /// Returns the value as text, which is empty if there is no value. The text is hashed into import
+  /// records, so its format must not change.
   let text: @Sendable (Subject) -> String
   let copy: @Sendable (_ from: Subject, _ to: inout Subject) -> Void
 }
@@ -56,7 +58,7 @@ extension ImportField<Job> {
     Self("success_exit_codes", \.successExitCodes, .usual) {
       $0.map { String($0) }.joined(separator: " ")
     },
-    // One field, because the two flags exclude each other.
+    // The two flags are one field because they are mutually exclusive.
     Self(
       path: "background", absence: .usual,
       text: { $0.keepBackground ? "keep" : $0.waitForBackground ? "wait" : "" },
@@ -75,7 +77,8 @@ extension ImportField<Job> {
   private static let limits: [Self] = [
     Self("timeouts.attempt", \.timeouts.filled.attempt, .usual) { duration($0) },
     Self("timeouts.kill_grace", \.timeouts.filled.killGrace, .usual) { duration($0) },
-    // One field, because the cluster fills in the waits of a job that has no retries.
+    // The policy is one field because the cluster fills in the delays even of a job without
+    // retries.
     Self(
       path: "retry", absence: .usual,
       text: { job in
@@ -104,7 +107,7 @@ extension ImportField<Job> {
   static func variable(_ name: String) -> Self {
     Self(
       path: "environment.\(name)", absence: .removesImported,
-      // In quotes, because an empty variable differs from none.
+      // The value is quoted because an empty variable differs from a missing one.
       text: { $0.environment.first { $0.key == name }.map { "\"\($0.value)\"" } ?? "" },
       copy: { from, to in
         let others = to.environment.filter { $0.key != name }
@@ -116,7 +119,7 @@ extension ImportField<Job> {
 }
 
 extension ImportField<Schedule> {
-  /// The schedule `default` has these two in its job.
+  /// The timing fields. For the schedule named `default`, these are stored in the job instead.
   static let timing: [Self] = [
     Self(
       path: "cron", absence: .removes, text: { $0.expression }, copy: { $1.timing = $0.timing }),

@@ -4,10 +4,11 @@ import Units
 
 /// Writes imported jobs as the manifests of modules.
 public enum ImportManifest {
-  /// Of the handlers of one manifest, which leaves room for indentation.
+  /// The maximum size of one manifest's handlers, which leaves space for indentation.
   private static let maxBytes = 96 << 10
 
-  /// As many as the limits of a manifest make necessary. Each takes its name from its folder.
+  /// Returns as many manifests as the size limits require. Each module takes its name from its
+  /// directory.
   public static func manifests(of jobs: [ImportedJob]) -> [JSON] {
     var (groups, bytes) = ([[JSON]](), 0)
     for handler in jobs.sorted(by: { $0.job.name < $1.job.name }).map(handler) {
@@ -72,7 +73,7 @@ public enum ImportManifest {
     ])
   }
 
-  // Each of these is nil for a default, which the manifest leaves out.
+  // Each of the following helpers returns nil for a default value, which the manifest omits.
 
   private static func object(_ members: KeyValuePairs<String, JSON?>) -> JSON? {
     let given = members.compactMap { key, value in value.map { JSON.Member(key, $0) } }

@@ -1,29 +1,31 @@
 public import Messages
 import Units
 
-/// What the files do not say.
+/// The settings of an import that the files do not specify.
 public struct ImportOptions: Sendable {
-  /// Begins every name: the host, or what else the placement says.
+  /// The prefix of every job name: the host, or whatever else the placement specifies.
   public var scope = ""
   public var placement: Placement?
   public var zone = "UTC"
   public var queue = ""
-  /// Instead of one set for each file.
+  /// The set for all jobs. If nil, each file gets its own set.
   public var set: String?
-  /// Instead of `MAILTO`.
+  /// The notification recipients, which override `MAILTO`.
   public var recipients: [String] = []
-  /// Whether recipients also get the output of a crontab. If nil, they do unless they are channels.
+  /// Whether recipients also receive the output of crontab jobs. If nil, they do unless they are
+  /// channels.
   public var mailsOutput: Bool?
   public var flavor = CronFlavor.debian
-  /// Why `flavor` is assumed, as in "as on this machine". Nil if the user named it.
-  public var flavorReason: String? = "the default"
+  /// The reason why `flavor` is assumed, such as "as on this machine". Nil if the user specified
+  /// the flavor.
+  public var flavorReason: String? = "assumed by default"
   public var overlap: Schedule.Overlap?
   public var catchUp: Schedule.CatchUp?
   public var isZone: @Sendable (String) -> Bool = { _ in true }
 
   public init() {}
 
-  /// What all imported jobs have in common. The defaults of a command do the rest.
+  /// The fields that all imported jobs have in common. The defaults for commands apply to the rest.
   var template: Job {
     var job = Job(enabled: false, queue: queue)
     job.retry = RetryPolicy(retries: 0, onLost: .fail)

@@ -2,14 +2,15 @@ import Messages
 import Units
 
 /// The contents of `Job.import_record`: the line that the job came from, and a hash of each
-/// value that the import had for it. Hashes keep the record small, and keep a password out of it.
+/// imported value. Hashes keep the record small and free of passwords.
 struct ImportRecord: Equatable {
-  /// The entries that describe the job's source. All others are hashes of values, by their paths.
+  /// The entries that describe the job's source. All other entries are hashes of values, keyed by
+  /// field path.
   enum Key: String {
-    /// The job's name, so that a copy of the job does not pass for the original.
+    /// The job's name, so that a copy of the job is not mistaken for the original.
     case job = "@job"
     case identity = "@identity"
-    /// The host, or whatever else `--on` said.
+    /// The host, or whatever else `--on` specified.
     case scope = "@scope"
     case origin = "@origin"
     /// Present while the job keeps the defaults of release 0.3.0.
@@ -20,7 +21,7 @@ struct ImportRecord: Equatable {
 
   init() {}
 
-  /// Nil if the job has no record of its own.
+  /// Returns nil if the job has no record, or only one copied from another job.
   init?(of job: Job) {
     entries = Dictionary(job.importRecord.words.compactMap { $0.cut(at: "=") }) { $1 }
     guard !entries.isEmpty, self[.job] == JobName.hash(job.name) else { return nil }
@@ -33,14 +34,14 @@ struct ImportRecord: Equatable {
 
   var text: String { entries.map { "\($0)=\($1)" }.sorted().joined(separator: " ") }
 
-  /// An empty value has no entry.
+  /// Returns nil for an empty value, which has no entry.
   static func hash(_ value: String) -> String? { value.isEmpty ? nil : JobName.hash(value) }
 
-  /// For what must not collide among 50,000 jobs.
+  /// Returns a hash that is long enough not to collide among 50,000 jobs.
   static func longHash(_ text: String) -> String { JobName.hash(text) + JobName.hash(text + "\0") }
 
   static let variablePrefix = "env."
 
-  /// A variable's name can be long, and can contain blanks.
+  /// Returns a variable's key. The name is hashed because it can be long and can contain spaces.
   static func key(ofVariable name: String) -> String { variablePrefix + JobName.hash(name) }
 }

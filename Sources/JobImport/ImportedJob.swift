@@ -2,27 +2,29 @@ public import Messages
 import StateMachine
 import Units
 
-/// A line of a crontab, or a timer with its service.
+/// A job created from a crontab line, or from a timer and its service.
 public struct ImportedJob: Sendable {
-  /// The label that names a job's set: the jobs that are switched on and pruned together.
+  /// The label that names a job's set. The jobs in a set are enabled and pruned together.
   public static let setLabel = "import"
-  /// Begins the names of the schedules after the first.
+  /// The name prefix of every schedule after the first.
   public static let schedulePrefix = "import-"
-  /// After this a run that waits for its host is dropped, if missed runs are not made up.
+  /// A run that has waited this long for its host is dropped, unless missed runs are caught up.
   static let maxStartDelay = TimeSpan.minutes(15)
 
   public internal(set) var job: Job
-  /// Empty if `job.schedule` says it all; else the first is that schedule.
+  /// The job's schedules, or empty if `job.schedule` is sufficient. The first one corresponds to
+  /// `job.schedule`.
   public private(set) var schedules: [Schedule] = []
-  /// `crontab, line 3`
+  /// The job's source location for messages, such as `crontab, line 3`.
   public let place: String
-  /// The job of the cluster that an earlier import made of this line or timer.
+  /// The job in the cluster that an earlier import created from this line or timer.
   public internal(set) var match: Job?
-  /// The name that release 0.3.0 gave it, without the number that tells equal commands apart.
+  /// The name that release 0.3.0 gave the job, without the number that distinguishes identical
+  /// commands.
   let hashedName: String
-  /// The name of a new job, unless another job has it.
+  /// The name for a new job, unless another job already has it.
   let title: String
-  /// A hash of what makes it the same line or timer, on any host.
+  /// A hash that identifies the line or timer on any host.
   let identity: String
   /// Nil for a timer.
   let line: Line?
@@ -30,23 +32,24 @@ public struct ImportedJob: Sendable {
 
   /// The details of a job that comes from a crontab line.
   struct Line: Sendable {
-    /// The file's name, without its folder.
+    /// The file's name, without its directory.
     var file: String
     var titleWords: [String]
-    /// The command as Debian's cron reads it, so that a line is the same line in each flavor.
+    /// The command as Debian's cron parses it, so that a line has the same identity in every
+    /// flavor.
     var command: String
   }
 
   enum RecipientSource: Sendable {
     case flag, mailTo
-    /// The user whom cron would mail, because nothing names a recipient.
+    /// No recipient is named, so this is the user whom cron would email.
     case user
-    /// `MAILTO=""`
+    /// The crontab sets `MAILTO=""`.
     case silenced
     case unstated
   }
 
-  /// - Parameter job: named as release 0.3.0 named it.
+  /// - Parameter job: the job, with the name that release 0.3.0 would have given it.
   init(
     _ job: Job, schedules: [Schedule], set: String, place: String, options: ImportOptions,
     line: Line? = nil
@@ -60,7 +63,7 @@ public struct ImportedJob: Sendable {
     } else {
       let (timer, unit) = (job.name.dropFirst(options.namePrefix.count), place.dropLast(6))
       identity = ImportRecord.longHash(String(timer))
-      // A unit's name has a hash if it had to be changed.
+      // The name contains a hash if the unit's name had to be changed.
       words = timer.hasSuffix(unit) ? String(timer) : JobName.slug(String(unit), keeping: ".")
     }
     title = options.readablePrefix + (words.isEmpty ? "job" : words)
@@ -77,7 +80,8 @@ public struct ImportedJob: Sendable {
       schedule.job = title
       self.schedules.append(schedule)
     }
-    // Catch-up covers a cluster that was down. While only the host is down, the execution waits.
+    // Catch-up applies when the cluster was down. If only the host is down, the execution waits
+    // instead.
     if let first = self.schedules.first, self.schedules.allSatisfy({ $0.catchUp == .nothing }) {
       self.job.timeouts?.startWithin = Self.maxStartDelay + (first.jitter ?? .zero)
     }
@@ -92,18 +96,18 @@ public struct ImportedJob: Sendable {
     ImportRecord.longHash([user, input, command.trimmedAtEnd].joined(separator: "\0"))
   }
 
-  /// False if `match` only happens to have a timer's name.
+  /// False if `match` is an unrelated job that merely has the timer's name.
   public var isMatchImported: Bool {
     line != nil || match.map { $0.importSet != nil || !$0.importRecord.isEmpty } == true
   }
 
-  /// A hash of what usually stays the same when somebody edits the line's command.
+  /// A hash of the parts that usually stay the same when someone edits the line's command.
   var origin: String? {
     line.map { JobName.hash(([$0.file, job.user] + $0.titleWords).joined(separator: "\0")) }
   }
 
   /// Switches to the defaults of release 0.3.0: a run waits for its background processes, and only
-  /// full addresses are notified.
+  /// full email addresses are notified.
   mutating func useEarlierDefaults(keepingOutput: Bool) {
     if job.keepBackground { (job.keepBackground, job.waitForBackground) = (false, true) }
     if !keepingOutput { job.mailsOutput = false }
@@ -115,7 +119,7 @@ public struct ImportedJob: Sendable {
 }
 
 extension Job {
-  /// The cluster leaves out the default.
+  /// The job's effective time zone. The cluster omits the default.
   var zoneInForce: String { zone.isEmpty ? "UTC" : zone }
 
   var mailsOutput: Bool {
@@ -127,7 +131,7 @@ extension Job {
     }
   }
 
-  /// Nil if it was not imported.
+  /// The job's import set, or nil if the job was not imported.
   public var importSet: String? { labels.first { $0.key == ImportedJob.setLabel }?.value }
 }
 

@@ -1,14 +1,14 @@
 public import Messages
 
-/// A three-way merge of a line or timer into its job. The import decides each value that it has changed
-/// since the last import. Every other value stays as it is, because it may be an operator's edit.
+/// A three-way merge of a line or timer into its job. Each value that has changed in the file since
+/// the last import is updated. All other values are kept, because an operator may have edited them.
 public struct JobMerge: Sendable {
   public struct Options: Sendable {
     /// False below machine version 10, which has no records and none of the newer defaults.
     public var hasRecords = true
-    /// Replaces edits with the import's values.
+    /// Whether to replace operators' edits with the imported values.
     public var overwrites = false
-    /// Gives the jobs of earlier releases the defaults of new jobs.
+    /// Whether to apply the current defaults to jobs that earlier releases imported.
     public var updatesDefaults = false
 
     public init() {}
@@ -35,26 +35,26 @@ public struct JobMerge: Sendable {
     case delete(name: String)
   }
 
-  /// The job to write. Its record does not cover `scheduleChanges` yet, so that the next import does not
-  /// take them for edits if this one is interrupted.
+  /// The job to write. Its record does not cover `scheduleChanges` yet, so that the next import
+  /// does not mistake them for edits if this import is interrupted.
   public private(set) var job: Job
   /// The top-level fields of `job` that differ from those in the cluster.
   public private(set) var mask: Set<String> = []
   public private(set) var scheduleChanges: [ScheduleChange] = []
-  /// The record to write after `scheduleChanges`. Nil if `job` has it already.
+  /// The record to write after `scheduleChanges` are applied, or nil if `job` already has it.
   public private(set) var finalRecord: String?
-  /// Empty for a new job.
+  /// The differences between the stored job and the import. Empty for a new job.
   public private(set) var differences: [Difference] = []
   /// Whether `updatesDefaults` would change the job.
   public private(set) var hasEarlierDefaults = false
 
   private static let schedulePrefix = "schedules."
   private let overwrites: Bool
-  /// Nil for a job without a record.
+  /// The record of the last import, or nil for a job without one.
   private let base: ImportRecord?
   private var record = ImportRecord()
 
-  /// - Parameter schedules: those that `source.match` has in the cluster.
+  /// - Parameter schedules: the schedules that `source.match` has in the cluster.
   public init(
     _ source: ImportedJob, of result: Import, schedules: [Schedule] = [],
     options: Options = Options()
@@ -62,7 +62,8 @@ public struct JobMerge: Sendable {
     var one = source
     overwrites = options.overwrites
     base = one.match == nil ? ImportRecord() : one.match.flatMap(ImportRecord.init(of:))
-    // A job without a record may have lost it, but release 0.3.0 never kept background processes.
+    // A missing record may have been lost, but jobs from release 0.3.0 never kept background
+    // processes.
     let wasEarlier =
       base.map { $0[.earlierDefaults] != nil } ?? (one.match?.keepBackground == false)
     let isEarlier = wasEarlier && !options.updatesDefaults
@@ -95,7 +96,8 @@ public struct JobMerge: Sendable {
     mergeSchedules(of: one, schedules)
     if one.match == nil { differences = [] }
 
-    // A record lets a paused job start requested runs. One that waits from before must not start now.
+    // A record allows a paused job to start requested runs. A run that was already waiting must not
+    // start as a side effect.
     let hasForgottenRun =
       job.importRecord.isEmpty && job.enabled == false && job.disabled == nil
       && job.counts.contains { $0.name == "WAITING" && $0.count > 0 }
@@ -114,8 +116,8 @@ public struct JobMerge: Sendable {
     if one.match != nil, !statesRecipients(one) {
       unstated.formUnion(options.mailsOutput == nil ? ["notify.to", "notify.on"] : ["notify.to"])
     }
-    // Without a record, the name still shows for which host the job was imported. A hashed name also
-    // shows the command, the input and the user.
+    // Without a record, the name still shows which host the job was imported for. A hashed name
+    // also identifies the command, the input and the user.
     var known = ["placement.required": one.job.placement?.required ?? ""]
     if let line = one.line, JobName.stem(of: job.name) == one.hashedName {
       known.merge(["command": line.command, "input": one.job.input, "user": one.job.user]) { $1 }
@@ -132,7 +134,8 @@ public struct JobMerge: Sendable {
     job = merged
   }
 
-  /// A default does not replace recipients that `--notify` or an operator has named.
+  /// Whether the import specifies recipients. A default recipient does not replace those set by
+  /// `--notify` or by an operator.
   private func statesRecipients(_ one: ImportedJob) -> Bool {
     switch one.recipients {
     case .flag, .mailTo: true
@@ -146,7 +149,7 @@ public struct JobMerge: Sendable {
     var merged = job
     let all = one.job.environment + job.environment
     for name in Set(all.map(\.key)).sorted() {
-      // An operator has replaced the variable with a secret.
+      // Skip a variable that an operator has replaced with a secret.
       let deliveries = job.secrets.map(\.delivery)
       if deliveries.contains(.environment(name)) || deliveries.contains(.file(name)) { continue }
       let (key, count) = (ImportRecord.key(ofVariable: name), differences.count)
@@ -172,7 +175,7 @@ public struct JobMerge: Sendable {
       let fields = ImportField<Schedule>.options
       for field in name == "default" ? fields : ImportField<Schedule>.timing + fields {
         let path = "\(Self.schedulePrefix)\(name).\(field.path)"
-        // The rest of a schedule that is gone, or is about to go, does not matter.
+        // The other fields of a deleted or soon-to-be-deleted schedule do not matter.
         if field.path != "cron", (name == "default" ? job.schedule : merged.expression).isEmpty {
           record.entries[path] = base?.entries[path]
         } else if merge(field, path: path, of: wanted ?? Schedule(), into: &merged) {
@@ -190,8 +193,8 @@ public struct JobMerge: Sendable {
     }
   }
 
-  /// Returns whether it changed `current`.
-  /// - Parameter lastImported: what the last import had, if that is known without a record.
+  /// Merges one field, and returns whether `current` changed.
+  /// - Parameter lastImported: the value at the last import, if it is known without a record.
   private mutating func merge<Subject>(
     _ field: ImportField<Subject>, path: String? = nil, key: String? = nil, of wanted: Subject,
     into current: inout Subject, lastImported: String? = nil
@@ -204,7 +207,7 @@ public struct JobMerge: Sendable {
     }
     record.entries[key] = ImportRecord.hash(new)
     guard new != old else { return false }
-    // Without a record, a value that the file states is assumed to have changed in the file.
+    // Without a record, assume that any value that the file specifies has changed in the file.
     let assumed = lastImported ?? (new.isEmpty && field.absence != .removes ? "" : old)
     let last = base.map { $0.entries[key] } ?? ImportRecord.hash(assumed)
     let isChanged = last != record.entries[key]

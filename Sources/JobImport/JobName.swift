@@ -3,21 +3,21 @@ import Units
 /// Builds the names of jobs and sets.
 enum JobName {
   private static let maxPartLength = 40
-  /// Commands that only prepare the one that matters.
+  /// Commands that only prepare for the main command.
   private static let preludes = Set("cd test [ [[ sleep source . export command if umask set".words)
   private static let wrappers = Set(
     "sh bash env nice ionice nohup exec sudo flock timeout chronic then php perl python python3 ruby node"
       .words)
 
-  /// The name that release 0.3.0 gave a line, such as `backup-full-1c9e04d7`. An import recognizes those
-  /// jobs by it, so its rules must not change.
+  /// Returns the name that release 0.3.0 gave a line, such as `backup-full-1c9e04d7`. Imports
+  /// recognize those jobs by this name, so the rules must not change.
   static func hashed(command: String, identity: [String]) -> String {
     let words = slug(keywords(command).joined(separator: " "))
     return
       "\(words.isEmpty ? "job" : words)-\(hash((identity + [command]).joined(separator: "\0")))"
   }
 
-  /// `text` as a part of a name, with a hash if it had to be changed.
+  /// Converts `text` to part of a name, and appends a hash if it had to be changed.
   static func distinct(_ text: String) -> String {
     let plain = slug(text, keeping: "._")
     if plain == text, stem(of: text) == text { return text }
@@ -47,7 +47,7 @@ enum JobName {
     return slug.dropLast(slug.hasSuffix("-") ? 1 : 0).lowercased()
   }
 
-  /// The words of a hashed name: the program and its last two plain arguments.
+  /// Returns the words of a hashed name: the program and its last two plain arguments.
   private static func keywords(_ command: String) -> [String] {
     for part in command.unicodeScalars.split(whereSeparator: { $0 == ";" || $0 == "&" || $0 == "|" }
     ) {

@@ -1,5 +1,5 @@
-/// Splits a command line into commands and words. It follows the shell closely enough to find programs
-/// and their arguments; nothing is run from its result.
+/// Splits a command line into commands and words. It follows shell syntax closely enough to find
+/// programs and their arguments, but the result is never executed.
 struct ShellText {
   /// The words of each simple command, without quotes and redirections. Expansions stay as written.
   private(set) var commands: [[String]] = []

@@ -1,15 +1,15 @@
 import Units
 
-/// Why a line or a timer is not imported.
+/// The reason why a line or a timer is not imported.
 struct Unimportable: Error {
   let reason: String
 
   init(_ reason: String) { self.reason = reason }
 }
 
-/// The lines of a file, however it was saved.
+/// The lines of a file, whatever its encoding and line endings.
 struct TextLines {
-  /// With U+FFFD for what is not UTF-8, which does no harm in a comment.
+  /// The lines. Invalid UTF-8 is replaced with U+FFFD, which is harmless in a comment.
   private(set) var lines: [(text: String, isValid: Bool)] = []
   let hasCarriageReturns: Bool
 
@@ -33,7 +33,8 @@ extension Unicode.Scalar {
   var isLetter: Bool { value | 0x20 >= 0x61 && value | 0x20 <= 0x7A }
 }
 
-/// These go by scalars, because a combining mark would join a quote or a blank into one character.
+/// These helpers work on Unicode scalars, because a combining mark would merge with a quote or a
+/// space into one character.
 extension String {
   var trimmed: String { String(unicodeScalars.drop(while: \.isBlank)).trimmedAtEnd }
 
@@ -49,13 +50,13 @@ extension String {
     unicodeScalars.split(separator: separator, omittingEmptySubsequences: false).map { String($0) }
   }
 
-  /// What is before and after the first `separator`.
+  /// Returns the text before and after the first `separator`.
   func cut(at separator: Unicode.Scalar) -> (String, String)? {
     guard let index = unicodeScalars.firstIndex(of: separator) else { return nil }
     return (String(unicodeScalars[..<index]), String(unicodeScalars[index...].dropFirst()))
   }
 
-  /// Removes the first word, and the blanks around it.
+  /// Removes and returns the first word, and removes the whitespace around it.
   mutating func popWord() -> String {
     let start = unicodeScalars.drop { $0.isBlank }
     let word = start.prefix { !$0.isBlank }
@@ -72,19 +73,19 @@ extension String {
 
   var isVariableName: Bool { isAlphanumeric(or: "_") && unicodeScalars.first?.isDigit == false }
 
-  /// Of at most nine digits, and without a sign.
+  /// The value of an unsigned decimal number of at most nine digits, or nil for any other text.
   var number: Int? { utf8.count <= 9 && unicodeScalars.allSatisfy(\.isDigit) ? Int(self) : nil }
 
   /// The last component of a path.
   var fileName: String { parts("/").last { !$0.isEmpty } ?? "" }
 
-  /// `user@host:port` of a URL. Nil if the text is not a URL.
+  /// The `user@host:port` part of a URL, or nil if the text is not a URL.
   var urlAuthority: String? {
     guard let (_, rest) = cut(at: ":"), rest.hasPrefix("//") else { return nil }
     return String(rest.dropFirst(2).prefix { $0 != "/" && $0 != "?" })
   }
 
-  /// In quotes and of bounded length, for a message.
+  /// The text, truncated and quoted for use in a message.
   var cited: String { "'\(String(unicodeScalars.prefix(60)))'" }
 
   var shellWord: String {

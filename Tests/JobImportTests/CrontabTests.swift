@@ -20,10 +20,10 @@ struct CrontabTests {
   }
 
   @Test(arguments: [
-    ("0 0 12 * * ? * x", "too many"), ("0 0 1 * * MON x", "too many"),
+    ("0 0 12 * * ? * x", "extra time field"), ("0 0 1 * * MON x", "extra time field"),
     ("61 * * * * x", "out of range"),
     ("0 0 30 2 * x", "no day"), ("0 22-2 * * * x", "backwards"), ("@manually x", "dkron"),
-    ("* * * * *", "no command"), ("@daily #!x", "no command"), ("hello", "neither"),
+    ("* * * * *", "no command"), ("@daily #!x", "no command"), ("hello", "expected either"),
     ("0\u{A0}1 * * * x", "U+00A0"), ("export A=1", "export"), ("A='b", "quote"),
     ("@daily a\0", "UTF-8"),
   ])
@@ -34,15 +34,15 @@ struct CrontabTests {
   }
 
   @Test(arguments: [
-    ("@daily date +%F", "% ends"), ("@daily a &>b", "needs bash"),
+    ("@daily date +%F", "% ends"), ("@daily a &>b", "requires bash"),
     ("@daily [ -e a ] && b", "failed"),
     ("@daily root a", "--format system"), ("PATH=$PATH:/a", "not expanded"), ("# a", "no jobs"),
-    ("0 0 * * 1#2 a", "misreads"), ("0 0 * * sat-sun a", "misreads"),
-    ("MAILTO=a@@b", "not a valid address"),
+    ("0 0 * * 1#2 a", "misinterprets"), ("0 0 * * sat-sun a", "misinterprets"),
+    ("MAILTO=a@@b", "not a valid email address"),
     ("PGPASSWORD=hunter22", "secret set"), ("@daily a --password=hunter22", "secret set"),
-    ("@daily a", "PATH get /usr/bin:/bin"), (#"@daily a '\\b'"#, "two backslashes become one"),
-    ("#!/bin/sh\nset -e\nlogrotate a", "tab: not imported: it is a program"),
-    ("CRON_TZ=Mars\n@daily a", "no time zone"),
+    ("@daily a", "PATH get /usr/bin:/bin"), (#"@daily a '\\b'"#, "becomes a single backslash"),
+    ("#!/bin/sh\nset -e\nlogrotate a", "tab: not imported: this file is a program"),
+    ("CRON_TZ=Mars\n@daily a", "unknown time zone"),
     ("SHELL=bash\n@daily a", "'bash' is no absolute path"),
   ])
   func warnings(_ text: String, _ expected: String) {

@@ -36,7 +36,7 @@ struct NameTests {
     let text = "@daily root a -x\n@daily root a -y\n@daily www a -z\n@daily root b"
     let result = Import(crontab: text, .system, stored: [Job(name: "db1-b")])
     #expect(result.all.map(\.name) == ["db1-a", "db1-a_2", "db1-a-www", "db1-b_2"])
-    #expect(result.says("the job db1-b exists and was not imported"))
+    #expect(result.says("db1-b already exists and was not created by an import"))
   }
 
   @Test(arguments: 1...4 as ClosedRange<UInt64>)

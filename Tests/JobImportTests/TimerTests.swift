@@ -32,9 +32,9 @@ struct TimerTests {
   }
 
   @Test(arguments: [
-    ("OnCalendar=2031-01-01", "", "years"), ("OnCalendar=Fri *-*-13", "", "weekdays"),
-    ("OnCalendar=", "", "no OnCalendar"), ("Unit=b.target", "", "no service"),
-    ("Unit=b.service", "", "--unit-path"), ("OnBootSec=soon", "", "no time span"),
+    ("OnCalendar=2031-01-01", "", "a year"), ("OnCalendar=Fri *-*-13", "", "weekdays"),
+    ("OnCalendar=", "", "no OnCalendar"), ("Unit=b.target", "", "not a service"),
+    ("Unit=b.service", "", "--unit-path"), ("OnBootSec=soon", "", "invalid duration"),
     ("", "ExecStart=", "no ExecStart"), ("", "ExecStart=/a 'b", "quote"),
     ("", "ExecStart=/a %Z", "%Z"),
     ("", "DynamicUser=yes", "as root"),
@@ -65,7 +65,7 @@ struct TimerTests {
     let result = try Import(
       service: "ExecStart=/a\n" + (line.hasPrefix("[") ? "[Unit]\n" : "") + setting)
     let name = setting.prefix { $0 != "=" }
-    #expect(result.says("not imported: \(name)= of a.service"), "\(result.warnings)")
+    #expect(result.says("not imported: \(name)= in a.service"), "\(result.warnings)")
     #expect(result.jobs.isEmpty)
   }
 

@@ -1,6 +1,7 @@
 public import Units
 
-/// The cron that a host runs. The flavors differ in the default `PATH`, and in backslashes.
+/// The cron implementation that a host runs. They differ in the default `PATH` and in the handling
+/// of backslashes.
 public enum CronFlavor: String, Sendable, CaseIterable {
   case debian
   /// Debian's cron, started with `-P`, so that commands inherit the system's `PATH`.
@@ -8,7 +9,8 @@ public enum CronFlavor: String, Sendable, CaseIterable {
   /// The cron of Red Hat, Fedora, SUSE and Arch.
   case cronie
 
-  /// Recognizes the stock comments of `/etc/crontab`, and cronie's spool folders.
+  /// Detects the flavor from the stock comments in `/etc/crontab`, or from cronie's spool
+  /// directories.
   public init?(crontab: Bytes, path: String) {
     let folder = path.parts("/").dropLast().joined(separator: "/")
     let comments = TextLines(Bytes(crontab.prefix(4_096))).lines.map(\.text).filter {
@@ -25,7 +27,7 @@ public enum CronFlavor: String, Sendable, CaseIterable {
     }
   }
 
-  /// Reads `ID` and `ID_LIKE` of os-release(5).
+  /// Detects the flavor from `ID` and `ID_LIKE` in os-release(5).
   public init?(osRelease: Bytes) {
     let names = TextLines(osRelease).lines.compactMap { $0.text.cut(at: "=") }
       .filter { $0.0 == "ID" || $0.0 == "ID_LIKE" }

@@ -1,4 +1,4 @@
-/// The last field of a crontab's line, split at `%` as cron does it.
+/// The last field of a crontab line, split at `%` into command and standard input as cron does.
 struct CrontabCommand {
   private(set) var command = ""
   private(set) var input = ""
@@ -16,7 +16,7 @@ struct CrontabCommand {
         command.unicodeScalars.append(scalar)
       }
     }
-    // In the input, a backslash does not escape another one.
+    // In the input, a backslash does not escape another backslash.
     var needsNewline = false
     while var scalar = rest.popFirst() {
       if scalar == "\\", rest.first == "%" {
@@ -30,27 +30,37 @@ struct CrontabCommand {
     if needsNewline { input += "\n" }
   }
 
-  /// What its author probably did not expect.
+  /// Returns warnings about behavior that the line's author probably did not expect.
   func notes(shell: String) -> [String] {
     var notes: [String] = []
     let words = command.words
     if isCut {
       notes.append(
-        "as in cron, % ends the command and the rest is its input; \\% is a percent sign")
+        """
+        as in cron, an unescaped % ends the command and the rest becomes its standard input; \
+        write \\% for a literal percent sign
+        """)
     } else if command.hasSuffix("\\") {
-      notes.append("as in cron, a backslash does not continue the line")
+      notes.append(
+        "as in cron, a trailing backslash does not continue the command on the next line")
     }
     if shell == "/bin/sh",
       let word = words.first(where: { $0 == "source" || $0 == "[[" || $0.hasPrefix("&>") })
     {
       notes.append(
-        "\(word.cited) needs bash, and as in cron the shell is /bin/sh; set SHELL=/bin/bash")
+        """
+        \(word.cited) requires bash, but the command runs in /bin/sh, as in cron; set \
+        SHELL=/bin/bash in the crontab
+        """)
     }
     if ["[", "[[", "test", "command"].contains(words.first), words.contains("&&"),
       !words.contains("||")
     {
       notes.append(
-        "where its test is false the run counts as failed; 'if TEST; then COMMAND; fi' avoids that")
+        """
+        the run counts as failed whenever the test before && is false; to avoid that, write 'if \
+        TEST; then COMMAND; fi'
+        """)
     }
     return notes
   }

@@ -4,7 +4,7 @@ public import Units
 
 public enum CrontabFormat: Sendable {
   case user(owner: String)
-  /// With a user after the times, as in /etc/crontab and /etc/cron.d.
+  /// Each line has a user after the time fields, as in /etc/crontab and /etc/cron.d.
   case system
 }
 
@@ -15,7 +15,10 @@ extension Import {
     let (file, before) = (TextLines(bytes), jobs.count + skippedCount)
     if file.hasCarriageReturns {
       warn(
-        "\(path): carriage returns at the ends of lines are dropped; cron passes them to the shell")
+        """
+        \(path): the import removes the carriage returns at the ends of lines, whereas cron \
+        passes them to the shell
+        """)
     }
     if let reason = Self.whyNoCrontab(file, path: path) { return skip(path, reason) }
     var comments: [String] = []
@@ -28,24 +31,34 @@ extension Import {
       defer { comments = [] }
       if line.isEmpty { continue }
       do throws(Unimportable) {
-        guard isValid else { throw Unimportable("it is not UTF-8 text; save the file as UTF-8") }
+        guard isValid else {
+          throw Unimportable("the line is not valid UTF-8; save the file as UTF-8")
+        }
         let notes = try reader.read(text, below: comments, at: position, into: &self)
         for note in notes { warn("\(position): \(note)") }
         if index == file.lines.count - 1 {
-          warn("\(position): it has no line end, so cron may never have run this file")
+          warn(
+            """
+            \(position): the last line does not end with a newline, so cron may never have run \
+            this file
+            """)
         }
       } catch {
         skip(position, error.reason)
       }
     }
-    if jobs.count + skippedCount == before { warn("\(path) has no jobs") }
+    if jobs.count + skippedCount == before { warn("\(path) contains no jobs") }
   }
 
-  /// Recognizes files that lie beside crontabs, so that each gets one message, not one for each line.
+  /// Recognizes other files that are often stored next to crontabs, so that each gets one message
+  /// instead of one per line.
   private static func whyNoCrontab(_ file: TextLines, path: String) -> String? {
     if path.fileName == "anacrontab" {
       return
-        "anacron's format is not supported; import the folders that it runs, such as /etc/cron.daily"
+        """
+        anacron's format is not supported; import the directories that it runs instead, such as \
+        /etc/cron.daily
+        """
     }
     guard let first = file.lines.first?.text, first.hasPrefix("#!") || first.hasPrefix("\u{7F}ELF")
     else { return nil }
@@ -54,13 +67,14 @@ extension Import {
       return (try? CrontabTimes(CrontabTimes.popFields(&text))) != nil
     }
     return hasTimes
-      ? nil : "it is a program, not a crontab; schedule it with 'clusterctl job create'"
+      ? nil : "this file is a program, not a crontab; schedule it with 'clusterctl job create'"
   }
 }
 
-/// Reads the lines of one crontab, and remembers what its variables say about the lines below them.
+/// Reads the lines of one crontab, and tracks the variables that apply to later lines.
 struct CrontabReader {
-  /// More than a job can have, so that the jobs below are refused rather than changed.
+  /// This exceeds a job's limit on variables, so that later jobs are rejected instead of being
+  /// imported with variables missing.
   private static let maxVariables = 256
   private static let commonUsers = Set("root www-data nobody apache ubuntu".words)
   private static let commonPrograms = Set(
@@ -68,7 +82,8 @@ struct CrontabReader {
       .words)
 
   let set: String
-  /// Set for the scripts of a folder such as /etc/cron.daily. It begins their jobs' names.
+  /// Set for the scripts in a directory such as /etc/cron.daily. It is the first word of their job
+  /// names.
   var period: String?
   private let file: String
   private let format: CrontabFormat
@@ -86,9 +101,9 @@ struct CrontabReader {
     }
   }
 
-  /// Returns notes about the line.
+  /// Reads one line, and returns any warnings about it.
   mutating func read(
-    _ line: String, below comments: [String], at place: String, into result: inout Import
+    _ line: String, below comments: [String], at location: String, into result: inout Import
   ) throws(Unimportable) -> [String] {
     var (rest, zone, notes) = (line, variables["CRON_TZ"] ?? "", [String]())
     if let variable = try CrontabVariable(line) {
@@ -96,10 +111,14 @@ struct CrontabReader {
       zone = rest.popWord()
       guard ["CRON_TZ", "TZ"].contains(variable.name), rest.words.count > 1, !rest.hasPrefix("#")
       else {
-        guard result.admit(Label(variable.name, variable.value), at: place) else { return [] }
+        guard result.admit(Label(variable.name, variable.value), at: location) else { return [] }
         return variable.notes + (try assign(variable.value, to: variable.name))
       }
-      notes.append("cron takes this whole line for a variable; it is imported as a job in \(zone)")
+      notes.append(
+        """
+        cron reads this whole line as a variable assignment, but it is imported as a job in the \
+        time zone \(zone)
+        """)
     }
     let fields = CrontabTimes.popFields(&rest)
     let times: CrontabTimes
@@ -112,19 +131,23 @@ struct CrontabReader {
     var schedules: [Schedule] = []
     if let expression = times.expression {
       guard zone.isEmpty || options.isZone(zone) else {
-        throw Unimportable("CRON_TZ \(zone.cited) is no time zone, such as Europe/Berlin")
+        throw Unimportable(
+          "unknown time zone \(zone.cited) in CRON_TZ; use a name such as Europe/Berlin")
       }
       schedules = [Schedule(expression, in: zone.isEmpty ? options.zone : zone)]
       schedules[0].spread = randomDelay
     }
     var one = ImportedJob(
-      job, schedules: schedules, set: set, place: place, options: options, line: source)
+      job, schedules: schedules, set: set, place: location, options: options, line: source)
     notes += addRecipients(to: &one)
     try result.add(one)
     if variables["PATH"] == nil, let reason = options.flavorReason {
       result.warnOnce(
-        "lines without PATH get \(options.flavor.path), the default of \(options.flavor.title) "
-          + "(\(reason)); if the host runs another cron, use --cron \(options.flavor.others)")
+        """
+        jobs whose crontab sets no PATH get \(options.flavor.path), the default of \
+        \(options.flavor.title) (\(reason)); if the host runs a different cron, use --cron \
+        \(options.flavor.others)
+        """)
     }
     return times.notes + notes
   }
@@ -138,20 +161,25 @@ struct CrontabReader {
         (one.job.notify, one.recipients) = (NotifyPolicy(to: recipients), .mailTo)
       } else if mailTo == nil {
         guard validUsers.contains(one.job.user) || JobCheck.isRecipient(one.job.user) else {
-          return ["the user \(one.job.user.cited) is not a valid recipient; use --notify ADDRESS"]
+          return [
+            """
+            the user \(one.job.user.cited) is not a valid notification recipient; use --notify \
+            ADDRESS
+            """
+          ]
         }
         validUsers.insert(one.job.user)
         (one.job.notify, one.recipients) = (NotifyPolicy(to: [one.job.user]), .user)
       }
     }
     guard one.job.notify != nil else { return [] }
-    // A channel may page somebody, which is not what cron's mail did.
+    // By default, output goes only to email addresses, because a channel might page someone.
     one.job.mailsOutput =
       options.mailsOutput ?? (mailTo != "" && options.recipients.allSatisfy(JobCheck.isMailAddress))
     return []
   }
 
-  /// - Parameter text: what follows the times.
+  /// - Parameter text: the part of the line after the time fields.
   private func job(_ text: String, notes: inout [String]) throws(Unimportable) -> (
     Job, ImportedJob.Line
   ) {
@@ -159,31 +187,39 @@ struct CrontabReader {
     let first = rest.popWord()
     guard !CrontabTimes.isField(first) else {
       throw Unimportable(
-        "\(first.cited) is one time field too many; cron has no seconds and no years")
+        """
+        extra time field \(first.cited): a crontab line has five time fields, without seconds \
+        or years
+        """)
     }
     switch format {
     case .user(let owner):
       if Self.commonUsers.contains(first), !rest.isEmpty {
-        notes.append("the command begins with '\(first)'; if that is a user, use --format system")
+        notes.append(
+          "the command begins with '\(first)'; if that is a user name, use --format system")
       }
       (job.user, rest) = (owner, text)
     case .system:
       guard first.isAlphanumeric(or: "._-@$"), first != ".", !first.hasPrefix("$"), !rest.isEmpty
       else {
         throw Unimportable(
-          "a user and a command have to follow the times; a file without users has --format user")
+          """
+          expected a user and a command after the time fields; if the file has no user column, \
+          use --format user
+          """)
       }
       if Self.commonPrograms.contains(first) {
-        notes.append("the user is '\(first)'; if that is a program, use --format user")
+        notes.append("the user is '\(first)'; if that is really the command, use --format user")
       }
       job.user = first
     }
     for _ in 0..<3 where ["-n ", "-q ", "-s "].contains(where: rest.hasPrefix) {
-      notes.append("\(rest.popWord()) is taken for an option of cronie or BSD, and left out")
+      notes.append(
+        "\(rest.popWord()) is treated as an option of cronie or BSD cron, and is ignored")
     }
     let (field, shell) = (CrontabCommand(rest, flavor: options.flavor), variables["SHELL"] ?? "")
     guard !field.command.isEmpty, field.command.unicodeScalars.first != "#" else {
-      throw Unimportable("it has no command")
+      throw Unimportable("the line has no command")
     }
     notes += field.notes(shell: shell)
     (job.command, job.input, job.shell) = (
@@ -193,8 +229,14 @@ struct CrontabReader {
     if options.flavorReason != nil, debian != CrontabCommand(rest, flavor: .cronie).command {
       notes.append(
         options.flavor == .cronie
-          ? "two backslashes stay two, as in cronie; with --cron debian or ubuntu they become one"
-          : "two backslashes become one, as in Debian's cron; with --cron cronie they stay two")
+          ? """
+          a double backslash is kept, as in cronie; with --cron debian or ubuntu it becomes a \
+          single backslash
+          """
+          : """
+          a double backslash becomes a single backslash, as in Debian's cron; with --cron \
+          cronie it is kept
+          """)
     }
     job.environment = variables.merging(["PATH": options.flavor.path]) { own, _ in own }
       .sorted { $0.key < $1.key }.map { Label($0.key, $0.value) }
@@ -208,7 +250,7 @@ struct CrontabReader {
     return (job, ImportedJob.Line(file: file, titleWords: words, command: debian))
   }
 
-  /// Cronie's, which is the same for every run.
+  /// The value of cronie's `RANDOM_DELAY`. The resulting delay is the same for every run.
   private var randomDelay: TimeSpan? {
     variables["RANDOM_DELAY"]?.number.flatMap {
       (1...1_440).contains($0) ? .minutes(Int64($0)) : nil
@@ -216,9 +258,11 @@ struct CrontabReader {
   }
 
   private mutating func assign(_ value: String, to name: String) throws(Unimportable) -> [String] {
-    if name == "LOGNAME" { return ["as in cron, LOGNAME cannot be changed"] }
+    if name == "LOGNAME" {
+      return ["as in cron, LOGNAME cannot be changed, so this line is ignored"]
+    }
     guard variables.count < Self.maxVariables else {
-      throw Unimportable("there are too many variables")
+      throw Unimportable("the crontab sets too many variables")
     }
     variables[name] = value
     switch name {
@@ -226,20 +270,31 @@ struct CrontabReader {
       let all = value.parts(",").flatMap(\.words)
       recipients = all.filter(JobCheck.isRecipient)
       return all.filter { !JobCheck.isRecipient($0) }.map {
-        "MAILTO \($0.cited) is not a valid address or user name, and is left out; use --notify ADDRESS"
+        """
+        ignoring \($0.cited) in MAILTO because it is not a valid email address or user name; \
+        use --notify ADDRESS
+        """
       }
     case "MAILFROM": return ["MAILFROM does not change the sender of notifications"]
     case "CRON_TZ" where !value.isEmpty:
-      return ["CRON_TZ is the zone of the lines below, as in cronie; Debian's cron ignores it"]
+      return [
+        "CRON_TZ sets the time zone of the following lines, as in cronie; Debian's cron ignores it"
+      ]
     case "TZ":
-      return ["as in cron, TZ reaches the command and does not move its times; --zone does"]
+      return [
+        """
+        as in cron, TZ is passed to the command but does not affect the schedule; use --zone to \
+        set the schedule's time zone
+        """
+      ]
     case "RANDOM_DELAY" where randomDelay != nil:
-      return ["RANDOM_DELAY delays the lines below, as in cronie; Debian's cron ignores it"]
+      return ["RANDOM_DELAY delays the following lines, as in cronie; Debian's cron ignores it"]
     default: return []
     }
   }
 
-  /// A single comment above the line, unless it is a heading of columns or a line that was switched off.
+  /// Returns the single comment above a line as its description, unless the comment is a column
+  /// heading or a disabled line.
   private static func description(_ comments: [String]) -> String {
     guard comments.count == 1, let text = comments.first, text.utf8.count <= 200,
       text.first?.isLetter == true, !text.contains("="), !text.words.contains("dow")

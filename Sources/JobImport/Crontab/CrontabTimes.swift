@@ -1,12 +1,12 @@
 import Cron
 import Units
 
-/// The time fields of a crontab's line, as an expression that the cluster takes.
+/// Converts the time fields of a crontab line to an expression that the cluster accepts.
 struct CrontabTimes {
   static let weekdays = "sunday monday tuesday wednesday thursday friday saturday".words
   private static let months =
     "january february march april may june july august september october november december".words
-  /// How many values each field has.
+  /// The number of values in each field.
   private static let sizes = [60, 24, 31, 12, 7]
 
   /// Nil for `@reboot`.
@@ -16,13 +16,13 @@ struct CrontabTimes {
   /// Removes the time fields from the start of a line.
   static func popFields(_ line: inout String) -> [String] {
     var first = line.popWord()
-    // In cronie, a dash keeps the run out of syslog.
+    // In cronie, a leading dash suppresses the run's syslog entry.
     if first.hasPrefix("-") { first.removeFirst() }
     let count = first == "@every" ? 1 : first.hasPrefix("@") ? 0 : 4
     return [first] + (0..<count).map { _ in line.popWord() }
   }
 
-  /// Whether a word in the place of the user or the command is one more time field.
+  /// Whether a word in the position of the user or the command is really an extra time field.
   static func isField(_ word: String) -> Bool {
     guard let first = word.unicodeScalars.first, first != "/", first != "#" else { return false }
     return word.lowercased().split(whereSeparator: "*?,-/#".contains).allSatisfy { part in
@@ -38,19 +38,25 @@ struct CrontabTimes {
     if let odd = text.unicodeScalars.first(where: { !$0.isASCII }) {
       let code = String(odd.value, radix: 16, uppercase: true)
       throw Unimportable(
-        "the time fields have U+\(String(repeating: "0", count: max(0, 4 - code.count)))\(code), "
-          + "as text from a web page may; type them again")
+        """
+        the time fields contain the non-ASCII character \
+        U+\(String(repeating: "0", count: max(0, 4 - code.count)))\(code), perhaps pasted from \
+        a web page; retype them
+        """)
     }
     if fields.count == 5 {
       guard !fields.contains("") else {
-        throw Unimportable("it is neither NAME=value nor five time fields and a command")
+        throw Unimportable("expected either NAME=value, or five time fields and a command")
       }
       text = fields.enumerated().map { index, field in
         field.parts(",").map { translate($0, field: index) }.joined(separator: ",")
       }.joined(separator: " ")
     } else if text == "@at" || text == "@manually" {
       throw Unimportable(
-        "\(text) is dkron's; use 'clusterctl job create', and 'schedule create --at' for one run")
+        """
+        \(text) is dkron syntax and is not supported; use 'clusterctl job create', and \
+        'clusterctl schedule create --at' for a single run
+        """)
     } else if text != fields[0] || text == "@minutely" {
       noteForeign(fields[0])
     }
@@ -72,13 +78,16 @@ struct CrontabTimes {
     let size = Self.sizes[field]
     if let number = String(step.dropFirst()).number, number > size {
       notes.append(
-        "a step counts within its field, so \(item.cited) is only its first value, as in cron")
+        """
+        the step in \(item.cited) is larger than its field, so only the first value matches, as \
+        in cron
+        """)
       step = "/\(size)"
     }
     if range == "*" { return range + step }
     let lowest = field == 2 || field == 3 ? 1 : 0
     if let (from, through) = range.cut(at: "~") {
-      notes.append("for \(item.cited) the cluster chooses once, and keeps its choice")
+      notes.append("for \(item.cited), the cluster picks a random value once and then keeps it")
       if range == "~" { return "H" + step }
       return
         "H(\(from.isEmpty ? "\(lowest)" : from)-\(through.isEmpty ? "\(lowest + size - 1)" : through))"
@@ -106,6 +115,6 @@ struct CrontabTimes {
   }
 
   private mutating func noteForeign(_ spelling: String) {
-    notes.append("Debian's cron refuses or misreads \(spelling.cited)")
+    notes.append("Debian's cron rejects or misinterprets \(spelling.cited)")
   }
 }

@@ -1,7 +1,8 @@
 import Messages
 public import Units
 
-/// A folder such as `/etc/cron.daily`, which holds scripts for run-parts(8) rather than crontabs.
+/// A directory such as `/etc/cron.daily`, which holds scripts for run-parts(8) rather than
+/// crontabs.
 public enum PeriodicFolder: String, Sendable, CaseIterable {
   case hourly, daily, weekly, monthly, yearly
 
@@ -12,7 +13,7 @@ public enum PeriodicFolder: String, Sendable, CaseIterable {
 
   public var name: String { "cron.\(rawValue)" }
 
-  /// The times in Debian's `/etc/crontab`, which has no line for the yearly folder.
+  /// The times in Debian's `/etc/crontab`. That file has no line for the yearly directory.
   fileprivate var defaultTimes: String {
     switch self {
     case .hourly: "17 * * * *"
@@ -29,11 +30,12 @@ public enum PeriodicFolder: String, Sendable, CaseIterable {
 }
 
 extension Import {
-  /// Makes a job of each script.
+  /// Creates a job for each script.
   /// - Parameters:
-  ///   - scripts: absolute paths.
-  ///   - source: names the set.
-  ///   - crontabs: the system's crontabs. The line that runs the folder gives the times and variables.
+  ///   - scripts: the absolute paths of the scripts.
+  ///   - source: the path from which the import set is named.
+  ///   - crontabs: the system's crontabs. The line that runs the directory supplies the times and
+  ///     variables.
   public mutating func read(
     scripts: [String], in folder: PeriodicFolder, source: String, user: String, crontabs: [Bytes]
   ) {
@@ -56,12 +58,12 @@ extension Import {
     for line in head { _ = try? reader.read(line, below: [], at: source, into: &self) }
     for script in scripts {
       guard script.fileName != "0anacron" else {
-        warn("\(script) is left out, because it only serves anacron")
+        warn("skipping \(script) because only anacron needs it")
         continue
       }
       do throws(Unimportable) {
         guard !script.contains(where: "%\\\n".contains) else {
-          throw Unimportable("its path contains '%', a backslash or a line break")
+          throw Unimportable("the path contains '%', a backslash or a line break")
         }
         let line = "\(times ?? folder.defaultTimes) \(user) \(script.shellWord)"
         for note in try reader.read(line, below: [], at: script, into: &self) {
@@ -71,14 +73,18 @@ extension Import {
         skip(script, error.reason)
       }
     }
-    guard !scripts.isEmpty else { return warn("\(source) has no scripts") }
-    let origin = times == nil ? "Debian's default" : "from the system's crontab"
+    guard !scripts.isEmpty else { return warn("\(source) contains no scripts") }
+    let origin = times == nil ? "Debian's default" : "from the system crontab"
     warnOnce(
-      "each script of \(folder.name) becomes a job at '\(times ?? folder.defaultTimes)' (\(origin)); "
-        + "unlike under run-parts, they run side by side, and a new script needs another import")
+      """
+      each script in \(folder.name) becomes a separate job with the schedule \
+      '\(times ?? folder.defaultTimes)' (\(origin)); unlike with run-parts, the scripts run \
+      concurrently, and you must import again after adding a script
+      """)
   }
 
-  /// Warns if a folder's scripts are jobs of their own, and another job also runs the whole folder.
+  /// Warns if a directory's scripts are separate jobs and another job also runs the whole
+  /// directory.
   mutating func warnOfFoldersThatRunTwice(beside others: [Job]) {
     let own = jobs.map(\.job).filter { $0.command.contains("cron.") }
     for folder in PeriodicFolder.allCases
@@ -90,8 +96,11 @@ extension Import {
         })
       else { continue }
       warn(
-        "the job \(whole.name) runs all of \(folder.name), whose scripts are also jobs of their own; "
-          + "disable it with 'clusterctl job disable \(whole.name)', or they run twice")
+        """
+        the scripts in \(folder.name) will run twice, because they are separate jobs and job \
+        \(whole.name) also runs the whole directory; disable that job with 'clusterctl job \
+        disable \(whole.name)'
+        """)
     }
   }
 }

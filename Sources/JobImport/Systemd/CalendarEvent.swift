@@ -1,6 +1,6 @@
 import Cron
 
-/// A value of `OnCalendar=` (systemd.time(7)) as a cron expression.
+/// Converts an `OnCalendar=` value (systemd.time(7)) to a cron expression.
 struct CalendarEvent {
   private static let shorthands = [
     "minutely": "*:*", "hourly": "*:0", "daily": "0:0", "weekly": "Mon", "monthly": "*-1",
@@ -16,7 +16,7 @@ struct CalendarEvent {
     var words = text.words[...]
     if words.count > 1, let last = words.last, last.unicodeScalars.first?.isLetter == true {
       guard last.uppercased() == "UTC" || isZone(last) else {
-        throw Unimportable("\(last.cited) is no time zone, such as Europe/Berlin")
+        throw Unimportable("unknown time zone \(last.cited); use a name such as Europe/Berlin")
       }
       zone = last.uppercased() == "UTC" ? "UTC" : last
       words.removeLast()
@@ -31,11 +31,14 @@ struct CalendarEvent {
     let fromEnd = date.cut(at: "~")
     let parts = fromEnd.map { $0.parts("-") + [$1] } ?? date.parts("-")
     guard words.isEmpty, (2...3).contains(time.count), (2...3).contains(parts.count) else {
-      throw Unimportable("the form is 'Mon..Fri *-MONTH-DAY HOUR:MINUTE:SECOND ZONE'")
+      throw Unimportable("expected the form 'Mon..Fri *-MONTH-DAY HOUR:MINUTE:SECOND ZONE'")
     }
     guard parts.count == 2 || parts[0] == "*" else {
       throw Unimportable(
-        "an expression has no years; see --at and --end of 'clusterctl schedule create'")
+        """
+        cron expressions cannot specify a year; use --at or --end with 'clusterctl schedule \
+        create'
+        """)
     }
     let days = try Self.values(parts[parts.count - 1], 1...31, descends: fromEnd != nil)
     let (day, weekday) = try Self.dayFields(
@@ -49,12 +52,17 @@ struct CalendarEvent {
     ]
     expression = fields.dropFirst(fields[0] == "0" ? 1 : 0).joined(separator: " ")
     guard expression.utf8.count <= Self.maxBytes else {
-      throw Unimportable("as a cron expression it is longer than \(Self.maxBytes) bytes; split it")
+      throw Unimportable(
+        """
+        the equivalent cron expression is longer than \(Self.maxBytes) bytes; split it into \
+        several OnCalendar= lines
+        """)
     }
     do { _ = try CronExpression(parsing: expression) } catch { throw Unimportable(error.message) }
   }
 
-  /// Systemd wants both day fields to match. Cron does so only if one of them begins with `*`.
+  /// Returns the two day fields. systemd requires both to match, whereas cron does so only if one
+  /// of them begins with `*`.
   private static func dayFields(
     _ days: [Int], fromEnd: Bool, _ weekdays: [Int]
   ) throws(Unimportable) -> (String, String) {
@@ -68,15 +76,18 @@ struct CalendarEvent {
       let items = weekdays.flatMap { one in weeks.map { fromEnd ? "\(one)L" : "\(one)#\($0)" } }
       return ("*", items.joined(separator: ","))
     }
-    // A step as large as its field names only the first value.
+    // A step as large as its field matches only the first value.
     if !fromEnd, days.contains(1) { return ("*/31," + day, weekday) }
     if weekdays.contains(0) { return (day, "*/7," + weekday) }
     throw Unimportable(
-      "no cron expression has these weekdays only on these days; test the weekday in ExecCondition="
+      """
+      no cron expression can combine these weekdays with these days of the month; test the \
+      weekday in ExecCondition= instead
+      """
     )
   }
 
-  /// Sunday is 0.
+  /// Returns the weekday numbers, where Sunday is 0.
   private static func weekdays(_ text: String) throws(Unimportable) -> [Int] {
     var days: Set<Int> = []
     for item in text.lowercased().parts(",") where !item.isEmpty {
@@ -88,13 +99,14 @@ struct CalendarEvent {
       }
       guard ends.count <= 2, case let from?? = ends.first, case let through?? = ends.last,
         from <= through
-      else { throw Unimportable("\(item.cited) is no weekday, and no range within Mon..Sun") }
+      else { throw Unimportable("\(item.cited) is not a weekday or a range within Mon..Sun") }
       days.formUnion((from...through).map { $0 % 7 })
     }
     return days.sorted()
   }
 
-  /// - Parameter descends: whether a repetition counts down, as that of days before a month's end does.
+  /// - Parameter descends: whether a repetition counts down, as it does for days before the end of
+  ///   the month.
   private static func values(
     _ text: String, _ range: ClosedRange<Int>, descends: Bool = false
   ) throws(Unimportable) -> [Int] {
@@ -109,8 +121,10 @@ struct CalendarEvent {
         let step = (repeated?.1 ?? "1").number, step > 0
       else {
         throw Unimportable(
-          "\(item.cited) is not A, A..B or A/STEP with whole numbers from \(range.lowerBound) to "
-            + "\(range.upperBound)")
+          """
+          invalid value \(item.cited): use A, A..B or A/STEP with whole numbers from \
+          \(range.lowerBound) to \(range.upperBound)
+          """)
       }
       let isOpen = repeated != nil && ends.count == 1
       let last = !isOpen ? ends[ends.count - 1] : descends ? range.lowerBound : range.upperBound

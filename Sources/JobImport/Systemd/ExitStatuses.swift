@@ -10,7 +10,8 @@ struct ExitStatuses {
     1: "HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM", 24: "XCPU XFSZ",
   ])
 
-  /// Sorted, and without 0. A signal has the code that a shell reports for it.
+  /// The exit codes, sorted and without 0. A signal is represented by the code that a shell reports
+  /// for it.
   private(set) var codes: [Int32] = []
   private(set) var hasSignals = false
 
@@ -23,7 +24,7 @@ struct ExitStatuses {
         all.insert(128 + signal)
         hasSignals = true
       } else {
-        throw unit.refusal(key, "unknown exit status \(word.cited); write a number up to 255")
+        throw unit.refusal(key, "unknown exit status \(word.cited); use a number up to 255")
       }
     }
     codes = all.subtracting([0]).sorted().map { Int32($0) }

@@ -7,14 +7,14 @@ struct ServiceCommand {
 
   let setting: String
   let ignoresFailure: Bool
-  /// Whether it runs as the service manager's user, whatever `User=` says.
+  /// Whether the command runs as the service manager's user, regardless of `User=`.
   let isPrivileged: Bool
   let program: HostText
-  /// Whether the first argument is the name that the program sees as its own.
+  /// Whether the first argument is passed to the program as its own name (`argv[0]`).
   let setsName: Bool
-  /// As they are written, with each literal `$` doubled where systemd would not expand variables.
+  /// The arguments as written, with each literal `$` doubled if systemd would not expand variables.
   private let arguments: [String]
-  /// The arguments as shell words whose variables are left to `ShellFunction.runner`.
+  /// The arguments as shell words, with variable expansion left to `ShellFunction.runner`.
   private let templates: [String]
   /// The arguments as shell words in which the shell expands `${NAME}`.
   private let words: [String]
@@ -50,10 +50,10 @@ struct ServiceCommand {
       throw Unimportable("the prefix | is not supported; run the command with sh -c")
     }
     program = try specifiers.expand(String(line[0][marks.endIndex...]))
-    guard program.literal != "" else { throw Unimportable("it names no program") }
+    guard program.literal != "" else { throw Unimportable("the command names no program") }
     (self.setting, ignoresFailure, setsName) = (setting, marks.contains("-"), marks.contains("@"))
     guard !setsName || line.count > 1 else {
-      throw Unimportable("with the prefix @, a name has to follow the program")
+      throw Unimportable("the prefix @ requires a name after the program")
     }
     // `!!` has an effect only on kernels without ambient capabilities.
     self.isPrivileged = isPrivileged || marks.contains("+") || marks.count { $0 == "!" } == 1
@@ -72,13 +72,14 @@ struct ServiceCommand {
   var hasBareProgram: Bool { program.literal?.contains("/") == false }
   var text: String { arguments.joined(separator: " ") }
 
-  /// The names after `$` in the arguments that systemd replaces by the words of a variable.
+  /// The variables in `$NAME` arguments, which systemd replaces with the variable's words.
   var splitVariables: [String] {
     arguments.filter { $0.hasPrefix("$") && !$0.hasPrefix("${") && !$0.hasPrefix("$$") }
       .map { String($0.unicodeScalars.dropFirst()) }
   }
 
-  /// The names in each `${NAME}` that systemd replaces. It leaves one with a colon alone.
+  /// The variables in each `${NAME}` that systemd replaces. It does not replace one that contains a
+  /// colon.
   var replacedVariables: [String] {
     arguments.flatMap { argument -> [String] in
       var (names, rest) = ([String](), argument.unicodeScalars[...])
@@ -92,8 +93,8 @@ struct ServiceCommand {
     }
   }
 
-  /// Every name after a `$`, including those that a shell started by the command would expand. A
-  /// variable that the command assigns is its own.
+  /// Every name that follows a `$`, including names that a shell started by the command would
+  /// expand. Variables that the command itself assigns are excluded.
   var mentionedVariables: Set<String> {
     let isInName = { (scalar: Unicode.Scalar) in scalar.isLetter || scalar.isDigit || scalar == "_"
     }
@@ -107,9 +108,9 @@ struct ServiceCommand {
     return Set(names).subtracting(assigned)
   }
 
-  /// The command as a line of a simple script.
+  /// Returns the command as a line of a simple script.
   func line(after wrapper: [String]) -> String {
-    // The shell has its own echo, test and kill.
+    // Use `env` to bypass the shell's built-in echo, test and kill.
     let start = wrapper.isEmpty && hasBareProgram ? ["env"] : wrapper
     return (start + [program.shellWord] + words + (ignoresFailure ? ["|| true"] : []))
       .joined(separator: " ")

@@ -1,6 +1,7 @@
-/// The conditions and assertions that are tested before a service starts (systemd.unit(5)).
+/// Translates the conditions and assertions that are tested before a service starts
+/// (systemd.unit(5)).
 extension ServiceScript {
-  /// A host whose worker is connected has passed these.
+  /// A host whose worker is connected has already reached these targets.
   private static let bootTargets = Set(
     """
     basic sysinit local-fs remote-fs network network-online nss-lookup nss-user-lookup time-set \
@@ -38,7 +39,7 @@ extension ServiceScript {
     }
   }
 
-  /// - Parameter arguments: an option of `ls` and a path.
+  /// - Parameter arguments: an option for `ls`, followed by a path.
   mutating func requireAccess(_ arguments: String) {
     guard !runsAsManager else { return }
     use([.accessible])
@@ -50,12 +51,15 @@ extension ServiceScript {
     let control = owner == nil ? "systemctl" : "systemctl --user"
     for key in ["Requisite", "Requires", "BindsTo", "Wants"] {
       for name in try units(unit.list(key)) where !Self.bootTargets.contains(name) {
-        // The job replaces the timer, which must stay off.
+        // The job replaces the timer, which must stay stopped.
         if name.hasSuffix(".timer") { continue }
         guard key == "Requisite" || after.contains(name) else {
           throw unit.refusal(
             key,
-            "a job cannot run \(name.cited) beside its commands; if it runs first, add it to After="
+            """
+            a job cannot run \(name.cited) in parallel with its commands; if that unit should \
+            run first, add it to After=
+            """
           )
         }
         let start = "\(control) --no-ask-password start -- \(name.shellWord)"
@@ -68,13 +72,18 @@ extension ServiceScript {
         }
         prepareOnce(tests.joined(separator: " || "))
         if key != "Requisite", !runsAsManager {
-          notes.append("\(key)=: the user \(user) may not start \(name.cited) if it is not active")
+          notes.append(
+            """
+            \(key)=: the user \(user) may not be permitted to start \(name.cited) if it is \
+            inactive
+            """)
         }
       }
     }
-    // Units name targets such as shutdown.target here in order to be stopped by them.
+    // Units list targets such as shutdown.target here so that those targets stop them.
     if let name = try units(unit.list("Conflicts")).first(where: { !$0.hasSuffix(".target") }) {
-      throw unit.refusal("Conflicts", "a job cannot stop \(name.cited); do that in ExecStartPre=")
+      throw unit.refusal(
+        "Conflicts", "a job cannot stop \(name.cited); stop it in ExecStartPre= instead")
     }
     for word in try unit.list("RequiresMountsFor").flatMap(UnitValue.words) {
       use([.requireMounts])
@@ -87,7 +96,7 @@ extension ServiceScript {
   }
 
   private mutating func prepareOnce(_ line: String) {
-    // The limit keeps the search short. A longer script is refused for its size.
+    // The limit keeps the search short. A longer script is rejected for its size anyway.
     if !preparation.prefix(1_000).contains(line) { preparation.append(line) }
   }
 }

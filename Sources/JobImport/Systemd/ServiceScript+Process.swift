@@ -1,4 +1,4 @@
-/// The user, the directories and the streams of a service's processes (systemd.exec(5)).
+/// Translates the user, directories and streams of a service's processes (systemd.exec(5)).
 extension ServiceScript {
   /// Each kind of directory that systemd creates, with the specifier of its parent.
   static let directoryKinds = [
@@ -8,7 +8,7 @@ extension ServiceScript {
   mutating func readRedirections() throws {
     if let value = unit.value("StandardInput"), value != "null" {
       guard let (kind, path) = value.cut(at: ":"), kind == "file" else {
-        throw unit.refusal("StandardInput", "only null and file: are supported")
+        throw unit.refusal("StandardInput", "only null and file:PATH are supported")
       }
       redirections.append("<" + (try specifiers.path(path).shellWord))
     }
@@ -22,7 +22,7 @@ extension ServiceScript {
     redirections += [first.map { "1" + $0 }, second.map { "2" + $0 }].compactMap { $0 }
   }
 
-  /// Returns nil for the job's log.
+  /// Returns the redirection for a stream, or nil if it goes to the job's log.
   private func target(_ key: String, _ value: String) throws(Unimportable) -> String? {
     if ["journal", "syslog", "kmsg", "inherit"].contains(value.parts("+")[0]) { return nil }
     if value == "null" { return ">/dev/null" }
@@ -40,7 +40,10 @@ extension ServiceScript {
       guard named != nil, directories.isEmpty else {
         throw unit.refusal(
           "DynamicUser",
-          "a job cannot create a user, and would run as root; replace it with the User= of an account"
+          """
+          a job cannot create a user and would run as root instead; replace this setting with \
+          User= and an existing account
+          """
         )
       }
     }
@@ -52,19 +55,23 @@ extension ServiceScript {
     var reasons = changesGroups ? [others.isEmpty ? "Group=" : "SupplementaryGroups="] : []
     if owner == nil, user != "root" {
       reasons += directories.map { $0 + "=" }
-      if commands.contains(where: \.isPrivileged) { reasons.append("its privileged commands") }
+      if commands.contains(where: \.isPrivileged) {
+        reasons.append("the service's privileged commands")
+      }
       reasons += ["StandardInput", "StandardOutput", "StandardError"]
         .filter { unit.peek($0)?.contains(":") == true }.map { $0 + "=" }
     }
     if owner != nil, !others.isEmpty {
-      throw unit.refusal("SupplementaryGroups", "a unit of a user cannot change its groups")
+      throw unit.refusal("SupplementaryGroups", "a user unit cannot change its groups")
     }
     if !reasons.isEmpty {
       switchUser(group: group, others: others)
       guard user != "root" else { return }
       notes.append(
-        "because of \(reasons.joined(separator: " and ")), the job starts as root and then becomes "
-          + "\(user); it needs a worker that may run jobs as root")
+        """
+        because of \(reasons.joined(separator: " and ")), the job starts as root and then \
+        switches to \(user), so it needs a worker that may run jobs as root
+        """)
     } else if let group, group != "root" || user != "root" {
       let mismatch = failure("Group=\(group) is not the primary group of the job's user")
       preparation.append(
@@ -97,9 +104,12 @@ extension ServiceScript {
       }
       guard !names.isEmpty else { continue }
       let mode = unit.value(key + "Mode") ?? "0755"
-      guard UnitValue.isMode(mode) else { throw unit.refusal(key + "Mode", "write an octal mode") }
+      guard UnitValue.isMode(mode) else {
+        throw unit.refusal(key + "Mode", "expected an octal mode, such as 0755")
+      }
       guard let root = try? specifiers.expand(parent) else {
-        throw unit.refusal(key, "its place in a user's home depends on the version of systemd")
+        throw unit.refusal(
+          key, "the directory's location in a user's home depends on the systemd version")
       }
       var paths: [String] = []
       for name in names {
@@ -110,7 +120,7 @@ extension ServiceScript {
         var path = root
         path.append(.literal("/" + parts.joined(separator: "/")))
         paths.append(path.shellWord)
-        // The configuration stays root's.
+        // The configuration directory remains owned by root.
         let ownership = userSwitch != nil && kind != "Configuration" ? #""$_uid:$_gid""# : "''"
         preparation.append("_make_directory \(path.shellWord) \(mode) \(ownership)")
       }
@@ -125,7 +135,8 @@ extension ServiceScript {
     }
   }
 
-  /// - Parameter mayBeMissing: whether a condition may test for the directory, or the script create it.
+  /// - Parameter mayBeMissing: whether a condition may test for the directory or the script may
+  ///   create it.
   mutating func readWorkingDirectory(mayBeMissing: Bool) throws {
     let value = unit.value("WorkingDirectory") ?? (owner == nil ? "/" : "~")
     let (name, isOptional) = (String(value.drop { $0 == "-" }), value.hasPrefix("-"))
@@ -149,13 +160,15 @@ extension ServiceScript {
 
   mutating func readPriorities() throws(Unimportable) {
     if let mask = unit.value("UMask") {
-      guard UnitValue.isMode(mask) else { throw unit.refusal("UMask", "write an octal mode") }
+      guard UnitValue.isMode(mask) else {
+        throw unit.refusal("UMask", "expected an octal mode, such as 0022")
+      }
       preparation.append("umask \(mask)")
     }
     if let level = unit.value("Nice") { wrapper += ["nice", "-n", level.shellWord] }
     var disk: [String] = []
     for (flag, key) in [("-c", "IOSchedulingClass"), ("-n", "IOSchedulingPriority")] {
-      // Ionice warns of a priority in the idle class.
+      // `ionice` warns if a priority is given for the idle class.
       if let value = unit.value(key), !disk.contains("idle") { disk += [flag, value.shellWord] }
     }
     if !disk.isEmpty { wrapper += ["ionice", "-t"] + disk }

@@ -1,25 +1,29 @@
 import Messages
 import Units
 
-/// A service (systemd.service(5)) as a script for /bin/sh, and the fields of the job that runs it.
+/// Converts a service (systemd.service(5)) to a /bin/sh script and the fields of the job that runs
+/// it.
 ///
-/// A service that only runs commands one after another becomes a simple script, often of one line. Any
-/// other service gets `ShellFunction.runner`, which supervises each command.
+/// A service that only runs commands one after another becomes a simple script, often of one line.
+/// Any other service gets `ShellFunction.runner`, which supervises each command.
+///
+/// The script's text, including its error messages, is the job's command. If that text changes, a
+/// repeated import reports and updates every affected job.
 struct ServiceScript {
   static let path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-  /// The longest `kill_grace` of a job.
+  /// The maximum `kill_grace` of a job.
   private static let maxGraceSeconds: Int64 = 3_600
 
   var unit: UnitFile
   let specifiers: Specifiers
-  /// The user of `systemctl --user`; nil for a unit of the system.
+  /// The user who owns the unit (`systemctl --user`), or nil for a system unit.
   let owner: String?
   let commands: [ServiceCommand]
   var notes: [String] = []
 
-  /// The user of the commands.
+  /// The user that the commands run as.
   var user = ""
-  /// If it is set, the job runs as root, and these words make a command run as `user`.
+  /// If set, the job runs as root, and this command prefix makes a command run as `user`.
   var userSwitch: String?
   /// The job's variables.
   var variables = ["PATH": Self.path]
@@ -29,9 +33,9 @@ struct ServiceScript {
   /// The lines before the first command.
   var preparation: [String] = []
   var functions: Set<ShellFunction> = []
-  /// The directory in which the job starts, which is empty for the user's home.
+  /// The directory in which the job starts. Empty means the user's home directory.
   var directory = "/"
-  /// A command that changes the directory, where the job cannot start in it.
+  /// A command that changes the directory, if the job cannot start there directly.
   var directoryChange: (command: String, isOptional: Bool)?
   var runtimeDirectories: [String] = []
   var redirections: [String] = []
@@ -64,7 +68,8 @@ struct ServiceScript {
   }
 
   mutating func read(timer: inout UnitFile, bootDelay: Int64) throws {
-    // `systemctl --user` needs this to find the service manager, also for the dependencies.
+    // `systemctl --user` needs these variables to find the service manager, which the dependency
+    // checks also do.
     if owner != nil {
       export("XDG_RUNTIME_DIR", try specifiers.expand("%t").shellWord)
       export("DBUS_SESSION_BUS_ADDRESS", #""unix:path=$XDG_RUNTIME_DIR/bus""#)
@@ -119,7 +124,7 @@ struct ServiceScript {
   private mutating func checkLifecycle() throws(Unimportable) {
     guard has("ExecStart") else { throw Unimportable("\(unit.name.full) has no ExecStart=") }
     guard ["oneshot", "simple", "exec", "idle", "forking"].contains(type) else {
-      throw unit.refusal("Type", "a job cannot supervise a service of the type \(type.cited)")
+      throw unit.refusal("Type", "a job cannot supervise a service of type \(type.cited)")
     }
     guard ["TERM", "INT", "HUP", "QUIT", "KILL", "USR1", "USR2"].contains(signal) else {
       throw unit.refusal("KillSignal", "the signal \(signal.cited) is not supported")
@@ -127,7 +132,10 @@ struct ServiceScript {
     if has("ExecStartPost"), type != "oneshot", type != "forking" {
       throw unit.refusal(
         "ExecStartPost",
-        "systemd runs it at the same time as ExecStart=; set Type=oneshot to run it afterwards")
+        """
+        systemd runs this command at the same time as ExecStart=; set Type=oneshot to run it \
+        afterwards
+        """)
     }
     let cleanup = commands.first(where: \.isStop)?.setting
     if waitsForBackground,
@@ -141,11 +149,12 @@ struct ServiceScript {
       paths.contains(where: Self.namesTemporaryDirectory)
     {
       throw unit.refusal(
-        "PrivateTmp", "the service names /tmp or /var/tmp, which in a job are those of the host")
+        "PrivateTmp", "the service uses /tmp or /var/tmp, which a job would share with the host")
     }
     let isTimed = unit.peek("TimeoutStartSec") ?? unit.peek("TimeoutSec")
     if type == "oneshot", isTimed != nil, commands.count(where: { !$0.isStop }) > 1 {
-      notes.append("TimeoutStartSec= limits all commands together, and not each of them")
+      notes.append(
+        "TimeoutStartSec= limits the total time of all commands, not each command separately")
     }
   }
 
@@ -161,14 +170,15 @@ struct ServiceScript {
 
   private var isSupervised: Bool {
     let isAlone = commands.count == 1 && preparation.isEmpty && directoryChange == nil
-    // The programs of the script itself must not depend on the service's PATH.
+    // The script's own programs must not depend on the service's PATH.
     let needsOwnPath =
       (variables["PATH"] != Self.path || exported.contains("PATH"))
       && (!preparation.isEmpty || !wrapper.isEmpty || commands.contains(where: \.hasBareProgram))
     let needsRunner = commands.contains {
       $0.isStop || $0.setting == "ExecCondition" || $0.setsName || !$0.splitVariables.isEmpty
     }
-    // The job's own success codes would also apply to a failure of the script, and cannot make it go on.
+    // The job's success exit codes would also apply to a failure of the script itself, and cannot
+    // make the script continue.
     let judgesStatuses = accepted.hasSignals || !accepted.codes.isEmpty && !isAlone
     return needsRunner || needsOwnPath || judgesStatuses || userSwitch != nil
       || !(environmentFiles + runtimeDirectories + redirections).isEmpty
@@ -176,7 +186,8 @@ struct ServiceScript {
       || signal != "TERM"
   }
 
-  /// After SIGTERM, the running command and each command of the cleanup may take `stopLimit` seconds.
+  /// The number of steps after SIGTERM: the running command and each cleanup command. Each may take
+  /// `stopLimit` seconds.
   private var stopSteps: Int64 { Int64(commands.count(where: \.isStop)) + 1 }
   private var stopLimit: Int64 { min(stopSeconds ?? 90, Self.maxGraceSeconds / stopSteps - 5) }
 
@@ -213,7 +224,7 @@ struct ServiceScript {
       ]
     let settings = [
       "_result=success _exit=0 _signal=\(signal) _stop_seconds=\(stopLimit)",
-      // Systemd uses ExecStop= to stop a running command, unless the service is still starting.
+      // systemd uses ExecStop= to stop a running command, unless the service is still starting.
       "_stoppable=\(type == "oneshot" ? "none" : "ExecStart")",
       "_accepted=" + accepted.codes.map { "\($0)" }.joined(separator: " ").shellWord,
       "_files=" + environmentFiles.joined(separator: "'\n'"),
@@ -226,11 +237,12 @@ struct ServiceScript {
     return script(body, definitions + settings, functions.union([.runner]))
   }
 
-  /// The service's own lines come first, since they are what a reader looks for.
+  /// Assembles the script. The service's own lines come first, because they are what a reader looks
+  /// for.
   private func script(_ body: [String], _ definitions: [String], _ used: Set<ShellFunction>)
     -> String
   {
-    // Lists of jobs show the last line of a script.
+    // Job lists show the last line of a script.
     let start = "_service # " + unit.name.full.parts("\n")[0]
     let library = ShellFunction.allCases.filter(used.contains).map(\.text)
     return ([Self.function("_service", body)] + definitions + library + [start])

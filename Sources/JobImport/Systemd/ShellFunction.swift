@@ -1,7 +1,9 @@
-/// The functions that the script of an imported service can call. A script includes those that it needs.
+/// The functions that the script of an imported service can call. A script includes only the ones
+/// that it needs.
 enum ShellFunction: CaseIterable {
   case skip, fail, failWithoutRetry
-  /// Fails the run if the job's user may not look at a path, because a test would take it for absent.
+  /// Fails the run if the job's user cannot access a path, because a test would treat the path as
+  /// missing.
   case accessible
   case hasFiles, matchesFile, isHost, onACPower, hasCapability
   case requireMounts, makeDirectory
@@ -77,7 +79,7 @@ enum ShellFunction: CaseIterable {
         done
       }
       """#
-    // Root follows no link here, since the user may own the directory that contains this one.
+    // Root follows no symbolic link here, because the user may own the parent directory.
     case .makeDirectory:
       #"""
       _make_directory() {
@@ -96,13 +98,14 @@ enum ShellFunction: CaseIterable {
     }
   }
 
-  /// `_run SETTING PREFIXES PROGRAM ARGUMENTS…` runs one command and returns whether the next may follow.
-  /// The script defines `_launch`, `_stop`, `_stop_post` and the variables that `ServiceScript` lists.
+  /// `_run SETTING PREFIXES PROGRAM ARGUMENTS…` runs one command and returns whether the next may
+  /// follow. The script defines `_launch`, `_stop`, `_stop_post` and the variables that
+  /// `ServiceScript` lists.
   ///
-  /// Each command has a session of its own, so the worker's SIGTERM reaches only this shell. The shell
-  /// ends the command, with SIGKILL if necessary, and still has time for the cleanup. The cleanup ignores
-  /// SIGTERM, so that a timeout cannot cut it short. `env` restores the signals that a shell passes on as
-  /// ignored.
+  /// Each command runs in its own session, so the worker's SIGTERM reaches only this shell. The
+  /// shell stops the command, with SIGKILL if necessary, and still has time for the cleanup. The
+  /// cleanup ignores SIGTERM, so that a timeout cannot interrupt it. `env` restores the signals
+  /// that a shell would pass on as ignored.
   private static let runnerText = #"""
     _run() {
       _setting=$1 _prefix=$2 _program=$3
@@ -170,11 +173,11 @@ enum ShellFunction: CaseIterable {
     }
     """#
 
-  /// An awk program that reads the files in `$_files` by the rules of `EnvironmentFile=`, replaces the
-  /// variables in its arguments, and prints shell code that starts the command. The shell's own rules
-  /// would run parts of such a file, and would ignore the quotes in a value. Only the command's process
-  /// evaluates the code, so no variable of a file affects a program that runs as root. For the same
-  /// reason, the script holds some variables back as `_unit_NAME`.
+  /// An awk program that reads the files in `$_files` by the rules of `EnvironmentFile=`, replaces
+  /// the variables in its arguments, and prints shell code that starts the command. Sourcing such a
+  /// file in the shell would execute parts of it and ignore the quotes in a value. Only the
+  /// command's process evaluates the code, so no variable from a file affects a program that runs
+  /// as root. For the same reason, the script holds some variables back as `_unit_NAME`.
   private static let expanderText = #"""
     _expander='
     function quote(text) { gsub(q, q "\"" q "\"" q, text); return q text q }

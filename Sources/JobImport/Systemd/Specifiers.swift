@@ -1,10 +1,10 @@
 import Units
 
-/// A word of which some parts are known only on the host.
+/// A word with parts whose values are known only on the host.
 struct HostText {
   enum Part {
     case literal(String)
-    /// An expansion of the shell, such as `${HOME}`.
+    /// A shell expansion, such as `${HOME}`.
     case expansion(String)
   }
 
@@ -33,11 +33,11 @@ struct HostText {
   }
 }
 
-/// Resolves `%i` and its like (systemd.unit(5)).
+/// Resolves specifiers such as `%i` (systemd.unit(5)).
 struct Specifiers {
   private var values: [Unicode.Scalar: HostText.Part]
 
-  /// - Parameter owner: of a user's units; nil for those of the system.
+  /// - Parameter owner: the user who owns the unit, or nil for a system unit.
   init(_ name: UnitName, owner: String?) {
     let (instance, last) = (name.instance ?? "", name.prefix.parts("-").last ?? "")
     let path = Self.unescaped(name.instance ?? name.prefix)
@@ -60,11 +60,11 @@ struct Specifiers {
     for (letter, system, user) in ofManager {
       values[letter] = owner == nil ? .literal(system) : .expansion(user)
     }
-    // For a user, these depend on the version of systemd.
+    // For user units, these values depend on the systemd version.
     if owner == nil { (values["S"], values["L"]) = (.literal("/var/lib"), .literal("/var/log")) }
   }
 
-  /// Expands a path that has to be absolute.
+  /// Expands a path that must be absolute.
   func path(_ text: String) throws(Unimportable) -> HostText {
     let path = try expand(text)
     guard path.literal?.hasPrefix("/") != false else {
@@ -73,14 +73,15 @@ struct Specifiers {
     return path
   }
 
-  /// - Parameter variables: whether `${NAME}` and `$$` count too, as in a command's arguments.
+  /// - Parameter variables: whether to expand `${NAME}` and `$$` too, as in a command's arguments.
   func expand(_ text: String, variables: Bool = false) throws(Unimportable) -> HostText {
     var (result, rest) = (HostText(), text.unicodeScalars[...])
     while let scalar = rest.popFirst() {
       if scalar == "%", let letter = rest.first, letter.isLetter || letter.isDigit || letter == "%"
       {
         guard let part = values[rest.removeFirst()] else {
-          throw Unimportable("the specifier %\(letter) is not supported; %% is a percent sign")
+          throw Unimportable(
+            "the specifier %\(letter) is not supported; write %% for a literal percent sign")
         }
         result.append(part)
         continue
@@ -101,7 +102,11 @@ struct Specifiers {
 
   func literal(_ text: String) throws(Unimportable) -> String {
     guard let literal = try expand(text).literal else {
-      throw Unimportable("only the host knows what \(text.cited) stands for; write it out")
+      throw Unimportable(
+        """
+        the value of \(text.cited) is known only on the host; replace the specifier with its \
+        value
+        """)
     }
     return literal
   }

@@ -3,8 +3,10 @@ import Messages
 import Units
 
 extension Import {
-  /// - Parameter owner: of a user's units; nil for those of the system.
-  /// - Throws: what `folders` throws.
+  /// Reads a timer and its service, and adds their job.
+  ///
+  /// - Parameter owner: the user who owns the units, or nil for system units.
+  /// - Throws: any error that `folders` throws.
   public mutating func read(timer name: String, in folders: UnitFolders, owner: String?) throws {
     let set = options.setName("timer", TimerReader.title(UnitName(name), owner))
     sets.insert(set)
@@ -22,7 +24,7 @@ extension Import {
   }
 }
 
-/// Makes one job of a timer (systemd.timer(5)) and its service.
+/// Creates one job from a timer (systemd.timer(5)) and its service.
 private struct TimerReader {
   private static let maxTriggers = 32
 
@@ -43,18 +45,19 @@ private struct TimerReader {
     (self.owner, self.options, job) = (owner, options, options.template)
     var timer = try UnitFile(name, in: folders)
     guard timer.name.instance != "" else {
-      throw Unimportable("it is a template; name an instance, as in \(timer.name.stem)NAME.timer")
+      throw Unimportable(
+        "the timer is a template; specify an instance, such as \(timer.name.stem)NAME.timer")
     }
     let unit = try Specifiers(timer.name, owner: owner).literal(timer.value("Unit") ?? "%N.service")
     guard unit.hasSuffix(".service"), !unit.contains("/") else {
-      throw Unimportable("it starts \(unit.cited), which is no service")
+      throw Unimportable("the timer starts \(unit.cited), which is not a service")
     }
     (self.timer, service) = (timer, try UnitFile(unit, in: folders))
   }
 
   mutating func read() throws {
     job.name = options.namePrefix + JobName.distinct(Self.title(timer.name, owner))
-    // A service runs once at a time, whichever trigger started it.
+    // systemd never runs a service concurrently with itself, whichever trigger started it.
     if options.overlap != .allow { job.concurrency = Concurrency(limit: 1) }
     try readTriggers()
     try readProcess()
@@ -66,7 +69,7 @@ private struct TimerReader {
     let triggers = timer.list(
       of: "OnCalendar OnBootSec OnStartupSec OnActiveSec OnUnitActiveSec OnUnitInactiveSec".words)
     guard triggers.count <= Self.maxTriggers else {
-      throw Unimportable("it has more than \(Self.maxTriggers) triggers")
+      throw Unimportable("the timer has more than \(Self.maxTriggers) triggers")
     }
     let isPersistent = timer.flag("Persistent")
     for (key, value) in triggers {
@@ -79,15 +82,18 @@ private struct TimerReader {
     }
     job.atBoot = bootDelay != nil
     guard job.atBoot || !schedules.isEmpty else {
-      throw Unimportable("it has no OnCalendar= or On…Sec=")
+      throw Unimportable("the timer has no OnCalendar= or On…Sec= setting")
     }
     if schedules.count > 1 {
-      notes.append("a time that several of its triggers name runs once for each")
+      notes.append(
+        "if several of the timer's triggers match the same time, the job runs once for each")
     }
     guard !schedules.isEmpty else { return }
     let isFixed = timer.flag("FixedRandomDelay")
     guard let delay = try Self.duration(timer.value("RandomizedDelaySec")) else { return }
-    if delay > .hours(24) { notes.append("RandomizedDelaySec= is cut to 24 hours") }
+    if delay > .hours(24) {
+      notes.append("RandomizedDelaySec= is reduced to the maximum of 24 hours")
+    }
     for index in schedules.indices {
       let duration = min(delay, .hours(24))
       if isFixed { schedules[index].spread = duration } else { schedules[index].jitter = duration }
@@ -106,8 +112,10 @@ private struct TimerReader {
     }
     guard let seconds = try UnitValue.seconds(value) else { return }
     guard key.hasPrefix("OnUnit") else {
-      if key != "OnBootSec" { notes.append("\(key)= counts from the host's boot") }
-      if bootDelay != nil { notes.append("only the first run after a boot is imported") }
+      if key != "OnBootSec" { notes.append("\(key)= is measured from the host's boot") }
+      if bootDelay != nil {
+        notes.append("only the earliest of the triggers that run after a boot is imported")
+      }
       bootDelay = min(seconds, bootDelay ?? .max)
       return
     }
@@ -123,13 +131,16 @@ private struct TimerReader {
     schedule.catchUp = .latest
     schedules.append(schedule)
     notes.append(
-      "\(key)= becomes every \(duration) from the import on; a run does not move the next one")
+      """
+      \(key)= becomes a fixed interval of \(duration) that starts at the import; unlike in \
+      systemd, a run does not shift the next one
+      """)
   }
 
   private mutating func readProcess() throws {
     let descriptions = [service.value("Description"), timer.value("Description")].compactMap { $0 }
     let specifiers = Specifiers(service.name, owner: owner)
-    // Without a description, the subject of a mail would show the generated script.
+    // Without a description, the subject of an email would show the generated script.
     job.description =
       descriptions.first.map { (try? specifiers.literal($0)) ?? $0 } ?? service.name.full
     let restart = try RestartPolicy(of: &service)
@@ -156,21 +167,24 @@ private struct TimerReader {
     if let quota = service.value("CPUQuota") {
       guard quota.hasSuffix("%"), let percent = Double(quota.dropLast()),
         (0.1...1e5).contains(percent)
-      else { throw Unimportable("CPUQuota= \(quota.cited) is no percentage") }
+      else {
+        throw Unimportable(
+          "invalid CPUQuota= value \(quota.cited): expected a percentage, such as 50%")
+      }
       limits.cpuPermille = UInt32(percent * 10)
     }
     if limits != ResourceLimits() { job.resources = limits }
   }
 
-  /// The first of `soft:hard`; 0 for none.
+  /// Returns the soft limit of `soft:hard`, or 0 if there is no limit.
   private mutating func limit(_ keys: String...) -> UInt64 {
     guard let (key, value) = service.list(of: keys).last else { return 0 }
     if let size = UnitValue.size(value.parts(":")[0]) { return UInt64(size) }
-    notes.append("\(key)= \(value.cited) is left out; write an absolute number")
+    notes.append("ignoring the \(key)= value \(value.cited); use an absolute number")
     return 0
   }
 
-  /// Nil also for 0 and `infinity`.
+  /// Returns nil for a missing value, 0 and `infinity`.
   private static func duration(_ text: String?) throws -> TimeSpan? {
     try text.flatMap(UnitValue.seconds).flatMap { $0 > 0 ? .seconds($0) : nil }
   }

@@ -1,4 +1,4 @@
-/// A `Condition…=` or `Assert…=` of systemd.unit(5) as a test of the shell.
+/// Converts a `Condition…=` or `Assert…=` setting of systemd.unit(5) to a shell test.
 struct UnitCondition {
   private static let kinds = """
     PathExists PathExistsGlob PathIsDirectory PathIsSymbolicLink PathIsMountPoint PathIsReadWrite \
@@ -11,7 +11,7 @@ struct UnitCondition {
   static let assertionKeys = kinds.map { "Assert" + $0 }
   static let keys = conditionKeys + assertionKeys
 
-  /// In the order of their numbers.
+  /// The capability names, in numerical order.
   private static let capabilities = """
     CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE \
     NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT \
@@ -20,7 +20,8 @@ struct UnitCondition {
     PERFMON BPF CHECKPOINT_RESTORE
     """.words.map { "CAP_" + $0 }
 
-  /// With `|`, it is enough that one such condition holds.
+  /// Whether the condition has the `|` prefix. Only one of the conditions with that prefix needs to
+  /// hold.
   let isAlternative: Bool
   private(set) var test = ""
   private(set) var functions: [ShellFunction] = []
@@ -29,7 +30,7 @@ struct UnitCondition {
   /// The arguments of `ShellFunction.accessible`, for a job that cannot see all that root sees.
   private(set) var access: String?
 
-  /// - Parameter isOfUser: whether it is a unit of `systemctl --user`.
+  /// - Parameter isOfUser: whether the unit is a user unit (`systemctl --user`).
   init(_ key: String, _ value: String, _ specifiers: Specifiers, isOfUser: Bool)
     throws(Unimportable)
   {
@@ -47,7 +48,11 @@ struct UnitCondition {
   }
 
   private static var unsupported: Unimportable {
-    Unimportable("a job cannot test this as systemd does; write the test as an ExecCondition=")
+    Unimportable(
+      """
+      a job cannot evaluate this condition as systemd does; rewrite it as an ExecCondition= \
+      command
+      """)
   }
 
   private mutating func testPath(_ kind: String, _ text: String, _ specifiers: Specifiers)
@@ -83,7 +88,7 @@ struct UnitCondition {
     switch (kind, UnitValue.boolean(text)) {
     case ("Host", _): (test, functions) = ("_is_host \(word)", [.isHost])
     case ("User", _) where !isOfUser:
-      // It is about the user of the service manager, and not about User=.
+      // The condition tests the service manager's user, not User=.
       test = ["root", "0", "@system"].contains(try specifiers.literal(text)) ? "true" : "false"
     case ("User", _) where text != "@system":
       test = "[ \"$(id -u\(text.number == nil ? "n" : ""))\" = \(word) ]"

@@ -1,13 +1,14 @@
 public import Units
 
-/// The folders in which units and their drop-ins are looked for.
+/// The directories that are searched for units and their drop-ins.
 public struct UnitFolders {
-  /// The first one that has a file wins.
+  /// The search path. The first directory that contains a file takes precedence.
   let paths: [String]
   let names: (_ folder: String) throws -> [String]
   let contents: (_ path: String) throws -> Bytes?
 
-  /// The functions return nothing for what does not exist, and throw for what cannot be read.
+  /// `names` and `contents` must return nothing for a missing path, and throw for an unreadable
+  /// one.
   public init(
     _ paths: [String], names: @escaping (String) throws -> [String],
     contents: @escaping (String) throws -> Bytes?
@@ -16,7 +17,7 @@ public struct UnitFolders {
   }
 }
 
-/// `backup@db.timer`
+/// The parts of a unit name, such as `backup@db.timer`.
 struct UnitName {
   let full: String
   let kind: String
@@ -32,7 +33,7 @@ struct UnitName {
 
   var files: [String] { instance == nil ? [full] : [full, "\(prefix)@.\(kind)"] }
 
-  /// The most specific first.
+  /// The names of the unit's drop-in directories, the most specific first.
   var dropInFolders: [String] {
     let words = prefix.parts("-")
     let groups = (1..<words.count).reversed().map {
@@ -42,8 +43,8 @@ struct UnitName {
   }
 }
 
-/// The settings of a unit and its drop-ins (systemd.syntax(7)). It remembers which settings have been
-/// read, so that the others can be named.
+/// The settings of a unit and its drop-ins (systemd.syntax(7)). It tracks which settings have been
+/// read, so that the others can be reported.
 struct UnitFile {
   let name: UnitName
   private var settings: [String: [(order: Int, value: String)]] = [:]
@@ -59,7 +60,10 @@ struct UnitFile {
     }
     guard let main else {
       throw Unimportable(
-        "\(unit) is not in \(folders.paths.joined(separator: ", ")); name its folder with --unit-path"
+        """
+        \(unit) not found in \(folders.paths.joined(separator: ", ")); specify its directory \
+        with --unit-path
+        """
       )
     }
     guard !main.bytes.isEmpty else { throw Unimportable("\(main.path) is masked or empty") }
@@ -74,7 +78,8 @@ struct UnitFile {
     for (_, path) in dropIns.sorted(by: <) { try add(folders.contents(path) ?? [], path: path) }
   }
 
-  /// A key that is in the wrong section begins with that section, as in `[Unit] User`.
+  /// The settings that have not been read. A key in the wrong section is prefixed with that
+  /// section, as in `[Unit] User`.
   var unread: [(key: String, value: String)] {
     settings.keys.filter { !read.contains($0) }.sorted().compactMap { key in
       peek(key).map { (key, $0) }
@@ -88,7 +93,8 @@ struct UnitFile {
 
   func peek(_ key: String) -> String? { peekAll(key).last }
 
-  /// The values of keys that form one list, which an empty value of any of them clears.
+  /// Returns the values of keys that share one list. An empty value of any of the keys clears the
+  /// list.
   mutating func list(of keys: [String]) -> [(key: String, value: String)] {
     read.formUnion(keys)
     let all = keys.flatMap { key in (settings[key] ?? []).map { (key, $0) } }
@@ -101,16 +107,16 @@ struct UnitFile {
 
   mutating func flag(_ key: String) -> Bool { value(key).flatMap(UnitValue.boolean) == true }
 
-  /// The error for a setting that a job cannot reproduce.
+  /// Returns the error for a setting that a job cannot reproduce.
   func refusal(_ key: String, _ reason: String) -> Unimportable {
-    Unimportable("\(key)= of \(name.full): \(reason)")
+    Unimportable("\(key)= in \(name.full): \(reason)")
   }
 
   private mutating func add(_ bytes: Bytes, path: String) throws(Unimportable) {
     var (section, pending) = ("", "")
     for (index, (text, isValid)) in (TextLines(bytes).lines + [("", true)]).enumerated() {
       if ["#", ";"].contains(text.trimmed.unicodeScalars.first) { continue }
-      guard isValid else { throw Unimportable("\(path), line \(index + 1) is not UTF-8 text") }
+      guard isValid else { throw Unimportable("\(path), line \(index + 1) is not valid UTF-8") }
       if text.unicodeScalars.reversed().prefix(while: { $0 == "\\" }).count % 2 == 1 {
         pending += String(text.unicodeScalars.dropLast()) + " "
         continue
@@ -123,7 +129,7 @@ struct UnitFile {
         guard section != "[Install]", !section.hasPrefix("[X-"), !key.hasPrefix("X-") else {
           continue
         }
-        // Systemd ignores a setting in the wrong section, so it stays unread.
+        // systemd ignores a setting in the wrong section, so it stays unread.
         let isInPlace = UnitSettings.belongs(key.trimmed, in: section, ofKind: name.kind)
         count += 1
         settings[(isInPlace ? "" : section + " ") + key.trimmed, default: []].append(

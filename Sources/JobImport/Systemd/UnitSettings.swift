@@ -1,14 +1,17 @@
-/// Classifies the settings of systemd.unit(5), systemd.timer(5), systemd.service(5), systemd.exec(5),
-/// systemd.kill(5) and systemd.resource-control(5). A setting that is in no list is refused.
+/// Classifies the settings of systemd.unit(5), systemd.timer(5), systemd.service(5),
+/// systemd.exec(5), systemd.kill(5) and systemd.resource-control(5). A setting that is not listed
+/// is rejected.
 enum UnitSettings {
   private enum Treatment {
-    /// The import reads it. Where it does not, the setting has no effect on a run, and gets a warning.
+    /// The import reproduces the setting. If it goes unread, it has no effect on a run and gets a
+    /// warning.
     case reproduced
-    /// It changes nothing about a run.
+    /// The setting has no effect on a run.
     case silent
-    /// It only orders, restricts, tunes or logs a run, so the job runs without it after a warning.
+    /// The setting only orders, restricts, tunes or logs a run, so the job runs without it after a
+    /// warning.
     case ignored
-    /// It changes what runs, unless it is switched off.
+    /// The setting changes what runs, so the unit is rejected unless the setting is turned off.
     case refused(String)
   }
 
@@ -38,7 +41,7 @@ enum UnitSettings {
     (.refused("a job cannot restart or stop its host"), "SuccessAction JobTimeoutAction"),
   ])
 
-  /// These may be in `[Unit]` or in `[Service]`.
+  /// These settings may appear in either `[Unit]` or `[Service]`.
   private static let ofBoth = table([
     (.reproduced, "StartLimitInterval StartLimitBurst"), (.ignored, "RebootArgument"),
     (.refused("a job cannot restart or stop its host"), "FailureAction StartLimitAction"),
@@ -54,7 +57,7 @@ enum UnitSettings {
       """
     ),
     (.ignored, "WakeSystem DeferReactivation RandomizedOffsetSec"),
-    (.refused("a job has no such trigger"), "OnClockChange OnTimezoneChange"),
+    (.refused("jobs do not support this trigger"), "OnClockChange OnTimezoneChange"),
   ])
 
   private static let ofServices = table([
@@ -71,7 +74,7 @@ enum UnitSettings {
       MemoryMax MemoryLimit TasksMax CPUQuota LimitCPU LimitFSIZE LimitNOFILE
       """
     ),
-    // Systemd's sandbox.
+    // The settings of systemd's sandbox.
     (
       .ignored,
       """
@@ -105,7 +108,7 @@ enum UnitSettings {
       ManagedOOMMemoryPressure ManagedOOMMemoryPressureLimit ManagedOOMPreference
       """
     ),
-    // Logging, and settings that matter only together with a refused one or to a daemon.
+    // Logging, and settings that matter only to a daemon or together with a rejected setting.
     (
       .ignored,
       """
@@ -119,7 +122,11 @@ enum UnitSettings {
       """
     ),
     (
-      .refused("without it, the commands would work on the host's files"),
+      .refused(
+        """
+        jobs do not support this setting, and without it the commands would operate on the \
+        host's files
+        """),
       """
       RootDirectory RootImage ExtensionDirectories ExtensionImages MountImages BindPaths
       BindReadOnlyPaths TemporaryFileSystem
@@ -131,19 +138,22 @@ enum UnitSettings {
       "LoadCredential LoadCredentialEncrypted SetCredential SetCredentialEncrypted ImportCredential"
     ),
     (
-      .refused("a job has only the variables of Environment= and EnvironmentFile="),
+      .refused("a job gets only the variables from Environment= and EnvironmentFile="),
       "PassEnvironment UnsetEnvironment PAMName"
     ),
-    (.refused("name each program by its absolute path instead"), "ExecSearchPath"),
     (
-      .refused("a job cannot give this to its commands"),
+      .refused("jobs do not support this setting; use the absolute path of each program instead"),
+      "ExecSearchPath"
+    ),
+    (
+      .refused("a job cannot provide this to its commands"),
       """
       AmbientCapabilities Personality Delegate Sockets OpenFile StandardInputText StandardInputData
       USBFunctionDescriptors USBFunctionStrings
       """
     ),
     (.refused("only systemd can supervise the service in this way"), "WatchdogSec BusName"),
-    (.refused("systemd would start the service only once; remove it"), "RemainAfterExit"),
+    (.refused("systemd would start the service only once; remove this setting"), "RemainAfterExit"),
     (
       .refused("only Restart=on-failure with a fixed RestartSec= is supported"),
       "RestartForceExitStatus RestartSteps RestartMaxDelaySec"
@@ -169,9 +179,9 @@ enum UnitSettings {
     return isUnknown || (kind == "timer" ? ofTimers[key] : ofServices[key] ?? ofBoth[key]) != nil
   }
 
-  /// Returns a warning that names the unread settings, or nil if there are none.
+  /// Returns a warning that lists the unread settings, or nil if there are none.
   ///
-  /// - Throws: if one of them changes what runs.
+  /// - Throws: if any of them changes what runs.
   static func warning(of unit: UnitFile) throws(Unimportable) -> String? {
     var (ignored, refusals) = ([String](), [String]())
     for (key, value) in unit.unread {
@@ -181,7 +191,7 @@ enum UnitSettings {
       case .reproduced, .ignored: ignored.append(key + "=")
       case .refused(let reason):
         if value == "none" || UnitValue.boolean(value) == false { continue }
-        // In a timer's [Unit], a setting is about the timer and not about the runs.
+        // A setting in a timer's [Unit] section applies to the timer, not to its runs.
         if unit.name.kind == "timer", ofTimers[key] == nil {
           ignored.append(key + "=")
         } else {
@@ -195,6 +205,6 @@ enum UnitSettings {
     guard refusals.isEmpty else { throw Unimportable(refusals.prefix(10).joined(separator: ". ")) }
     guard !ignored.isEmpty else { return nil }
     return
-      "the job runs without these settings of \(unit.name.full): \(ignored.joined(separator: ", "))"
+      "these settings in \(unit.name.full) are ignored: \(ignored.joined(separator: ", "))"
   }
 }

@@ -1,8 +1,8 @@
 import Units
 
-/// The kinds of values in a unit file.
+/// Parses the kinds of values in a unit file.
 enum UnitValue {
-  /// In microseconds.
+  /// The length of each time unit, in microseconds.
   private static let timeUnits = table([
     "us usec µs μs": 1, "ms msec": 1e3, " s sec second seconds": 1e6, "m min minute minutes": 60e6,
     "h hr hour hours": 3_600e6, "d day days": 86_400e6, "w week weeks": 604_800e6,
@@ -19,11 +19,11 @@ enum UnitValue {
       uniqueKeysWithValues: rows.flatMap { row in row.key.parts(" ").map { ($0, row.value) } })
   }
 
-  /// `1h 30min`, rounded up to seconds; nil for `infinity`.
+  /// Parses a duration such as `1h 30min`, rounded up to seconds. Returns nil for `infinity`.
   static func seconds(_ text: String) throws(Unimportable) -> Int64? {
     if text == "infinity" { return nil }
     guard let microseconds = sum(text, timeUnits) else {
-      throw Unimportable("\(text.cited) is no time span, such as 1h 30min")
+      throw Unimportable("invalid duration \(text.cited); use a value such as 1h 30min")
     }
     return (microseconds + 999_999) / 1_000_000
   }
@@ -33,12 +33,12 @@ enum UnitValue {
     return ["0", "no", "n", "false", "f", "off"].contains(text.lowercased()) ? false : nil
   }
 
-  /// `0750`
+  /// Whether `text` is an octal file mode, such as `0750`.
   static func isMode(_ text: String) -> Bool {
     text.number != nil && UInt16(text, radix: 8).map { $0 <= 0o7777 } == true
   }
 
-  /// `512M`, or a count; 0 for `infinity`.
+  /// Parses a size such as `512M`, or a count. Returns 0 for `infinity`.
   static func size(_ text: String) -> Int64? { text == "infinity" ? 0 : sum(text, sizeUnits) }
 
   private static func sum(_ text: String, _ units: [String: Double]) -> Int64? {
@@ -55,7 +55,8 @@ enum UnitValue {
     return total < 1e18 ? Int64(total) : nil
   }
 
-  /// Splits at blanks, and resolves quotes and C escapes. `raw` is the word as it was written.
+  /// Splits a line at whitespace, and resolves quotes and C escapes. `raw` is the word as it was
+  /// written.
   static func words(_ line: String) throws(Unimportable) -> [(text: String, raw: String)] {
     var words: [(text: String, raw: String)] = []
     var rest = Bytes(line.trimmed.utf8)[...]
@@ -72,9 +73,9 @@ enum UnitValue {
           word.append(byte)
         }
       }
-      guard quote == nil else { throw Unimportable("a quote is not closed") }
+      guard quote == nil else { throw Unimportable("a closing quote is missing") }
       guard let text = String(validating: word, as: UTF8.self), !word.contains(0) else {
-        throw Unimportable("an escape gives bytes that are not UTF-8 text")
+        throw Unimportable("an escape sequence produces a NUL byte or invalid UTF-8")
       }
       words.append((text, String(decoding: start[..<rest.startIndex], as: UTF8.self)))
       rest = rest.drop { Unicode.Scalar($0).isBlank }
