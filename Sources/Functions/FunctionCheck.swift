@@ -1,12 +1,12 @@
 import Sandbox
 public import Units
 
-/// Finds the mistakes of functions that show without running them, with the runtimes of this machine.
+/// Finds errors in handler functions without running them, using this machine's runtimes.
 public struct FunctionCheck {
   public struct Findings: Hashable, Sendable {
-    /// Each begins with file and line.
+    /// The errors, each beginning with a file and line.
     public var mistakes: [String] = []
-    /// What may be different on a worker, or could not be checked.
+    /// Problems that may not exist on a worker, and files that could not be checked.
     public var warnings: [String] = []
   }
 
@@ -15,22 +15,22 @@ public struct FunctionCheck {
   private var probe: RuntimeProbe
 
   /// - Parameters:
-  ///   - root: the module's folder, as an absolute path.
-  ///   - path: the `PATH` with the runtimes.
+  ///   - root: the absolute path of the module's directory.
+  ///   - path: the `PATH` in which to look for the runtimes.
   public init(root: String, path: String) {
     self.root = root
     self.path = path
     probe = RuntimeProbe(path: path)
   }
 
-  /// Blocks while the checker runs.
+  /// Checks one function. Blocks while the checker runs.
   public mutating func findings(of function: HandlerFunction) -> Findings {
     func unchecked(_ why: String) -> Findings {
-      Findings(warnings: ["\(function.file) is not checked before it runs: \(why)"])
+      Findings(warnings: ["cannot check \(function.file) in advance: \(why)"])
     }
     // esbuild checks JavaScript too.
     let checker: HandlerRuntime = function.runtime == .python ? .python : .typescript
-    guard probe.has(checker) else { return unchecked("that needs \(checker.programs) here") }
+    guard probe.has(checker) else { return unchecked("this machine needs \(checker.programs)") }
     let answer: HostProgram.Answer?
     do {
       answer = try PrivateDirectory.with { folder in
@@ -44,21 +44,21 @@ public struct FunctionCheck {
     } catch {
       return unchecked("\(error)")
     }
-    guard let answer else { return unchecked("the check did not end within two minutes") }
+    guard let answer else { return unchecked("the check timed out after two minutes") }
     let lines = answer.output.split(separator: "\n").map(String.init)
     switch answer.status {
     case 0: return Findings(warnings: lines)
     case Launcher.mistakeStatus: return FunctionCheck.sorted(lines, of: function)
-    default: return unchecked(lines.last ?? "the checker ended with \(answer.status)")
+    default: return unchecked(lines.last ?? "the checker failed with exit code \(answer.status)")
     }
   }
 
   private static func sorted(_ lines: [String], of function: HandlerFunction) -> Findings {
-    // The Python checker ends at its first mistake.
+    // The Python checker stops at its first error.
     guard function.runtime != .python else {
       return Findings(mistakes: lines.suffix(1), warnings: lines.dropLast())
     }
-    // Node's own `require` also finds the packages that a worker's distribution has installed.
+    // Node's `require` also finds packages that the worker's distribution has installed.
     let isCommonJS = function.runtime == .javascript && !function.file.hasSuffix(".mjs")
     let arePackages = lines.allSatisfy {
       $0.contains(": Could not resolve \"") && !$0.contains(": Could not resolve \".")

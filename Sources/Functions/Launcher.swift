@@ -1,18 +1,19 @@
 public import Sandbox
 public import Units
 
-/// The programs in `Assets` that call, compile and check functions. They are written out for each use,
-/// so that a worker needs nothing installed but the runtime.
+/// Provides the programs in `Assets` that call, compile and check handler functions. They are
+/// written to disk for each use, so that a worker needs only the runtime installed.
 public enum Launcher {
   /// The files that `compile` writes.
   public static let compiledFiles = ["handler.mjs", "handler.mjs.map"]
-  /// The exit status of `compile` and `check` for a mistake in the handler's source.
+  /// The exit status of `compile` and `check` for an error in the handler's source.
   public static let mistakeStatus: Int32 = 65
 
-  /// Differs between builds whose compilers differ, so that neither uses the other's output.
+  /// A hash of the compiler, so that builds with different compilers do not use each other's
+  /// output.
   public static let compilerVersion = Hash128(of: Bytes(asset("compile.mjs").utf8))
 
-  /// The file with the types of the context, and its text.
+  /// Returns the name and contents of the file that declares the context's types.
   public static func types(of runtime: HandlerRuntime) -> (name: String, text: String) {
     let name = runtime == .python ? "carillon_handler.py" : "carillon-handler.d.ts"
     return (name, asset(name))
@@ -20,8 +21,8 @@ public enum Launcher {
 
   /// Writes the launcher into `folder`, and returns the command that calls the function.
   ///
-  /// - Parameter compiled: the folder that `compile` wrote. Without it, TypeScript is compiled by the
-  ///   launcher.
+  /// - Parameter compiled: the directory that `compile` wrote to. If nil, the launcher compiles
+  ///   TypeScript itself.
   public static func call(
     _ function: HandlerFunction, in root: String, compiled: String?, from folder: String
   ) throws(HostFiles.Failure) -> [String] {
@@ -43,7 +44,7 @@ public enum Launcher {
     return ["/usr/bin/env", "node", "\(folder)/compile.mjs", "build", root, file, folder]
   }
 
-  /// Writes the checker into `folder`, and returns the command that prints the function's mistakes.
+  /// Writes the checker into `folder`, and returns the command that prints the function's errors.
   static func check(
     _ function: HandlerFunction, in root: String, from folder: String
   ) throws(HostFiles.Failure) -> [String] {
@@ -56,7 +57,8 @@ public enum Launcher {
     return ["/usr/bin/env", "node", "\(folder)/compile.mjs", "check"] + arguments
   }
 
-  /// `-B`: root could write byte code into a read-only bundle, which would then count as damaged.
+  /// `-B` stops root from writing bytecode into a read-only bundle, which would then count as
+  /// corrupt.
   private static func python(_ file: String) -> [String] {
     ["/usr/bin/env", "python3", "-B", file]
   }

@@ -1,25 +1,28 @@
 public import Units
 
-/// Recognizes a script that defines a function and never calls it. Such a handler does nothing, and
-/// ends COMPLETED.
+/// Detects a script that defines a function but never calls it. Such a handler does nothing, yet
+/// ends as COMPLETED.
 ///
-/// It reads the lines that begin in the first column, which are the statements of a formatted file. So
-/// it can err, and only warns.
+/// Only unindented lines are examined, which are the top-level statements of a formatted file. This
+/// heuristic can be wrong, so it only produces a warning.
 public enum ScriptWarning {
   /// Longer files are not read.
   public static let maxBytes = 64 << 10
 
-  /// The warning with the right spelling; nil if the script does something, or has another language.
+  /// Returns a warning that shows how to name the function, or nil if the script does something or
+  /// is in another language.
   public static func sentence(file: String, source: Bytes) -> String? {
     uncalledFunction(file: file, source: source).map { sentence(file: file, function: $0) }
   }
 
   public static func sentence(file: String, function: String) -> String {
-    "\(file) runs as a script, and nothing calls its function: to have that called, "
-      + "write \"handler\": \"\(file)#\(function)\""
+    """
+    \(file) runs as a script and never calls its function: to run the function, set \
+    \"handler\": \"\(file)#\(function)\"
+    """
   }
 
-  /// The function that was most likely meant.
+  /// Returns the function that was most likely meant to be called.
   public static func uncalledFunction(file: String, source: Bytes) -> String? {
     guard let runtime = HandlerFunction.runtime(ofFile: file), source.count <= maxBytes else {
       return nil
@@ -30,7 +33,8 @@ public enum ScriptWarning {
     return ["default", "main", "handler", "run"].first(where: names.contains) ?? names.last
   }
 
-  /// The functions of a file that only defines things and sets itself up; none if it does more.
+  /// Returns the functions of a file that contains only definitions and setup, or none if it does
+  /// anything else.
   private static func pythonFunctions(_ lines: [String]) -> [String] {
     let fences = [("\"\"\"", "\"\"\""), ("'''", "'''")]
     let setup = [
@@ -44,7 +48,7 @@ public enum ScriptWarning {
       if let name = word(after: ["def ", "async def "], in: line) {
         if !name.hasPrefix("_") { names.append(name) }
       } else if line.hasPrefix("try:") {
-        // Around imports it comes first. Later it may well call a function.
+        // A `try` around imports comes before the functions. A later one may well call a function.
         hasBlock = hasBlock || !names.isEmpty
       } else if !begins(line, with: setup), !isAssignment(line, without: names) {
         return []
@@ -53,7 +57,8 @@ public enum ScriptWarning {
     return hasBlock ? [] : names
   }
 
-  /// What a file that only declares things exports; nothing if it does more.
+  /// Returns the exports of a file that contains only declarations, or none if it does anything
+  /// else.
   private static func exports(_ lines: [String]) -> [String] {
     let named = [
       "export async function ", "export function ", "export const ", "module.exports.", "exports.",
@@ -61,7 +66,7 @@ public enum ScriptWarning {
     let declarations = [
       "import ", "export ", "function", "async function", "class ", "type ", "interface ", "enum ",
       "declare ", "\"use strict", "'use strict", "require(", "dotenv.",
-      // As tsc and esbuild write CommonJS.
+      // These are lines that tsc and esbuild write in CommonJS output.
       "Object.defineProperty(exports", "__export(", "0 && ",
     ]
     var names: [String] = []
@@ -83,8 +88,8 @@ public enum ScriptWarning {
     return names
   }
 
-  /// The lines that begin a statement: not indented, no closing bracket, outside of comments and of
-  /// texts over several lines.
+  /// Returns the lines that begin a statement: those that are not indented, do not begin with a
+  /// closing bracket, and are outside comments and multi-line strings.
   private static func statements(
     _ lines: [String], fences: [(open: String, close: String)], comment: String
   ) -> [String] {
@@ -103,7 +108,7 @@ public enum ScriptWarning {
     }
   }
 
-  /// `NAME = …` that calls none of the file's functions.
+  /// Whether the line is an assignment, `NAME = …`, that calls none of the file's functions.
   private static func isAssignment(_ line: String, without functions: [String]) -> Bool {
     let rest = line.dropFirst(word(at: line[...]).count).drop { $0 == " " }
     return (rest.hasPrefix("=") || rest.hasPrefix(":") && rest.contains("="))

@@ -10,26 +10,26 @@ declare module "carillon-handler" {
     offset: number;
     time: Date;
     source: string;
-    /** Empty if it has none. */
+    /** The event's key, or empty if it has none. */
     key: string;
-    /** How many events it stands for: more than 1 only if the listener coalesces. */
+    /** The number of events that this one represents. Above 1 only if the listener coalesces events. */
     count: number;
-    /** Whether a replay gives it to the job again. */
+    /** Whether the event is being delivered again by a replay. */
     replayed: boolean;
     payload: Payload;
   }
 
-  /** How a child, a needed step, or one host of such a step has ended. */
+  /** The outcome of a child execution, of a needed step, or of such a step on one host. */
   export interface Child {
     execution: string;
     job: string;
-    /** Empty for a child. */
+    /** The step's name. Empty for a child execution. */
     step: string;
-    /** Empty unless the step has a target. */
+    /** The host that ran the step. Empty unless the step has a target. */
     host: string;
     state: "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "EXPIRED";
     error: string;
-    /** `null` if there is none; a `Buffer` if it is not JSON. */
+    /** The parsed result: `null` if there is no result, or a `Buffer` if it is not JSON. */
     result: any;
   }
 
@@ -37,51 +37,54 @@ declare module "carillon-handler" {
   export type Printer = (...values: unknown[]) => void;
 
   export interface Context<Payload = any, Config = any> {
-    /** `{}` if there is none; a `Buffer` if it is not JSON. For a listener: its event's payload. */
+    /**
+     * The parsed payload: `{}` if there is none, or a `Buffer` if it is not JSON. For a listener, this
+     * is the event's payload.
+     */
     payload: Payload;
-    /** The job's config; `{}` if there is none. */
+    /** The job's config, or `{}` if there is none. */
     config: Config;
-    /** Only a listener has one. */
+    /** The event that started a listener. Undefined for other jobs. */
     event: Event<Payload> | undefined;
     execution: string;
     job: string;
-    /** The execution of which this one is a step, a host or a child. */
+    /** The parent execution's ID if this is a step, a per-host run or a child. */
     parent: string | null;
     step: string | null;
-    /** The steps that it needs, and then its children. */
+    /** The outcomes of the steps that this execution needs, followed by those of its children. */
     children: Child[];
-    /** The result of each step that it needs; of a step with a target, the result of each host. */
+    /** The result of each needed step, by name. A step with a target has a result for each host. */
     results: Record<string, any>;
-    /** From 1. */
+    /** The attempt number, starting at 1. */
     attempt: number;
     maxAttempts: number;
-    /** The fencing token: 64 bits, in decimal. */
+    /** The fencing token of this attempt, a 64-bit number in decimal. */
     token: string;
-    /** When the schedule was due; without one, when the execution was requested. */
+    /** The scheduled time or, without a schedule, the time at which the execution was requested. */
     due: Date;
-    /** When the attempt times out. */
+    /** The time at which the attempt times out. */
     deadline: Date;
-    /** Aborted at a cancellation, a timeout or a drain. The process is killed after the grace period. */
+    /** Aborted on cancellation, timeout or drain. The process is killed after the grace period. */
     signal: AbortSignal;
     /** `log` and `log.info` write to standard output, the others to standard error. */
     log: Printer & { info: Printer; warn: Printer; error: Printer };
-    /** The value of a secret that the job names. Throws for any other. */
+    /** Returns the value of one of the job's secrets. Throws for any other name. */
     secret(name: string): string;
     secretBytes(name: string): Uint8Array;
-    /** `percent` is from 0 to 100. */
+    /** Reports the attempt's progress. `percent` is a number from 0 to 100. */
     progress(percent: number, message?: string): void;
-    /** Publishes an event when the attempt completes. A failed attempt publishes none. */
+    /** Publishes an event when the attempt completes. A failed attempt publishes no events. */
     emit(name: string, payload?: unknown, options?: { key?: string; notBefore?: Date }): void;
-    /** If this attempt fails, the next one starts after so many seconds at the earliest. */
+    /** If this attempt fails, delays the next attempt by at least `seconds`. */
     retryAfter(seconds: number): void;
-    /** If this attempt fails, there is no further one. */
+    /** If this attempt fails, prevents any further attempt. */
     noRetry(): void;
-    /** Runs the execution again after so many seconds. This attempt uses up no try. */
+    /** Runs the execution again after `seconds`. This does not count toward the retry limit. */
     snooze(seconds: number): void;
-    /** Like `snooze`, and nothing else of its key (the default), job, queue or pool starts meanwhile. */
+    /** Like `snooze`, but also prevents other executions in `scope` (default: key) from starting meanwhile. */
     hold(seconds: number, options?: { scope?: "key" | "job" | "queue" | "pool"; name?: string }): void;
   }
 
-  /** The returned value is the execution's result, and has to be JSON. An exception fails the attempt. */
+  /** The return value is the execution's result and must be JSON serializable. Throwing fails the attempt. */
   export type Handler<Payload = any, Config = any> = (context: Context<Payload, Config>) => unknown;
 }

@@ -4,7 +4,8 @@
 
     def run(context: Context) -> dict: ...
 
-The worker brings its own copy of this file. One in a module's folder is for editors and type checkers.
+The worker provides its own copy of this file at run time. A copy in a module's directory is only for
+editors and type checkers.
 """
 
 from __future__ import annotations
@@ -33,63 +34,64 @@ class Event:
     source: str
     key: str
     payload: Any
-    #: How many events it stands for: more than 1 only if the listener coalesces.
+    #: The number of events that this one represents. Above 1 only if the listener coalesces events.
     count: int = 1
-    #: Whether a replay gives it to the job again.
+    #: Whether the event is being delivered again by a replay.
     replayed: bool = False
 
 
 @dataclass(frozen=True)
 class Child:
-    """How a child, a needed step, or one host of such a step has ended."""
+    """The outcome of a child execution, of a needed step, or of such a step on one host."""
 
     execution: str
     job: str
-    #: Empty for a child.
+    #: The step's name. Empty for a child execution.
     step: str
-    #: Empty unless the step has a target.
+    #: The host that ran the step. Empty unless the step has a target.
     host: str
     #: COMPLETED, FAILED, TIMEOUT, CANCELLED or EXPIRED.
     state: str
     error: str
-    #: None if there is none; bytes if it is not JSON.
+    #: The parsed result: None if there is no result, or bytes if it is not JSON.
     result: Any
 
 
 class Context:
-    """What a handler is told, and how it reports."""
+    """Provides a handler's input, and the methods with which it reports to the cluster."""
 
     def __init__(self) -> None:
         env = os.environ
-        #: `{}` if there is none; bytes if it is not JSON. For a listener: its event's payload.
+        #: The parsed payload: `{}` if there is none, or bytes if it is not JSON. For a listener, this
+        #: is the event's payload.
         self.payload: Any = Path(env["CARILLON_PAYLOAD"]).read_bytes()
         if env.get("CARILLON_CONTENT_TYPE", "application/json") == "application/json":
             self.payload = json.loads(self.payload or b"{}")
-        #: Only a listener has one.
+        #: The event that started a listener. None for other jobs.
         self.event = _event(self.payload)
         if self.event:
             self.payload = self.event.payload
-        #: The job's config; `{}` if there is none.
+        #: The job's config, or `{}` if there is none.
         self.config: Any = json.loads(Path(env["CARILLON_CONFIG"]).read_bytes() or b"{}")
         self.execution = env["CARILLON_EXECUTION"]
         self.job = env["CARILLON_JOB"]
-        #: The execution of which this one is a step, a host or a child; else None.
+        #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
         self.parent = env.get("CARILLON_PARENT")
         self.step = env.get("CARILLON_STEP")
-        #: The steps that it needs, and then its children.
+        #: The outcomes of the steps that this execution needs, followed by those of its children.
         self.children = _children()
-        #: The result of each step that it needs; of a step with a target, the result of each host.
+        #: The result of each needed step, by name. A step with a target has a result for each host.
         self.results = _results(self.children)
-        #: From 1.
+        #: The attempt number, starting at 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
         self.max_attempts = int(env["CARILLON_MAX_ATTEMPTS"])
-        #: The fencing token.
+        #: The fencing token of this attempt.
         self.token = int(env["CARILLON_TOKEN"])
-        #: When the schedule was due; without one, when the execution was requested.
+        #: The scheduled time or, without a schedule, the time at which the execution was requested.
         self.due = _time(env["CARILLON_DUE"])
-        #: When the attempt times out.
+        #: The time at which the attempt times out.
         self.deadline = _time(env["CARILLON_DEADLINE"])
-        #: Set at a cancellation, a timeout or a drain. The process is killed after the grace period.
+        #: Set on cancellation, timeout or drain. The process is killed after the grace period.
         self.signal = threading.Event()
 
     def log(self, *values: object) -> None:
@@ -97,52 +99,55 @@ class Context:
         print(*values, flush=True)
 
     def secret(self, name: str) -> str:
-        """The value of a secret that the job names. Raises `LookupError` for any other."""
+        """Returns the value of one of the job's secrets. Raises `LookupError` for any other name."""
         return self.secret_bytes(name).decode()
 
     def secret_bytes(self, name: str) -> bytes:
         if name not in os.environ.get("CARILLON_SECRET_NAMES", "").split():
-            raise LookupError(f'the job has no secret {name!r}: name it under its "secrets"')
+            raise LookupError(f'the job has no secret {name!r}: add it to the job\'s "secrets"')
         return Path(os.environ["CARILLON_SECRETS"], name).read_bytes()
 
     def progress(self, percent: float, message: str = "") -> None:
-        """`percent` is from 0 to 100."""
+        """Reports the attempt's progress. `percent` is a number from 0 to 100."""
         if not 0 <= percent <= 100:
-            raise ValueError(f"progress is a number from 0 to 100, not {percent!r}")
+            raise ValueError(f"progress must be a number from 0 to 100, not {percent!r}")
         _report({"progress": percent, "message": str(message)})
 
     def emit(
         self, name: str, payload: Any = None, *, key: str = "", not_before: datetime | None = None
     ) -> None:
-        """Publishes an event when the attempt completes. A failed attempt publishes none."""
+        """Publishes an event when the attempt completes. A failed attempt publishes no events."""
         if not isinstance(name, str) or not re.fullmatch(r"[\w-]+(\.[\w-]+)*", name, re.ASCII):
             raise ValueError(
-                f"{name!r} is no event name: dotted parts of letters, digits, '_' and '-'"
+                f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots"
             )
         line = {"name": name, "key": str(key)}
         if not_before is not None:
             if not isinstance(not_before, datetime):
-                raise TypeError(f"not_before is a datetime, not {not_before!r}")
+                raise TypeError(f"not_before must be a datetime, not {not_before!r}")
             line["not_before"] = not_before.astimezone(timezone.utc).isoformat()
         try:
             _report(line if payload is None else {**line, "payload": payload})
         except (TypeError, ValueError) as error:
-            raise TypeError(f"the payload of {name} is no JSON: {error}") from None
+            raise TypeError(f"the payload of {name} is not JSON serializable: {error}") from None
 
     def retry_after(self, seconds: float) -> None:
-        """If this attempt fails, the next one starts after so many seconds at the earliest."""
+        """If this attempt fails, delays the next attempt by at least `seconds`."""
         _report({"retry_after": seconds})
 
     def no_retry(self) -> None:
-        """If this attempt fails, there is no further one."""
+        """If this attempt fails, prevents any further attempt."""
         _report({"final": True})
 
     def snooze(self, seconds: float) -> None:
-        """Runs the execution again after so many seconds. This attempt uses up no try."""
+        """Runs the execution again after `seconds`. This does not count toward the retry limit."""
         _report({"snooze": seconds})
 
     def hold(self, seconds: float, scope: str = "key", name: str = "") -> None:
-        """Like `snooze`, and nothing else of its "key", "job", "queue" or "pool" starts meanwhile."""
+        """Like `snooze`, but also prevents other executions in `scope` from starting meanwhile.
+
+        `scope` is "key", "job", "queue" or "pool".
+        """
         _report({"hold": {"scope": scope, "name": str(name), "seconds": seconds, "snooze": True}})
 
 
@@ -182,7 +187,7 @@ def _results(children: list[Child]) -> dict[str, Any]:
 
 
 def _event(payload: Any) -> Event | None:
-    # A requeue of a listener's execution has the event in its payload, and nowhere else.
+    # When a listener's execution is requeued, the event is available only in its payload.
     if os.environ.get("CARILLON_ORIGIN") not in ("EVENT", "REQUEUE", "REPLAY"):
         return None
     keys = {"event", "id", "offset", "time", "source"}

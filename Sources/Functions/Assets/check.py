@@ -2,8 +2,8 @@
 
 python3 check.py ROOT FILE NAME
 
-A mistake is printed as `file:line: text`, with exit status 65. What a worker may have all the same is
-printed alike, with exit status 0.
+An error is printed as `file:line: text`, with exit status 65. A missing import that a worker may still
+have is printed in the same form, with exit status 0.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import importlib.machinery
 import sys
 from pathlib import Path
 
-# With one of these, a file can have names that its text does not show.
+# A file that uses one of these can define names that do not appear in its source.
 DYNAMIC = {"*", "__getattr__", "globals", "locals", "vars", "exec", "setattr"}
 
 
@@ -23,7 +23,7 @@ class SourceError(Exception):
 
 def parse(path: Path, root: Path) -> ast.Module:
     try:
-        # Unlike `ast.parse`, this also finds a `return` outside of a function and the like.
+        # Unlike `ast.parse`, this also finds errors such as a `return` outside a function.
         compile(path.read_bytes(), str(path), "exec", dont_inherit=True)
         return ast.parse(path.read_bytes())
     except (SyntaxError, ValueError) as error:
@@ -32,7 +32,7 @@ def parse(path: Path, root: Path) -> ast.Module:
 
 
 def may_define(tree: ast.Module, name: str) -> bool:
-    """Any binding outside of functions and classes will do: only running the file could tell more."""
+    """Accepts any top-level binding of `name`, because only running the file could tell more."""
     bound = {name for n in ast.walk(tree) if isinstance(n, ast.Global) for name in n.names}
     nodes: list[ast.AST] = [tree]
     while nodes:
@@ -52,12 +52,12 @@ def check_name(tree: ast.Module, file: str, name: str) -> None:
     if may_define(tree, name):
         return
     own = [n.name for n in tree.body if isinstance(n, (ast.FunctionDef, ast.AsyncFunctionDef))]
-    hint = f"it has {', '.join(own[:20])}" if own else f"write: def {name}(context):"
-    raise SourceError(f"{file}:1: it has no function '{name}'; {hint}")
+    hint = f"the file defines {', '.join(own[:20])}" if own else f"add 'def {name}(context):'"
+    raise SourceError(f"{file}:1: function '{name}' not found; {hint}")
 
 
 def find(module: str, folders: list[Path]) -> Path | None:
-    """The file of a module, or the folder of a package without one."""
+    """Returns a module's file, or the directory of a package that has no `__init__.py`."""
     for folder in folders:
         base = folder.joinpath(*module.split("."))
         suffixes = importlib.machinery.all_suffixes()
@@ -74,16 +74,16 @@ def is_installed(name: str) -> bool:
 
 
 def check_imports(path: Path, root: Path, folders: list[Path], seen: set[Path]) -> None:
-    """Follows the imports at the top level: those within `try` or `if` may be optional."""
+    """Follows only top-level imports, because those inside `try` or `if` may be optional."""
     if path in seen or path.suffix != ".py":
         return
     seen.add(path)
     for node in parse(path, root).body:
         if not isinstance(node, (ast.Import, ast.ImportFrom)):
             continue
-        place, level = f"{path.relative_to(root)}:{node.lineno}", getattr(node, "level", 0)
+        location, level = f"{path.relative_to(root)}:{node.lineno}", getattr(node, "level", 0)
         if level > len(path.relative_to(root).parts):
-            raise SourceError(f"{place}: the import leads out of the module's folder")
+            raise SourceError(f"{location}: the import points outside the module's directory")
         within = [path.parents[level - 1]] if level else folders
         names = [alias.name for alias in node.names]
         for name in names if isinstance(node, ast.Import) else [node.module or ""]:
@@ -96,14 +96,16 @@ def check_imports(path: Path, root: Path, folders: list[Path], seen: set[Path]) 
                 ):
                     for one in names:
                         if one != "*" and not may_define(parse(found, root), one):
-                            print(f"{place}: {found.relative_to(root)} has no '{one}'")
+                            print(f"{location}: {found.relative_to(root)} does not define '{one}'")
                 for inner in [found, *(find(f"{name}.{one}", within) for one in names)]:
                     if inner:
                         check_imports(inner, root, folders, seen)
             elif level:
-                raise SourceError(f"{place}: there is no module '{name}'")
+                raise SourceError(f"{location}: no module named '{name}'")
             elif not is_installed(top):
-                print(f"{place}: '{name}' is neither in the module nor installed here")
+                print(
+                    f"{location}: '{name}' is neither in the module nor installed on this machine"
+                )
 
 
 def main() -> int:

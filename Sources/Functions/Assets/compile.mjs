@@ -1,9 +1,9 @@
-// Compiles a TypeScript handler with all that it imports into one file, with esbuild.
+// Uses esbuild to compile a TypeScript handler and all its imports into one file.
 //
 //   node compile.mjs build ROOT FILE OUT   writes handler.mjs and its source map into OUT
-//   node compile.mjs check ROOT FILE NAME  the same without output, and checks that NAME is exported
+//   node compile.mjs check ROOT FILE NAME  writes nothing, but also checks that NAME is exported
 //
-// Neither runs the handler. A mistake is printed as `file:line:column: text`, with exit status 65.
+// Neither runs the handler. An error is printed as `file:line:column: text`, with exit status 65.
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import { SourceMap } from "node:module";
@@ -11,7 +11,7 @@ import os from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 
-/** A mistake in the handler's source. Its message has the file and the line. */
+/** An error in the handler's source. Its message includes the file and the line. */
 export class SourceError extends Error {
   constructor(message, mistakes = []) {
     super(message);
@@ -19,19 +19,20 @@ export class SourceError extends Error {
   }
 }
 
-// In one file, all code would share one location. So whatever depends on it is compiled to this name,
-// and `relocate` gives each source file its own. The names are equally long, which keeps the map valid.
-const PLACE = "__carillon_00000";
+// In a single output file, all code would share one location. So every expression that depends on the
+// location is compiled to this name, and `relocate` gives each source file a name of its own. The names
+// have the same length, which keeps the source map valid.
+const LOCATION = "__carillon_00000";
 const DEFINES = [
-  `import.meta=${PLACE}`, `__dirname=${PLACE}.dirname`, `__filename=${PLACE}.filename`,
-  // Only ES modules lack their own. With it, `require.main === module` is false there too.
-  `module=${PLACE}.module`,
+  `import.meta=${LOCATION}`, `__dirname=${LOCATION}.dirname`, `__filename=${LOCATION}.filename`,
+  // Only ES modules lack a `module`. This one makes `require.main === module` false there too.
+  `module=${LOCATION}.module`,
 ];
-// One line, before which the source map gets an empty one.
+// The prelude is joined into one line, for which the source map gets an empty first line.
 const PRELUDE = `
   import { createRequire as __carillon_require } from "node:module";
   import { fileURLToPath as __carillon_path, pathToFileURL as __carillon_url } from "node:url";
-  function __carillon_place(url) {
+  function __carillon_location(url) {
     const filename = __carillon_path(url), require = __carillon_require(url);
     const resolve = (name) => {
       if (name.startsWith(".") || name.startsWith("/") || name.includes(":")) return new URL(name, url).href;
@@ -53,19 +54,19 @@ function esbuild(root, file, out, externals) {
     ...DEFINES.map((define) => `--define:${define}`),
   ];
   const run = spawnSync("esbuild", flags, { cwd: root, encoding: "utf8", maxBuffer: 64 << 20 });
-  if (run.error) throw new Error(`esbuild cannot be run: ${run.error.message}`);
+  if (run.error) throw new Error(`cannot run esbuild: ${run.error.message}`);
   if (run.status === 0) return [];
   const found = [...run.stderr.matchAll(/\[ERROR\] (.*)\n(?:\n {4}(.+):(\d+):(\d+):\n)?/g)];
   if (found.length === 0) throw new Error(`esbuild failed: ${run.stderr.trim() || run.signal}`);
   return found.map(([, text, where, line, column]) => ({
     text,
     file: where ?? file,
-    place: where ? `${where}:${line}:${Number(column) + 1}` : file,
+    location: where ? `${where}:${line}:${Number(column) + 1}` : file,
     missing: /^Could not resolve "(.*)"$/.exec(text)?.[1],
   }));
 }
 
-/** Packages often name others that they load only when asked to, such as database drivers. */
+/** Packages often refer to others that they load only on demand, such as database drivers. */
 function isOptional(mistake) {
   return mistake.missing !== undefined && /(^|\/)node_modules\//.test(mistake.file);
 }
@@ -82,30 +83,30 @@ function bundle(root, file, out) {
 }
 
 function summary(mistakes) {
-  const lines = mistakes.map((mistake) => `${mistake.place}: ${mistake.text}`);
+  const lines = mistakes.map((mistake) => `${mistake.location}: ${mistake.text}`);
   const more = lines.length > MAX_MISTAKES ? [`and ${lines.length - MAX_MISTAKES} more`] : [];
   return new SourceError([...lines.slice(0, MAX_MISTAKES), ...more].join("\n"), mistakes);
 }
 
-/** Refuses what only esbuild finds: files above the module's folder, and for Node, files without ending. */
+/** Rejects imports that only esbuild resolves: outside the module, or (for Node) without an extension. */
 function checkImports(root, inputs, isLoadedByNode) {
   for (const [file, { imports }] of Object.entries(inputs).filter(([file]) => !file.startsWith("../"))) {
     for (const { path: found, original: name = found, kind } of imports.filter((one) => !one.external)) {
       const refuse = (text) => {
         const isImport = (line) => line.includes(`"${name}"`) || line.includes(`'${name}'`);
-        throw new SourceError(`${placeOf(root, file, isImport)}: "${name}" ${text}`);
+        throw new SourceError(`${locationOf(root, file, isImport)}: "${name}" ${text}`);
       };
-      if (found.startsWith("../")) refuse(`is outside of the module's folder, at ${found}`);
+      if (found.startsWith("../")) refuse(`is outside the module's directory, at ${found}`);
       const isStatic = file.endsWith(".mjs") && kind === "import-statement" && name.startsWith(".");
       if (isLoadedByNode && isStatic && path.join(path.dirname(file), name.replace(/[?#].*/, "")) !== found) {
-        refuse(`is no file, and Node guesses no ending: name ${path.basename(found)}`);
+        refuse(`is not a file, and Node does not add file extensions: import ${path.basename(found)}`);
       }
     }
   }
 }
 
-/** `file:line` of the first line that matches. */
-export function placeOf(root, file, isMatch) {
+/** Returns `file:line` for the first line that matches. */
+export function locationOf(root, file, isMatch) {
   const line = fs.readFileSync(path.join(root, file), "utf8").split("\n").findIndex(isMatch) + 1;
   return `${file}:${Math.max(line, 1)}`;
 }
@@ -120,12 +121,12 @@ function relocate(code, map, entry) {
       // esbuild's own helpers have no source.
       if (generatedLine !== row) return name;
       if (!numbers.has(source)) numbers.set(source, numbers.size);
-      return names(numbers.get(source))[name === PLACE ? 0 : 1];
+      return names(numbers.get(source))[name === LOCATION ? 0 : 1];
     }),
   );
   const declarations = [...numbers].map(([source, number]) => {
-    const [place, require] = names(number);
-    return `var ${place} = __carillon_place(${JSON.stringify(source)}), ${require} = ${place}.require;`;
+    const [location, require] = names(number);
+    return `var ${location} = __carillon_location(${JSON.stringify(source)}), ${require} = ${location}.require;`;
   });
   if (lines[0].startsWith("#!")) lines[0] = "";
   map.mappings = `;${map.mappings}`;
@@ -139,7 +140,7 @@ function names(number) {
 
 /** Returns the names that the file exports, or null if only running it can tell. */
 export function compile(root, file, out) {
-  // esbuild reports paths without links.
+  // esbuild reports paths with symbolic links resolved.
   [root, out] = [fs.realpathSync(root), fs.realpathSync(out)];
   bundle(root, file, out);
   const read = (name) => fs.readFileSync(`${out}/${name}`, "utf8");
@@ -161,14 +162,14 @@ function sourceURL(out, source) {
   return fs.existsSync(plain) ? pathToFileURL(plain).href : new URL(source, pathToFileURL(`${out}/`)).href;
 }
 
-/** What to say if a file has no function `name`. */
+/** Returns the error for a file that does not export the function `name`. */
 export function missingExport(file, name, exported) {
   const what = name === "default" ? "has no default export" : `does not export a function '${name}'`;
   const hint =
     exported.length === 0
-      ? `write: export ${name === "default" ? "default async function " : `async function ${name}`}(context) {…}`
-      : `it exports ${exported.slice(0, 20).join(", ")}: name one as in "${file}#${exported[0]}"`;
-  return new SourceError(`${file}:1: it ${what}; ${hint}`);
+      ? `add 'export ${name === "default" ? "default async function " : `async function ${name}`}(context) {…}'`
+      : `it exports ${exported.slice(0, 20).join(", ")}: select one, such as "${file}#${exported[0]}"`;
+  return new SourceError(`${file}:1: the file ${what}; ${hint}`);
 }
 
 function check(root, file, name) {
@@ -178,7 +179,7 @@ function check(root, file, name) {
     if (exported && !exported.includes(name)) throw missingExport(file, name, exported);
   } catch (error) {
     if (/\.[mc]?ts$/.test(file) || !error.mistakes?.length) throw error;
-    // Node loads JavaScript, and reads some that esbuild does not.
+    // JavaScript is loaded by Node, which accepts some code that esbuild rejects.
     const isRead = (one) => spawnSync(process.execPath, ["--check", path.join(root, one.file)]).status === 0;
     const isImport = (one) => one.missing !== undefined || one.text.startsWith("No matching export");
     const real = error.mistakes.slice(0, 20).filter((one) => isImport(one) || !isRead(one));

@@ -1,4 +1,4 @@
-// The argument of a JavaScript or TypeScript handler, on top of the contract of all handlers.
+// The argument of a JavaScript or TypeScript handler, built on the protocol that all handlers use.
 // carillon-handler.d.ts describes it.
 import fs from "node:fs";
 import { format } from "node:util";
@@ -6,7 +6,7 @@ import { format } from "node:util";
 const { env } = process;
 const EVENT_NAME = /^[\w-]+(\.[\w-]+)*$/;
 
-/** Writes all of it, also to a pipe that is full at the moment. */
+/** Writes the whole text, and waits if the pipe is currently full. */
 export function write(descriptor, text) {
   const bytes = Buffer.from(text);
   for (let done = 0; done < bytes.length; ) {
@@ -24,15 +24,15 @@ export function report(line) {
   write(4, `${toJSON(line, "a report")}\n`);
 }
 
-/** Like JSON.stringify, but refuses what that would drop, or turn into `null` or `{}`. */
+/** Like JSON.stringify, but rejects values that it would drop or turn into `null` or `{}`. */
 export function toJSON(value, what) {
   const paths = new Map();
   return JSON.stringify(value, function (key, item) {
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
-    if (kind) throw new TypeError(`${what} is no JSON: ${path ? `${path} is` : "it is"} ${kind}`);
+    if (kind) throw new TypeError(`${what} is not JSON serializable: ${path ? `${path} is` : "it is"} ${kind}`);
     if (typeof item === "object") paths.set(item, path);
-    // Half of a surrogate pair, as cutting a text leaves it, has no form in UTF-8.
+    // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
 }
@@ -45,14 +45,14 @@ function unfitKind(item) {
   if (item instanceof Error) return "an Error: throw it, or return its message";
   // Map, Set, RegExp, generators and the like keep their contents where JSON does not look.
   const tag = Object.prototype.toString.call(item).slice(8, -1);
-  return tag !== "Object" && Object.keys(item).length === 0 ? `of the type ${tag}` : null;
+  return tag !== "Object" && Object.keys(item).length === 0 ? `of type ${tag}` : null;
 }
 
 function readInput() {
   const bytes = fs.readFileSync(env.CARILLON_PAYLOAD);
   if ((env.CARILLON_CONTENT_TYPE ?? "application/json") !== "application/json") return { payload: bytes };
   const payload = bytes.length > 0 ? JSON.parse(bytes) : {};
-  // A requeue of a listener's execution has the event in its payload, and nowhere else.
+  // When a listener's execution is requeued, the event is available only in its payload.
   const isEvent =
     ["EVENT", "REQUEUE", "REPLAY"].includes(env.CARILLON_ORIGIN) &&
     ["event", "id", "offset", "time", "source"].every((key) => payload?.[key] !== undefined);
@@ -69,7 +69,7 @@ function readFlow() {
   const children = items.map(({ result_base64: base64, ...child }) =>
     base64 === undefined ? child : { ...child, result: Buffer.from(base64, "base64") },
   );
-  // Without prototypes, since a step or a host may have any name.
+  // The objects have no prototype, because a step or a host may have any name.
   const results = Object.create(null);
   for (const { step, host, result } of children.filter((child) => child.step)) {
     if (host) (results[step] ??= Object.create(null))[host] = result;
@@ -80,7 +80,7 @@ function readFlow() {
 
 function readSecret(name) {
   if (!(env.CARILLON_SECRET_NAMES?.split(" ") ?? []).includes(name)) {
-    throw new Error(`the job has no secret ${format("%o", name)}: name it under its "secrets"`);
+    throw new Error(`the job has no secret ${format("%o", name)}: add it to the job's "secrets"`);
   }
   return fs.readFileSync(`${env.CARILLON_SECRETS}/${name}`);
 }
@@ -112,29 +112,31 @@ export function makeContext(signal) {
     secretBytes: readSecret,
     progress(percent, message = "") {
       if (!(typeof percent === "number" && percent >= 0 && percent <= 100)) {
-        throw new RangeError(`progress is a number from 0 to 100, not ${format("%o", percent)}`);
+        throw new RangeError(`progress must be a number from 0 to 100, not ${format("%o", percent)}`);
       }
       report({ progress: percent, message: String(message) });
     },
     emit(name, payload, { key = "", notBefore } = {}) {
       if (typeof name !== "string" || !EVENT_NAME.test(name)) {
         throw new TypeError(
-          `${format("%o", name)} is no event name: dotted parts of letters, digits, '_' and '-'`,
+          `invalid event name ${format("%o", name)}: use letters, digits, '_' and '-', separated by dots`,
         );
       }
       if (notBefore !== undefined && !(notBefore instanceof Date && Number.isFinite(notBefore.getTime()))) {
-        throw new TypeError(`notBefore is a Date, not ${format("%o", notBefore)}`);
+        throw new TypeError(`notBefore must be a Date, not ${format("%o", notBefore)}`);
       }
       const json = toJSON(payload, `the payload of ${name}`);
       report({ name, key: String(key), payload: json && JSON.parse(json), not_before: notBefore?.toISOString() });
     },
-    retryAfter: (span) => report({ retry_after: seconds(span, "retryAfter") }),
+    retryAfter: (duration) => report({ retry_after: seconds(duration, "retryAfter") }),
     noRetry: () => report({ final: true }),
-    snooze: (span) => report({ snooze: seconds(span, "snooze") }),
-    hold(span, options = {}) {
-      if (typeof options !== "object") throw new TypeError("hold takes seconds and { scope, name }");
+    snooze: (duration) => report({ snooze: seconds(duration, "snooze") }),
+    hold(duration, options = {}) {
+      if (typeof options !== "object") {
+        throw new TypeError("hold takes a number of seconds and an optional { scope, name }");
+      }
       const { scope = "key", name = "" } = options;
-      report({ hold: { scope, name: String(name), seconds: seconds(span, "hold"), snooze: true } });
+      report({ hold: { scope, name: String(name), seconds: seconds(duration, "hold"), snooze: true } });
     },
   };
 }

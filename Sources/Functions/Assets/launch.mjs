@@ -1,14 +1,14 @@
-// Calls the function of a JavaScript or TypeScript handler, and reports how that ended.
+// Calls the function of a JavaScript or TypeScript handler, and reports the outcome.
 //
 //   node launch.mjs ROOT FILE NAME [COMPILED]
 //
-// COMPILED is the folder that compile.mjs wrote. Without it a TypeScript file is compiled here.
+// COMPILED is the directory that compile.mjs wrote to. Without it, a TypeScript file is compiled here.
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { format, inspect } from "node:util";
-import { SourceError, compile, missingExport, placeOf } from "./compile.mjs";
+import { SourceError, compile, missingExport, locationOf } from "./compile.mjs";
 import { makeContext, report, toJSON, write } from "./context.mjs";
 
 const [given, file, name, compiled] = process.argv.splice(2);
@@ -48,10 +48,10 @@ function messageOf(error) {
   if (typeof error?.message === "string" && error.message) return error.message;
   // A connection that fails at several addresses has a message only in each of its errors.
   if (error?.errors?.length) return error.errors.map(messageOf).join("; ");
-  return error instanceof Error ? error.name : format("%s", error) || "the handler threw an empty text";
+  return error instanceof Error ? error.name : format("%s", error) || "the handler threw an empty string";
 }
 
-/** A mistake of the function as a whole, at the line of its declaration. */
+/** Returns an error about the function as a whole, located at its declaration. */
 function mistake(text) {
   const word = name.replace(/\W/g, "\\$&");
   const declaration = new RegExp(
@@ -59,10 +59,10 @@ function mistake(text) {
       ? "export\\s+default|as\\s+default|module\\.exports\\s*="
       : `(function[\\s*]+|(const|let|var)\\s+|exports\\.|^\\s*(async\\s+)?)${word}\\s*[(=:<]`,
   );
-  return new SourceError(`${placeOf(root, file, (line) => declaration.test(line))}: ${text}`);
+  return new SourceError(`${locationOf(root, file, (line) => declaration.test(line))}: ${text}`);
 }
 
-/** Gives an error of loading the place that Node's message lacks. */
+/** Adds the file and line to a load error, because Node's message lacks them. */
 function locate(error, url) {
   if (!(error instanceof Error)) return error;
   const message = error.message.split("\n")[0];
@@ -71,14 +71,15 @@ function locate(error, url) {
     const wanted = /'(.*?)'/.exec(message)?.[1] ?? "";
     const last = wanted.startsWith("/") ? path.basename(wanted) : wanted;
     const isImport = (line) => /\b(import|from|require)\b.*["'`]/.test(line) && line.includes(last);
-    const place = placeOf(root, path.relative(root, importer), isImport);
-    return new SourceError(`${place}: ${message.replace(/ imported from .*$/, "").replaceAll(`${root}/`, "")}`);
+    const location = locationOf(root, path.relative(root, importer), isImport);
+    const text = message.replace(/ imported from .*$/, "").replaceAll(`${root}/`, "");
+    return new SourceError(`${location}: ${text}`);
   }
   if (!(error instanceof SyntaxError)) return error;
   const marked = /^(?:file:\/\/)?(\/.*):(\d+)$/m;
   let found = marked.exec(error.stack);
   if (!found && !error.stack.includes(`${root}/`)) {
-    // Node prints the place in an ES module only if nothing catches the error. No code runs before it.
+    // Node prints the location in an ES module only if nothing catches the error. No code runs before it.
     const probe = ["--input-type=module", "-e", `import ${JSON.stringify(url)}`];
     found = marked.exec(spawnSync(process.execPath, probe, { encoding: "utf8", timeout: 30_000 }).stderr);
   }
@@ -102,42 +103,42 @@ function retryAsModule(error) {
   const isModule = /: (Unexpected token 'export'|Cannot use import statement outside)/.test(error?.message);
   if (!isModule || !error.message.startsWith(`${file}:`)) throw error;
   if (!spawnSync("esbuild", ["--version"]).error) return importCompiled();
-  throw new SourceError(`${error.message}; for this Node, give an ES module the ending .mjs`);
+  throw new SourceError(`${error.message}; this version of Node needs the extension .mjs for an ES module`);
 }
 
 async function load() {
   const exported = /\.[mc]?ts$/.test(file)
     ? await importCompiled()
     : await importFile(path.join(root, file)).catch(retryAsModule);
-  // `module.exports` is the default export, also where it has a default of its own.
+  // `module.exports` is the default export, even if it has a `default` of its own.
   const found = [exported[name], exported.default?.[name]].find((value) => typeof value === "function");
   if (found && Object.hasOwn(found === exported[name] ? exported : exported.default, name)) return found;
-  if (name in exported && name !== "default") throw mistake(`the export '${name}' is no function`);
+  if (name in exported && name !== "default") throw mistake(`the export '${name}' is not a function`);
   const all = { ...(typeof exported.default === "object" ? exported.default : {}), ...exported };
   const functions = Object.keys(all).filter((key) => typeof all[key] === "function");
   if (name in exported && name === "default") {
-    const hint = functions.length > 0 ? `; name one as in "${file}#${functions[0]}"` : "";
-    throw mistake(`the default export is no function${hint}`);
+    const hint = functions.length > 0 ? `; select one, such as "${file}#${functions[0]}"` : "";
+    throw mistake(`the default export is not a function${hint}`);
   }
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
 async function run() {
-  // No handler of `exit` runs if the process is replaced or ended from below.
-  report({ unfinished: mistake("the function has not returned").message });
+  // Report this in advance, because no `exit` handler runs if the process is replaced or ended natively.
+  report({ unfinished: mistake("the function did not return").message });
   const context = makeContext(cancellation.signal);
   const handler = await load();
   const value = await handler(context);
-  // A rejection that nobody handles is noticed only after the present turn.
+  // An unhandled rejection is detected only after the current turn of the event loop.
   await new Promise((resolve) => setImmediate(resolve));
-  // What was cut short is no result, whoever sent the signal.
+  // An interrupted function has no valid result, whoever sent the signal.
   cancellation.signal.throwIfAborted();
   let result;
   try {
     result = toJSON(value, "the result");
   } catch (error) {
     const text = messageOf(error).split("\n")[0];
-    throw mistake(text.startsWith("the result") ? text : `the result is no JSON: ${text}`);
+    throw mistake(text.startsWith("the result") ? text : `the result is not JSON serializable: ${text}`);
   }
   if (result !== undefined) write(3, result);
   report({ unfinished: false });
@@ -147,13 +148,13 @@ async function run() {
 
 // Otherwise the exit would drop the output that is still queued.
 for (const stream of [process.stdout, process.stderr]) stream._handle?.setBlocking?.(true);
-process.on("SIGTERM", () => cancellation.abort(new Error("the attempt was asked to end")));
+process.on("SIGTERM", () => cancellation.abort(new Error("the attempt was stopped")));
 process.on("uncaughtException", fail);
 process.on("unhandledRejection", fail);
-process.on("beforeExit", () => fail(mistake("a promise never settles: nothing is left that could settle it")));
+process.on("beforeExit", () => fail(mistake("the function awaits a promise that can never settle")));
 process.on("exit", (status) => {
   if (isOver) return;
-  reportFailure(mistake(`the process exited with ${status} before the function returned`).message);
+  reportFailure(mistake(`the process exited with code ${status} before the function returned`).message);
   process.exitCode = status || 1;
 });
 run().catch(fail);

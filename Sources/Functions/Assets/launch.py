@@ -1,4 +1,4 @@
-"""Calls the function of a Python handler, and reports how that ended.
+"""Calls the function of a Python handler, and reports the outcome.
 
 python3 launch.py ROOT FILE NAME
 """
@@ -20,13 +20,13 @@ from typing import Any, NoReturn
 
 from carillon_handler import Context, _encode, _report, _write
 
-# The module's folder is imported under this name, so that relative imports work.
+# The module's directory is imported under this name, so that relative imports work.
 PACKAGE = "_carillon_module"
 ROOT_VARIABLE = "CARILLON_FUNCTION_ROOT"
 
 
 class SourceError(Exception):
-    """A mistake in the handler's source. Its message has the file and the line."""
+    """An error in the handler's source. Its message includes the file and the line."""
 
 
 def add_package(root: str) -> None:
@@ -57,18 +57,18 @@ def find(module: ModuleType, file: str, name: str) -> Any:
         for key, value in vars(module).items()
         if inspect.isfunction(value) and value.__module__ == module.__name__
     ]
-    hint = f"it has {', '.join(own[:20])}" if own else f"write: def {name}(context):"
-    raise SourceError(f"{file}:1: it has no function '{name}'; {hint}")
+    hint = f"the file defines {', '.join(own[:20])}" if own else f"add 'def {name}(context):'"
+    raise SourceError(f"{file}:1: function '{name}' not found; {hint}")
 
 
-def place_of(function: Any, file: str) -> str:
+def location_of(function: Any, file: str) -> str:
     code = getattr(inspect.unwrap(function), "__code__", None)
     return f"{file}:{code.co_firstlineno if code else 1}"
 
 
 def wait(awaitable: Any, context: Context) -> Any:
     """Runs a coroutine. SIGTERM cancels it, as `asyncio` programs expect."""
-    import asyncio  # It takes longer to import than all else here.
+    import asyncio  # Imported late, because it is slower to import than all the rest.
 
     async def main() -> Any:
         task = asyncio.ensure_future(awaitable)
@@ -87,21 +87,21 @@ def call(root: Path, file: str, name: str) -> None:
     context = Context()
     # The interrupted code may hold the event's lock, so another thread sets it.
     signal.signal(signal.SIGTERM, lambda *_: threading.Thread(target=context.signal.set).start())
-    # Children get the usual SIGTERM, and cannot write into the result.
+    # Child processes get the default SIGTERM handling, and cannot write to the result.
     os.register_at_fork(after_in_child=lambda: signal.signal(signal.SIGTERM, signal.SIG_DFL))
     os.set_inheritable(3, False)
     os.set_inheritable(4, False)
-    # Nothing here runs after `os._exit` or `os.exec`.
-    _report({"unfinished": f"{file}:1: its import has not ended"})
+    # Report this in advance, because no code here runs after `os._exit` or `os.exec`.
+    _report({"unfinished": f"{file}:1: importing the file did not finish"})
     function = find(load(root, file), file, name)
-    place = place_of(function, file)
-    _report({"unfinished": f"{place}: the function has not returned"})
+    location = location_of(function, file)
+    _report({"unfinished": f"{location}: the function did not return"})
     try:
         inspect.signature(function).bind(context)
     except TypeError:
-        raise SourceError(f"{place}: '{name}' has to take one argument, the context") from None
+        raise SourceError(f"{location}: '{name}' must take one argument, the context") from None
     except ValueError:
-        pass  # It has no signature to check.
+        pass  # The function has no signature to check.
     try:
         value = function(context)
         if inspect.isawaitable(value):
@@ -109,31 +109,32 @@ def call(root: Path, file: str, name: str) -> None:
     except SystemExit as exit:
         if isinstance(exit.code, str):
             raise
-        raise SourceError(f"{place}: it exited with {exit.code or 0} before it returned") from None
+        text = f"the process exited with code {exit.code or 0} before the function returned"
+        raise SourceError(f"{location}: {text}") from None
     if context.signal.is_set():
-        # What was cut short is no result, whoever sent the signal.
-        raise SourceError("the attempt was asked to end")
+        # An interrupted function has no valid result, whoever sent the signal.
+        raise SourceError("the attempt was stopped")
     try:
         result = b"" if value is None else _encode(value)
     except (TypeError, ValueError, RecursionError) as error:
-        raise SourceError(f"{place}: the result is no JSON: {error}") from None
+        raise SourceError(f"{location}: the result is not JSON serializable: {error}") from None
     _write(3, result)
     _report({"unfinished": False})
 
 
 def describe(error: BaseException, root: Path, file: str) -> str:
-    """The exception's message; for a mistake in the source, after its file and line."""
+    """Returns the exception's message, prefixed with file and line for an error in the source."""
     if isinstance(error, SyntaxError) and error.filename and error.lineno:
         return f"{os.path.relpath(error.filename, root)}:{error.lineno}: {error.msg}"
     frames = traceback.extract_tb(error.__traceback__)
     own = [frame for frame in frames if frame.filename.startswith(f"{root}/")]
-    place = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
+    location = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
     if isinstance(error, ImportError):
-        return f"{place}: {error}".replace(f"{root}/", "")
+        return f"{location}: {error}".replace(f"{root}/", "")
     if isinstance(error, SystemExit) and not isinstance(error.code, str):
-        return f"{place}: it exited while it was imported"
+        return f"{location}: the process exited while the file was being imported"
     if type(error).__name__ == "CancelledError":
-        return f"{place}: it was cancelled while it waited here"
+        return f"{location}: the function was cancelled while waiting at this line"
     # The message of a KeyError is only the key.
     if isinstance(error, KeyError) or not str(error):
         return "".join(traceback.format_exception_only(type(error), error)).strip()
@@ -141,7 +142,7 @@ def describe(error: BaseException, root: Path, file: str) -> str:
 
 
 def end(status: int) -> NoReturn:
-    """Runs what `atexit` has, but waits for no thread: an idle pool must not keep the attempt alive."""
+    """Runs `atexit` handlers but joins no thread, so an idle pool cannot keep the attempt alive."""
     atexit._run_exitfuncs()
     for stream in (sys.stdout, sys.stderr):
         if not stream.closed:
@@ -170,5 +171,5 @@ def main() -> None:
 if __name__ == "__main__":
     main()
 elif __name__ == "__mp_main__":
-    # A process that `multiprocessing` has spawned looks its function up by the package's name.
+    # A process spawned by `multiprocessing` looks up its function by the package's name.
     add_package(os.environ[ROOT_VARIABLE])

@@ -17,26 +17,26 @@ declare module "carillon-handler" {
     offset: number;
     time: Date;
     source: string;
-    /** Empty if it has none. */
+    /** The event's key, or empty if it has none. */
     key: string;
-    /** How many events it stands for: more than 1 only if the listener coalesces. */
+    /** The number of events that this one represents. Above 1 only if the listener coalesces events. */
     count: number;
-    /** Whether a replay gives it to the job again. */
+    /** Whether the event is being delivered again by a replay. */
     replayed: boolean;
     payload: Payload;
   }
 
-  /** How a child, a needed step, or one host of such a step has ended. */
+  /** The outcome of a child execution, of a needed step, or of such a step on one host. */
   export interface Child {
     execution: string;
     job: string;
-    /** Empty for a child. */
+    /** The step's name. Empty for a child execution. */
     step: string;
-    /** Empty unless the step has a target. */
+    /** The host that ran the step. Empty unless the step has a target. */
     host: string;
     state: "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "EXPIRED";
     error: string;
-    /** `null` if there is none; a `Buffer` if it is not JSON. */
+    /** The parsed result: `null` if there is no result, or a `Buffer` if it is not JSON. */
     result: any;
   }
 
@@ -44,52 +44,55 @@ declare module "carillon-handler" {
   export type Printer = (...values: unknown[]) => void;
 
   export interface Context<Payload = any, Config = any> {
-    /** `{}` if there is none; a `Buffer` if it is not JSON. For a listener: its event's payload. */
+    /**
+     * The parsed payload: `{}` if there is none, or a `Buffer` if it is not JSON. For a listener, this
+     * is the event's payload.
+     */
     payload: Payload;
-    /** The job's config; `{}` if there is none. */
+    /** The job's config, or `{}` if there is none. */
     config: Config;
-    /** Only a listener has one. */
+    /** The event that started a listener. Undefined for other jobs. */
     event: Event<Payload> | undefined;
     execution: string;
     job: string;
-    /** The execution of which this one is a step, a host or a child. */
+    /** The parent execution's ID if this is a step, a per-host run or a child. */
     parent: string | null;
     step: string | null;
-    /** The steps that it needs, and then its children. */
+    /** The outcomes of the steps that this execution needs, followed by those of its children. */
     children: Child[];
-    /** The result of each step that it needs; of a step with a target, the result of each host. */
+    /** The result of each needed step, by name. A step with a target has a result for each host. */
     results: Record<string, any>;
-    /** From 1. */
+    /** The attempt number, starting at 1. */
     attempt: number;
     maxAttempts: number;
-    /** The fencing token: 64 bits, in decimal. */
+    /** The fencing token of this attempt, a 64-bit number in decimal. */
     token: string;
-    /** When the schedule was due; without one, when the execution was requested. */
+    /** The scheduled time or, without a schedule, the time at which the execution was requested. */
     due: Date;
-    /** When the attempt times out. */
+    /** The time at which the attempt times out. */
     deadline: Date;
-    /** Aborted at a cancellation, a timeout or a drain. The process is killed after the grace period. */
+    /** Aborted on cancellation, timeout or drain. The process is killed after the grace period. */
     signal: AbortSignal;
     /** `log` and `log.info` write to standard output, the others to standard error. */
     log: Printer & { info: Printer; warn: Printer; error: Printer };
-    /** The value of a secret that the job names. Throws for any other. */
+    /** Returns the value of one of the job's secrets. Throws for any other name. */
     secret(name: string): string;
     secretBytes(name: string): Uint8Array;
-    /** `percent` is from 0 to 100. */
+    /** Reports the attempt's progress. `percent` is a number from 0 to 100. */
     progress(percent: number, message?: string): void;
-    /** Publishes an event when the attempt completes. A failed attempt publishes none. */
+    /** Publishes an event when the attempt completes. A failed attempt publishes no events. */
     emit(name: string, payload?: unknown, options?: { key?: string; notBefore?: Date }): void;
-    /** If this attempt fails, the next one starts after so many seconds at the earliest. */
+    /** If this attempt fails, delays the next attempt by at least `seconds`. */
     retryAfter(seconds: number): void;
-    /** If this attempt fails, there is no further one. */
+    /** If this attempt fails, prevents any further attempt. */
     noRetry(): void;
-    /** Runs the execution again after so many seconds. This attempt uses up no try. */
+    /** Runs the execution again after `seconds`. This does not count toward the retry limit. */
     snooze(seconds: number): void;
-    /** Like `snooze`, and nothing else of its key (the default), job, queue or pool starts meanwhile. */
+    /** Like `snooze`, but also prevents other executions in `scope` (default: key) from starting meanwhile. */
     hold(seconds: number, options?: { scope?: "key" | "job" | "queue" | "pool"; name?: string }): void;
   }
 
-  /** The returned value is the execution's result, and has to be JSON. An exception fails the attempt. */
+  /** The return value is the execution's result and must be JSON serializable. Throwing fails the attempt. */
   export type Handler<Payload = any, Config = any> = (context: Context<Payload, Config>) => unknown;
 }
 
@@ -101,7 +104,8 @@ declare module "carillon-handler" {
 
     def run(context: Context) -> dict: ...
 
-The worker brings its own copy of this file. One in a module's folder is for editors and type checkers.
+The worker provides its own copy of this file at run time. A copy in a module's directory is only for
+editors and type checkers.
 """
 
 from __future__ import annotations
@@ -130,63 +134,64 @@ class Event:
     source: str
     key: str
     payload: Any
-    #: How many events it stands for: more than 1 only if the listener coalesces.
+    #: The number of events that this one represents. Above 1 only if the listener coalesces events.
     count: int = 1
-    #: Whether a replay gives it to the job again.
+    #: Whether the event is being delivered again by a replay.
     replayed: bool = False
 
 
 @dataclass(frozen=True)
 class Child:
-    """How a child, a needed step, or one host of such a step has ended."""
+    """The outcome of a child execution, of a needed step, or of such a step on one host."""
 
     execution: str
     job: str
-    #: Empty for a child.
+    #: The step's name. Empty for a child execution.
     step: str
-    #: Empty unless the step has a target.
+    #: The host that ran the step. Empty unless the step has a target.
     host: str
     #: COMPLETED, FAILED, TIMEOUT, CANCELLED or EXPIRED.
     state: str
     error: str
-    #: None if there is none; bytes if it is not JSON.
+    #: The parsed result: None if there is no result, or bytes if it is not JSON.
     result: Any
 
 
 class Context:
-    """What a handler is told, and how it reports."""
+    """Provides a handler's input, and the methods with which it reports to the cluster."""
 
     def __init__(self) -> None:
         env = os.environ
-        #: `{}` if there is none; bytes if it is not JSON. For a listener: its event's payload.
+        #: The parsed payload: `{}` if there is none, or bytes if it is not JSON. For a listener, this
+        #: is the event's payload.
         self.payload: Any = Path(env["CARILLON_PAYLOAD"]).read_bytes()
         if env.get("CARILLON_CONTENT_TYPE", "application/json") == "application/json":
             self.payload = json.loads(self.payload or b"{}")
-        #: Only a listener has one.
+        #: The event that started a listener. None for other jobs.
         self.event = _event(self.payload)
         if self.event:
             self.payload = self.event.payload
-        #: The job's config; `{}` if there is none.
+        #: The job's config, or `{}` if there is none.
         self.config: Any = json.loads(Path(env["CARILLON_CONFIG"]).read_bytes() or b"{}")
         self.execution = env["CARILLON_EXECUTION"]
         self.job = env["CARILLON_JOB"]
-        #: The execution of which this one is a step, a host or a child; else None.
+        #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
         self.parent = env.get("CARILLON_PARENT")
         self.step = env.get("CARILLON_STEP")
-        #: The steps that it needs, and then its children.
+        #: The outcomes of the steps that this execution needs, followed by those of its children.
         self.children = _children()
-        #: The result of each step that it needs; of a step with a target, the result of each host.
+        #: The result of each needed step, by name. A step with a target has a result for each host.
         self.results = _results(self.children)
-        #: From 1.
+        #: The attempt number, starting at 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
         self.max_attempts = int(env["CARILLON_MAX_ATTEMPTS"])
-        #: The fencing token.
+        #: The fencing token of this attempt.
         self.token = int(env["CARILLON_TOKEN"])
-        #: When the schedule was due; without one, when the execution was requested.
+        #: The scheduled time or, without a schedule, the time at which the execution was requested.
         self.due = _time(env["CARILLON_DUE"])
-        #: When the attempt times out.
+        #: The time at which the attempt times out.
         self.deadline = _time(env["CARILLON_DEADLINE"])
-        #: Set at a cancellation, a timeout or a drain. The process is killed after the grace period.
+        #: Set on cancellation, timeout or drain. The process is killed after the grace period.
         self.signal = threading.Event()
 
     def log(self, *values: object) -> None:
@@ -194,52 +199,55 @@ class Context:
         print(*values, flush=True)
 
     def secret(self, name: str) -> str:
-        """The value of a secret that the job names. Raises `LookupError` for any other."""
+        """Returns the value of one of the job's secrets. Raises `LookupError` for any other name."""
         return self.secret_bytes(name).decode()
 
     def secret_bytes(self, name: str) -> bytes:
         if name not in os.environ.get("CARILLON_SECRET_NAMES", "").split():
-            raise LookupError(f'the job has no secret {name!r}: name it under its "secrets"')
+            raise LookupError(f'the job has no secret {name!r}: add it to the job\'s "secrets"')
         return Path(os.environ["CARILLON_SECRETS"], name).read_bytes()
 
     def progress(self, percent: float, message: str = "") -> None:
-        """`percent` is from 0 to 100."""
+        """Reports the attempt's progress. `percent` is a number from 0 to 100."""
         if not 0 <= percent <= 100:
-            raise ValueError(f"progress is a number from 0 to 100, not {percent!r}")
+            raise ValueError(f"progress must be a number from 0 to 100, not {percent!r}")
         _report({"progress": percent, "message": str(message)})
 
     def emit(
         self, name: str, payload: Any = None, *, key: str = "", not_before: datetime | None = None
     ) -> None:
-        """Publishes an event when the attempt completes. A failed attempt publishes none."""
+        """Publishes an event when the attempt completes. A failed attempt publishes no events."""
         if not isinstance(name, str) or not re.fullmatch(r"[\w-]+(\.[\w-]+)*", name, re.ASCII):
             raise ValueError(
-                f"{name!r} is no event name: dotted parts of letters, digits, '_' and '-'"
+                f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots"
             )
         line = {"name": name, "key": str(key)}
         if not_before is not None:
             if not isinstance(not_before, datetime):
-                raise TypeError(f"not_before is a datetime, not {not_before!r}")
+                raise TypeError(f"not_before must be a datetime, not {not_before!r}")
             line["not_before"] = not_before.astimezone(timezone.utc).isoformat()
         try:
             _report(line if payload is None else {**line, "payload": payload})
         except (TypeError, ValueError) as error:
-            raise TypeError(f"the payload of {name} is no JSON: {error}") from None
+            raise TypeError(f"the payload of {name} is not JSON serializable: {error}") from None
 
     def retry_after(self, seconds: float) -> None:
-        """If this attempt fails, the next one starts after so many seconds at the earliest."""
+        """If this attempt fails, delays the next attempt by at least `seconds`."""
         _report({"retry_after": seconds})
 
     def no_retry(self) -> None:
-        """If this attempt fails, there is no further one."""
+        """If this attempt fails, prevents any further attempt."""
         _report({"final": True})
 
     def snooze(self, seconds: float) -> None:
-        """Runs the execution again after so many seconds. This attempt uses up no try."""
+        """Runs the execution again after `seconds`. This does not count toward the retry limit."""
         _report({"snooze": seconds})
 
     def hold(self, seconds: float, scope: str = "key", name: str = "") -> None:
-        """Like `snooze`, and nothing else of its "key", "job", "queue" or "pool" starts meanwhile."""
+        """Like `snooze`, but also prevents other executions in `scope` from starting meanwhile.
+
+        `scope` is "key", "job", "queue" or "pool".
+        """
         _report({"hold": {"scope": scope, "name": str(name), "seconds": seconds, "snooze": True}})
 
 
@@ -279,7 +287,7 @@ def _results(children: list[Child]) -> dict[str, Any]:
 
 
 def _event(payload: Any) -> Event | None:
-    # A requeue of a listener's execution has the event in its payload, and nowhere else.
+    # When a listener's execution is requeued, the event is available only in its payload.
     if os.environ.get("CARILLON_ORIGIN") not in ("EVENT", "REQUEUE", "REPLAY"):
         return None
     keys = {"event", "id", "offset", "time", "source"}
@@ -306,8 +314,8 @@ def _event(payload: Any) -> Event | None:
 
 python3 check.py ROOT FILE NAME
 
-A mistake is printed as `file:line: text`, with exit status 65. What a worker may have all the same is
-printed alike, with exit status 0.
+An error is printed as `file:line: text`, with exit status 65. A missing import that a worker may still
+have is printed in the same form, with exit status 0.
 """
 
 from __future__ import annotations
@@ -317,7 +325,7 @@ import importlib.machinery
 import sys
 from pathlib import Path
 
-# With one of these, a file can have names that its text does not show.
+# A file that uses one of these can define names that do not appear in its source.
 DYNAMIC = {"*", "__getattr__", "globals", "locals", "vars", "exec", "setattr"}
 
 
@@ -327,7 +335,7 @@ class SourceError(Exception):
 
 def parse(path: Path, root: Path) -> ast.Module:
     try:
-        # Unlike `ast.parse`, this also finds a `return` outside of a function and the like.
+        # Unlike `ast.parse`, this also finds errors such as a `return` outside a function.
         compile(path.read_bytes(), str(path), "exec", dont_inherit=True)
         return ast.parse(path.read_bytes())
     except (SyntaxError, ValueError) as error:
@@ -336,7 +344,7 @@ def parse(path: Path, root: Path) -> ast.Module:
 
 
 def may_define(tree: ast.Module, name: str) -> bool:
-    """Any binding outside of functions and classes will do: only running the file could tell more."""
+    """Accepts any top-level binding of `name`, because only running the file could tell more."""
     bound = {name for n in ast.walk(tree) if isinstance(n, ast.Global) for name in n.names}
     nodes: list[ast.AST] = [tree]
     while nodes:
@@ -356,12 +364,12 @@ def check_name(tree: ast.Module, file: str, name: str) -> None:
     if may_define(tree, name):
         return
     own = [n.name for n in tree.body if isinstance(n, (ast.FunctionDef, ast.AsyncFunctionDef))]
-    hint = f"it has {', '.join(own[:20])}" if own else f"write: def {name}(context):"
-    raise SourceError(f"{file}:1: it has no function '{name}'; {hint}")
+    hint = f"the file defines {', '.join(own[:20])}" if own else f"add 'def {name}(context):'"
+    raise SourceError(f"{file}:1: function '{name}' not found; {hint}")
 
 
 def find(module: str, folders: list[Path]) -> Path | None:
-    """The file of a module, or the folder of a package without one."""
+    """Returns a module's file, or the directory of a package that has no `__init__.py`."""
     for folder in folders:
         base = folder.joinpath(*module.split("."))
         suffixes = importlib.machinery.all_suffixes()
@@ -378,16 +386,16 @@ def is_installed(name: str) -> bool:
 
 
 def check_imports(path: Path, root: Path, folders: list[Path], seen: set[Path]) -> None:
-    """Follows the imports at the top level: those within `try` or `if` may be optional."""
+    """Follows only top-level imports, because those inside `try` or `if` may be optional."""
     if path in seen or path.suffix != ".py":
         return
     seen.add(path)
     for node in parse(path, root).body:
         if not isinstance(node, (ast.Import, ast.ImportFrom)):
             continue
-        place, level = f"{path.relative_to(root)}:{node.lineno}", getattr(node, "level", 0)
+        location, level = f"{path.relative_to(root)}:{node.lineno}", getattr(node, "level", 0)
         if level > len(path.relative_to(root).parts):
-            raise SourceError(f"{place}: the import leads out of the module's folder")
+            raise SourceError(f"{location}: the import points outside the module's directory")
         within = [path.parents[level - 1]] if level else folders
         names = [alias.name for alias in node.names]
         for name in names if isinstance(node, ast.Import) else [node.module or ""]:
@@ -400,14 +408,16 @@ def check_imports(path: Path, root: Path, folders: list[Path], seen: set[Path]) 
                 ):
                     for one in names:
                         if one != "*" and not may_define(parse(found, root), one):
-                            print(f"{place}: {found.relative_to(root)} has no '{one}'")
+                            print(f"{location}: {found.relative_to(root)} does not define '{one}'")
                 for inner in [found, *(find(f"{name}.{one}", within) for one in names)]:
                     if inner:
                         check_imports(inner, root, folders, seen)
             elif level:
-                raise SourceError(f"{place}: there is no module '{name}'")
+                raise SourceError(f"{location}: no module named '{name}'")
             elif not is_installed(top):
-                print(f"{place}: '{name}' is neither in the module nor installed here")
+                print(
+                    f"{location}: '{name}' is neither in the module nor installed on this machine"
+                )
 
 
 def main() -> int:
@@ -426,12 +436,12 @@ if __name__ == "__main__":
 
 """###),
 ("compile.mjs", ###"""
-// Compiles a TypeScript handler with all that it imports into one file, with esbuild.
+// Uses esbuild to compile a TypeScript handler and all its imports into one file.
 //
 //   node compile.mjs build ROOT FILE OUT   writes handler.mjs and its source map into OUT
-//   node compile.mjs check ROOT FILE NAME  the same without output, and checks that NAME is exported
+//   node compile.mjs check ROOT FILE NAME  writes nothing, but also checks that NAME is exported
 //
-// Neither runs the handler. A mistake is printed as `file:line:column: text`, with exit status 65.
+// Neither runs the handler. An error is printed as `file:line:column: text`, with exit status 65.
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import { SourceMap } from "node:module";
@@ -439,7 +449,7 @@ import os from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 
-/** A mistake in the handler's source. Its message has the file and the line. */
+/** An error in the handler's source. Its message includes the file and the line. */
 export class SourceError extends Error {
   constructor(message, mistakes = []) {
     super(message);
@@ -447,19 +457,20 @@ export class SourceError extends Error {
   }
 }
 
-// In one file, all code would share one location. So whatever depends on it is compiled to this name,
-// and `relocate` gives each source file its own. The names are equally long, which keeps the map valid.
-const PLACE = "__carillon_00000";
+// In a single output file, all code would share one location. So every expression that depends on the
+// location is compiled to this name, and `relocate` gives each source file a name of its own. The names
+// have the same length, which keeps the source map valid.
+const LOCATION = "__carillon_00000";
 const DEFINES = [
-  `import.meta=${PLACE}`, `__dirname=${PLACE}.dirname`, `__filename=${PLACE}.filename`,
-  // Only ES modules lack their own. With it, `require.main === module` is false there too.
-  `module=${PLACE}.module`,
+  `import.meta=${LOCATION}`, `__dirname=${LOCATION}.dirname`, `__filename=${LOCATION}.filename`,
+  // Only ES modules lack a `module`. This one makes `require.main === module` false there too.
+  `module=${LOCATION}.module`,
 ];
-// One line, before which the source map gets an empty one.
+// The prelude is joined into one line, for which the source map gets an empty first line.
 const PRELUDE = `
   import { createRequire as __carillon_require } from "node:module";
   import { fileURLToPath as __carillon_path, pathToFileURL as __carillon_url } from "node:url";
-  function __carillon_place(url) {
+  function __carillon_location(url) {
     const filename = __carillon_path(url), require = __carillon_require(url);
     const resolve = (name) => {
       if (name.startsWith(".") || name.startsWith("/") || name.includes(":")) return new URL(name, url).href;
@@ -481,19 +492,19 @@ function esbuild(root, file, out, externals) {
     ...DEFINES.map((define) => `--define:${define}`),
   ];
   const run = spawnSync("esbuild", flags, { cwd: root, encoding: "utf8", maxBuffer: 64 << 20 });
-  if (run.error) throw new Error(`esbuild cannot be run: ${run.error.message}`);
+  if (run.error) throw new Error(`cannot run esbuild: ${run.error.message}`);
   if (run.status === 0) return [];
   const found = [...run.stderr.matchAll(/\[ERROR\] (.*)\n(?:\n {4}(.+):(\d+):(\d+):\n)?/g)];
   if (found.length === 0) throw new Error(`esbuild failed: ${run.stderr.trim() || run.signal}`);
   return found.map(([, text, where, line, column]) => ({
     text,
     file: where ?? file,
-    place: where ? `${where}:${line}:${Number(column) + 1}` : file,
+    location: where ? `${where}:${line}:${Number(column) + 1}` : file,
     missing: /^Could not resolve "(.*)"$/.exec(text)?.[1],
   }));
 }
 
-/** Packages often name others that they load only when asked to, such as database drivers. */
+/** Packages often refer to others that they load only on demand, such as database drivers. */
 function isOptional(mistake) {
   return mistake.missing !== undefined && /(^|\/)node_modules\//.test(mistake.file);
 }
@@ -510,30 +521,30 @@ function bundle(root, file, out) {
 }
 
 function summary(mistakes) {
-  const lines = mistakes.map((mistake) => `${mistake.place}: ${mistake.text}`);
+  const lines = mistakes.map((mistake) => `${mistake.location}: ${mistake.text}`);
   const more = lines.length > MAX_MISTAKES ? [`and ${lines.length - MAX_MISTAKES} more`] : [];
   return new SourceError([...lines.slice(0, MAX_MISTAKES), ...more].join("\n"), mistakes);
 }
 
-/** Refuses what only esbuild finds: files above the module's folder, and for Node, files without ending. */
+/** Rejects imports that only esbuild resolves: outside the module, or (for Node) without an extension. */
 function checkImports(root, inputs, isLoadedByNode) {
   for (const [file, { imports }] of Object.entries(inputs).filter(([file]) => !file.startsWith("../"))) {
     for (const { path: found, original: name = found, kind } of imports.filter((one) => !one.external)) {
       const refuse = (text) => {
         const isImport = (line) => line.includes(`"${name}"`) || line.includes(`'${name}'`);
-        throw new SourceError(`${placeOf(root, file, isImport)}: "${name}" ${text}`);
+        throw new SourceError(`${locationOf(root, file, isImport)}: "${name}" ${text}`);
       };
-      if (found.startsWith("../")) refuse(`is outside of the module's folder, at ${found}`);
+      if (found.startsWith("../")) refuse(`is outside the module's directory, at ${found}`);
       const isStatic = file.endsWith(".mjs") && kind === "import-statement" && name.startsWith(".");
       if (isLoadedByNode && isStatic && path.join(path.dirname(file), name.replace(/[?#].*/, "")) !== found) {
-        refuse(`is no file, and Node guesses no ending: name ${path.basename(found)}`);
+        refuse(`is not a file, and Node does not add file extensions: import ${path.basename(found)}`);
       }
     }
   }
 }
 
-/** `file:line` of the first line that matches. */
-export function placeOf(root, file, isMatch) {
+/** Returns `file:line` for the first line that matches. */
+export function locationOf(root, file, isMatch) {
   const line = fs.readFileSync(path.join(root, file), "utf8").split("\n").findIndex(isMatch) + 1;
   return `${file}:${Math.max(line, 1)}`;
 }
@@ -548,12 +559,12 @@ function relocate(code, map, entry) {
       // esbuild's own helpers have no source.
       if (generatedLine !== row) return name;
       if (!numbers.has(source)) numbers.set(source, numbers.size);
-      return names(numbers.get(source))[name === PLACE ? 0 : 1];
+      return names(numbers.get(source))[name === LOCATION ? 0 : 1];
     }),
   );
   const declarations = [...numbers].map(([source, number]) => {
-    const [place, require] = names(number);
-    return `var ${place} = __carillon_place(${JSON.stringify(source)}), ${require} = ${place}.require;`;
+    const [location, require] = names(number);
+    return `var ${location} = __carillon_location(${JSON.stringify(source)}), ${require} = ${location}.require;`;
   });
   if (lines[0].startsWith("#!")) lines[0] = "";
   map.mappings = `;${map.mappings}`;
@@ -567,7 +578,7 @@ function names(number) {
 
 /** Returns the names that the file exports, or null if only running it can tell. */
 export function compile(root, file, out) {
-  // esbuild reports paths without links.
+  // esbuild reports paths with symbolic links resolved.
   [root, out] = [fs.realpathSync(root), fs.realpathSync(out)];
   bundle(root, file, out);
   const read = (name) => fs.readFileSync(`${out}/${name}`, "utf8");
@@ -589,14 +600,14 @@ function sourceURL(out, source) {
   return fs.existsSync(plain) ? pathToFileURL(plain).href : new URL(source, pathToFileURL(`${out}/`)).href;
 }
 
-/** What to say if a file has no function `name`. */
+/** Returns the error for a file that does not export the function `name`. */
 export function missingExport(file, name, exported) {
   const what = name === "default" ? "has no default export" : `does not export a function '${name}'`;
   const hint =
     exported.length === 0
-      ? `write: export ${name === "default" ? "default async function " : `async function ${name}`}(context) {…}`
-      : `it exports ${exported.slice(0, 20).join(", ")}: name one as in "${file}#${exported[0]}"`;
-  return new SourceError(`${file}:1: it ${what}; ${hint}`);
+      ? `add 'export ${name === "default" ? "default async function " : `async function ${name}`}(context) {…}'`
+      : `it exports ${exported.slice(0, 20).join(", ")}: select one, such as "${file}#${exported[0]}"`;
+  return new SourceError(`${file}:1: the file ${what}; ${hint}`);
 }
 
 function check(root, file, name) {
@@ -606,7 +617,7 @@ function check(root, file, name) {
     if (exported && !exported.includes(name)) throw missingExport(file, name, exported);
   } catch (error) {
     if (/\.[mc]?ts$/.test(file) || !error.mistakes?.length) throw error;
-    // Node loads JavaScript, and reads some that esbuild does not.
+    // JavaScript is loaded by Node, which accepts some code that esbuild rejects.
     const isRead = (one) => spawnSync(process.execPath, ["--check", path.join(root, one.file)]).status === 0;
     const isImport = (one) => one.missing !== undefined || one.text.startsWith("No matching export");
     const real = error.mistakes.slice(0, 20).filter((one) => isImport(one) || !isRead(one));
@@ -628,7 +639,7 @@ if (import.meta.url === pathToFileURL(fs.realpathSync(process.argv[1])).href) {
 
 """###),
 ("context.mjs", ###"""
-// The argument of a JavaScript or TypeScript handler, on top of the contract of all handlers.
+// The argument of a JavaScript or TypeScript handler, built on the protocol that all handlers use.
 // carillon-handler.d.ts describes it.
 import fs from "node:fs";
 import { format } from "node:util";
@@ -636,7 +647,7 @@ import { format } from "node:util";
 const { env } = process;
 const EVENT_NAME = /^[\w-]+(\.[\w-]+)*$/;
 
-/** Writes all of it, also to a pipe that is full at the moment. */
+/** Writes the whole text, and waits if the pipe is currently full. */
 export function write(descriptor, text) {
   const bytes = Buffer.from(text);
   for (let done = 0; done < bytes.length; ) {
@@ -654,15 +665,15 @@ export function report(line) {
   write(4, `${toJSON(line, "a report")}\n`);
 }
 
-/** Like JSON.stringify, but refuses what that would drop, or turn into `null` or `{}`. */
+/** Like JSON.stringify, but rejects values that it would drop or turn into `null` or `{}`. */
 export function toJSON(value, what) {
   const paths = new Map();
   return JSON.stringify(value, function (key, item) {
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
-    if (kind) throw new TypeError(`${what} is no JSON: ${path ? `${path} is` : "it is"} ${kind}`);
+    if (kind) throw new TypeError(`${what} is not JSON serializable: ${path ? `${path} is` : "it is"} ${kind}`);
     if (typeof item === "object") paths.set(item, path);
-    // Half of a surrogate pair, as cutting a text leaves it, has no form in UTF-8.
+    // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
 }
@@ -675,14 +686,14 @@ function unfitKind(item) {
   if (item instanceof Error) return "an Error: throw it, or return its message";
   // Map, Set, RegExp, generators and the like keep their contents where JSON does not look.
   const tag = Object.prototype.toString.call(item).slice(8, -1);
-  return tag !== "Object" && Object.keys(item).length === 0 ? `of the type ${tag}` : null;
+  return tag !== "Object" && Object.keys(item).length === 0 ? `of type ${tag}` : null;
 }
 
 function readInput() {
   const bytes = fs.readFileSync(env.CARILLON_PAYLOAD);
   if ((env.CARILLON_CONTENT_TYPE ?? "application/json") !== "application/json") return { payload: bytes };
   const payload = bytes.length > 0 ? JSON.parse(bytes) : {};
-  // A requeue of a listener's execution has the event in its payload, and nowhere else.
+  // When a listener's execution is requeued, the event is available only in its payload.
   const isEvent =
     ["EVENT", "REQUEUE", "REPLAY"].includes(env.CARILLON_ORIGIN) &&
     ["event", "id", "offset", "time", "source"].every((key) => payload?.[key] !== undefined);
@@ -699,7 +710,7 @@ function readFlow() {
   const children = items.map(({ result_base64: base64, ...child }) =>
     base64 === undefined ? child : { ...child, result: Buffer.from(base64, "base64") },
   );
-  // Without prototypes, since a step or a host may have any name.
+  // The objects have no prototype, because a step or a host may have any name.
   const results = Object.create(null);
   for (const { step, host, result } of children.filter((child) => child.step)) {
     if (host) (results[step] ??= Object.create(null))[host] = result;
@@ -710,7 +721,7 @@ function readFlow() {
 
 function readSecret(name) {
   if (!(env.CARILLON_SECRET_NAMES?.split(" ") ?? []).includes(name)) {
-    throw new Error(`the job has no secret ${format("%o", name)}: name it under its "secrets"`);
+    throw new Error(`the job has no secret ${format("%o", name)}: add it to the job's "secrets"`);
   }
   return fs.readFileSync(`${env.CARILLON_SECRETS}/${name}`);
 }
@@ -742,46 +753,48 @@ export function makeContext(signal) {
     secretBytes: readSecret,
     progress(percent, message = "") {
       if (!(typeof percent === "number" && percent >= 0 && percent <= 100)) {
-        throw new RangeError(`progress is a number from 0 to 100, not ${format("%o", percent)}`);
+        throw new RangeError(`progress must be a number from 0 to 100, not ${format("%o", percent)}`);
       }
       report({ progress: percent, message: String(message) });
     },
     emit(name, payload, { key = "", notBefore } = {}) {
       if (typeof name !== "string" || !EVENT_NAME.test(name)) {
         throw new TypeError(
-          `${format("%o", name)} is no event name: dotted parts of letters, digits, '_' and '-'`,
+          `invalid event name ${format("%o", name)}: use letters, digits, '_' and '-', separated by dots`,
         );
       }
       if (notBefore !== undefined && !(notBefore instanceof Date && Number.isFinite(notBefore.getTime()))) {
-        throw new TypeError(`notBefore is a Date, not ${format("%o", notBefore)}`);
+        throw new TypeError(`notBefore must be a Date, not ${format("%o", notBefore)}`);
       }
       const json = toJSON(payload, `the payload of ${name}`);
       report({ name, key: String(key), payload: json && JSON.parse(json), not_before: notBefore?.toISOString() });
     },
-    retryAfter: (span) => report({ retry_after: seconds(span, "retryAfter") }),
+    retryAfter: (duration) => report({ retry_after: seconds(duration, "retryAfter") }),
     noRetry: () => report({ final: true }),
-    snooze: (span) => report({ snooze: seconds(span, "snooze") }),
-    hold(span, options = {}) {
-      if (typeof options !== "object") throw new TypeError("hold takes seconds and { scope, name }");
+    snooze: (duration) => report({ snooze: seconds(duration, "snooze") }),
+    hold(duration, options = {}) {
+      if (typeof options !== "object") {
+        throw new TypeError("hold takes a number of seconds and an optional { scope, name }");
+      }
       const { scope = "key", name = "" } = options;
-      report({ hold: { scope, name: String(name), seconds: seconds(span, "hold"), snooze: true } });
+      report({ hold: { scope, name: String(name), seconds: seconds(duration, "hold"), snooze: true } });
     },
   };
 }
 
 """###),
 ("launch.mjs", ###"""
-// Calls the function of a JavaScript or TypeScript handler, and reports how that ended.
+// Calls the function of a JavaScript or TypeScript handler, and reports the outcome.
 //
 //   node launch.mjs ROOT FILE NAME [COMPILED]
 //
-// COMPILED is the folder that compile.mjs wrote. Without it a TypeScript file is compiled here.
+// COMPILED is the directory that compile.mjs wrote to. Without it, a TypeScript file is compiled here.
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { format, inspect } from "node:util";
-import { SourceError, compile, missingExport, placeOf } from "./compile.mjs";
+import { SourceError, compile, missingExport, locationOf } from "./compile.mjs";
 import { makeContext, report, toJSON, write } from "./context.mjs";
 
 const [given, file, name, compiled] = process.argv.splice(2);
@@ -821,10 +834,10 @@ function messageOf(error) {
   if (typeof error?.message === "string" && error.message) return error.message;
   // A connection that fails at several addresses has a message only in each of its errors.
   if (error?.errors?.length) return error.errors.map(messageOf).join("; ");
-  return error instanceof Error ? error.name : format("%s", error) || "the handler threw an empty text";
+  return error instanceof Error ? error.name : format("%s", error) || "the handler threw an empty string";
 }
 
-/** A mistake of the function as a whole, at the line of its declaration. */
+/** Returns an error about the function as a whole, located at its declaration. */
 function mistake(text) {
   const word = name.replace(/\W/g, "\\$&");
   const declaration = new RegExp(
@@ -832,10 +845,10 @@ function mistake(text) {
       ? "export\\s+default|as\\s+default|module\\.exports\\s*="
       : `(function[\\s*]+|(const|let|var)\\s+|exports\\.|^\\s*(async\\s+)?)${word}\\s*[(=:<]`,
   );
-  return new SourceError(`${placeOf(root, file, (line) => declaration.test(line))}: ${text}`);
+  return new SourceError(`${locationOf(root, file, (line) => declaration.test(line))}: ${text}`);
 }
 
-/** Gives an error of loading the place that Node's message lacks. */
+/** Adds the file and line to a load error, because Node's message lacks them. */
 function locate(error, url) {
   if (!(error instanceof Error)) return error;
   const message = error.message.split("\n")[0];
@@ -844,14 +857,15 @@ function locate(error, url) {
     const wanted = /'(.*?)'/.exec(message)?.[1] ?? "";
     const last = wanted.startsWith("/") ? path.basename(wanted) : wanted;
     const isImport = (line) => /\b(import|from|require)\b.*["'`]/.test(line) && line.includes(last);
-    const place = placeOf(root, path.relative(root, importer), isImport);
-    return new SourceError(`${place}: ${message.replace(/ imported from .*$/, "").replaceAll(`${root}/`, "")}`);
+    const location = locationOf(root, path.relative(root, importer), isImport);
+    const text = message.replace(/ imported from .*$/, "").replaceAll(`${root}/`, "");
+    return new SourceError(`${location}: ${text}`);
   }
   if (!(error instanceof SyntaxError)) return error;
   const marked = /^(?:file:\/\/)?(\/.*):(\d+)$/m;
   let found = marked.exec(error.stack);
   if (!found && !error.stack.includes(`${root}/`)) {
-    // Node prints the place in an ES module only if nothing catches the error. No code runs before it.
+    // Node prints the location in an ES module only if nothing catches the error. No code runs before it.
     const probe = ["--input-type=module", "-e", `import ${JSON.stringify(url)}`];
     found = marked.exec(spawnSync(process.execPath, probe, { encoding: "utf8", timeout: 30_000 }).stderr);
   }
@@ -875,42 +889,42 @@ function retryAsModule(error) {
   const isModule = /: (Unexpected token 'export'|Cannot use import statement outside)/.test(error?.message);
   if (!isModule || !error.message.startsWith(`${file}:`)) throw error;
   if (!spawnSync("esbuild", ["--version"]).error) return importCompiled();
-  throw new SourceError(`${error.message}; for this Node, give an ES module the ending .mjs`);
+  throw new SourceError(`${error.message}; this version of Node needs the extension .mjs for an ES module`);
 }
 
 async function load() {
   const exported = /\.[mc]?ts$/.test(file)
     ? await importCompiled()
     : await importFile(path.join(root, file)).catch(retryAsModule);
-  // `module.exports` is the default export, also where it has a default of its own.
+  // `module.exports` is the default export, even if it has a `default` of its own.
   const found = [exported[name], exported.default?.[name]].find((value) => typeof value === "function");
   if (found && Object.hasOwn(found === exported[name] ? exported : exported.default, name)) return found;
-  if (name in exported && name !== "default") throw mistake(`the export '${name}' is no function`);
+  if (name in exported && name !== "default") throw mistake(`the export '${name}' is not a function`);
   const all = { ...(typeof exported.default === "object" ? exported.default : {}), ...exported };
   const functions = Object.keys(all).filter((key) => typeof all[key] === "function");
   if (name in exported && name === "default") {
-    const hint = functions.length > 0 ? `; name one as in "${file}#${functions[0]}"` : "";
-    throw mistake(`the default export is no function${hint}`);
+    const hint = functions.length > 0 ? `; select one, such as "${file}#${functions[0]}"` : "";
+    throw mistake(`the default export is not a function${hint}`);
   }
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
 async function run() {
-  // No handler of `exit` runs if the process is replaced or ended from below.
-  report({ unfinished: mistake("the function has not returned").message });
+  // Report this in advance, because no `exit` handler runs if the process is replaced or ended natively.
+  report({ unfinished: mistake("the function did not return").message });
   const context = makeContext(cancellation.signal);
   const handler = await load();
   const value = await handler(context);
-  // A rejection that nobody handles is noticed only after the present turn.
+  // An unhandled rejection is detected only after the current turn of the event loop.
   await new Promise((resolve) => setImmediate(resolve));
-  // What was cut short is no result, whoever sent the signal.
+  // An interrupted function has no valid result, whoever sent the signal.
   cancellation.signal.throwIfAborted();
   let result;
   try {
     result = toJSON(value, "the result");
   } catch (error) {
     const text = messageOf(error).split("\n")[0];
-    throw mistake(text.startsWith("the result") ? text : `the result is no JSON: ${text}`);
+    throw mistake(text.startsWith("the result") ? text : `the result is not JSON serializable: ${text}`);
   }
   if (result !== undefined) write(3, result);
   report({ unfinished: false });
@@ -920,20 +934,20 @@ async function run() {
 
 // Otherwise the exit would drop the output that is still queued.
 for (const stream of [process.stdout, process.stderr]) stream._handle?.setBlocking?.(true);
-process.on("SIGTERM", () => cancellation.abort(new Error("the attempt was asked to end")));
+process.on("SIGTERM", () => cancellation.abort(new Error("the attempt was stopped")));
 process.on("uncaughtException", fail);
 process.on("unhandledRejection", fail);
-process.on("beforeExit", () => fail(mistake("a promise never settles: nothing is left that could settle it")));
+process.on("beforeExit", () => fail(mistake("the function awaits a promise that can never settle")));
 process.on("exit", (status) => {
   if (isOver) return;
-  reportFailure(mistake(`the process exited with ${status} before the function returned`).message);
+  reportFailure(mistake(`the process exited with code ${status} before the function returned`).message);
   process.exitCode = status || 1;
 });
 run().catch(fail);
 
 """###),
 ("launch.py", ###"""
-"""Calls the function of a Python handler, and reports how that ended.
+"""Calls the function of a Python handler, and reports the outcome.
 
 python3 launch.py ROOT FILE NAME
 """
@@ -955,13 +969,13 @@ from typing import Any, NoReturn
 
 from carillon_handler import Context, _encode, _report, _write
 
-# The module's folder is imported under this name, so that relative imports work.
+# The module's directory is imported under this name, so that relative imports work.
 PACKAGE = "_carillon_module"
 ROOT_VARIABLE = "CARILLON_FUNCTION_ROOT"
 
 
 class SourceError(Exception):
-    """A mistake in the handler's source. Its message has the file and the line."""
+    """An error in the handler's source. Its message includes the file and the line."""
 
 
 def add_package(root: str) -> None:
@@ -992,18 +1006,18 @@ def find(module: ModuleType, file: str, name: str) -> Any:
         for key, value in vars(module).items()
         if inspect.isfunction(value) and value.__module__ == module.__name__
     ]
-    hint = f"it has {', '.join(own[:20])}" if own else f"write: def {name}(context):"
-    raise SourceError(f"{file}:1: it has no function '{name}'; {hint}")
+    hint = f"the file defines {', '.join(own[:20])}" if own else f"add 'def {name}(context):'"
+    raise SourceError(f"{file}:1: function '{name}' not found; {hint}")
 
 
-def place_of(function: Any, file: str) -> str:
+def location_of(function: Any, file: str) -> str:
     code = getattr(inspect.unwrap(function), "__code__", None)
     return f"{file}:{code.co_firstlineno if code else 1}"
 
 
 def wait(awaitable: Any, context: Context) -> Any:
     """Runs a coroutine. SIGTERM cancels it, as `asyncio` programs expect."""
-    import asyncio  # It takes longer to import than all else here.
+    import asyncio  # Imported late, because it is slower to import than all the rest.
 
     async def main() -> Any:
         task = asyncio.ensure_future(awaitable)
@@ -1022,21 +1036,21 @@ def call(root: Path, file: str, name: str) -> None:
     context = Context()
     # The interrupted code may hold the event's lock, so another thread sets it.
     signal.signal(signal.SIGTERM, lambda *_: threading.Thread(target=context.signal.set).start())
-    # Children get the usual SIGTERM, and cannot write into the result.
+    # Child processes get the default SIGTERM handling, and cannot write to the result.
     os.register_at_fork(after_in_child=lambda: signal.signal(signal.SIGTERM, signal.SIG_DFL))
     os.set_inheritable(3, False)
     os.set_inheritable(4, False)
-    # Nothing here runs after `os._exit` or `os.exec`.
-    _report({"unfinished": f"{file}:1: its import has not ended"})
+    # Report this in advance, because no code here runs after `os._exit` or `os.exec`.
+    _report({"unfinished": f"{file}:1: importing the file did not finish"})
     function = find(load(root, file), file, name)
-    place = place_of(function, file)
-    _report({"unfinished": f"{place}: the function has not returned"})
+    location = location_of(function, file)
+    _report({"unfinished": f"{location}: the function did not return"})
     try:
         inspect.signature(function).bind(context)
     except TypeError:
-        raise SourceError(f"{place}: '{name}' has to take one argument, the context") from None
+        raise SourceError(f"{location}: '{name}' must take one argument, the context") from None
     except ValueError:
-        pass  # It has no signature to check.
+        pass  # The function has no signature to check.
     try:
         value = function(context)
         if inspect.isawaitable(value):
@@ -1044,31 +1058,32 @@ def call(root: Path, file: str, name: str) -> None:
     except SystemExit as exit:
         if isinstance(exit.code, str):
             raise
-        raise SourceError(f"{place}: it exited with {exit.code or 0} before it returned") from None
+        text = f"the process exited with code {exit.code or 0} before the function returned"
+        raise SourceError(f"{location}: {text}") from None
     if context.signal.is_set():
-        # What was cut short is no result, whoever sent the signal.
-        raise SourceError("the attempt was asked to end")
+        # An interrupted function has no valid result, whoever sent the signal.
+        raise SourceError("the attempt was stopped")
     try:
         result = b"" if value is None else _encode(value)
     except (TypeError, ValueError, RecursionError) as error:
-        raise SourceError(f"{place}: the result is no JSON: {error}") from None
+        raise SourceError(f"{location}: the result is not JSON serializable: {error}") from None
     _write(3, result)
     _report({"unfinished": False})
 
 
 def describe(error: BaseException, root: Path, file: str) -> str:
-    """The exception's message; for a mistake in the source, after its file and line."""
+    """Returns the exception's message, prefixed with file and line for an error in the source."""
     if isinstance(error, SyntaxError) and error.filename and error.lineno:
         return f"{os.path.relpath(error.filename, root)}:{error.lineno}: {error.msg}"
     frames = traceback.extract_tb(error.__traceback__)
     own = [frame for frame in frames if frame.filename.startswith(f"{root}/")]
-    place = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
+    location = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
     if isinstance(error, ImportError):
-        return f"{place}: {error}".replace(f"{root}/", "")
+        return f"{location}: {error}".replace(f"{root}/", "")
     if isinstance(error, SystemExit) and not isinstance(error.code, str):
-        return f"{place}: it exited while it was imported"
+        return f"{location}: the process exited while the file was being imported"
     if type(error).__name__ == "CancelledError":
-        return f"{place}: it was cancelled while it waited here"
+        return f"{location}: the function was cancelled while waiting at this line"
     # The message of a KeyError is only the key.
     if isinstance(error, KeyError) or not str(error):
         return "".join(traceback.format_exception_only(type(error), error)).strip()
@@ -1076,7 +1091,7 @@ def describe(error: BaseException, root: Path, file: str) -> str:
 
 
 def end(status: int) -> NoReturn:
-    """Runs what `atexit` has, but waits for no thread: an idle pool must not keep the attempt alive."""
+    """Runs `atexit` handlers but joins no thread, so an idle pool cannot keep the attempt alive."""
     atexit._run_exitfuncs()
     for stream in (sys.stdout, sys.stderr):
         if not stream.closed:
@@ -1105,7 +1120,7 @@ def main() -> None:
 if __name__ == "__main__":
     main()
 elif __name__ == "__mp_main__":
-    # A process that `multiprocessing` has spawned looks its function up by the package's name.
+    # A process spawned by `multiprocessing` looks up its function by the package's name.
     add_package(os.environ[ROOT_VARIABLE])
 
 """###),
