@@ -3,9 +3,13 @@ import Logging
 public import Messages
 
 extension CarillonClient {
-  /// Returns the event's id and offset.
+  /// Publishes an event, and returns its ID and offset.
   ///
-  /// - Parameter configure: sets further fields, as in `{ $0.source = "billing" }`.
+  /// - Parameters:
+  ///   - name: the event's name, such as `vm.created`.
+  ///   - payload: a value that is encoded as JSON.
+  ///   - idempotencyKey: a key that makes it safe to repeat the call, even from another process.
+  ///   - configure: sets other fields, as in `{ $0.source = "billing" }`.
   @discardableResult
   public func publish(
     _ name: String, _ payload: (any Encodable & Sendable)? = nil, idempotencyKey: String? = nil,
@@ -17,15 +21,16 @@ extension CarillonClient {
       Methods.EventService.publishEvents, PublishEventsRequest(events: [draft]),
       idempotencyKey: idempotencyKey)
     guard let item = response.items.first else {
-      throw CarillonError(Failure(.internal, .messageMalformed, "the answer names no event"))
+      throw CarillonError(Failure(.internal, .messageMalformed, "the response contains no event"))
     }
     return item
   }
 
-  /// The events with these names or patterns, in order and once each, across the loss of nodes. Offsets
-  /// that retention has removed are a warning in the log.
+  /// Subscribes to the events with these names or patterns. Each event is delivered once and in
+  /// order, even if nodes fail. If retention has already removed some offsets, a warning is logged.
   ///
-  /// - Parameter offset: the first one; 0 is the oldest that is stored. Without it, only new events come.
+  /// - Parameter offset: the first offset to deliver, where 0 means the oldest stored event. If
+  ///   nil, only new events are delivered.
   public func events(_ names: String..., filter: String = "", from offset: UInt64? = nil) -> Pages<
     Event
   > {
@@ -43,7 +48,8 @@ extension CarillonClient {
     switch try SubscribeResponse(decoding: item.message).item {
     case .event(let event): return event
     case .gap(let gap):
-      logger.warning("events from \(gap.firstOffset) to \(gap.lastOffset) are gone: \(gap.reason)")
+      logger.warning(
+        "events \(gap.firstOffset) to \(gap.lastOffset) are no longer available: \(gap.reason)")
     case .mark, nil: break
     }
     return nil

@@ -3,7 +3,8 @@ public import Messages
 import Units
 
 extension CarillonClient {
-  /// Creates the job unless one has its name, and returns the one that is stored.
+  /// Creates the job unless one with the same name exists, and returns the stored job. An existing
+  /// job is not updated.
   @discardableResult
   public func ensure(_ job: Job) async throws -> Job {
     do {
@@ -13,9 +14,13 @@ extension CarillonClient {
     }
   }
 
-  /// Returns the id of the execution.
+  /// Enqueues an execution of a job, and returns the execution's ID.
   ///
-  /// - Parameter configure: sets further fields, as in `{ $0.delay = .minutes(5) }`.
+  /// - Parameters:
+  ///   - job: the job's name.
+  ///   - payload: a value that is encoded as JSON.
+  ///   - idempotencyKey: a key that makes it safe to repeat the call, even from another process.
+  ///   - configure: sets other fields, as in `{ $0.delay = .minutes(5) }`.
   @discardableResult
   public func enqueue(
     _ job: String, _ payload: (any Encodable & Sendable)? = nil, idempotencyKey: String? = nil,
@@ -28,11 +33,12 @@ extension CarillonClient {
     return response.execution
   }
 
+  /// Returns the execution with this ID.
   public func execution(_ id: String) async throws -> Execution {
     try await call(Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id))
   }
 
-  /// Returns the execution when it has ended, however that was and however long it takes.
+  /// Waits without a time limit until the execution has ended, and returns it whatever its outcome.
   @discardableResult
   public func wait(for id: String) async throws -> Execution {
     var options = callOptions
@@ -45,13 +51,15 @@ extension CarillonClient {
       } catch let error as CarillonError
         where [.deadlineExceeded, .unavailable].contains(error.code)
       {
-        // Unlike a wait, this call leaves a silent node, and fails if the cluster stays away.
+        // Unlike a wait, this call moves on from an unresponsive node, and fails if the cluster
+        // stays unreachable.
         found = try await execution(id)
       }
       if found.endTime != nil { return found }
     }
   }
 
+  /// Cancels an execution, and returns it.
   @discardableResult
   public func cancel(_ id: String, reason: String = "") async throws -> Execution {
     try await call(
@@ -59,7 +67,8 @@ extension CarillonClient {
       CancelExecutionRequest(execution: id, reason: reason))
   }
 
-  /// The executions that match, newest first and without payloads. Pages are fetched as they are read.
+  /// Lists the matching executions, newest first and without payloads. Pages are fetched as you
+  /// iterate.
   public func executions(job: String = "", filter: String = "") -> Pages<Execution> {
     Pages { [self] in
       var token: String? = ""

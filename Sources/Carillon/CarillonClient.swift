@@ -7,8 +7,9 @@ import NIOPosix
 import Synchronization
 import Units
 
-/// A client of a cluster, for any number of tasks. Calls follow the leader and are repeated until
-/// `ConnectionOptions.timeout`; a write has a key, so that it takes effect once.
+/// A client for a cluster, which any number of tasks can share. Calls follow the leader and are
+/// retried until `ConnectionOptions.timeout` expires. Each write carries an idempotency key, so
+/// that it takes effect only once.
 ///
 /// Calls throw `CarillonError`, or `CancellationError` if their task is cancelled.
 public final class CarillonClient: Sendable {
@@ -18,9 +19,10 @@ public final class CarillonClient: Sendable {
   private let endpoints: String
   private let hasWarned = Atomic(false)
 
-  /// Connects at the first call.
+  /// Creates a client, which connects when the first call is made.
   ///
-  /// - Parameter endpoints: `host:port` of some nodes, with commas; else `CARILLON_ENDPOINTS`.
+  /// - Parameter endpoints: a comma-separated list of one or more nodes as `host:port`. The default
+  ///   is the environment variable `CARILLON_ENDPOINTS`.
   public init(_ endpoints: String? = nil, options: ConnectionOptions = ConnectionOptions())
     async throws
   {
@@ -32,18 +34,22 @@ public final class CarillonClient: Sendable {
       to: addresses, options: resolved, on: MultiThreadedEventLoopGroup.singleton.next())
   }
 
-  /// Ends all calls and subscriptions. A client that is released closes its connections too.
+  /// Ends all calls and subscriptions. A client also closes its connections when it is deallocated.
   public func close() async { await base.close() }
 
   /// Calls any unary method of the API, such as `Methods.QueueService.pauseQueue`.
   ///
-  /// - Parameter idempotencyKey: makes a write safe to repeat in another call or process too.
+  /// - Parameter idempotencyKey: a key that makes it safe to repeat a write in another call, even
+  ///   from another process.
   @discardableResult
   public func call<Request: WireMessage, Response: WireMessage>(
     _ method: Method, _ request: Request, returning type: Response.Type = Response.self,
     idempotencyKey: String? = nil
   ) async throws -> Response {
-    guard method.isUnary else { throw CarillonError(invalid: "\(method.name) is a stream") }
+    guard method.isUnary else {
+      throw CarillonError(
+        invalid: "\(method.name) is a streaming method, but 'call' supports only unary methods")
+    }
     guard method.request == Request.typeName, method.response == Response.typeName else {
       throw CarillonError(
         invalid: "\(method.name) takes \(method.request) and returns \(method.response)")
@@ -51,7 +57,8 @@ public final class CarillonClient: Sendable {
     var options = callOptions
     if let key = idempotencyKey {
       guard !key.isEmpty, Metadata.isLegal(value: key) else {
-        throw CarillonError(invalid: "a key has printable ASCII characters, and at least one")
+        throw CarillonError(
+          invalid: "an idempotency key must consist of one or more printable ASCII characters")
       }
       options.idempotencyKey = key
     } else if method.routes.first?.verb == .get {
@@ -61,7 +68,8 @@ public final class CarillonClient: Sendable {
     }
     let warning = base.eventLoop.scheduleTask(in: .seconds(3)) { [self] in
       guard !hasWarned.exchange(true, ordering: .relaxed) else { return }
-      logger.warning("no answer from the cluster at \(endpoints); calls are tried for \(timeout)")
+      logger.warning(
+        "no response from the cluster at \(endpoints); retrying each call for up to \(timeout)")
     }
     defer { warning.cancel() }
     return try await send(method, request, options)

@@ -2,13 +2,14 @@ import Client
 import GRPC
 public import Messages
 
-/// Why a call, a connection or a worker has failed.
+/// The error that a failed call, connection or worker throws.
 public struct CarillonError: Error, Hashable, CustomStringConvertible {
-  /// With the fields that were wrong, and the cluster's hint.
+  /// The details of the error, including any invalid fields and the cluster's hint.
   public let failure: Failure
 
+  /// The gRPC status code.
   public var code: StatusCode { failure.code }
-  /// A constant that programs can rely on, unlike the text.
+  /// A stable code that programs can rely on, unlike the message.
   public var reason: Reason { failure.reason }
   public var description: String { failure.message + (failure.hint.map { "; \($0)" } ?? "") }
 

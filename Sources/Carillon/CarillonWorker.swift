@@ -6,46 +6,53 @@ import NIOPosix
 import Units
 import Worker
 
-/// Runs closures as the handlers of jobs.
+/// A worker that runs closures as the handlers of jobs.
 ///
 ///     var worker = CarillonWorker("127.0.0.1:7601")
 ///     worker.handle("double") { context in try 2 * context.payload(as: Int.self) }
 ///     try await worker.run(concurrency: 8)
 ///
-/// Handlers run on threads of their own and may block. One that throws fails its attempt. A trap ends
-/// the program, and the cluster then gives its attempts to other workers.
+/// Handlers run on dedicated threads and may block. A handler that throws fails its attempt. A trap
+/// terminates the program, and the cluster then reassigns its attempts to other workers.
 public struct CarillonWorker: Sendable {
+  /// The highest `concurrency` that `run` accepts.
   public static let maxConcurrency = 1_024
 
-  /// By default the host's name and the process id.
+  /// The worker's name. If empty, the host name and the process ID are used.
   public var name = ""
-  /// The queues that it serves; empty means all.
+  /// The queues that the worker serves. Empty means all queues.
   public var queues: [String] = []
+  /// The labels that the placement rules of jobs can match.
   public var labels: [String: String] = [:]
-  /// How long handlers may go on after a stop. Then they are cancelled, and run again elsewhere.
+  /// How long handlers may keep running after the worker is told to stop. They are then cancelled,
+  /// and their executions run again on another worker.
   public var drainTime = Duration.seconds(30)
-  /// Whether SIGTERM and SIGINT stop it; a second one ends the drain. Turn it off in a program that
-  /// handles signals itself.
+  /// Whether SIGTERM and SIGINT stop the worker. A second signal ends the drain immediately. Turn
+  /// this off in a program that handles signals itself.
   public var stopsAtSignals = true
 
   private let endpoints: String?
   private let options: ConnectionOptions
   private var handlers: [String: @concurrent @Sendable (HandlerContext) async throws -> Bytes] = [:]
 
-  /// - Parameter endpoints: `host:port` of some nodes, with commas; else `CARILLON_ENDPOINTS`.
+  /// Creates a worker without handlers.
+  ///
+  /// - Parameter endpoints: a comma-separated list of one or more nodes as `host:port`. The default
+  ///   is the environment variable `CARILLON_ENDPOINTS`.
   public init(_ endpoints: String? = nil, options: ConnectionOptions = ConnectionOptions()) {
     self.endpoints = endpoints
     self.options = options
   }
 
-  /// Sets what runs for the jobs whose `handler` is `name`. It returns the execution's result.
+  /// Registers the closure to run for jobs whose `handler` is `name`. Its return value is encoded
+  /// as JSON and becomes the execution's result.
   public mutating func handle<Output: Encodable & SendableMetatype>(
     _ name: String, _ body: @escaping @concurrent @Sendable (HandlerContext) async throws -> Output
   ) {
     handlers[name] = { try JSONCoding.encode(await body($0), as: "result") }
   }
 
-  /// The same for a handler without a result.
+  /// Registers a closure that returns no result for jobs whose `handler` is `name`.
   public mutating func handle(
     _ name: String, _ body: @escaping @concurrent @Sendable (HandlerContext) async throws -> Void
   ) {
@@ -55,16 +62,20 @@ public struct CarillonWorker: Sendable {
     }
   }
 
-  /// Works until its task is cancelled or a signal comes, drains, and returns. It waits for a cluster
-  /// that is absent, and says so in the log.
+  /// Runs jobs until the calling task is cancelled or a stop signal arrives, and then drains and
+  /// returns. If the cluster is unreachable, the worker logs a warning and keeps waiting.
   ///
-  /// - Throws: `CarillonError` if the options are wrong, or the cluster refuses its first session.
+  /// - Parameter concurrency: the maximum number of concurrent attempts, from 1 to
+  ///   `maxConcurrency`.
+  /// - Throws: `CarillonError` if the options are invalid or the cluster rejects the worker's first
+  ///   session.
   public func run(concurrency: Int = 4) async throws {
     guard (1...Self.maxConcurrency).contains(concurrency) else {
-      throw CarillonError(invalid: "concurrency is 1 to \(Self.maxConcurrency), not \(concurrency)")
+      throw CarillonError(
+        invalid: "concurrency must be from 1 to \(Self.maxConcurrency), not \(concurrency)")
     }
     guard !handlers.isEmpty else {
-      throw CarillonError(invalid: "the worker has no handler: call 'handle'")
+      throw CarillonError(invalid: "the worker has no handlers: call 'handle' before 'run'")
     }
     let (addresses, resolved) = try options.resolve(endpoints)
     let client = try await CarillonClient(endpoints, options: options)
@@ -103,6 +114,6 @@ public struct CarillonWorker: Sendable {
     if let refusal { throw CarillonError(refusal) }
   }
 
-  /// Apart from the program's other event loops, so that nothing there delays a heartbeat.
+  /// This is separate from the program's other event loops, so that they cannot delay a heartbeat.
   private static let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 }

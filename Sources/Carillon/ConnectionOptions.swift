@@ -5,18 +5,20 @@ import GRPC
 public import Logging
 import Units
 
-/// How a client or a worker reaches its cluster. For a value that is nil, the variable counts that
-/// `clusterctl` reads.
+/// The settings with which a client or worker connects to its cluster. A nil value is read from the
+/// same environment variable that `clusterctl` uses.
 public struct ConnectionOptions: Sendable {
-  /// The file with the authority's certificate (`CARILLON_TLS_AUTHORITY`). Without one there is no TLS.
+  /// The path of the CA certificate file (`CARILLON_TLS_AUTHORITY`). Without one, TLS is not used.
   public var authority: String?
-  /// The files of a client's certificate (`CARILLON_TLS_CERTIFICATE`, `CARILLON_TLS_KEY`).
+  /// The path of the client certificate file (`CARILLON_TLS_CERTIFICATE`).
   public var certificate: String?
+  /// The path of the client certificate's private key file (`CARILLON_TLS_KEY`).
   public var key: String?
-  /// `CARILLON_TOKEN`. Without TLS it is sent only to this host.
+  /// The access token (`CARILLON_TOKEN`). Without TLS, it is sent only to the local host.
   public var token: String?
-  /// How long a call is tried, across elections and restarts. At most a day.
+  /// How long a call is retried, across elections and restarts. The maximum is one day.
   public var timeout: Duration
+  /// The logger for warnings and connection events.
   public var logger = Logger(label: "carillon")
 
   public init(
@@ -30,21 +32,22 @@ public struct ConnectionOptions: Sendable {
     self.timeout = timeout
   }
 
-  /// Reads the files.
+  /// Validates the options, and reads the files that they name.
   func resolve(_ endpoints: String?) throws -> ([Address], ClientOptions) {
     let list = endpoints ?? ProcessInfo.processInfo.environment["CARILLON_ENDPOINTS"] ?? ""
     let addresses = try list.split { $0 == "," || $0.isWhitespace }.map {
       guard let address = Address(String($0)) else {
-        throw CarillonError(invalid: "the endpoint '\($0)' is no address: write host:port")
+        throw CarillonError(invalid: "invalid endpoint '\($0)': use host:port")
       }
       return address
     }
     guard !addresses.isEmpty else {
       throw CarillonError(
-        invalid: "there is no endpoint: pass host:port, or set CARILLON_ENDPOINTS")
+        invalid: "no endpoint is configured: pass host:port, or set CARILLON_ENDPOINTS")
     }
     guard timeout > .zero, timeout <= .seconds(86_400) else {
-      throw CarillonError(invalid: "the timeout is \(timeout): it is above zero, and at most a day")
+      throw CarillonError(
+        invalid: "invalid timeout \(timeout): it must be greater than zero and at most one day")
     }
     do {
       var options = try ClientOptions.reading(
@@ -60,7 +63,7 @@ public struct ConnectionOptions: Sendable {
 }
 
 extension TimeSpan {
-  /// From zero to a century.
+  /// Converts a duration, clamped to the range from zero to one century.
   init(_ duration: Duration) {
     let (seconds, attoseconds) = min(max(duration, .zero), .seconds(3_155_760_000)).components
     self.init(microseconds: seconds * 1_000_000 + attoseconds / 1_000_000_000_000)

@@ -2,57 +2,68 @@ public import Messages
 public import Units
 import Worker
 
-/// What a handler is told, and how it reports. After the attempt's end its reports are ignored.
+/// The argument of a handler, through which it reads its input and reports to the cluster. Reports
+/// are ignored once the attempt has ended.
 public struct HandlerContext: Sendable {
   let running: InProcessAttempt
-  /// A client of the same cluster, with the worker's rights.
+  /// A client for the same cluster, with the worker's permissions.
   public let client: CarillonClient
 
-  /// All that the cluster has sent: the payload's bytes, labels, due time, deadline, trace.
+  /// Everything that the cluster sent for this attempt, including the raw payload, labels,
+  /// scheduled time, deadline and trace context.
   public var lease: Lease { running.lease }
+  /// The execution's ID.
   public var execution: String { running.lease.execution }
+  /// The job's name.
   public var job: String { running.lease.job }
-  /// From 1.
+  /// The attempt number, starting at 1.
   public var attempt: Int { Int(running.lease.attempt) }
-  /// The fencing token.
+  /// The fencing token of this attempt.
   public var token: UInt64 { running.lease.token }
-  /// Set at a cancellation, a timeout, the end of a drain or the loss of the lease. The handler's task
-  /// is cancelled then too.
+  /// Whether the handler should stop because of a cancellation, a timeout, the end of a drain or a
+  /// lost lease. The handler's task is cancelled at the same time.
   public var isCancelled: Bool { running.isCancelled }
 
-  /// No payload counts as `{}`. A listener's has the members `event`, `id`, `key` and `payload`.
+  /// Decodes the execution's payload. A missing payload is treated as `{}`. A listener's payload
+  /// has the members `event`, `id`, `key` and `payload`.
   public func payload<Value: Decodable>(as type: Value.Type = Value.self) throws -> Value {
     try JSONCoding.decode(running.lease.payload, as: "payload")
   }
 
+  /// Decodes the job's config. A missing config is treated as `{}`.
   public func config<Value: Decodable>(as type: Value.Type = Value.self) throws -> Value {
     try JSONCoding.decode(running.lease.config, as: "config")
   }
 
-  /// The value of a secret that the job names. It is masked in logs, results, events and errors.
+  /// Returns the value of one of the job's secrets. The value is masked in logs, results, events
+  /// and errors.
   public func secret(_ name: String) throws -> String {
     String(decoding: try secretBytes(name), as: UTF8.self)
   }
 
+  /// Like `secret`, but returns the raw bytes.
   public func secretBytes(_ name: String) throws -> Bytes {
     guard let value = running.secrets[name] else {
-      throw CarillonError(invalid: "the job has no secret '\(name)': name it under its \"secrets\"")
+      throw CarillonError(
+        invalid: "the job has no secret '\(name)': add it to the job's \"secrets\"")
     }
     return value
   }
 
-  /// How the steps that it needs and its children have ended.
+  /// The outcomes of the steps that this execution needs, and of its child executions.
   public var children: [ChildResult] { running.lease.children }
 
-  /// Writes a line to the attempt's log. Blocks while the cluster is far behind with it.
+  /// Writes a line to the attempt's log. Blocks while the cluster is far behind in storing the log.
   public func log(_ line: String) { running.log(line) }
 
-  /// - Parameter percent: from 0 to 100.
+  /// Reports the attempt's progress.
+  ///
+  /// - Parameter percent: a number from 0 to 100.
   public func progress(_ percent: Int, _ message: String = "") throws {
     try report(["progress": .number("\(percent)"), "message": .string(message)])
   }
 
-  /// Publishes an event when the attempt completes. A failed attempt publishes none.
+  /// Publishes an event when the attempt completes. A failed attempt publishes no events.
   public func emit(
     _ name: String, _ payload: (any Encodable)? = nil, key: String = "", notBefore: Instant? = nil
   ) throws {
@@ -62,16 +73,18 @@ public struct HandlerContext: Sendable {
     ])
   }
 
-  /// If this attempt fails, the next one starts after `delay` at the earliest.
+  /// If this attempt fails, delays the next attempt by at least `delay`.
   public func retry(after delay: Duration) throws { try report(["retry_after": seconds(delay)]) }
 
-  /// If this attempt fails, there is no further one.
+  /// If this attempt fails, prevents any further attempt.
   public func noRetry() { try? report(["final": .bool(true)]) }
 
-  /// Runs the execution again after `delay`, whatever the handler returns. This uses up no attempt.
+  /// Runs the execution again after `delay`, whatever the handler returns. This attempt does not
+  /// count toward the retry limit.
   public func snooze(for delay: Duration) throws { try report(["snooze": seconds(delay)]) }
 
-  /// Like `snooze`, and nothing else of its key, job, queue or pool starts meanwhile.
+  /// Like `snooze`, but also prevents other executions with the same key, job, queue or pool
+  /// (depending on `scope`) from starting during that time.
   public func hold(for duration: Duration, scope: Hold.Scope = .key, name: String = "") throws {
     try report([
       "hold": .object([

@@ -1,4 +1,5 @@
-/// Elements that arrive in batches. Each loop over it makes its own calls.
+/// An asynchronous sequence whose elements are fetched in batches. Each iteration over it makes its
+/// own calls.
 public struct Pages<Element: Sendable>: AsyncSequence, Sendable {
   /// Returns nil after the last batch.
   typealias Fetch = () async throws -> [Element]?

@@ -2,19 +2,21 @@ import Glibc
 import NIOCore
 import Synchronization
 
-/// Watches for SIGTERM and SIGINT. When the last watch is closed, they act as before the first.
+/// Watches for SIGTERM and SIGINT. Closing the last watcher restores the original signal handlers.
 struct StopSignals {
   private struct Installed {
     var watches = 0
     var previous: [Int32: sigaction] = [:]
   }
 
-  /// Counting is about all that a signal's handler may do, so a watch polls.
+  /// The number of signals received. A signal handler can safely do little more than count, so each
+  /// watcher polls this.
   private static let count = Atomic(0)
   private static let installed = Mutex(Installed())
   private let poll: RepeatedTask
 
-  /// After the first signal, calls `body` on the loop again and again with their number.
+  /// After the first signal, repeatedly calls `body` on the event loop with the number of signals
+  /// received.
   init(on eventLoop: any EventLoop, _ body: @escaping @Sendable (Int) -> Void) {
     let before = Self.count.load(ordering: .relaxed)
     Self.installed.withLock {

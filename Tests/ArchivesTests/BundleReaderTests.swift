@@ -118,18 +118,18 @@ import Units
     arguments: [
       ("ln -s /etc/passwd link; tar -cf out link", "'link' is a link"),
       ("echo a > a; ln a b; tar -cf out a b", "'b' is a link"),
-      ("mkfifo pipe; tar -cf out pipe", "'pipe' is neither a plain file nor a folder"),
-      ("mkdir d; echo a > a; cd d; tar -Pcf ../out ../a", "'../a' leads out"),
-      ("echo a > a; tar -Pcf out $PWD/a", "leads out"),
+      ("mkfifo pipe; tar -cf out pipe", "'pipe' is not a regular file or a directory"),
+      ("mkdir d; echo a > a; cd d; tar -Pcf ../out ../a", "'../a' points outside"),
+      ("echo a > a; tar -Pcf out $PWD/a", "points outside"),
       ("echo a > a; tar -cf b a; gzip -c b | gzip -c > out", "more than once"),
-      ("echo hello > out", "neither a tar nor a zip"),
-      ("printf '' > out", "neither a tar nor a zip"),
+      ("echo hello > out", "not a tar or zip archive"),
+      ("printf '' > out", "not a tar or zip archive"),
       (
         "mkdir a; echo b > a/b; tar -cf out a/b; rm -r a; echo a > a; tar -rf out a",
-        "both a file and a folder"
+        "both a file and a directory"
       ),
-      ("printf x > $(printf 'gr\\374n'); tar -cf out gr*", "is not in UTF-8"),
-      ("head -c 100000 /dev/urandom > a; tar -cf b a; head -c 50000 b > out", "'a' is damaged"),
+      ("printf x > $(printf 'gr\\374n'); tar -cf out gr*", "is not valid UTF-8"),
+      ("head -c 100000 /dev/urandom > a; tar -cf b a; head -c 50000 b > out", "'a' is corrupt"),
     ])
   func errorNamesWhatIsRefused(_ command: String, _ sentence: String) throws {
     let bytes = try BundleReaderTests.makeArchive(["sh", "-c", command])
@@ -142,7 +142,7 @@ import Units
       ["sh", "-c", "truncate -s 300M zeros; echo a > a; tar -czf out a zeros"])
     #expect(bomb.count < 1 << 20)
     let failure = #expect(throws: BundleReader.Failure.self) { try BundleReader.check(bomb) }
-    #expect(failure?.description == "with 'zeros' it holds more than 256 MiB unpacked")
+    #expect(failure?.description == "the unpacked size exceeds the limit of 256 MiB at 'zeros'")
     let streamed = try BundleReaderTests.makeArchive(
       ["sh", "-c", "truncate -s 3000000 a; python3 -m zipfile -c out a"])
     var limits = BundleReader.Limits()
