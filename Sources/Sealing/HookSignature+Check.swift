@@ -7,7 +7,7 @@ extension HookSignature {
     self.init(header: header, code: Bytes(code))
   }
 
-  /// Compares in constant time.
+  /// Whether this is a valid signature of `body`. The comparison takes constant time.
   public func isValid(for body: Bytes, secret: Bytes) -> Bool {
     HMAC<Crypto.SHA256>.isValidAuthenticationCode(
       code, authenticating: body, using: SymmetricKey(data: secret))

@@ -2,7 +2,7 @@ import Certificates
 import Glibc
 public import Units
 
-/// A file with one key on each line: 32 bytes in base64. Empty lines and `#` comments are skipped.
+/// A file with one key per line, each 32 bytes in base64. Empty lines and `#` comments are skipped.
 public struct KeyFile: Sendable {
   static let maxKeys = 16
 
@@ -10,27 +10,28 @@ public struct KeyFile: Sendable {
 
   public init(_ path: String) { self.path = path }
 
-  /// Where `carillon-start` makes one; nil if there is none.
+  /// Returns the path of the key file that `carillon-start` creates next to a configuration file,
+  /// or nil if it does not exist.
   public static func path(besideConfiguration file: String) -> String? {
     let path = FileSystem.parent(of: file) + "/keys/secret.key"
     return FileSystem.exists(path) || errno == EACCES ? path : nil
   }
 
-  /// At least one key.
+  /// Returns the file's keys, of which there is at least one.
   public func read() throws(KeyProblem) -> [SecretKey] {
     let keys = try lines().compactMap(\.key)
     guard (1...KeyFile.maxKeys).contains(keys.count) else {
-      throw problem("has \(keys.count) keys, and needs 1 to \(KeyFile.maxKeys)")
+      throw problem("contains \(keys.count) keys, but must contain 1 to \(KeyFile.maxKeys)")
     }
     return keys
   }
 
-  /// Appends a random key, and creates the file if it is missing. The file is not replaced, because a
-  /// running handler would see a new one that is hidden only by its own name.
+  /// Appends a random key, creating the file if it is missing. The file is modified in place,
+  /// because a running handler could see a replacement if only the file itself is hidden.
   public func addKey() throws(KeyProblem) -> KeyID {
     let old = FileSystem.exists(path) ? try lines() : []
     guard old.compactMap(\.key).count < KeyFile.maxKeys else {
-      throw problem("has \(KeyFile.maxKeys) keys, as many as it may: remove an old one")
+      throw problem("already contains the maximum of \(KeyFile.maxKeys) keys: remove an old one")
     }
     let bytes = (0..<SecretKey.size).map { _ in UInt8.random(in: 0...255) }
     let newline = [UInt8(ascii: "\n")]
@@ -45,7 +46,7 @@ public struct KeyFile: Sendable {
       errno = ENOSPC
       guard unsafe write(file, line, line.count) == line.count, fsync(file) == 0 else {
         let problem = FileSystem.problem(path, "cannot be written", errno)
-        // Half a line would make the other keys unusable.
+        // A partial line would make the other keys unusable.
         _ = ftruncate(file, end)
         throw problem
       }
@@ -56,8 +57,9 @@ public struct KeyFile: Sendable {
     return SecretKey(bytes).id
   }
 
-  /// What to hide from handlers: the file's directory if it holds nothing else, since that also covers
-  /// a file that is replaced or made later. Kubernetes keeps its copies under names with two dots.
+  /// The path to hide from handlers. This is the file's directory if it contains nothing else,
+  /// because that also covers a file that is replaced or created later. Names that begin with two
+  /// dots are ignored, since Kubernetes keeps its copies there.
   public var privatePath: String {
     let directory = FileSystem.parent(of: path)
     let names = try? FileSystem.names(in: directory, skipping: "..")
@@ -75,7 +77,8 @@ public struct KeyFile: Sendable {
       } else if let bytes = Base64.decode(text[...]), bytes.count == SecretKey.size {
         lines.append((SecretKey(bytes), false))
       } else {
-        throw problem("has no key on line \(lines.count + 1): a key is 32 bytes in base64")
+        throw problem(
+          "has an invalid key on line \(lines.count + 1): a key must be 32 bytes in base64")
       }
     }
     return lines
@@ -89,7 +92,7 @@ public struct KeyFile: Sendable {
       guard status.st_mode & 0o006 == 0 else {
         let mode = String(status.st_mode & 0o777, radix: 8)
         throw problem(
-          "is open to other users (mode \(mode)), so it is not used: run chmod o-rw on it")
+          "is not used because other users can access it (mode \(mode)): run chmod o-rw on it")
       }
     }
     do { return try FileSystem.read(path) } catch {

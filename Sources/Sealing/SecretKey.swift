@@ -1,8 +1,8 @@
 import Crypto
 public import Units
 
-/// One line of a key file. Its id, its cipher key and its key for fingerprints are derived separately,
-/// so that none tells about another.
+/// One line of a key file. The ID, the cipher key and the fingerprint key are derived separately,
+/// so that none reveals anything about another.
 public struct SecretKey: Sendable {
   static let size = 32
 
@@ -21,11 +21,12 @@ public struct SecretKey: Sendable {
     fingerprintKey = SymmetricKey(data: derive("fingerprint"))
   }
 
-  /// AES-256-GCM with a random nonce. The name is authenticated, so the result opens under no other.
+  /// Encrypts a value with AES-256-GCM and a random nonce. The name is authenticated, so the result
+  /// cannot be decrypted under any other name.
   public func seal(_ value: Bytes, named name: String) -> SealedValue {
     let box = try? AES.GCM.seal(value, using: cipherKey, authenticating: Bytes(name.utf8))
     guard let combined = box?.combined else {
-      preconditionFailure("AES-GCM fails only for keys and nonces of a wrong size")
+      preconditionFailure("AES-GCM fails only if the key or nonce has the wrong size")
     }
     return SealedValue(key: id, box: Bytes(combined))
   }
@@ -37,7 +38,8 @@ public struct SecretKey: Sendable {
     )
   }
 
-  /// A hash that may be stored: without the key, nobody can try guesses of the bytes against it.
+  /// Returns a keyed hash that is safe to store, because guesses cannot be tested against it
+  /// without the key.
   public func fingerprint(of bytes: Bytes) -> Hash128 {
     Hash128(of: Bytes(HMAC<Crypto.SHA256>.authenticationCode(for: bytes, using: fingerprintKey)))
   }
