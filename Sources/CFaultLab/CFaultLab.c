@@ -41,8 +41,8 @@ static int loopback_up(void) {
   return result;
 }
 
-// Represents the first process of the namespaces outside of them: forwards signals to it, and exits
-// with its status. Never returns.
+// Stands in for the namespaces' first process on the outside: forwards signals to that process, and
+// exits with its status. Never returns.
 static void act_for(pid_t child) {
   sigset_t set;
   stop_signals(&set);
@@ -64,7 +64,7 @@ static void act_for(pid_t child) {
 static int32_t set_up_namespaces(void) {
   if (mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0) return errno;
   if (mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL) != 0) return errno;
-  // `ip netns` stores names here. A mount of our own keeps them out of the machine's directory.
+  // `ip netns` stores names here. A private mount keeps them out of the machine's directory.
   mkdir("/run/netns", 0755);
   if (mount("netns", "/run/netns", "tmpfs", 0, "mode=755") != 0) return errno;
   // libfaketime shares memory through this directory.
@@ -131,7 +131,7 @@ int32_t carillon_lab_enter(void) {
   return error != 0 ? error : EPERM;
 }
 
-// Between fork and execve: only calls that are safe in a signal handler.
+// Runs between fork and execve, so it may only make async-signal-safe calls.
 static void exec_program(const carillon_lab_spawn_t *spawn, int channel) {
   struct sigaction defaults;
   memset(&defaults, 0, sizeof defaults);
@@ -154,7 +154,7 @@ static void exec_program(const carillon_lab_spawn_t *spawn, int channel) {
   if (dup3(channel, 3, O_CLOEXEC) < 0) goto failed;
   channel = 3;
   if (syscall(SYS_close_range, 4U, ~0U, 0U) != 0) {
-    // Linux has that call since 5.9.
+    // close_range is not available before Linux 5.9.
     for (int descriptor = getdtablesize() - 1; descriptor >= 4; descriptor--) close(descriptor);
   }
   execve(spawn->path, spawn->arguments, spawn->environment);

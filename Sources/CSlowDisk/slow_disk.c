@@ -11,7 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
-// The syncs of this process under "error at".
+// The number of syncs that this process has made under "error at".
 static _Atomic int64_t syncs;
 
 int64_t carillon_slow_disk_setting(void) {
@@ -31,7 +31,7 @@ int64_t carillon_slow_disk_setting(void) {
   return 0;
 }
 
-// Records a delayed or failed sync: adds one byte to the file beside the setting.
+// Records a delayed or failed sync by adding one byte to the ".struck" file.
 static void record_fault(void) {
   const char *path = getenv("CARILLON_SLOW_DISK");
   char name[4096];
@@ -43,7 +43,8 @@ static void record_fault(void) {
   close(descriptor);
 }
 
-// Whether this sync is the one that fails under "error once": the first caller renames the setting.
+// Whether this sync is the one that fails under "error once". The first caller claims the failure by
+// renaming the settings file.
 static int is_first(void) {
   const char *path = getenv("CARILLON_SLOW_DISK");
   char name[4096];
@@ -51,7 +52,7 @@ static int is_first(void) {
   return rename(path, name) == 0;
 }
 
-// Delays this sync, or fails it. Returns 0 if it may be done; otherwise errno is set.
+// Delays this sync or makes it fail. Returns 0 if the sync may proceed; otherwise sets errno.
 static int apply_setting(void) {
   int saved = errno;
   int64_t setting = carillon_slow_disk_setting();
@@ -62,8 +63,8 @@ static int apply_setting(void) {
   }
   if (setting > 0) {
     record_fault();
-    struct timespec span = {setting / 1000000, setting % 1000000 * 1000};
-    while (nanosleep(&span, &span) != 0 && errno == EINTR) {
+    struct timespec delay = {setting / 1000000, setting % 1000000 * 1000};
+    while (nanosleep(&delay, &delay) != 0 && errno == EINTR) {
     }
   }
   errno = saved;

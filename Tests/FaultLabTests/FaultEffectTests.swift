@@ -82,20 +82,20 @@ struct FaultEffectTests {
       for _ in 0..<200 {
         let change = try #require(
           LabDisk.damaged(bytes, damage) { Int(generator.below(UInt64($0))) }, "\(damage)")
-        #expect(change.place < 13_000)
+        #expect(change.offset < 13_000)
         guard let new = change.bytes else {
           #expect(damage == .cut)
           continue
         }
         var after = bytes
-        after.replaceSubrange(change.place..<change.place + new.count, with: new)
+        after.replaceSubrange(change.offset..<change.offset + new.count, with: new)
         #expect(after.count == bytes.count && after != bytes, "\(damage)")
         switch damage {
         case .bit:
-          #expect((bytes[change.place] ^ new[0]).nonzeroBitCount == 1 && new.count == 1)
-        case .zeros: #expect(change.place % 4_096 == 0 && new.allSatisfy { $0 == 0 })
+          #expect((bytes[change.offset] ^ new[0]).nonzeroBitCount == 1 && new.count == 1)
+        case .zeros: #expect(change.offset % 4_096 == 0 && new.allSatisfy { $0 == 0 })
         case .misplaced:
-          #expect(change.place % 4_096 == 0)
+          #expect(change.offset % 4_096 == 0)
           #expect((0..<4).contains { bytes[($0 * 4_096)...].starts(with: new) })
         case .cut: Issue.record("a file that was cut has no bytes there")
         }
@@ -121,8 +121,8 @@ struct FaultEffectTests {
         error: "no")
     }
     let faultyPeriods = [
-      Run.FaultyPeriod(place: 1, from: at(100), to: at(200)),
-      Run.FaultyPeriod(place: 2, from: at(300), to: nil),
+      Run.FaultyPeriod(nodeIndex: 1, from: at(100), to: at(200)),
+      Run.FaultyPeriod(nodeIndex: 2, from: at(300), to: nil),
     ]
     let cases: [(sample: Recorder.Sample, isError: Bool)] = [
       (failed(1, 50, 99), true), (failed(1, 50, 150), false), (failed(1, 150, 400), false),

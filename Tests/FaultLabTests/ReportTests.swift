@@ -31,7 +31,7 @@ struct ReportTests {
     return report
   }
 
-  @Test func jsonIsOneLineWithTheFigures() throws {
+  @Test func jsonIsOneLineWithTheStatistics() throws {
     let text = try report().json
     let head =
       #"{"scenario":"s","tries":2,"seed":7,"passed":true,"gap_p50_ms":12.5,"gap_p99_ms":40,"#
@@ -41,11 +41,11 @@ struct ReportTests {
     #expect(!text.contains("\n"))
   }
 
-  @Test func unmeasuredFiguresAreNull() throws {
+  @Test func unmeasuredStatisticsAreNull() throws {
     let unread = try report {
       $0.statistics.lost = nil
       $0.statistics.doubled = nil
-      $0.failures = ["the cluster was not whole again"]
+      $0.failures = ["the cluster did not recover"]
     }
     #expect(unread.json.contains(#""lost":null,"doubled":null"#))
     #expect(unread.json.contains(#""missed":null,"leases":0,"leases_lost":null"#))
@@ -72,7 +72,7 @@ struct ReportTests {
       $0.brokenLimits = [RunReport.BrokenLimit(statistic: .gapP99, maximum: 30, was: 40)]
     }
     .table
-    #expect(table.contains("LIMIT  gap-p99 is 40 ms, at most 30 ms is allowed"))
+    #expect(table.contains("LIMIT  gap-p99 is 40 ms, but the limit is 30 ms"))
     #expect(table.hasSuffix("FAILED"))
   }
 
@@ -91,14 +91,14 @@ struct ReportTests {
     #expect(full.json.contains(#""left_out":["not injected from outside: kill n1"]"#))
     #expect(full.json.contains(#""checkers":{"witness":"2 undecided"}"#))
     #expect(full.table.contains("witness 2 undecided"))
-    #expect(full.table.contains("cut 4 (3 met something), kill 2"))
+    #expect(full.table.contains("cut 4 (3 took effect), kill 2"))
     #expect(
       full.json.contains(
         #""drawn":{"cut":{"drawn":4,"struck":3},"kill":{"drawn":2,"struck":2}}"#))
     #expect(full.table.contains("error  3 × UNAVAILABLE: <no>"))
     let page = RunReport.page([full])
     for text in [
-      "9, 1 not kept", "3 × UNAVAILABLE: &lt;no&gt;", "not injected from outside: kill n1",
+      "9, 1 lost", "3 × UNAVAILABLE: &lt;no&gt;", "not injected from outside: kill n1",
       "witness: 2 undecided",
     ] {
       #expect(page.contains(text), "\(text)")

@@ -26,11 +26,11 @@ import Units
     }
     #expect(refusal().hasPrefix("dir/some.scenario, line 3: 'load stock' needs stock Python gRPC"))
     options.python = "/nowhere/python"
-    #expect(refusal().hasSuffix("there is no program /nowhere/python"))
+    #expect(refusal().hasSuffix("program /nowhere/python not found"))
     options.python = "/bin/true"
     #expect(refusal().isEmpty)
     options.stockClient = "/nowhere/stock-client"
-    #expect(refusal().hasSuffix("there is no /nowhere/stock-client"))
+    #expect(refusal().hasSuffix("/nowhere/stock-client not found"))
     options.python = nil
     let without = try Scenario(parsing: "load enqueue 5/s", path: "some.scenario")
     #expect(throws: Never.self) { try StockClient.check(without, options) }
@@ -77,7 +77,7 @@ import Units
     try run(node, end)
     // A later start without a failpoint does not change the result.
     try run(node, "kill")
-    let missed = ["failpoint \(arming) of n1 never fired: the fault did not strike"]
+    let missed = ["failpoint \(arming) of n1 never fired, so the fault had no effect"]
     #expect(node.removeMissed() == (tookEffect ? [] : missed))
     #expect(node.removeMissed().isEmpty)
   }
@@ -87,7 +87,7 @@ import Units
     node.arm(failpoint: "log.synced=kill")
     #expect(
       node.removeMissed() == [
-        "failpoint log.synced=kill of n1 was never armed: the node was not started after it"
+        "failpoint log.synced=kill of n1 was never armed, because the node was not started afterwards"
       ])
     node.arm(failpoint: "log.synced=kill")
     try node.start([], ["wait"], environment: [:], network: -1, ledger: nil)

@@ -54,68 +54,68 @@ struct ScenarioTests {
   static let refusals: [Refusal] = [
     Refusal(line: "at 0s kil leader", says: "did you mean 'kill'"),
     Refusal(line: "at 0s explode leader", says: "'explode' is not a fault or an action"),
-    Refusal(line: "at 0s", says: "what is to happen then"),
-    Refusal(line: "at soon kill leader", says: "'soon' is no duration"),
-    Refusal(line: "at 10 kill leader", says: "'10' is no duration"),
-    Refusal(line: "at -1s kill leader", says: "'-1s' is no duration"),
-    Refusal(line: "at 1e9h kill leader", says: "is no duration"),
+    Refusal(line: "at 0s", says: "missing action: use one of kill"),
+    Refusal(line: "at soon kill leader", says: "invalid duration 'soon'"),
+    Refusal(line: "at 10 kill leader", says: "invalid duration '10'"),
+    Refusal(line: "at -1s kill leader", says: "invalid duration '-1s'"),
+    Refusal(line: "at 1e9h kill leader", says: "invalid duration '1e9h'"),
     Refusal(line: "at 0s kill laeder", says: "did you mean 'leader'"),
-    Refusal(line: "at 0s kill n9", says: "there is no n9 among 3 nodes"),
-    Refusal(line: "at 0s kill leader now", says: "'now' is one word too many"),
-    Refusal(line: "at 0s cut n1 to n2", says: "'to' is no arrow"),
+    Refusal(line: "at 0s kill n9", says: "n9 does not exist: the scenario has 3 nodes"),
+    Refusal(line: "at 0s kill leader now", says: "unexpected word 'now'"),
+    Refusal(line: "at 0s cut n1 to n2", says: "invalid arrow 'to'"),
     Refusal(line: "at 0s cut n1 -> n2", says: "needs 'network namespaces'"),
     Refusal(line: "at 0s delay 5ms n1 -> n2", says: "needs 'network proxies'"),
     Refusal(line: "at 0s power-cut all", says: "needs 'disk ext4 SIZE'"),
     Refusal(line: "at 0s fill-disk n1", says: "needs 'disk memory SIZE'"),
-    Refusal(line: "at 0s clock n1 1h", says: "'1h' is no offset"),
-    Refusal(line: "at 0s failpoint n1 log.written", says: "arms no failpoint"),
+    Refusal(line: "at 0s clock n1 1h", says: "invalid clock offset '1h'"),
+    Refusal(line: "at 0s failpoint n1 log.written", says: "invalid failpoint 'log.written'"),
     Refusal(line: "at 0s failpoint n1 log.sinced:2=kill", says: "did you mean 'log.synced'"),
-    Refusal(line: "at 0s failpoint n1 log.synced:0=kill", says: "'0' says no hit"),
-    Refusal(line: "at 0s failpoint n1 log.synced:abc=kill", says: "'abc' says no hit"),
-    Refusal(line: "at 0s failpoint n1 log.synced:=kill", says: "'' says no hit"),
-    Refusal(line: "at 0s failpoint n1 log.synced:1:2=kill", says: "'1:2' says no hit"),
-    Refusal(line: "at 0s failpoint n1 log.synced:1=die", says: "'die' is nothing that"),
-    Refusal(line: "at 0s failpoint n1 log.synced=stall:abc", says: "'stall:abc' is no stall"),
-    Refusal(line: "at 0s failpoint n1 log.synced=stall:0", says: "'stall:0' is no stall"),
-    Refusal(line: "at 0s cut n1 -> n1", says: "a link has two ends"),
+    Refusal(line: "at 0s failpoint n1 log.synced:0=kill", says: "invalid hit number '0'"),
+    Refusal(line: "at 0s failpoint n1 log.synced:abc=kill", says: "invalid hit number 'abc'"),
+    Refusal(line: "at 0s failpoint n1 log.synced:=kill", says: "invalid hit number ''"),
+    Refusal(line: "at 0s failpoint n1 log.synced:1:2=kill", says: "invalid hit number '1:2'"),
+    Refusal(line: "at 0s failpoint n1 log.synced:1=die", says: "invalid failpoint action 'die'"),
+    Refusal(line: "at 0s failpoint n1 log.synced=stall:abc", says: "invalid stall 'stall:abc'"),
+    Refusal(line: "at 0s failpoint n1 log.synced=stall:0", says: "invalid stall 'stall:0'"),
+    Refusal(line: "at 0s cut n1 -> n1", says: "a link needs two different ends"),
     Refusal(line: "at 0s random kill,boom every 1s..2s for 9s", says: "'boom' is not a fault"),
-    Refusal(line: "at 0s random kill every 2s..1s for 9s", says: "no range of durations"),
+    Refusal(line: "at 0s random kill every 2s..1s for 9s", says: "invalid range of durations"),
     Refusal(
       line: "at 0s random cut,stall every 1s..2s for 9s",
-      says: "'cut' needs 'network namespaces' and 'stall' 'network proxies'"),
+      says: "'cut' needs 'network namespaces', but 'stall' needs 'network proxies'"),
     Refusal(
       line: "at 0s random fill-disk,power-cut every 1s..2s for 9s",
-      says: "'fill-disk' needs 'disk memory' and 'power-cut' 'disk ext4'"),
+      says: "'fill-disk' needs 'disk memory', but 'power-cut' needs 'disk ext4'"),
     Refusal(
       line: "at 0s random power-cut every 1s..2s for 9s", says: "needs 'disk ext4 SIZE'"),
     Refusal(line: "at 0s \u{1B}[31mkill leader", says: "'\\u{1b}[31mkill' is not a fault"),
-    Refusal(line: "at 0s transfer n9", says: "there is no n9 among 3 nodes"),
-    Refusal(line: "at 0s transfer followers", says: "'followers' is not one node"),
-    Refusal(line: "at 0s transfer n1 n2", says: "'n2' is one word too many"),
+    Refusal(line: "at 0s transfer n9", says: "n9 does not exist: the scenario has 3 nodes"),
+    Refusal(line: "at 0s transfer followers", says: "cannot transfer leadership to 'followers'"),
+    Refusal(line: "at 0s transfer n1 n2", says: "unexpected word 'n2'"),
     Refusal(line: "at 0s transfer to n1", says: "'to' is not a node"),
-    Refusal(line: "at 0s clock n1 +500ms", says: "set off by 2s at least"),
-    Refusal(line: "at 0s drift n1 1.0", says: "no rate of a clock that can be seen"),
-    Refusal(line: "at 0s corrupt n1 foo", says: "'foo' is not a class of files; there are log"),
-    Refusal(line: "at 0s fail-disk n1 twice", says: "'twice' is one word too many"),
+    Refusal(line: "at 0s clock n1 +500ms", says: "+500ms is too small to be measured"),
+    Refusal(line: "at 0s drift n1 1.0", says: "invalid clock rate '1.0'"),
+    Refusal(line: "at 0s corrupt n1 foo", says: "'foo' is not a file class; use one of log"),
+    Refusal(line: "at 0s fail-disk n1 twice", says: "unexpected word 'twice'"),
     Refusal(line: "at 0s corrupt n1 logs", says: "did you mean 'log'"),
-    Refusal(line: "at 0s corrupt n1 log rot", says: "'rot' is not a damage"),
-    Refusal(line: "at 0s corrupt n1 log zeros 2", says: "'2' is one word too many"),
+    Refusal(line: "at 0s corrupt n1 log rot", says: "'rot' is not a kind of damage"),
+    Refusal(line: "at 0s corrupt n1 log zeros 2", says: "unexpected word '2'"),
     Refusal(line: "at 0s random swallow every 1s..2s for 9s", says: "needs 'network proxies'"),
     Refusal(
       line: "at 0s random power-cut-all every 1s..2s for 9s", says: "needs 'disk ext4 SIZE'"),
-    Refusal(line: "at 0s add", says: "'remove' comes before it"),
-    Refusal(line: "load enqueue 500", says: "'500' is no rate"),
-    Refusal(line: "load enqueue 0/s", says: "'0/s' is no rate"),
-    Refusal(line: "load workers 2 holding 2m", says: "a minute at most"),
-    Refusal(line: "load workers 2 for 1s", says: "'for' is one word too many"),
-    Refusal(line: "nodes 0", says: "'0' is no number of nodes from 1 to 7"),
+    Refusal(line: "at 0s add", says: "needs an earlier 'remove'"),
+    Refusal(line: "load enqueue 500", says: "invalid rate '500'"),
+    Refusal(line: "load enqueue 0/s", says: "invalid rate '0/s'"),
+    Refusal(line: "load workers 2 holding 2m", says: "'holding' must be at most 1m"),
+    Refusal(line: "load workers 2 for 1s", says: "unexpected word 'for'"),
+    Refusal(line: "nodes 0", says: "invalid number of nodes '0': use 1 to 7"),
     Refusal(line: "disk ext4 1MiB", says: "too small"),
     Refusal(line: "expect gap-p98 <= 5ms", says: "did you mean 'gap-p99'"),
-    Refusal(line: "expect gap-p99 = 5ms", says: "bounded with '<='"),
-    Refusal(line: "expect gap-p99 <= 5", says: "'5' is no duration"),
-    Refusal(line: "load workers 2 dying 2s", says: "'dying every 2s' is meant"),
-    Refusal(line: "load workers 2 dying every 1ms", says: "dies every 200ms at most"),
-    Refusal(line: "at 0s start victim", says: "nobody is a victim yet"),
+    Refusal(line: "expect gap-p99 = 5ms", says: "invalid operator '=' for 'gap-p99': use '<='"),
+    Refusal(line: "expect gap-p99 <= 5", says: "invalid duration '5'"),
+    Refusal(line: "load workers 2 dying 2s", says: "expected 'every'"),
+    Refusal(line: "load workers 2 dying every 1ms", says: "must be at least 200ms"),
+    Refusal(line: "at 0s start victim", says: "'victim' is not defined yet"),
     Refusal(line: "nods 3", says: "did you mean 'nodes'"),
   ]
 
@@ -132,7 +132,7 @@ struct ScenarioTests {
     let error = #expect(throws: LabError.self) {
       try parse("load enqueue 5/s\nnetwork namespaces\nat 0s cut leader -> victim")
     }
-    #expect(try #require(error).description.contains("nobody is a victim yet"))
+    #expect(try #require(error).description.contains("'victim' is not defined yet"))
     let scenario = try parse("load enqueue 5/s\nat 0s kill n2\nat 1s start victim")
     #expect(scenario.steps.map(\.action) == [.kill(.node(1)), .start(.victim)])
   }
@@ -156,7 +156,7 @@ struct ScenarioTests {
       ])
     // In a cluster that the harness did not start, nodes have other names.
     #expect(scenario.steps.map(\.action.worksFromOutside) == [true, false, false])
-    // A transfer to a named node only prepares the steps after it, so figures count from those.
+    // A transfer to a named node only prepares the steps after it, so statistics count from those.
     #expect(scenario.steps.map(\.action.placesLeader) == [false, true, true])
   }
 
@@ -236,7 +236,7 @@ struct ScenarioTests {
     let folder = try TemporaryDirectory()
     try System.write("tries 1\n\u{0}\n", to: "\(folder.path)/a.scenario")
     try System.write(String(repeating: "# x\n", count: 300_000), to: "\(folder.path)/b.scenario")
-    for (name, says) in [("a", "it is no text"), ("b", "it is larger than 1 MiB")] {
+    for (name, says) in [("a", "it is not a text file"), ("b", "it is larger than 1 MiB")] {
       let error = #expect(throws: LabError.self) {
         try Scenario(path: "\(folder.path)/\(name).scenario")
       }
@@ -261,12 +261,12 @@ struct ScenarioTests {
 
   @Test func refusesAScenarioWithoutALoad() {
     let error = #expect(throws: LabError.self) { try parse("") }
-    #expect(error?.description.hasPrefix("dir/some.scenario: there is no load") == true)
+    #expect(error?.description.hasPrefix("dir/some.scenario: the scenario has no load") == true)
   }
 
   @Test func refusesARepeatedStatement() {
     let error = #expect(throws: LabError.self) { try parse("tries 2\nlength 1s\ntries 3") }
-    #expect(error?.description.hasSuffix("said a second time, first in line 1") == true)
+    #expect(error?.description.hasSuffix("only once, and already appears in line 1") == true)
   }
 
   @Test func everyScenarioOfTheRepositoryIsValid() throws {

@@ -4,7 +4,7 @@ import Units
 
 @testable import FaultLab
 
-/// The figures of a report, such as gaps, percentiles and losses, computed for small runs made by
+/// The statistics of a report, such as gaps, percentiles and losses, computed for small runs made by
 /// hand.
 struct StatisticsTests {
   private func at(_ milliseconds: Int64) -> Monotonic {
@@ -20,12 +20,12 @@ struct StatisticsTests {
   @Test func gapBeginsAtTheLastAcknowledgementBeforeTheFault() {
     let times = [0, 10, 20, 95, 100, 110].map { at($0) }
     let inside = longest(times, from: 25, to: 110)
-    #expect(inside?.span == .milliseconds(75))
+    #expect(inside?.duration == .milliseconds(75))
     #expect(inside?.began == at(20))
     // No request was answered until the end.
-    #expect(longest(times, from: 105, to: 400)?.span == .milliseconds(290))
+    #expect(longest(times, from: 105, to: 400)?.duration == .milliseconds(290))
     // A gap that ended before the fault does not count.
-    #expect(longest(times, from: 96, to: 110)?.span == .milliseconds(10))
+    #expect(longest(times, from: 96, to: 110)?.duration == .milliseconds(10))
     #expect(longest([], from: 0, to: 100) == nil)
   }
 
@@ -35,9 +35,9 @@ struct StatisticsTests {
     let times = [0, 10, 60, 995, 1_500, 1_510].map { at($0) }
     let quick = stride(from: 60, to: 995, by: 5).map { at(Int64($0)) }
     let all = (times + quick).sorted { $0 < $1 }
-    #expect(longest(all, from: 10, since: 10, to: 1_000)?.span == .milliseconds(50))
+    #expect(longest(all, from: 10, since: 10, to: 1_000)?.duration == .milliseconds(50))
     let second = longest(all, from: 1_000, since: 1_000, to: 1_600)
-    #expect(second?.span == .milliseconds(500))
+    #expect(second?.duration == .milliseconds(500))
     #expect(second?.began == at(1_000))
   }
 
@@ -138,7 +138,7 @@ struct StatisticsTests {
     #expect(statistics.leases == 5)
     #expect(statistics.leasesLost == 2)
     #expect(statistics.value(.leasesLost) == 2)
-    // Without any lease the figure is unknown, not zero.
+    // Without any lease the statistic is unknown, not zero.
     #expect(RunReport.measure([], RunLoad.FinalState(), []).value(.leasesLost) == nil)
   }
 
@@ -176,7 +176,7 @@ struct StatisticsTests {
     #expect(statistics.missed == 4)
     #expect(statistics.lateMax == 70)
     #expect(statistics.decidedLateP99 == 2)
-    // No due time was decided at all.
+    // No scheduled run was decided at all.
     finalState.ticks = []
     #expect(RunReport.measure([], finalState, []).missed == 6)
   }

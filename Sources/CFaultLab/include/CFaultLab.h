@@ -5,15 +5,16 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-// Creates namespaces for processes, mounts and network, and returns 0 in their first process. Must
-// be called before any thread is started.
+// Creates PID, mount and network namespaces, and returns 0 in their first process. Must be called
+// before any thread is started.
 //
-// The calling process does not return. It forwards SIGINT, SIGTERM and SIGHUP to the new process
-// and exits with its status. If it dies first, the new process is killed. The kernel then ends all
-// other processes in the namespaces, and removes their mounts, interfaces and rules.
+// On success, the calling process does not return. It forwards SIGINT, SIGTERM and SIGHUP to the new
+// process and exits with its status. If the calling process dies first, the new process is killed. The
+// kernel then ends all other processes in the namespaces, and removes their mounts, interfaces and
+// rules.
 //
-// Returns an errno in the calling process if the kernel does not allow it; nothing has changed
-// then.
+// If the kernel does not allow the namespaces, returns an errno in the calling process and changes
+// nothing.
 int32_t carillon_lab_enter(void);
 
 // The process to start. All pointers are only read during the call.
@@ -33,13 +34,13 @@ pid_t carillon_lab_spawn(const carillon_lab_spawn_t *spawn);
 // errno.
 int32_t carillon_lab_power_cut(const char *path);
 
-// Calls waitpid without waiting. Returns the pid and sets *status if the child has ended, else 0 or
-// -1.
+// Calls waitpid without blocking. Returns the pid and sets *status if the child has exited; otherwise
+// returns 0 or -1.
 pid_t carillon_lab_reap(pid_t pid, int32_t *status);
 
-// The first function catches SIGINT, SIGTERM and SIGHUP; the second waits for the next one and
-// returns its number, or -1. They use a handler and do not block the signals, because Swift's main
-// thread waits with all signals unblocked.
+// The first function catches SIGINT, SIGTERM and SIGHUP. The second waits for the next of these signals
+// and returns its number, or -1. They use a handler instead of blocking the signals, because Swift's
+// main thread waits with all signals unblocked.
 int32_t carillon_lab_catch_signals(void);
 int32_t carillon_lab_wait_signal(void);
 

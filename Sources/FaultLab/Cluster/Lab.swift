@@ -5,24 +5,27 @@ internal import NIOPosix
 internal import Synchronization
 internal import Units
 
-/// Options of a run beside its scenario.
+/// The options of a run besides its scenario.
 public struct LabOptions: Sendable {
-  /// The directories of `clusterd` and of the build that a rolling upgrade goes to.
+  /// The directory of `clusterd`. `nextPrograms` is the directory of the build that a rolling
+  /// upgrade switches to.
   public var programs = ".build/release"
   public var nextPrograms: String?
-  /// Where run directories are created. Figures mean something only if this is on a disk.
+  /// Where run directories are created. The measurements are meaningful only if this is on a disk.
   public var directory = ".build-failover"
   public var seed: UInt64 = 1
   public var tries: Int?
-  /// Addresses of a cluster that runs already. Faults that need its processes cannot be injected.
+  /// The addresses of a cluster that is already running. Faults that need access to its processes
+  /// cannot be injected.
   public var endpoints: [String] = []
-  /// Keeps data and logs after the run.
+  /// Whether to keep data and logs after the run.
   public var keeps = false
-  /// A Python with grpcio and the stubs that the stock client needs; nil if `tools/failover` made
-  /// none.
+  /// A Python interpreter with grpcio and the stubs that the stock client needs. Nil if
+  /// `tools/failover` did not provide one.
   public var python: String?
   public var pythonPath: String?
-  /// With `endpoints`: leaves out what cannot be done from outside, instead of refusing it.
+  /// With `endpoints`: whether to skip the steps that are impossible from outside, instead of
+  /// rejecting the scenario.
   public var isLoadOnly = false
   public var stockClient = "tools/stock-client"
   /// Whether the clusters of a run have certificates. `tools/failover --tls` sets the variable.
@@ -32,9 +35,9 @@ public struct LabOptions: Sendable {
 }
 
 /// The cluster under test: its processes, networks and disks, and the faults in effect. Every fault
-/// can be undone here; `undo` removes them all.
+/// can be undone, and `undo` removes them all.
 ///
-/// Used from one task at a time; its calls block.
+/// Use it from one task at a time. Its methods block.
 final class Lab {
   let scenario: Scenario
   let options: LabOptions
@@ -45,9 +48,9 @@ final class Lab {
   private(set) var network: LabNetwork?
   private(set) var proxies: LabProxies?
   private var proxyThread: MultiThreadedEventLoopGroup?
-  /// Members, by place: those that were not removed.
+  /// The indexes of the nodes that are members, meaning that they have not been removed.
   private(set) var members: Set<Int> = []
-  /// Nil if the nodes speak plain text.
+  /// Nil if the nodes do not use TLS.
   private(set) var certificates: LabCertificates?
   private var burners: [Int32] = []
   private var isFounded = false
@@ -57,13 +60,14 @@ final class Lab {
   /// Nodes whose syncs fail until the fault is undone.
   private var failing: Set<Int> = []
   private var clocks: Set<Int> = []
-  /// How often each clock was set. A check of an earlier setting is void.
+  /// How many times each node's clock has been set. A check of an earlier setting is no longer
+  /// valid.
   private(set) var clockSettings: [Int: UInt64] = [:]
   private var full: Set<Int> = []
   private var withoutPower: Set<Int> = []
   private let pids: PidTable
 
-  /// The pids of the nodes, by place, for the proxies.
+  /// The pids of the nodes by index, for use by the proxies.
   final class PidTable: Sendable {
     let pids = Mutex<[Int: Int32]>([:])
   }
@@ -107,41 +111,49 @@ final class Lab {
       to: folder + "/clusterd.json")
   }
 
-  /// Checks that this machine has what the scenario needs. The error says how to get it.
+  /// Checks that this machine has everything that the scenario needs. The error says how to get
+  /// what is missing.
   private func checkRequirements() throws(LabError) {
     if case .shared(let reason) = namespaces {
       let needsNamespaces = scenario.network == .namespaces
       guard !needsNamespaces, scenario.disk == .plain else {
         let line = needsNamespaces ? scenario.networkLine : scenario.diskLine
-        let what = needsNamespaces ? "'network namespaces'" : "a disk of its own"
+        let what = needsNamespaces ? "'network namespaces'" : "a separate file system per node"
         throw LabError(
           .noPermission,
-          "\(scenario.path), line \(line): \(what) needs root (namespaces: \(reason)): run it with "
-            + "sudo")
+          """
+          \(scenario.path), line \(line): \(what) requires root (cannot create namespaces: \
+          \(reason)): run failover with sudo
+          """)
       }
     }
     if scenario.network == .namespaces {
       for program in ["ip", "nft"] where System.find(program) == nil {
         throw LabError(
           .unavailable,
-          "\(scenario.path), line \(scenario.networkLine): there is no '\(program)': "
-            + "tools/setup --faults installs it")
+          """
+          \(scenario.path), line \(scenario.networkLine): '\(program)' not found: install it \
+          with tools/setup --faults
+          """)
       }
     }
     if usesFakeClock, Lab.fakeClock == nil {
       let line = scenario.steps.first { $0.action.needsFakeClock }?.line ?? 0
       throw LabError(
         .unavailable,
-        "\(scenario.path), line \(line): there is no libfaketime: tools/setup --faults installs it")
+        """
+        \(scenario.path), line \(line): libfaketime not found: install it with tools/setup \
+        --faults
+        """)
     }
     let library = usesSlowDisk ? [Layout.slowDisk(beside: options.programs)] : []
     for path in [System.absolute(options.programs) + "/clusterd"] + library {
       guard System.exists(path) else {
-        throw LabError(.unavailable, "there is no \(path); tools/build makes it")
+        throw LabError(.unavailable, "\(path) not found: build it with tools/build, or use --bin")
       }
     }
     if let next = options.nextPrograms, !System.exists(Lab.node(in: next)) {
-      throw LabError(.unavailable, "--next-bin: there is no \(Lab.node(in: next))")
+      throw LabError(.unavailable, "\(Lab.node(in: next)) not found: check --next-bin")
     }
   }
 
@@ -150,11 +162,12 @@ final class Lab {
       .map { "/usr/lib/\($0)/faketime/libfaketimeMT.so.1" }.first { System.exists($0) }
   }
 
-  /// Starts the proxies, if the scenario wants any. Must be called before any node is started.
+  /// Starts the proxies, if the scenario uses any. Must be called before any node is started.
   nonisolated(nonsending) func makeProxies() async throws {
     guard scenario.network == .proxies else { return }
     let pids = pids
-    // They have a thread of their own, so that a busy load does not look like a slow link.
+    // The proxies get their own thread, so that a busy load generator does not look like a slow
+    // link.
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     proxyThread = group
     let made = LabProxies(on: group.next(), seed: options.seed) { address in
@@ -173,14 +186,15 @@ final class Lab {
   private func diskFaultFile(_ index: Int) -> String { "\(folder)/n\(index + 1).disk" }
   private func clockFile(_ index: Int) -> String { "\(folder)/n\(index + 1).clock" }
 
-  /// Where clients connect: to the proxies if there are any, so that their links can be faulty too.
+  /// The addresses that clients connect to. These are the proxies if there are any, so that client
+  /// links can be faulty too.
   var addresses: [Address] { nodes.map(\.advertised) }
 
   func index(named name: String) -> Int? { nodes.firstIndex { $0.name == name } }
 
   var running: [Int] { nodes.indices.filter { nodes[$0].pid != nil } }
 
-  // MARK: Life
+  // MARK: Processes
 
   func start(_ index: Int) throws {
     let node = nodes[index]
@@ -216,8 +230,9 @@ final class Lab {
       environment["CARILLON_SLOW_DISK"] = diskFaultFile(index)
     }
     if !preloads.isEmpty { environment["LD_PRELOAD"] = preloads.joined(separator: ":") }
-    // libfaketime changes the environment of the first program it is loaded into, after which Swift
-    // no longer finds that program's arguments: so the first is `env`, which becomes the node.
+    // libfaketime changes the environment of the first program that it is loaded into, after which
+    // Swift no longer finds that program's arguments. So the first program is `env`, which then
+    // executes the node.
     let prefix = usesFakeClock ? ["/usr/bin/env"] : []
     let isBad = failing.contains(index) || full.contains(index)
     try node.start(
@@ -228,9 +243,9 @@ final class Lab {
     pids.pids.withLock { $0[index] = pid }
   }
 
-  /// Nodes that ended by themselves since the last call.
-  func endedNodes() -> [(place: Int, end: LabNode.End)] {
-    nodes.indices.flatMap { place in nodes[place].removeEnds().map { (place, $0) } }
+  /// Returns the nodes that have exited on their own since the last call.
+  func endedNodes() -> [(nodeIndex: Int, end: LabNode.End)] {
+    nodes.indices.flatMap { index in nodes[index].removeEnds().map { (index, $0) } }
   }
 
   func kill(_ index: Int) {
@@ -238,7 +253,7 @@ final class Lab {
     nodes[index].kill()
   }
 
-  /// Sends SIGTERM. The caller waits until the process has ended.
+  /// Sends SIGTERM. The caller must wait for the process to exit.
   func terminate(_ index: Int) { nodes[index].signal(SIGTERM) }
 
   func pause(_ index: Int) {
@@ -251,7 +266,8 @@ final class Lab {
     nodes[index].isPaused = false
   }
 
-  /// Switches the node to the other build from its next start on. Each further call switches again.
+  /// Switches the node to the other build, starting with its next start. Each further call switches
+  /// again.
   func upgrade(_ index: Int) {
     guard let next = options.nextPrograms else { return }
     let (first, second) = (Lab.node(in: options.programs), Lab.node(in: next))
@@ -267,8 +283,8 @@ final class Lab {
     try wipe(index)
   }
 
-  /// A free place for an added node.
-  func freePlace() -> Int? { nodes.indices.first { !members.contains($0) } }
+  /// Returns an unused index for a node to be added.
+  func freeIndex() -> Int? { nodes.indices.first { !members.contains($0) } }
 
   // MARK: Faults
 
@@ -297,7 +313,8 @@ final class Lab {
     clockSettings[index, default: 0] += 1
   }
 
-  /// Names the rate too, because libfaketime otherwise keeps the previous one.
+  /// The setting for a correct clock. It includes the rate, because libfaketime otherwise keeps the
+  /// previous rate.
   private static let rightClock = "+0 x1"
 
   func slowDisk(_ index: Int, _ duration: TimeSpan) throws {
@@ -311,7 +328,7 @@ final class Lab {
     if !once { failing.insert(index) }
   }
 
-  /// Syncs of the node that waited or failed so far.
+  /// Returns how many of the node's syncs have been delayed or have failed so far.
   func faultySyncs(_ index: Int) -> Int {
     System.text(diskFaultFile(index) + ".struck", limit: 64 << 20)?.utf8.count ?? 0
   }
@@ -332,13 +349,13 @@ final class Lab {
     full.remove(index)
   }
 
-  /// Cuts the power of all nodes at once: first every disk fails, then the processes are killed.
-  func cutPower(_ places: [Int]) throws {
-    for index in places where !withoutPower.contains(index) {
+  /// Cuts the power of these nodes at once: first every disk fails, then the processes are killed.
+  func cutPower(_ indexes: [Int]) throws {
+    for index in indexes where !withoutPower.contains(index) {
       try nodes[index].disk.powerOff()
       withoutPower.insert(index)
     }
-    LabNode.kill(places.map { nodes[$0] })
+    LabNode.kill(indexes.map { nodes[$0] })
   }
 
   /// Damages a file of the node. The node is killed first, so that the file does not change
@@ -351,7 +368,7 @@ final class Lab {
     guard let what = try node.disk.corrupt(kind, damage, in: node.data, draw: draw) else {
       throw LabError(
         .data,
-        "\(node.name) has no \(kind.rawValue) file, or none yet, that '\(damage.rawValue)' would change"
+        "\(node.name) has no \(kind.rawValue) file yet that '\(damage.rawValue)' would change"
       )
     }
     return what
@@ -363,8 +380,8 @@ final class Lab {
     nodes[index].markUndamaged()
   }
 
-  /// Kills the node and mounts a disk without power again, since nothing on it can be changed
-  /// before.
+  /// Kills the node and remounts its disk if the power was cut, since nothing on the disk can be
+  /// changed until then.
   private func killAndPowerOn(_ index: Int) throws {
     kill(index)
     if withoutPower.remove(index) != nil { try nodes[index].disk.powerOn() }
@@ -372,8 +389,8 @@ final class Lab {
 
   // MARK: Undoing
 
-  /// Heals links, sets clocks right, makes disks fast and free again, and resumes paused nodes. The
-  /// caller starts processes that ended.
+  /// Heals links, corrects clocks, restores the speed and free space of disks, and resumes paused
+  /// nodes. The caller must restart processes that have exited.
   nonisolated(nonsending) func undo() async throws {
     try undoLocalFaults()
     if let proxies { try await proxies.heal() }
@@ -411,7 +428,7 @@ final class Lab {
 
 /// Finds out which process owns a socket.
 enum SocketTable {
-  /// The inode of the socket bound to this local port of 127.0.0.1 that is connected.
+  /// Returns the inode of the connected socket that is bound to this local port of 127.0.0.1.
   static func inode(ofLocalPort port: Int) -> String? {
     guard let table = System.text("/proc/net/tcp") else { return nil }
     let hex = String(port, radix: 16, uppercase: true)

@@ -3,18 +3,18 @@ internal import Client
 internal import GRPC
 internal import Units
 
-/// The certificates of a cluster under test, and how clients connect with them.
+/// The certificates of a cluster under test, and the options with which clients connect to it.
 struct LabCertificates {
   private let folder: String
 
-  /// Makes an authority and a certificate for each node.
+  /// Creates a certificate authority (CA) and a certificate for each node.
   init(of nodes: [LabNode], in folder: String) throws(LabError) {
     self.folder = folder
     let requests = nodes.map {
       CertificateDirectory.NodeRequest(name: $0.name, hosts: [$0.advertised.host])
     }
     do throws(CertificateProblem) {
-      // They must also be valid at a node whose clock is set back.
+      // Backdate the certificates, so that they are valid on a node whose clock is set back.
       _ = try CertificateDirectory(path: folder).create(
         nodes: requests, clients: [], days: nil, at: System.wallClock - .hours(24))
     } catch {
@@ -24,7 +24,7 @@ struct LabCertificates {
 
   func directory(of node: LabNode) -> String { "\(folder)/\(node.name)" }
 
-  /// The options of clients, which have no certificate of their own.
+  /// Returns the connection options for clients, which have no certificate of their own.
   func clientOptions() throws(LabError) -> ClientOptions {
     do throws(CertificateProblem) {
       let set = try CertificateSet(
@@ -38,7 +38,8 @@ struct LabCertificates {
     }
   }
 
-  /// The options for a cluster that runs already, from the variables that `clusterctl` reads.
+  /// Returns the connection options for an existing cluster, from the environment variables that
+  /// `clusterctl` reads.
   static func optionsFromEnvironment(_ scenario: Scenario) throws(LabError) -> ClientOptions {
     let options: ClientOptions
     do throws(CertificateProblem) { options = try ClientOptions.reading() } catch {
@@ -47,8 +48,10 @@ struct LabCertificates {
     if case .tls = options.security, scenario.loads.contains(where: \.isStock) {
       throw LabError(
         .usage,
-        "\(scenario.path), line \(scenario.stockLine): 'load stock' speaks plain text only: unset "
-          + "CARILLON_TLS_AUTHORITY if the cluster accepts that")
+        """
+        \(scenario.path), line \(scenario.stockLine): 'load stock' does not support TLS: unset \
+        CARILLON_TLS_AUTHORITY if the cluster accepts unencrypted connections
+        """)
     }
     return options
   }

@@ -4,7 +4,8 @@ internal import Messages
 internal import NIOCore
 internal import Units
 
-/// The harness's own calls for set-up, status and clean-up. They are not part of the load.
+/// Makes the harness's own calls for set-up, status and clean-up. These calls are not part of the
+/// load.
 struct LabClient: Sendable {
   let client: Client
 
@@ -21,7 +22,7 @@ struct LabClient: Sendable {
     var options = CallOptions()
     options.isRead = true
     options.timeout = limit
-    // Always ask the first address first: some clients are for one node only.
+    // Always try the first address first, because some clients are meant for one node only.
     options.followsLeader = false
     return try Response(
       decoding: try await client.unary(method.path, request.encoded(), options).message)
@@ -36,7 +37,7 @@ struct LabClient: Sendable {
       decoding: try await client.unary(method.path, request.encoded(), options).message)
   }
 
-  /// Also returns the index of the log entry that decided the write.
+  /// Like `write`, but also returns the index of the log entry that decided the write.
   func writeWithIndex<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self
   ) async throws -> (Response, LogIndex) {
@@ -53,7 +54,7 @@ struct LabClient: Sendable {
       Methods.ClusterService.getStatus, GetStatusRequest(local: local), within: limit)
   }
 
-  /// Every execution of the job, as it stands.
+  /// Returns every execution of the job in its current state.
   func executions(of job: String) async throws -> [Execution] {
     var request = ListExecutionsRequest(pageSize: 1_000, job: job)
     request.includePayloads = true
@@ -67,7 +68,7 @@ struct LabClient: Sendable {
     return found
   }
 
-  /// Reads the executions again with all their attempts, which a list leaves out.
+  /// Reads the executions again with all their attempts, which a list omits.
   func withAttempts(_ executions: [Execution]) async throws -> [Execution] {
     try await withThrowingTaskGroup(of: Execution.self) { group in
       var found: [Execution] = []
@@ -85,8 +86,8 @@ struct LabClient: Sendable {
     }
   }
 
-  /// Counts the job's executions that have not ended, as of one moment. Separate queries for each
-  /// state would miss one that changes its state meanwhile.
+  /// Counts the job's executions that have not ended, in a single query. Separate queries for each
+  /// state could miss an execution that changes its state in between.
   func live(_ job: String) async throws -> Int {
     let found: Job = try await read(Methods.JobService.getJob, GetJobRequest(job: job))
     return found.counts.filter { ["WAITING", "RUNNING"].contains($0.name) }

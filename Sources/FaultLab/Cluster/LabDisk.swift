@@ -2,10 +2,10 @@ internal import CFaultLab
 internal import Glibc
 internal import Units
 
-/// One node's disk: a directory, or a file system of its own, mounted in our namespace.
+/// One node's disk: a directory, or a separate file system that is mounted in the run's namespace.
 final class LabDisk {
   let kind: Scenario.Disk
-  /// Where the node's data directory lies.
+  /// The directory that contains the node's data directory.
   let folder: String
   private let image: String
   private var isMounted = false
@@ -33,14 +33,14 @@ final class LabDisk {
     isMounted = true
   }
 
-  /// Cuts the power: what was not synced is lost, and nothing can be written until `powerOn`.
+  /// Cuts the power: unsynced data is lost, and nothing can be written until `powerOn`.
   func powerOff() throws(LabError) {
     guard unsafe carillon_lab_power_cut(folder) == 0 else {
-      throw LabError(.system, "the power of \(folder) cannot be cut: \(System.lastError)")
+      throw LabError(.system, "cannot simulate a power cut on \(folder): \(System.lastError)")
     }
   }
 
-  /// Mounts the disk again, as after a boot. Its processes must have ended.
+  /// Mounts the disk again, as after a boot. The processes that used it must have exited.
   func powerOn() throws(LabError) {
     guard isMounted else { return }
     try System.run(["umount", folder])
@@ -62,37 +62,37 @@ final class LabDisk {
     try fill(["bs=512", "oflag=append", "conv=notrunc"])
   }
 
-  /// Writes until the disk is full. `dd` must end with exactly that error.
+  /// Writes until the disk is full. `dd` must fail with exactly that error.
   private func fill(_ words: [String]) throws(LabError) {
     do {
-      // The error is looked for in English below.
+      // Use the C locale, because the error message is matched below.
       try System.run(["env", "LC_ALL=C", "dd", "if=/dev/zero", "of=\(filler)"] + words)
     } catch {
       guard error.description.contains("No space left on device") else { throw error }
       return
     }
-    throw LabError(.system, "\(folder) could not be filled: there was no end to it")
+    throw LabError(.system, "cannot fill \(folder): the disk never reported that it was full")
   }
 
   func free() throws(LabError) {
     guard unsafe unlink(filler) == 0 || errno == ENOENT else {
-      throw LabError(.system, "\(filler) cannot be removed: \(System.lastError)")
+      throw LabError(.system, "cannot remove \(filler): \(System.lastError)")
     }
   }
 
-  /// Removes the node's data, or throws.
+  /// Removes the node's data. Throws if any of it remains.
   func empty() throws(LabError) {
     let data = folder + "/data"
     try System.run(["rm", "-rf", "--one-file-system", data])
     guard !System.exists(data) else {
-      throw LabError(.system, "\(data) is still there after it was removed")
+      throw LabError(.system, "cannot remove \(data): it still exists")
     }
   }
 
-  /// Damages one file of the class, where `draw` says.
+  /// Damages one file of the given class, at a position chosen by `draw`.
   ///
-  /// - Returns: the file, what became of it and where; nil where there is no such file, or none that
-  ///   this damage would change.
+  /// - Returns: a description of the file, the damage and its offset, or nil if there is no file of
+  ///   that class that this damage would change.
   func corrupt(
     _ kind: Action.FileClass, _ damage: Action.Damage, in data: String, draw: (Int) -> Int
   ) throws(LabError) -> String? {
@@ -100,7 +100,7 @@ final class LabDisk {
       let name = path.dropFirst(data.count + 1)
       let last = name.split(separator: "/").last ?? ""
       return switch kind {
-      // Not a spare segment, because its content is never read.
+      // Skip spare segments, because their content is never read.
       case .log: name.hasPrefix("log/") && !name.hasPrefix("log/spare")
       case .state: name.hasPrefix("state") && name.hasSuffix(".sst")
       case .manifest: name.hasPrefix("state") && last.hasPrefix("MANIFEST-")
@@ -113,22 +113,22 @@ final class LabDisk {
     guard let bytes = System.read(path, limit: 256 << 20), !bytes.isEmpty else { return nil }
     guard let change = LabDisk.damaged(bytes, damage, draw: draw) else { return nil }
     try LabDisk.write(change, in: path)
-    return "\(path.dropFirst(data.count + 1)), \(damage.rawValue) at \(change.place)"
+    return "\(path.dropFirst(data.count + 1)), \(damage.rawValue) at \(change.offset)"
   }
 
-  /// What a damage does to a file's bytes.
+  /// A change to a file's bytes.
   struct Change: Hashable {
-    var place: Int
-    /// What `place` holds then; nil: the file is truncated there.
+    var offset: Int
+    /// The new bytes at `offset`. If nil, the file is truncated there.
     var bytes: Bytes?
   }
 
   /// The block size of a device, which loses or misplaces whole blocks.
   static let block = 4_096
 
-  /// - Returns: nil where the file would stay as it is.
+  /// Returns the change that `damage` makes to `bytes`, or nil if the file would stay the same.
   static func damaged(_ bytes: Bytes, _ damage: Action.Damage, draw: (Int) -> Int) -> Change? {
-    // Zeros behind the end of a log are no data.
+    // Zeros after the end of a log are not data.
     let used = (bytes.lastIndex { $0 != 0 } ?? 0) + 1
     guard used > 1 || bytes[0] != 0 else { return nil }
     let blocks = (used + block - 1) / block
@@ -138,35 +138,35 @@ final class LabDisk {
     switch damage {
     case .bit:
       let index = draw(used)
-      return Change(place: index, bytes: [bytes[index] ^ (1 << UInt8(draw(8)))])
-    case .cut: return Change(place: draw(used), bytes: nil)
+      return Change(offset: index, bytes: [bytes[index] ^ (1 << UInt8(draw(8)))])
+    case .cut: return Change(offset: draw(used), bytes: nil)
     case .zeros:
       let number = draw(blocks)
       let zeros = Bytes(repeating: 0, count: content(number).count)
       guard content(number) != zeros else { return nil }
-      return Change(place: number * block, bytes: zeros)
+      return Change(offset: number * block, bytes: zeros)
     case .misplaced:
       guard blocks > 1 else { return nil }
       let number = draw(blocks)
       let other = (number + 1 + draw(blocks - 1)) % blocks
       let wrong = Bytes(content(other).prefix(content(number).count))
       guard !content(number).starts(with: wrong) else { return nil }
-      return Change(place: number * block, bytes: wrong)
+      return Change(offset: number * block, bytes: wrong)
     }
   }
 
   private static func write(_ change: Change, in path: String) throws(LabError) {
     func failed() -> LabError {
-      LabError(.system, "\(path) cannot be written: \(System.lastError)")
+      LabError(.system, "cannot write \(path): \(System.lastError)")
     }
     let descriptor = unsafe open(path, O_WRONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw failed() }
     defer { close(descriptor) }
     if let bytes = change.bytes {
-      guard unsafe pwrite(descriptor, bytes, bytes.count, off_t(change.place)) == bytes.count
+      guard unsafe pwrite(descriptor, bytes, bytes.count, off_t(change.offset)) == bytes.count
       else { throw failed() }
     } else {
-      guard ftruncate(descriptor, off_t(change.place)) == 0 else { throw failed() }
+      guard ftruncate(descriptor, off_t(change.offset)) == 0 else { throw failed() }
     }
     guard fsync(descriptor) == 0 else { throw failed() }
   }

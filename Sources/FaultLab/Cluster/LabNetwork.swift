@@ -1,12 +1,12 @@
 internal import Units
 
-/// One network namespace for each node, on a bridge, and the faults of the links between them. All
-/// of it is in namespaces of our own, so that the kernel removes it when we end.
+/// One network namespace for each node, connected by a bridge, and the faults of the links between
+/// them. Everything is inside the run's own namespaces, so the kernel removes it when the run ends.
 ///
 /// nftables rules drop packets at the node that receives them. Packets to the clients are dropped
 /// where they leave the node.
 final class LabNetwork {
-  /// One direction between two places: a node, or the clients.
+  /// One direction between two endpoints, each of which is a node index or `clients`.
   struct Link: Hashable, Comparable {
     var from: Int
     var to: Int
@@ -16,17 +16,18 @@ final class LabNetwork {
     }
   }
 
-  /// The place of the clients.
+  /// The index that represents the clients.
   static let clients = -1
 
   private let folder: String
   private let nodes: Int
-  /// Descriptors of the nodes' namespaces.
+  /// The file descriptors of the nodes' namespaces.
   private(set) var namespaces: [Int32] = []
   private var cuts: Set<Link> = []
   private var losses: [Link: Int] = [:]
   private var rules: [Int: String] = [:]
-  /// Dropped packets as of the last reading, and whether there may be more since then.
+  /// The dropped packets as of the last reading. `isCounting` is true if more may have been dropped
+  /// since.
   private var counts: [Link: Int] = [:]
   private var isCounting = false
 
@@ -58,7 +59,7 @@ final class LabNetwork {
       let namespace = System.open("/run/netns/n\(index + 1)")
       guard namespace >= 0 else {
         throw LabError(
-          .system, "the namespace of n\(index + 1) cannot be opened: \(System.lastError)")
+          .system, "cannot open the network namespace of n\(index + 1): \(System.lastError)")
       }
       namespaces.append(namespace)
       try System.write(
@@ -79,21 +80,21 @@ final class LabNetwork {
   func remove() {
     closeNamespaces()
     for index in 0..<nodes {
-      // What is gone already need not be removed.
+      // Ignore errors, because some of these may already be gone.
       _ = try? System.run(["ip", "link", "del", "labn\(index + 1)"])
       _ = try? System.run(["ip", "netns", "del", "n\(index + 1)"])
     }
     _ = try? System.run(["ip", "link", "del", "lab0"])
   }
 
-  /// - Parameter waits: more links are cut at the same moment, and the rules are applied with
-  ///   those.
+  /// - Parameter waits: whether more links will be cut at the same moment. If so, the rules are
+  ///   applied together with those.
   func cut(_ links: [Link], waits: Bool = false) throws(LabError) {
     cuts.formUnion(links)
     if !waits { try apply() }
   }
 
-  /// Heals these links; the others stay as they are.
+  /// Heals these links, and leaves the others unchanged.
   func heal(_ links: [Link]) throws(LabError) {
     cuts.subtract(links)
     for link in links { losses[link] = nil }
@@ -109,14 +110,15 @@ final class LabNetwork {
     cuts = []
     losses = [:]
     try apply()
-    // Read the counters here and not when the next fault begins: reading takes longer than a rule.
+    // Read the counters now and not when the next fault begins, because reading takes longer than
+    // applying a rule.
     if isCounting { try count() }
   }
 
   var isHealthy: Bool { cuts.isEmpty && losses.isEmpty }
 
-  /// The rules of one node's namespace, each with a counter of what it dropped. The counters
-  /// outlive the rules, since flushing a table removes only its rules.
+  /// Returns the rules of one node's namespace, each with a counter of the packets that it drops.
+  /// The counters outlive the rules, since flushing a table removes only its rules.
   private func ruleset(_ index: Int) -> String {
     var lines: [String] = []
     func add(_ link: Link, _ share: String) {
@@ -133,7 +135,7 @@ final class LabNetwork {
     }
     for link in cuts.sorted() { add(link, "") }
     for link in losses.keys.sorted() {
-      // nft does not accept 100 of 100 as a share, so a rule that drops everything has no
+      // nft does not accept a share of 100 out of 100, so a rule that drops everything has no
       // condition.
       let percent = losses[link] ?? 0
       add(link, percent < 100 ? "numgen random mod 100 < \(percent) " : "")
@@ -146,7 +148,8 @@ final class LabNetwork {
       ? "to_clients" : "from_\(link.from == clients ? "clients" : "n\(link.from + 1)")"
   }
 
-  /// The table and its counters, before the first rule of a namespace.
+  /// Returns the commands that create the table and its counters, which must precede a namespace's
+  /// first rule.
   private func table() -> String {
     let links =
       [Link(from: 0, to: LabNetwork.clients), Link(from: LabNetwork.clients, to: 0)]
@@ -159,7 +162,7 @@ final class LabNetwork {
       """ + links.map { "add counter inet lab \(LabNetwork.counter($0))\n" }.joined()
   }
 
-  /// Applies the rules of each namespace for which they have changed.
+  /// Applies the rules in each namespace where they have changed.
   private func apply() throws(LabError) {
     for index in 0..<nodes {
       let wanted = ruleset(index)
@@ -172,7 +175,7 @@ final class LabNetwork {
     }
   }
 
-  /// Packets that the rules of these links have dropped so far.
+  /// Returns the number of packets that the rules of these links have dropped so far.
   func dropped(_ links: [Link]) throws(LabError) -> Int {
     if isCounting { try count() }
     return Set(links).reduce(0) { $0 + counts[$1, default: 0] }
@@ -193,7 +196,7 @@ final class LabNetwork {
     isCounting = !isHealthy
   }
 
-  /// Reads `counter NAME { packets 3 bytes 180 }`, on however many lines.
+  /// Parses entries such as `counter NAME { packets 3 bytes 180 }`, which may span several lines.
   static func packets(_ listing: String) -> [String: Int] {
     let words = listing.split { $0 == " " || $0 == "\n" || $0 == "\t" }
     var found: [String: Int] = [:]

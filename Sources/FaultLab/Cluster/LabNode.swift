@@ -3,23 +3,24 @@ internal import Glibc
 internal import Synchronization
 internal import Units
 
-/// One node's process, and what belongs to it.
+/// One node's process, with its disk, log and failpoints.
 final class LabNode {
   let name: String
-  /// Where the process listens, and the address that it advertises: the same, or that of a proxy.
+  /// The address that the process listens on. `advertised` is the same address, or that of the
+  /// node's proxy.
   let listen: Address
   let advertised: Address
   let disk: LabDisk
   let logPath: String
   var binary: String
-  /// For the next start only.
+  /// The failpoint to arm at the next start only.
   var failpoint: String?
-  /// Whether the failpoint of the next start must fire, because the scenario counts on it.
+  /// Whether the failpoint of the next start must fire, because the scenario relies on it.
   private var mustEndByFailpoint = false
-  /// The failpoint of the last start, if it must fire: it then ends or stalls the process.
+  /// The failpoint of the last start, if it must fire. Firing ends or stalls the process.
   private var armed: String?
-  /// Where the process records what its failpoints did, and how much of that is from earlier
-  /// starts.
+  /// The directory in which the process records what its failpoints did. The first `hitsBegan`
+  /// bytes of that record are from earlier starts.
   private var control: String { logPath + ".failpoints" }
   private var hitsBegan = 0
   /// Failpoints of earlier starts that did not fire.
@@ -27,7 +28,7 @@ final class LabNode {
   private(set) var pid: Int32?
   var isPaused = false
   private(set) var starts = 0
-  /// Size of the log at the last start.
+  /// The size of the log file at the last start.
   private var logBegan = 0
 
   init(
@@ -51,10 +52,11 @@ final class LabNode {
     mustEndByFailpoint = true
   }
 
+  /// Starts the node's process, unless it is running.
   /// - Parameters:
-  ///   - prefix: a program that executes the node's program, with its arguments; or nothing.
-  ///   - network: the descriptor of its namespace, or -1.
-  ///   - excused: exit statuses that the present faults explain.
+  ///   - prefix: a wrapper program and its arguments, or empty for none.
+  ///   - network: the descriptor of the node's network namespace, or -1.
+  ///   - excused: the exit statuses that the current faults explain.
   func start(
     _ prefix: [String], _ arguments: [String], environment: [String: String], network: Int32,
     ledger: CleanupLedger?, excused: Set<Int32> = []
@@ -88,7 +90,7 @@ final class LabNode {
 
   func signal(_ number: Int32) { if let pid { System.signal(pid, number) } }
 
-  /// Its exit status, once it has ended by itself or by a signal; nil while it runs.
+  /// Returns the exit status once the process has exited or was killed, or nil while it runs.
   func reap() -> Int32? {
     guard let pid, let status = System.reap(pid) else { return nil }
     self.pid = nil
@@ -97,17 +99,18 @@ final class LabNode {
     return status
   }
 
-  /// How a process ended by itself. It is judged at once, because the next start has other excuses.
+  /// How a process exited on its own. Whether the exit is excused is decided immediately, because
+  /// different statuses are excused after the next start.
   struct End {
     var status: Int32
     var isExcused: Bool
     var lastLogLines: String
   }
 
-  /// Ends that `kill` found and nobody has read.
+  /// Exits that `kill` found and that have not been read yet.
   private var unreadEnds: [End] = []
 
-  /// The ends since the last call, without those that `kill` caused.
+  /// Returns the exits since the last call, except those that `kill` caused.
   func removeEnds() -> [End] {
     noteEnd()
     defer { unreadEnds = [] }
@@ -121,7 +124,7 @@ final class LabNode {
 
   func kill() { LabNode.kill([self]) }
 
-  /// Sends SIGKILL to all before it waits for the first.
+  /// Kills several nodes at once: sends SIGKILL to all of them before waiting for the first.
   static func kill(_ nodes: [LabNode]) {
     for node in nodes { node.noteEnd() }
     for node in nodes { node.signal(SIGKILL) }
@@ -133,27 +136,27 @@ final class LabNode {
     }
   }
 
-  /// Exit statuses of a node that ends by itself, as listed in `clusterd --help`.
+  /// The exit statuses of a node that exits on its own, as listed in `clusterd --help`.
   enum Status {
     static let damaged: Int32 = 65
     static let removed: Int32 = 67
     static let diskFailed: Int32 = 74
   }
 
-  /// Exit statuses of this start that are explained by what was done to the node.
+  /// The exit statuses that the faults injected since the last start explain.
   private var excused: Set<Int32> = []
-  /// Whether one of its files was damaged. The node notices when it reads the file, which may be
-  /// several tries later.
+  /// Whether one of the node's files was damaged. The node notices when it reads the file, which
+  /// may be several tries later.
   private var isDamaged = false
 
   /// Excuses these exit statuses until the next start.
   func mayEnd(with statuses: Set<Int32>) { excused.formUnion(statuses) }
 
   func markDamaged() { isDamaged = true }
-  /// The damaged files are gone.
+  /// Records that the damaged files are gone.
   func markUndamaged() { isDamaged = false }
 
-  /// Whether what was done to the node explains this exit status.
+  /// Whether the faults injected into the node explain this exit status.
   func isExcused(_ status: Int32) -> Bool {
     excused.contains(status)
       || isDamaged && (status == Status.damaged || status == Status.diskFailed)
@@ -164,7 +167,7 @@ final class LabNode {
     case kill
     case error
 
-    /// Nil for one that only stalls.
+    /// Returns nil for a failpoint that only stalls.
     init?(_ arming: String) {
       if arming.hasSuffix("=kill") {
         self = .kill
@@ -175,7 +178,7 @@ final class LabNode {
       }
     }
 
-    /// The exit status of the signal, or of a node whose disk failed.
+    /// The expected exit status: that of SIGKILL, or that of a node whose disk failed.
     var status: Int32 { self == .kill ? 128 + SIGKILL : Status.diskFailed }
   }
 
@@ -191,7 +194,8 @@ final class LabNode {
     }
   }
 
-  /// Complaints about failpoints that were to fire and did not. Clears all failpoints.
+  /// Returns a message for each failpoint that should have fired but did not, and clears all
+  /// failpoints.
   func removeMissed() -> [String] {
     defer {
       missed = []
@@ -201,23 +205,26 @@ final class LabNode {
     }
     let last = armed.flatMap { hasStalled($0) ? nil : $0 }
     var complaints = (missed + (last.map { [$0] } ?? [])).map {
-      "failpoint \($0) of \(name) never fired: the fault did not strike"
+      "failpoint \($0) of \(name) never fired, so the fault had no effect"
     }
     if mustEndByFailpoint, let failpoint {
       complaints.append(
-        "failpoint \(failpoint) of \(name) was never armed: the node was not started after it")
+        """
+        failpoint \(failpoint) of \(name) was never armed, because the node was not started \
+        afterwards
+        """)
     }
     return complaints
   }
 
-  /// Whether it has listened since its last start.
+  /// Whether the node has started listening since its last start.
   var hasListened: Bool {
     (System.text(logPath) ?? "").utf8.dropFirst(logBegan).split(separator: 10).contains {
       String($0)?.contains("listening") ?? false
     }
   }
 
-  /// The last lines that it logged.
+  /// The last lines of the node's log.
   var lastLogLines: String {
     let text = System.text(logPath) ?? ""
     return text.split(separator: "\n").suffix(8).map { "  \($0)" }.joined(separator: "\n")

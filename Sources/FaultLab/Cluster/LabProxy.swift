@@ -5,12 +5,12 @@ internal import NIOPosix
 internal import Synchronization
 internal import Units
 
-/// Proxies between the nodes, one in front of each. `identify` tells a proxy which node connects,
-/// so that each directed link has a behaviour of its own.
+/// Proxies between the nodes, one in front of each node. `identify` tells a proxy which node is
+/// connecting, so that each directed link can have its own behaviour.
 ///
-/// The state is confined to one event loop; the async functions may be called from anywhere.
+/// The state is confined to one event loop, but the async functions may be called from anywhere.
 final class LabProxies: Sendable {
-  /// The faults of one direction.
+  /// The faults of one direction of a link.
   struct Behaviour: Hashable, Sendable {
     var delay = TimeSpan.zero
     var bytesPerSecond: Int?
@@ -19,7 +19,7 @@ final class LabProxies: Sendable {
     var corruptsOneIn: Int?
   }
 
-  /// One kind of fault on one direction.
+  /// One kind of fault on one direction of a link.
   struct AppliedFault: Hashable, Sendable {
     var kind: ProxyFault.Kind
     var link: LabNetwork.Link
@@ -27,7 +27,7 @@ final class LabProxies: Sendable {
 
   struct State {
     var behaviours: [LabNetwork.Link: Behaviour] = [:]
-    /// How often each was applied, to received bytes or to connections.
+    /// How many times each fault was applied to received bytes or to connections.
     var applied: [AppliedFault: Int] = [:]
     fileprivate var pairs: [ObjectIdentifier: ProxyPair] = [:]
     var listeners: [any Channel] = []
@@ -51,9 +51,9 @@ final class LabProxies: Sendable {
       State(generator: SeededGenerator(seed: seed)), eventLoop: eventLoop)
   }
 
-  /// Listens at `address` for the node at `place`, which listens at `target`.
+  /// Listens at `address` on behalf of the node at `index`, which listens at `target`.
   ///
-  /// - Returns: the address, with the port that was chosen if it was 0.
+  /// - Returns: the listening address, with the chosen port if the given port was 0.
   @discardableResult
   func listen(at address: Address, for index: Int, target: Address) async throws -> Address {
     let (state, identify, identifying) = (state, identify, identifying)
@@ -104,7 +104,7 @@ final class LabProxies: Sendable {
     }.get()
   }
 
-  /// How often a fault of this kind was applied to these links so far.
+  /// Returns how many times a fault of this kind has been applied to these links.
   func appliedCount(_ kind: ProxyFault.Kind, _ links: [LabNetwork.Link]) async throws -> Int {
     let state = state
     return try await eventLoop.submit {
@@ -112,13 +112,13 @@ final class LabProxies: Sendable {
     }.get()
   }
 
-  /// Heals the links that are named, or all.
+  /// Heals the given links, or all links if `links` is nil.
   func heal(_ links: [LabNetwork.Link]? = nil) async throws {
     let state = state
     try await eventLoop.submit {
       guard let links else {
         state.value.behaviours = [:]
-        // Swallowed connections never had one to the node: `healed` resets them.
+        // A swallowed connection was never connected to the node, so `healed` resets it.
         for pair in state.value.pairs.values { pair.healed() }
         return
       }
@@ -195,11 +195,11 @@ private final class ProxyPair {
       }
   }
 
-  /// The channel to which this link's bytes are written.
+  /// Returns the channel to which this link's bytes are written.
   func output(of link: LabNetwork.Link) -> (any Channel)? { link.to == node ? far : near }
   func input(of link: LabNetwork.Link) -> (any Channel)? { link.to == node ? near : far }
 
-  /// Closes both with RST, like a machine that does not know the connections.
+  /// Closes both connections with RST, like a machine that does not know them.
   func reset() {
     for channel in [near, far] {
       guard let channel else { continue }
@@ -231,7 +231,7 @@ private final class ProxyPair {
 private final class ProxyHalf: ChannelInboundHandler {
   typealias InboundIn = ByteBuffer
 
-  /// When so many bytes wait, reading pauses.
+  /// Reading pauses when this many bytes are waiting.
   static let maximum = 1 << 20
 
   private let pair: ProxyPair
@@ -276,7 +276,7 @@ private final class ProxyHalf: ChannelInboundHandler {
     if waitingBytes < ProxyHalf.maximum { context.read() } else { isPaused = true }
   }
 
-  /// Waiting bytes are due at once, unless their link is still faulty.
+  /// Releases the waiting bytes immediately, unless their link is still faulty.
   private func healed() {
     if pair.behaviour(link) == LabProxies.Behaviour() {
       lastDue = NIODeadline.now()

@@ -1,5 +1,5 @@
-/// Where `failover` finds programs and scenarios that no flag names: in the checkout that it is run
-/// from, or else beside itself if it is installed.
+/// Where `failover` finds programs and scenarios by default: in the checkout that it is run from
+/// or, if it is installed, next to its own executable.
 public struct Layout: Sendable, Equatable {
   public var programs = ".build/release"
   public var scenarios = "cluster/scenarios"
@@ -16,7 +16,8 @@ public struct Layout: Sendable, Equatable {
     scenarios = prefix + "/share/carillon/scenarios"
   }
 
-  /// The library that slows a disk down: a build has it beside the programs, a package under `lib`.
+  /// Returns the path of the library that slows down a disk. It is next to the programs in a build,
+  /// and under `lib` in a package.
   static func slowDisk(beside programs: String) -> String {
     let installed = System.absolute(programs) + "/../lib/carillon/libSlowDisk.so"
     return System.exists(installed) ? installed : System.absolute(programs) + "/libSlowDisk.so"

@@ -4,10 +4,10 @@ internal import Messages
 internal import NIOCore
 internal import Units
 
-/// Polls every node for the leader that it knows, and records the changes.
+/// Polls every node for its view of the leader, and records the changes.
 actor LeaderWatch {
-  /// A node leads if it says so itself and a majority of the voters agrees. Nil: there is no
-  /// leader.
+  /// A change of leader. A node counts as the leader if it says so itself and a majority of the
+  /// voters agrees. `leader` is nil if there is none.
   struct Change: Hashable, Sendable {
     var time: Monotonic
     var leader: String?
@@ -28,7 +28,7 @@ actor LeaderWatch {
   private var views: [View]
   private(set) var changes: [Change] = []
 
-  /// - Parameter interval: between two polls of one node.
+  /// - Parameter interval: the time between two polls of one node.
   init(_ clients: [LabClient], names: [String], interval: TimeSpan) {
     self.clients = clients
     self.names = names
@@ -36,7 +36,7 @@ actor LeaderWatch {
     views = Array(repeating: View(), count: clients.count)
   }
 
-  /// Until the task is cancelled.
+  /// Polls until the task is cancelled.
   func run() async {
     await withTaskGroup(of: Void.self) { group in
       for index in clients.indices { group.addTask { await self.watch(index) } }
@@ -59,7 +59,7 @@ actor LeaderWatch {
 
   func close() async { for client in clients { await client.client.close() } }
 
-  /// Who leads now.
+  /// The name of the current leader.
   var leader: String? { changes.last?.leader }
   var term: UInt64 { changes.last?.term ?? 0 }
 

@@ -5,23 +5,23 @@ internal import Messages
 internal import NIOCore
 internal import Units
 
-/// Calls the cluster through our client and records each call and its answer. Confined to one event
-/// loop.
+/// Calls the cluster through Carillon's client, and records each call and its response. Confined to
+/// one event loop.
 final class Caller {
   let channel: ClusterChannel
   let recorder: Recorder
   let turn: Turn
-  /// Calls in flight. A run ends when there are none.
+  /// The number of calls in flight. A run ends when there are none.
   private(set) var open = 0
   private var generator: SeededGenerator
   private var isClosed = false
   var onIdle: (() -> Void)?
 
-  /// Prefix of each idempotency key. The same seed draws the same keys, and a cluster that is not
-  /// ours may still know those of an earlier run.
+  /// The prefix of each idempotency key. It is needed because the same seed draws the same keys,
+  /// and an existing cluster may still remember the keys of an earlier run.
   private let run: String
 
-  /// - Parameter run: a name that no other run has.
+  /// - Parameter run: a name that is unique to this run.
   init(
     turn: Turn, addresses: [Address], options: ClientOptions, recorder: Recorder, run: String,
     seed: UInt64
@@ -36,36 +36,37 @@ final class Caller {
 
   func draw(_ bound: UInt64) -> UInt64 { generator.below(bound) }
 
-  /// One call, with what the recording and the figures need to know of it.
+  /// One call, with the details that the recording and the statistics need.
   struct Request {
     var method: Messages.Method
     var bytes: Bytes
     var operation: ClientOperation
     var process: UInt32
     var due: Monotonic
-    /// The key under which the request is sent more than once, each time as a separate call. Nil:
-    /// the call gets a key of its own.
+    /// The idempotency key of a request that is sent more than once, each time as a separate call.
+    /// If nil, the call gets a new key.
     var key: String?
-    /// Whether the request was answered before. It then writes nothing and counts neither for the
-    /// rate nor for the gaps between writes. A failure is an error like any other.
+    /// Whether the request was answered before. A repeat writes nothing, so it counts neither for
+    /// the rate nor for the gaps between writes. If it fails, that is still an error.
     var isRepeat = false
-    /// The place of the only node that is asked. Its silence is no error of the cluster while that
-    /// node is faulty.
+    /// The index of the only node that is contacted. While that node is faulty, its silence does
+    /// not count as an error of the cluster.
     var node: Int?
-    /// Whether a refusal is a normal answer, as for a compare-and-set that comes too late. Enqueues
-    /// and reads of existing records must not be refused.
+    /// Whether a rejection is a normal response, as for a compare-and-set that comes too late.
+    /// Enqueues and reads of existing records must not be rejected.
     var mayBeRefused = false
 
-    /// The error that the figures count for a failed call; nil if they count none.
+    /// Returns the error that the statistics count for a failed call, or nil if they count none.
     func complaint(_ outcome: History.Outcome<Answer>, _ error: CallError) -> String? {
       if mayBeRefused, case .acknowledged = outcome { return nil }
       return "\(error)"
     }
   }
 
+  /// Makes a call and records it.
   /// - Parameters:
-  ///   - decode: decodes the response; nil if that is not possible.
-  ///   - then: called with the outcome, after it was recorded.
+  ///   - decode: decodes the response, or returns nil if it is invalid.
+  ///   - then: called with the outcome after it has been recorded.
   func call(
     _ request: Request, decode: @escaping (Bytes) -> Answer?,
     then: @escaping (History.Outcome<Answer>) -> Void = { _ in }
@@ -84,8 +85,7 @@ final class Caller {
       request.operation, key: options.idempotencyKey ?? "", process: request.process, at: turn.now)
     let handle = CallHandle()
     handle.call = channel.unary(request.method.path, request.bytes, options) { [self] result in
-      // Not the turn's time, which is when the turn began: an answer must not be recorded before it
-      // came.
+      // The turn's time is when the turn began. Using it could record a response before it arrived.
       let now = System.now
       var tries = UInt32(handle.call?.attempts ?? 1)
       handle.call = nil
@@ -98,14 +98,14 @@ final class Caller {
         if let answer = decode(reply.message) {
           outcome = .acknowledged(answer)
         } else {
-          complaint = "an answer cannot be read"
+          complaint = "cannot decode a response"
         }
       case .failure(let error):
         index = Caller.index(error.trailers)
         outcome = Caller.outcome(error)
         complaint = request.complaint(outcome, error)
       }
-      // If the request may have been sent more than once, `index` is only a bound.
+      // If the request may have been sent more than once, `index` is only an upper bound.
       if !isRead, request.key != nil || !Caller.isOfEntry(index, outcome) { tries = max(tries, 2) }
       recorder.end(number, outcome, index: index, tries: tries, at: now)
       recorder.add(
@@ -118,9 +118,9 @@ final class Caller {
     }
   }
 
-  /// Whether the answer shows that the entry `index` created the execution. A node that forwarded a
-  /// write may do so again after a change of leader. The repeat is then answered at a later entry
-  /// than the one that decided the write, and the caller is not told.
+  /// Whether the response shows that the entry at `index` created the execution. A node that
+  /// forwarded a write may forward it again after a leader change. The repeat is then answered at a
+  /// later entry than the one that decided the write, without the caller knowing.
   private static func isOfEntry(_ index: LogIndex, _ outcome: History.Outcome<Answer>) -> Bool {
     guard case .acknowledged(.execution(let id, _)) = outcome else { return false }
     return id.index == index
@@ -159,7 +159,7 @@ private final class CallHandle {
   var call: UnaryCall?
 }
 
-/// A number in a payload, by which the payload is recognized.
+/// A unique number that identifies a payload.
 enum Marker {
   static func bytes(_ marker: UInt64) -> Bytes { Bytes("{\"m\":\(marker)}".utf8) }
 

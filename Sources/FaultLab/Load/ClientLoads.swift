@@ -6,7 +6,8 @@ internal import Messages
 internal import NIOCore
 internal import Units
 
-/// The loads that go through our own client. Each is made, run and stopped on one event loop.
+/// The loads that go through Carillon's own client. Each is created, run and stopped on one event
+/// loop.
 final class ClientLoads {
   private let turn: Turn
   private let addresses: [Address]
@@ -43,7 +44,7 @@ final class ClientLoads {
     }
   }
 
-  /// Sends nothing new, and calls `completion` when all calls are answered.
+  /// Stops sending requests, and calls `completion` when all calls have been answered.
   func stop(_ completion: @escaping () -> Void) {
     isStopped = true
     for loop in loops { loop.stop() }
@@ -123,8 +124,8 @@ final class ClientLoads {
 
   // MARK: Repeated requests
 
-  /// About one in this many acknowledged enqueues is sent again under its key. The answer must be
-  /// the first one, even from another leader.
+  /// About one in this many acknowledged enqueues is sent again under its key. The repeat must get
+  /// the first response, even from a different leader.
   static let repeated: UInt64 = 20
 
   private func repeatRequest(_ caller: Caller, _ request: Caller.Request) {
@@ -139,11 +140,12 @@ final class ClientLoads {
 
   // MARK: Compare-and-set
 
-  /// What one client knows of a register.
+  /// One client's view of a register.
   private struct Register {
     var version: UInt64 = 0
-    /// One call at a time, since each is a compare-and-set on the version seen last. Calls that
-    /// fall due meanwhile wait, and their latency counts from their due time.
+    /// Whether a call is in flight. Only one call runs at a time, since each is a compare-and-set
+    /// on the last version seen. Calls that become due meanwhile wait, and their latency is
+    /// measured from the time at which they were due.
     var isBusy = false
     var due: Deque<Monotonic> = []
   }
@@ -183,7 +185,7 @@ final class ClientLoads {
         operation: .define(.job, name: name, .read(.linearizable)), process: process, due: due)
     }
     let value = "v\(count)"
-    // Some calls have a version that is too old: they must be refused.
+    // Some calls use an outdated version, and must be rejected.
     let expected = version - (count % 7 == 0 && version > 1 ? 1 : 0)
     let message = UpdateJobRequest(
       job: Job(name: name, description: value), updateMask: ["description"],
@@ -201,7 +203,7 @@ final class ClientLoads {
 
   // MARK: Reads
 
-  /// Reads at every node separately: no other node is asked in its place.
+  /// Reads at every node separately, without falling back to another node.
   private func read(_ rate: Int) {
     for (index, address) in addresses.enumerated() {
       let caller = caller([address])
@@ -227,7 +229,8 @@ final class ClientLoads {
     let caller = caller()
     let process = recorder.process()
     open(rate) { [self] due in
-      // The filter of consumers excludes a quarter of the events, and a quarter has no key.
+      // The consumers' filter excludes a quarter of the events, and a quarter of the events have no
+      // key.
       let marker = recorder.marker() + (caller.draw(4) == 0 ? 0 : LabConsumer.minMarker)
       var draft = EventDraft(name: LabNames.event, payload: Marker.bytes(marker))
       draft.key = ["a", "b", "c", ""][Int(caller.draw(4))]
@@ -245,7 +248,8 @@ final class ClientLoads {
   }
 }
 
-/// Names of a run's records. Each contains the run's name, so that no other records are touched.
+/// The names of a run's records. Each contains the run's name, so that no other records are
+/// touched.
 struct LabNames: Sendable {
   static let registers = 4
   static let event = "lab.told"

@@ -22,7 +22,7 @@ struct ConsumerMember: Sendable {
     generator = SeededGenerator(seed: seed)
   }
 
-  /// Works until the task is cancelled, and begins again after each error that a fault explains.
+  /// Consumes until the task is cancelled, and starts over after each error that a fault explains.
   mutating func run(streams: Bool) async throws {
     while !Task.isCancelled {
       record(.fetching)
@@ -63,7 +63,8 @@ struct ConsumerMember: Sendable {
     let stream = client.client.stream(
       Methods.ConsumerService.consume.path, open.encoded(), options, keepsOpen: true)
     defer { stream.cancel() }
-    // By sequence number, for which the token serves.
+    // The replies that await confirmation, by sequence number. The token serves as the sequence
+    // number.
     var awaited: [UInt64: ConsumerObservation] = [:]
     for try await bytes in stream {
       switch try ConsumeResponse(decoding: bytes).message {
@@ -88,12 +89,13 @@ struct ConsumerMember: Sendable {
     }
   }
 
-  /// Draws and records a reply; nil lets the delivery time out.
+  /// Draws and records a reply. Returns nil to let the delivery time out.
   private mutating func beginReply(to delivery: Delivery) -> (
     ConsumerObservation.Reply, DeliveryMark
   )? {
     let reply: ConsumerObservation.Reply
-    // What has failed once is likely to fail again, so that some events use up their deliveries.
+    // An event that has failed once is likely to fail again, so that some events exhaust their
+    // deliveries.
     switch generator.below(delivery.count > 1 ? 25 : 100) {
     case 0: return nil
     case 1: reply = .final

@@ -3,7 +3,8 @@ internal import Client
 internal import Messages
 internal import Units
 
-/// Reads all events from a given offset, system events included, and resumes after each break.
+/// Reads all events from a given offset, including system events, and resumes after each
+/// interruption.
 actor EventReader {
   private let client: Client
   private let recorder: Recorder

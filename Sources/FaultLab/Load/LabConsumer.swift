@@ -4,13 +4,15 @@ internal import GRPC
 internal import Messages
 internal import Units
 
-/// A durable consumer with two members, one that fetches and one with a stream, and a replay into it.
+/// A durable consumer with two members, one that fetches and one that streams, and a replay into
+/// that consumer.
 actor LabConsumer {
   private typealias Service = Methods.ConsumerService
 
   /// Consumers select the events with at least this marker.
   static let minMarker: UInt64 = 1_000_000_000
-  /// The replay begins after so many acknowledgements, and is slow enough for faults to hit it.
+  /// The replay begins after this many acknowledgements. It is slow enough for faults to occur
+  /// while it runs.
   private static let replayAfter: UInt64 = 20
   private static let replayRate = RateLimit(permits: 5)
 
@@ -48,15 +50,16 @@ actor LabConsumer {
     spawn { try await self.replay(from: offset) }
   }
 
-  /// Waits until the replay has ended and nothing is pending, and records the consumer's last state.
+  /// Waits until the replay has ended and nothing is pending, and records the consumer's final
+  /// state.
   ///
-  /// - Returns: what went wrong, if anything.
+  /// - Returns: a description of the problem, or nil if there was none.
   func drain() async throws -> String? {
     isDraining = true
     let deadline = System.now + .seconds(120)
     let last = try await client.lastOffset()
     while System.now < deadline {
-      if let failure { return "a client of consumer \(name) has failed: \(failure)" }
+      if let failure { return "a client of consumer \(name) failed: \(failure)" }
       if hasReplayed, case let state = try await state(), state.lag == 0, !state.counting {
         try await readDeadLetters()
         record(.drained(offset: last, acknowledged: state.acknowledged, lost: state.lost))
@@ -64,7 +67,7 @@ actor LabConsumer {
       }
       try await Task.sleep(for: .milliseconds(50))
     }
-    return "consumer \(name) was not drained two minutes after the load's end"
+    return "consumer \(name) was still not drained two minutes after the load ended"
   }
 
   func stop() { for task in tasks { task.cancel() } }
@@ -98,13 +101,13 @@ actor LabConsumer {
       return replay.state != .running
     }
     guard replay.state == .succeeded else {
-      throw LabError(.unavailable, "replay \(replay.id) has ended \(replay.state)")
+      throw LabError(.unavailable, "replay \(replay.id) ended in state \(replay.state)")
     }
     record(.replayed(done: replay.done, skipped: replay.skipped))
     hasReplayed = true
   }
 
-  /// Repeats a step until it returns true, also after errors that a fault explains.
+  /// Repeats a step until it returns true. Errors that a fault explains are retried too.
   private func poll(_ step: () async throws -> Bool) async throws {
     while true {
       do {

@@ -7,35 +7,35 @@ internal import Units
 
 /// A worker on the `Work` stream, without handler processes. It records each lease, applies one
 /// effect to a resource that checks the fencing token, holds the lease for a while, and repeats its
-/// completion report until that is accepted or finally refused.
+/// completion report until the report is accepted or permanently rejected.
 actor LabWorker {
   /// A lease that the worker has not yet finished with.
   private struct Held {
     var lease: Lease
-    /// When the work on it ends.
+    /// When the work on the lease ends.
     var end: Monotonic
-    /// The completion report in the recording; nil before it was first sent.
+    /// The completion report's number in the recording. Nil until the report is first sent.
     var call: Int?
     var tries: UInt32 = 0
-    /// When to repeat a report that was refused for now.
+    /// When to repeat a report that was temporarily rejected.
     var again: Monotonic?
   }
 
   private let client: Client
   private let recorder: Recorder
-  /// The worker's number in the recording. After each death it gets a new one.
+  /// The worker's process number in the recording. It gets a new number after each death.
   private var process: UInt32
   private let name: String
   private let queue: String
   private let holding: TimeSpan
-  /// How often the worker dies; zero: never. The first death comes after a part of that time, so
-  /// that workers do not all die at one moment.
+  /// The interval at which the worker dies, or zero for never. The first death comes after a
+  /// fraction of that time, so that workers do not all die at once.
   private let deathInterval: TimeSpan
   private let firstDeath: TimeSpan
   private let capacity: Int
 
-  /// A worker process that was declared dead and still reports on a lease much later, as one does
-  /// that was only slow or disconnected.
+  /// A worker process that was declared dead but still reports on a lease much later, like a
+  /// process that was only slow or disconnected.
   private struct StaleWorker {
     var lease: Lease
     var process: UInt32
@@ -46,16 +46,16 @@ actor LabWorker {
   /// How long the cluster keeps a session that sends nothing.
   private var ttl = TimeSpan.seconds(30)
   private var staleWorkers: Deque<StaleWorker> = []
-  /// Their reports in the recording, by sequence number.
+  /// Maps the sequence number of each stale report to its number in the recording.
   private var staleCalls: [UInt64: Int] = [:]
   private var lastGrant: UInt64 = 0
   private var sequence: UInt64 = 0
-  /// By the sequence number of the report that ends the lease.
+  /// The leases, keyed by the sequence number of the report that ends each one.
   private var leases: [UInt64: Held] = [:]
-  /// Sequence numbers of leases that are still held, in the order in which they end: all are held
-  /// equally long.
+  /// The sequence numbers of the leases that are still held. All are held equally long, so this is
+  /// also the order in which they end.
   private var running: Deque<UInt64> = []
-  /// Sequence numbers of reports that were refused for now.
+  /// The sequence numbers of reports that were temporarily rejected.
   private var waiting: Set<UInt64> = []
   private var stream: MessageStream?
   private var lastReceived = Monotonic.zero
@@ -90,8 +90,8 @@ actor LabWorker {
     }
   }
 
-  /// Simulates the death of the process: its leases are abandoned, its last reports may have
-  /// arrived or not, and its successor knows nothing of them.
+  /// Simulates the death of the process: its leases are abandoned, its last reports may or may not
+  /// have arrived, and its successor knows nothing about them.
   private func simulateDeaths() async {
     var pause = firstDeath
     while !Task.isCancelled {
@@ -116,11 +116,11 @@ actor LabWorker {
     }
   }
 
-  /// How many leases a dead process still reports on.
+  /// The maximum number of leases that a dead process still reports on.
   private static let maxStaleWorkers = 4
 
-  /// Applies effects and sends reports of dead processes under their old tokens: the resource and
-  /// the cluster must refuse them.
+  /// Applies the effects and sends the reports of dead processes under their old tokens. The
+  /// resource and the cluster must reject them.
   private func sendStaleReports(_ now: Monotonic) {
     while stream != nil, !session.isEmpty, let worker = staleWorkers.first, worker.due <= now {
       staleWorkers.removeFirst()
@@ -235,7 +235,8 @@ actor LabWorker {
     if holding > .zero { running.append(sequence) } else { end(sequence) }
   }
 
-  /// Ends leases that were held for long enough, and repeats reports that were refused for now.
+  /// Ends leases that have been held for long enough, and repeats reports that were temporarily
+  /// rejected.
   private func finish() async {
     while !Task.isCancelled {
       let now = System.now
@@ -254,7 +255,8 @@ actor LabWorker {
     }
   }
 
-  /// Gives up what a supervisor would kill. The cluster takes back the leases that are not listed.
+  /// Gives up the leases whose work a supervisor would kill. The cluster revokes leases that the
+  /// worker no longer lists.
   private func dropExpiredLeases(_ now: Monotonic) {
     for sequence in running {
       guard let lease = leases[sequence]?.lease else { continue }
@@ -317,17 +319,17 @@ actor LabWorker {
       return .acknowledged(.refused(refusal))
     }
     if error.isTransient { return .unknown }
-    // An earlier try may have been accepted and its answer lost.
+    // An earlier try may have been accepted, and its response lost.
     return tries > 1 ? .unknown : .refused
   }
 
-  /// Before a report is repeated, if the node does not say how long to wait.
+  /// The delay before a report is repeated, if the node does not say how long to wait.
   private static let pause = TimeSpan.milliseconds(100)
 }
 
 extension ItemError {
   /// Whether the same report may be accepted later: the disk is full, or the node is overloaded or
-  /// does not lead. The worker gives up a lease only when its report can never be accepted.
+  /// is not the leader. The worker gives up a lease only when its report can never be accepted.
   fileprivate var isTransient: Bool {
     switch UInt8(exactly: code).flatMap({ StatusCode(rawValue: $0) }) {
     case .unavailable, .aborted, .deadlineExceeded:

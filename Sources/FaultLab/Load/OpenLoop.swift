@@ -2,8 +2,8 @@ internal import GRPC
 internal import NIOCore
 internal import Units
 
-/// Fires at a fixed rate, whether or not earlier calls were answered. Latency counts from each
-/// call's due time, so that a stall becomes visible. Confined to one event loop.
+/// Fires at a fixed rate, whether or not earlier calls were answered. Latency is measured from the
+/// time at which each call was due, so that a stall becomes visible. Confined to one event loop.
 final class OpenLoop {
   private let turn: Turn
   private let interval: Int64

@@ -2,8 +2,8 @@ internal import Checkers
 internal import Synchronization
 internal import Units
 
-/// Records every call, answer and observation of one run with its time. At the end they are sorted
-/// by time, so that what another process recorded finds its place too.
+/// Records every call, response and observation of one run with its time. They are sorted by time
+/// at the end, so that the records of other processes can be merged in.
 final class Recorder: Sendable {
   struct Call {
     var process: UInt32
@@ -16,17 +16,17 @@ final class Recorder: Sendable {
     var tries: UInt32
   }
 
-  /// One operation of a client, for the figures.
+  /// One client operation, as input for the statistics.
   struct Sample: Sendable {
-    /// When it was due, in the open loop; when it was sent, in the closed one.
+    /// When the operation was due (open loop) or sent (closed loop).
     var due: Monotonic
     var ended: Monotonic
     var isAcknowledged: Bool
     var isWrite: Bool
     var isStock = false
-    /// The only node that was asked.
+    /// The only node that was contacted, if the call was for one node.
     var node: Int?
-    /// The error that the caller got; nil if the answer is a valid one.
+    /// The error that the caller got, or nil if the response was valid.
     var error: String?
   }
 
@@ -37,13 +37,13 @@ final class Recorder: Sendable {
     var lastMarker: UInt64 = 0
     var lastProcess: UInt32 = 0
     var resource = FencedResource()
-    /// Executions acknowledged recently, which the read load asks for.
+    /// Recently acknowledged executions, which the read load requests.
     var recent: [RecordID] = []
     var acknowledged = 0
   }
 
   let start: Monotonic
-  /// The machine's clock at `start`.
+  /// The machine's wall clock at `start`.
   private let wallStart: Instant
   private let state = Mutex(State())
 
@@ -52,7 +52,7 @@ final class Recorder: Sendable {
     wallStart = System.wallClock + (start - System.now)
   }
 
-  /// Numbers a new caller; `marker` numbers a payload.
+  /// Returns a new process number for a caller. `marker()` does the same for a payload.
   func process() -> UInt32 {
     state.withLock { state in
       state.lastProcess += 1
@@ -99,7 +99,7 @@ final class Recorder: Sendable {
     state.withLock { $0.observations.append((time, process, observation)) }
   }
 
-  /// A handler applies an effect to a resource outside the cluster.
+  /// Applies a handler's effect to a resource outside the cluster, and records the result.
   func effect(_ execution: RecordID, token: RecordID, process: UInt32, at time: Monotonic) {
     state.withLock { state in
       let isAccepted = state.resource.apply(execution, token: token)
@@ -115,8 +115,8 @@ final class Recorder: Sendable {
     }
   }
 
-  /// The longest gap between acknowledged writes of a try. Reads only the samples of that
-  /// time, because recording is blocked meanwhile.
+  /// Returns the longest gap between acknowledged writes during a try. Reads only the samples of
+  /// that period, because recording is blocked meanwhile.
   func maxGap(
     from first: Monotonic, since start: Monotonic, to last: Monotonic
   ) -> Gaps.Gap? {
@@ -130,7 +130,7 @@ final class Recorder: Sendable {
     }
   }
 
-  /// When each execution was first granted to a worker, by the machine's clock.
+  /// Returns when each execution was first granted to a worker, by the machine's clock.
   func firstGrants() -> [RecordID: Instant] {
     state.withLock { state in
       var first: [RecordID: Monotonic] = [:]
@@ -142,8 +142,8 @@ final class Recorder: Sendable {
     }
   }
 
-  /// From the acknowledged creation of the schedule until the request to pause it, by the machine's
-  /// clock.
+  /// Returns the period from the schedule's acknowledged creation until the request to pause it, by
+  /// the machine's clock.
   func schedulePeriod() -> ClosedRange<Instant>? {
     state.withLock { state in
       var (made, paused): (Monotonic?, Monotonic?)
@@ -159,7 +159,7 @@ final class Recorder: Sendable {
     }
   }
 
-  /// Writes acknowledged so far.
+  /// The number of writes acknowledged so far.
   var acknowledged: Int { state.withLock { $0.acknowledged } }
 
   var samples: [Sample] { state.withLock { $0.samples } }
@@ -170,7 +170,7 @@ final class Recorder: Sendable {
     }
   }
 
-  /// All of it, in the order of time.
+  /// Returns everything that was recorded, in time order.
   func recording() -> Recording {
     let (calls, observations) = state.withLock { ($0.calls, $0.observations) }
     enum Moment {
@@ -178,10 +178,10 @@ final class Recorder: Sendable {
       case ended(Int)
       case observed(Int)
     }
-    var moments: [(time: Monotonic, rank: Int, place: Int, moment: Moment)] = []
+    var moments: [(time: Monotonic, rank: Int, index: Int, moment: Moment)] = []
     moments.reserveCapacity(calls.count * 2 + observations.count)
     for (index, call) in calls.enumerated() {
-      // At equal times requests come before answers, so that the checkers take the calls as
+      // At equal times, requests come before responses, so that the checkers treat the calls as
       // concurrent.
       moments.append((call.began, 1, index, .began(index)))
       if let ended = call.ended { moments.append((ended, 2, index, .ended(index))) }
@@ -190,7 +190,7 @@ final class Recorder: Sendable {
       moments.append((entry.time, 0, index, .observed(index)))
     }
     moments.sort {
-      ($0.time.nanoseconds, $0.rank, $0.place) < ($1.time.nanoseconds, $1.rank, $1.place)
+      ($0.time.nanoseconds, $0.rank, $0.index) < ($1.time.nanoseconds, $1.rank, $1.index)
     }
     var recording = Recording()
     var numbers = [Int](repeating: -1, count: calls.count)

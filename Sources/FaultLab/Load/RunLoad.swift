@@ -5,29 +5,30 @@ internal import Messages
 internal import NIOCore
 internal import Units
 
-/// Runs all clients, workers and readers of a run. At the end it reads the cluster's state and has
-/// the checkers examine it.
+/// Runs all clients, workers and readers of a run. At the end, it reads the cluster's state and
+/// runs the checkers on it.
 actor RunLoad {
   /// The cluster's state at the end of a run, and what the checkers found.
   struct FinalState: Sendable {
     var recording = Recording()
     var samples: [Recorder.Sample] = []
     var finding = CheckerSuite.Finding()
-    /// Executions of the load's job and of the schedule's.
+    /// The executions of the load's job and of the schedule's job.
     var finals: [History.Final] = []
     var ticks: [Tick] = []
-    /// When the schedule was active, by the machine's clock; nil if the nodes have other clocks.
+    /// When the schedule was active, by the machine's clock. Nil if the nodes have different
+    /// clocks.
     var schedulePeriod: ClosedRange<Instant>?
-    /// Nil if no digests were reported; `complaints` then says so.
+    /// Nil if no digests were reported, in which case `complaints` says so.
     var digestsAreEqual: Bool?
-    /// What could not be determined.
+    /// Descriptions of anything that could not be determined.
     var complaints: [String] = []
     /// Whether the cluster's state was read. Otherwise there is nothing to check.
     var isRead = true
-    /// Why reading it failed; nil if it did not.
+    /// Why reading the state failed, or nil if it did not fail.
     var failure: String?
 
-    /// Whether nobody called, no schedule fired and no worker got a lease.
+    /// Whether no client made a call, no schedule fired and no worker got a lease.
     var isEmpty: Bool {
       samples.isEmpty && ticks.isEmpty
         && !recording.observations.contains {
@@ -40,10 +41,10 @@ actor RunLoad {
   struct Tick: Hashable, Sendable {
     var due: Instant
     var standsFor: UInt64
-    /// The timestamp of the log entry that decided it.
+    /// The timestamp of the log entry that decided the firing.
     var decided: Instant
-    /// When a worker got its execution, by the machine's clock; nil if none did, or if the nodes
-    /// have other clocks.
+    /// When a worker received the execution, by the machine's clock. Nil if no worker did, or if
+    /// the nodes have different clocks.
     var granted: Instant?
   }
 
@@ -53,7 +54,7 @@ actor RunLoad {
   private let eventLoop: any EventLoop
   private let clients: NIOLoopBound<ClientLoads>
   private let addresses: [Address]
-  /// How all clients connect.
+  /// The connection options of all clients.
   private let clientOptions: ClientOptions
   private let firstOffset: UInt64
   private let setsClocks: Bool
@@ -63,7 +64,7 @@ actor RunLoad {
   private var consumers: [LabConsumer] = []
   private var stock: [StockClient] = []
 
-  /// Starts all of it.
+  /// Starts all clients, workers and readers.
   static func start(
     _ scenario: Scenario, _ options: LabOptions, _ recorder: Recorder, _ names: LabNames,
     on eventLoop: any EventLoop, addresses: [Address], clientOptions: ClientOptions,
@@ -81,10 +82,10 @@ actor RunLoad {
     let load = RunLoad(
       loads, recorder, names, eventLoop, clients, addresses, clientOptions,
       firstOffset: firstOffset,
-      // The nodes of a cluster that is not ours may have other clocks.
+      // The nodes of an existing cluster may have different clocks.
       setsClocks: scenario.setsClocks || !options.endpoints.isEmpty)
     do { try await load.startOthers(options, folder, ledger) } catch {
-      // The clients may only be released on their event loop, so they are ended there.
+      // The clients may only be released on their event loop, so they are closed there.
       await load.stopClients()
       for stock in await load.stock { _ = await stock.stop() }
       await load.end()
@@ -126,7 +127,7 @@ actor RunLoad {
           tasks.append(Task { await worker.run() })
         }
       case .stock(let rate):
-        guard let folder else { preconditionFailure("a run with a stock client has a folder") }
+        guard let folder else { preconditionFailure("a run with a stock client needs a directory") }
         stock.append(
           try StockClient(
             options, addresses, names, in: folder, rate: rate, process: recorder.process(),
@@ -156,8 +157,8 @@ actor RunLoad {
   /// Ends the load, waits until all executions have ended, and reads the cluster's state.
   ///
   /// - Parameters:
-  ///   - failed: the run has failed already, so nothing is waited for or read.
-  ///   - isOwn: the harness started the cluster, so that only its workers take leases.
+  ///   - failed: whether the run has already failed, in which case nothing is waited for or read.
+  ///   - isOwn: whether the harness started the cluster, so that only its own workers take leases.
   func stop(_ client: LabClient, _ setUp: SetUp, failed: Bool, isOwn: Bool) async -> FinalState {
     await stopClients()
     var finalState = FinalState()
@@ -168,7 +169,7 @@ actor RunLoad {
       if let complaint { finalState.complaints.append(complaint) }
     }
     stock = []
-    // Calls that were given up and are still on their way must not arrive while the state is read.
+    // Abandoned calls that are still in flight must not arrive while the state is being read.
     await closeClients()
     finalState.isRead = !failed
     var stamped: Instant?
@@ -190,7 +191,7 @@ actor RunLoad {
     return finalState
   }
 
-  /// - Returns: the cluster's time, once the state was read.
+  /// Reads the cluster's final state. Returns the cluster's time after that.
   private func read(
     _ client: LabClient, _ setUp: SetUp, _ finalState: inout FinalState
   ) async throws -> Instant? {
@@ -229,7 +230,7 @@ actor RunLoad {
     }
   }
 
-  /// Waits until nothing is pending, running or about to be tried again.
+  /// Waits until no execution is pending, running or about to be retried.
   private func waitUntilDrained(_ client: LabClient) async -> [String] {
     let last = System.now + .seconds(120)
     let jobs = loads.contains(.schedule) ? [names.job, names.tick] : [names.job]
@@ -241,7 +242,7 @@ actor RunLoad {
       if left == 0 { return [] }
       try? await Task.sleep(for: .milliseconds(50))
     }
-    return ["work was still waiting or running two minutes after the load's end"]
+    return ["executions were still waiting or running two minutes after the load ended"]
   }
 
   private func readRemainingEvents(_ client: LabClient, _ finalState: inout FinalState) async throws
@@ -251,12 +252,13 @@ actor RunLoad {
     let second = EventReader(client.client, recorder, from: firstOffset)
     let again = Task { await second.run() }
     defer { again.cancel() }
-    for (name, reader) in [("live", reader), ("afterwards", second)] {
+    for (name, reader) in [("live", reader), ("second", second)] {
       let limit = System.now + .seconds(60)
       while await reader.next <= last {
         guard System.now < limit else {
           let next = await reader.next
-          finalState.complaints.append("the reader \(name) stopped at event \(next) of \(last)")
+          finalState.complaints.append(
+            "the \(name) event reader stopped at event \(next) of \(last)")
           break
         }
         try await Task.sleep(for: .milliseconds(20))
@@ -266,7 +268,8 @@ actor RunLoad {
   }
 
   /// Whether all voters have the same state and the same records in their stores. A voter that
-  /// cannot be reached yet is asked again for up to 20 s: a missing digest is no difference.
+  /// cannot be reached yet is retried for up to 20 s. A missing digest does not count as a
+  /// difference.
   private func digests(_ client: LabClient, _ finalState: inout FinalState) async -> Bool? {
     let last = System.now + .seconds(20)
     while true {
@@ -281,7 +284,7 @@ actor RunLoad {
           return nil
         }
         if !isAll {
-          finalState.complaints.append("\(answer.digests.count) voters reported their digests")
+          finalState.complaints.append("only \(answer.digests.count) voters reported their digests")
         }
         for node in silent {
           finalState.complaints.append("\(node.node) reported no digest: \(node.note)")

@@ -3,7 +3,7 @@ internal import Client
 internal import Messages
 internal import Units
 
-/// The records that a run works on: created before it and deleted after it.
+/// The records that a run works on. They are created before the run and deleted after it.
 struct SetUp: Sendable {
   let client: LabClient
   let names: LabNames
@@ -11,8 +11,8 @@ struct SetUp: Sendable {
 
   static let cron = "* * * * * *"
 
-  /// A cluster that is not ours may have workers that take from every queue. They cannot run the
-  /// load's jobs, so each attempt that they fail is soon retried, until one of our workers gets it.
+  /// An existing cluster may have workers that serve every queue. They cannot run the load's jobs,
+  /// so each attempt that they fail is retried soon, until one of the harness's workers gets it.
   static let retry = RetryPolicy(retries: 100, backoff: .fixed, delay: .milliseconds(50))
 
   private var hasSchedule: Bool { scenario.loads.contains(.schedule) }
@@ -20,7 +20,7 @@ struct SetUp: Sendable {
     scenario.loads.contains { if case .define = $0 { true } else { false } }
   }
 
-  /// - Returns: the offset of the first event that belongs to the run.
+  /// Creates the records. Returns the offset of the first event that belongs to the run.
   func make(_ recorder: Recorder) async throws -> UInt64 {
     let offset = try await client.lastOffset() + 1
     try await makeJob(names.job)
@@ -69,7 +69,7 @@ struct SetUp: Sendable {
     return try await client.writeWithIndex(Methods.JobService.createJob, CreateJobRequest(job: job))
   }
 
-  /// Pauses the schedule, so that nothing falls due any more.
+  /// Pauses the schedule, so that it fires no more.
   func pause(_ recorder: Recorder) async throws {
     guard hasSchedule else { return }
     let call = recorder.begin(
@@ -86,7 +86,7 @@ struct SetUp: Sendable {
       index: index, tries: 2, at: System.now)
   }
 
-  /// Deletes the run's records as far as the cluster allows it. What is left has the run's name.
+  /// Deletes the run's records, ignoring errors. Any records that remain have the run's name.
   func remove() async {
     for mode in ConsumerObservation.Mode.allCases where scenario.loads.contains(.consumers) {
       let _: Messages.Empty? = try? await client.write(

@@ -4,14 +4,16 @@ internal import Glibc
 internal import Units
 
 extension Scenario.Load {
-  /// Whether it runs the stock client, which writes files.
+  /// Whether this load runs the stock client, which writes files.
   var isStock: Bool { if case .stock = self { true } else { false } }
 }
 
-/// Runs stock Python gRPC as a client: a process that enqueues in the open loop with the published
-/// service config and idempotency keys. It records each call with the same clock as the harness.
+/// Runs unmodified Python gRPC as a client: a process that enqueues in an open loop, with the
+/// published service config and idempotency keys. It records each call with the same clock as the
+/// harness.
 final class StockClient: Sendable {
-  /// Where its markers begin: far from those of our own clients, and of another stock client.
+  /// Returns the client's first marker, which is far from the markers of the harness's own clients
+  /// and of other stock clients.
   private static func firstMarker(of number: Int) -> UInt64 { UInt64(number + 1) << 40 }
 
   private let pid: Int32
@@ -28,16 +30,19 @@ final class StockClient: Sendable {
     func missing(_ what: String) -> LabError {
       LabError(
         .unavailable,
-        "\(scenario.path), line \(scenario.stockLine): 'load stock' needs stock Python gRPC: \(what)"
+        """
+        \(scenario.path), line \(scenario.stockLine): 'load stock' needs stock Python gRPC: \
+        \(what)
+        """
       )
     }
     guard let python = options.python else {
-      throw missing("tools/setup --tests installs it, and tools/failover finds it")
+      throw missing("install it with tools/setup --tests, and run tools/failover")
     }
     let program = python.contains("/") ? System.absolute(python) : python
-    guard System.find(program) != nil else { throw missing("there is no program \(python)") }
+    guard System.find(program) != nil else { throw missing("program \(python) not found") }
     guard System.exists(System.absolute(options.stockClient)) else {
-      throw missing("there is no \(options.stockClient)")
+      throw missing("\(options.stockClient) not found")
     }
   }
 
@@ -49,7 +54,10 @@ final class StockClient: Sendable {
     guard let python = options.python else {
       throw LabError(
         .unavailable,
-        "'load stock' needs stock Python gRPC: tools/setup --tests, then tools/failover")
+        """
+        'load stock' needs stock Python gRPC: install it with tools/setup --tests, and run \
+        tools/failover
+        """)
     }
     self.process = process
     job = names.job
@@ -68,20 +76,20 @@ final class StockClient: Sendable {
     if let item { try ledger.willMake(item) }
   }
 
-  /// Waits until the client begins to call, which is when it creates its file.
+  /// Waits until the client starts making calls, which is when it creates its file.
   func waitUntilStarted() async throws {
     let last = System.now + .seconds(30)
     while !System.exists(output) {
       guard System.now < last, System.startTime(of: pid) != nil else {
         throw LabError(
           .unavailable,
-          "the stock client did not begin: \((System.text(log) ?? "").suffix(300))")
+          "the stock client did not start: \((System.text(log) ?? "").suffix(300))")
       }
       try await Task.sleep(for: .milliseconds(10))
     }
   }
 
-  /// Ends the client and returns what it recorded.
+  /// Stops the client and returns what it recorded.
   func stop() async -> ([Recorder.Call], [Recorder.Sample], complaint: String?) {
     System.signal(pid, SIGTERM)
     let last = System.now + .seconds(20)
@@ -103,17 +111,21 @@ final class StockClient: Sendable {
       calls.append(call)
       samples.append(sample)
     }
-    if status == 0, calls.isEmpty { return ([], [], "the stock client made no call") }
+    if status == 0, calls.isEmpty { return ([], [], "the stock client made no calls") }
     guard status == 0 else {
       return (
         calls, samples,
-        "the stock client ended with \(status ?? -1): \((System.text(log) ?? "").suffix(300))"
+        """
+        the stock client exited with status \(status ?? -1): \
+        \((System.text(log) ?? "").suffix(300))
+        """
       )
     }
     return (calls, samples, nil)
   }
 
-  /// `marker key due began ended ok|no index execution|error…`, times in nanoseconds.
+  /// Parses a line of the form `marker key due began ended ok|no index execution|error…`, with
+  /// times in nanoseconds.
   private func read(_ line: Substring) -> (Recorder.Call, Recorder.Sample)? {
     let words = line.split(separator: " ", maxSplits: 7)
     guard words.count == 8, let marker = UInt64(words[0]), let due = UInt64(words[2]),
@@ -125,7 +137,7 @@ final class StockClient: Sendable {
       operation: .enqueue(marker: marker, job: job, dedup: ""),
       began: Monotonic(nanoseconds: began), ended: Monotonic(nanoseconds: ended),
       outcome: id.map { .acknowledged(.execution($0, isNew: true)) } ?? .unknown,
-      // grpcio does not say how often it sent the call: assume more than once.
+      // grpcio does not report how many times it sent the call, so assume more than once.
       index: LogIndex(index), tries: 2)
     let sample = Recorder.Sample(
       due: Monotonic(nanoseconds: due), ended: Monotonic(nanoseconds: ended),

@@ -5,8 +5,8 @@ internal import NIOCore
 internal import NIOPosix
 internal import Units
 
-/// Measures how long Debian's etcd acknowledges no write, under the same load, client and kill -9
-/// as our cluster.
+/// Measures how long Debian's etcd acknowledges no writes, under the same load, client and kill -9
+/// as the Carillon cluster.
 public actor EtcdPeer {
   public enum Tuning: String, Sendable, CaseIterable {
     /// 100 ms heartbeat, 1,000 ms election.
@@ -47,10 +47,11 @@ public actor EtcdPeer {
     addresses = (0..<3).map { Address(host: "127.0.0.1", port: base + $0) }
   }
 
-  /// - Returns: a report's figures, without checkers: etcd's guarantees are not ours to judge.
+  /// Runs the measurement and returns its statistics. The checkers are not run, because they test
+  /// Carillon's guarantees and not etcd's.
   public func run() async throws -> Statistics {
     guard System.find("etcd") != nil else {
-      throw LabError(.unavailable, "etcd is missing: tools/setup --bench installs it")
+      throw LabError(.unavailable, "etcd not found: install it with tools/setup --bench")
     }
     try ledger.willMake(.directory(folder))
     try System.makeDirectory(folder)
@@ -84,7 +85,7 @@ public actor EtcdPeer {
       let pass = Run.Try(began: began, fault: began, undone: System.now, ended: System.now)
       passes.append(pass)
       let gap =
-        recorder.maxGap(from: began, since: began, to: pass.ended)?.span ?? .zero
+        recorder.maxGap(from: began, since: began, to: pass.ended)?.duration ?? .zero
       printProgress(
         "etcd \(tuning.rawValue) \(number)/\(tries): longest gap \(gap.milliseconds) ms")
     }
@@ -137,12 +138,12 @@ public actor EtcdPeer {
       }
       try await Task.sleep(for: .milliseconds(20))
     }
-    throw LabError(.unavailable, "etcd has no leader within \(limit)")
+    throw LabError(.unavailable, "etcd elected no leader within \(limit)")
   }
 }
 
-/// Sends puts in an open loop. A repeated put of one value is harmless, so our client treats it
-/// like a keyed write: it retries on other nodes and hedges.
+/// Sends puts in an open loop. Repeating a put of the same value is harmless, so the client treats
+/// it like a keyed write: it retries on other nodes and hedges.
 private final class EtcdLoad {
   let channel: ClusterChannel
   let loop: OpenLoop

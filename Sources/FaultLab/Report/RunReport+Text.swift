@@ -2,7 +2,7 @@ internal import Messages
 internal import Units
 
 extension RunReport {
-  /// The report as text for people.
+  /// The report as a human-readable table.
   public var table: String {
     var rows: [(String, String)] = [
       ("scenario", scenario.name + (scenario.about.isEmpty ? "" : ": \(scenario.about)")),
@@ -28,23 +28,24 @@ extension RunReport {
     ]
     if statistics.leases > 0 {
       rows.append(
-        ("leases", "\(statistics.leases), \(RunReport.number(statistics.leasesLost)) not kept"))
+        ("leases", "\(statistics.leases), \(RunReport.number(statistics.leasesLost)) lost"))
     }
     if let due = statistics.due {
       rows.append(
         (
-          "due times",
-          "\(due), \(RunReport.number(statistics.missed)) missed, late p99 "
-            + "\(RunReport.text(statistics.lateP99)) ms, max "
-            + "\(RunReport.text(statistics.lateMax)) ms (decided: p99 "
-            + "\(RunReport.text(statistics.decidedLateP99)) ms)"
+          "scheduled runs",
+          """
+          \(due), \(RunReport.number(statistics.missed)) missed, lateness p99 \
+          \(RunReport.text(statistics.lateP99)) ms, max \(RunReport.text(statistics.lateMax)) \
+          ms (until logged: p99 \(RunReport.text(statistics.decidedLateP99)) ms)
+          """
         ))
     }
     rows.append(
       (
         "leader",
-        "\(RunReport.number(statistics.leaderChanges)) changes beside the faults', settled within "
-          + (statistics.leaderMax.map { "\(RunReport.text($0)) ms" } ?? "– (nobody led)")
+        "\(RunReport.number(statistics.leaderChanges)) unexpected changes, settled within "
+          + (statistics.leaderMax.map { "\(RunReport.text($0)) ms" } ?? "– (no leader)")
       ))
     rows.append(
       (
@@ -52,8 +53,8 @@ extension RunReport {
         checkers.map { "\($0.name) \(RunReport.verdictText($0.verdict))" }.joined(separator: ", ")
       ))
     if let consumers { rows.append(("consumers", "\(consumers)")) }
-    if !draws.isEmpty { rows.append(("drawn", drawn)) }
-    for note in notes { rows.append(("left out", note)) }
+    if !draws.isEmpty { rows.append(("random faults", drawn)) }
+    for note in notes { rows.append(("note", note)) }
     let width = rows.map(\.0.count).max() ?? 0
     var lines = rows.map { name, value in
       name + String(repeating: " ", count: width + 2 - name.count) + value
@@ -61,8 +62,10 @@ extension RunReport {
     for limit in brokenLimits {
       let unit = limit.statistic.isTime ? " ms" : ""
       lines.append(
-        "LIMIT  \(limit.statistic.rawValue) is \(RunReport.text(limit.was))\(unit), at most "
-          + "\(RunReport.text(limit.maximum))\(unit) is allowed")
+        """
+        LIMIT  \(limit.statistic.rawValue) is \(RunReport.text(limit.was))\(unit), but the \
+        limit is \(RunReport.text(limit.maximum))\(unit)
+        """)
     }
     for violation in violations.prefix(10) { lines.append("BROKEN \(violation)") }
     if violations.count > 10 { lines.append("       and \(violations.count - 10) more") }
@@ -72,11 +75,12 @@ extension RunReport {
     return lines.joined(separator: "\n")
   }
 
-  /// The faults that were drawn, by kind. Some meet nothing, such as a cut of an idle link.
+  /// The random faults that were drawn, by kind. Some have no effect, such as a cut of an idle
+  /// link.
   var drawn: String {
     draws.map { name, draw in
       "\(name) \(draw.drawn)"
-        + (draw.effective < draw.drawn ? " (\(draw.effective) met something)" : "")
+        + (draw.effective < draw.drawn ? " (\(draw.effective) took effect)" : "")
     }.joined(separator: ", ")
   }
 
@@ -85,11 +89,11 @@ extension RunReport {
     case .holds: "ok"
     case .broken(let count): "BROKEN (\(count))"
     case .undecided(let count): "\(count) undecided"
-    case .notAsked: "not asked"
+    case .notAsked: "not checked"
     }
   }
 
-  /// One decimal; – for what was not measured.
+  /// Formats a value with one decimal, or as – if it was not measured.
   static func text(_ value: Double?) -> String {
     guard let value else { return "–" }
     let tenths = Int((value.magnitude * 10).rounded())
@@ -99,7 +103,7 @@ extension RunReport {
 
   static func number(_ count: Int?) -> String { count.map(String.init) ?? "–" }
 
-  /// One object on one line.
+  /// The report as one JSON object on one line.
   public var json: String {
     var writer = JSONObject()
     writer.add("scenario", text: scenario.name)
@@ -162,7 +166,10 @@ extension RunReport {
     writer.add("errors", raw: "[" + errorObjects.joined(separator: ",") + "]")
     let complaints =
       brokenLimits.map {
-        "\($0.statistic.rawValue) is \(RunReport.text($0.was)), at most \(RunReport.text($0.maximum))"
+        """
+        \($0.statistic.rawValue) is \(RunReport.text($0.was)), but the limit is \
+        \(RunReport.text($0.maximum))
+        """
       } + violations.prefix(20) + failures.prefix(5)
     writer.add(
       "complaints", raw: "[" + complaints.map(JSONString.quoted).joined(separator: ",") + "]")
@@ -170,7 +177,7 @@ extension RunReport {
   }
 }
 
-/// A JSON object on one line, written in order.
+/// Builds a JSON object on one line, keeping the order of its members.
 struct JSONObject {
   private var members: [String] = []
 
@@ -186,7 +193,7 @@ struct JSONObject {
     members.append(JSONString.quoted(name) + ":" + raw)
   }
 
-  /// Three decimals, without those that are zero.
+  /// Formats a number with up to three decimals, without trailing zeros.
   static func number(_ value: Double) -> String {
     let thousandths = Int64((value * 1_000).rounded())
     guard thousandths % 1_000 != 0 else { return "\(thousandths / 1_000)" }

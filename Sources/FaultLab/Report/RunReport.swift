@@ -7,12 +7,12 @@ public struct RunReport: Sendable {
   public enum Verdict: Hashable, Sendable {
     case holds
     case broken(Int)
-    /// Records that were too hard to decide.
+    /// The number of records that were too hard to decide.
     case undecided(Int)
     case notAsked
   }
 
-  /// A limit of the scenario that does not hold.
+  /// A limit of the scenario that was not met.
   public struct BrokenLimit: Hashable, Sendable {
     public var statistic: Scenario.Statistic
     public var maximum: Double
@@ -23,21 +23,21 @@ public struct RunReport: Sendable {
   public var seed: UInt64
   public var statistics: Statistics
   public var checkers: [(name: String, verdict: Verdict)]
-  /// What the checkers found, in words.
+  /// Descriptions of the violations that the checkers found.
   public var violations: [String]
   public var brokenLimits: [BrokenLimit]
   /// Nodes that crashed, waits that timed out, and faults that had no effect.
   public var failures: [String]
-  /// What `random` drew, by name.
+  /// The faults that `random` drew, by name.
   var draws: [(name: String, draw: Run.Draw)] = []
-  /// Nil without `load consumers`.
+  /// The consumers' activity. Nil without `load consumers`.
   var consumers: ConsumerCounts?
-  /// What was left out, and why.
+  /// Remarks on the run, such as which steps or checks were skipped and why.
   public var notes: [String]
   /// The most frequent errors that clients got, with counts.
   public var errors: [(text: String, count: Int)]
   public var marks: [Run.Mark]
-  /// The recording as JSON lines: `docs/internals/histories.md`.
+  /// The recording as JSON lines, in the format of `docs/internals/histories.md`.
   public var history: Bytes
   var samples: [Recorder.Sample]
   var start: Monotonic
@@ -68,10 +68,10 @@ public struct RunReport: Sendable {
     var failures = run.failures
     let hasFailedOnce = scenario.startsOnce && finalState.finals.contains { $0.state == .failed }
     if scenario.loads.contains(where: \.isDying), statistics.leasesLost == 0, !hasFailedOnce {
-      failures.append("no worker died with a lease: the fault did not strike")
+      failures.append("no worker died while holding a lease, so the fault had no effect")
     }
     for (kind, draw) in run.draws where draw.effective == 0 && draw.drawn >= RunReport.fewDraws {
-      failures.append("\(kind.rawValue) was drawn \(draw.drawn) times and never struck")
+      failures.append("\(kind.rawValue) was drawn \(draw.drawn) times, but never had an effect")
     }
     var consumers: ConsumerCounts?
     if scenario.loads.contains(.consumers) {
@@ -80,13 +80,15 @@ public struct RunReport: Sendable {
         if case .consumer(_, let observation) = entry.observation { counts.add(observation) }
       }
       consumers = counts
-      if counts.replayed == 0 { failures.append("no consumer got a replayed event") }
+      if counts.replayed == 0 { failures.append("no consumer received a replayed event") }
     }
-    if finalState.isEmpty { failures.append("nothing was measured: no operation was recorded") }
+    if finalState.isEmpty {
+      failures.append("nothing was measured, because no operation was recorded")
+    }
     // A record that was too hard to decide proves nothing, so the run does not pass.
     for (name, verdict) in checkers {
       if case .undecided(let count) = verdict {
-        failures.append("\(name): \(count) records were too hard to decide; a shorter run tells")
+        failures.append("\(name): \(count) records were too hard to check: try a shorter run")
       }
     }
     var brokenLimits: [BrokenLimit] = []
@@ -104,21 +106,21 @@ public struct RunReport: Sendable {
       consumers: consumers,
       notes: run.skipped.map { "not injected from outside: \($0)" } + run.remarks
         + finalState.finding.uncheckedSchedules.map {
-          "not checked: the due times of '\($0)', which is uncertain"
+          "schedule '\($0)' was not checked, because its scheduled times are uncertain"
         },
       errors: errors(finalState.samples), marks: run.marks, history: finalState.recording.jsonLines,
       samples: finalState.samples, start: run.start, changes: changes)
   }
 
-  /// A fault may meet an idle link and do nothing, but not each time: a kind that was drawn this
-  /// often must have taken effect.
+  /// A kind of fault that was drawn this many times must have taken effect at least once. A single
+  /// fault may hit an idle link and do nothing.
   private static let fewDraws = 5
 
-  /// Removes errors of calls to a single node while that node was faulty: they are no errors of the
-  /// cluster.
+  /// Removes the errors of calls to a single node while that node was faulty, because they are not
+  /// errors of the cluster.
   ///
-  /// - Parameter faultyPeriods: when nodes were faulty; nil if unknown: then all errors of such
-  ///   calls are removed.
+  /// - Parameter faultyPeriods: when nodes were faulty. If nil (unknown), all errors of such calls
+  ///   are removed.
   static func withoutExplainedErrors(
     _ samples: [Recorder.Sample], _ faultyPeriods: [Run.FaultyPeriod]?
   ) -> [Recorder.Sample] {
@@ -126,7 +128,7 @@ public struct RunReport: Sendable {
       guard sample.error != nil, let node = sample.node else { return sample }
       let isExplained = faultyPeriods.map { faultyPeriods in
         faultyPeriods.contains { period in
-          period.place == node && period.from <= sample.ended
+          period.nodeIndex == node && period.from <= sample.ended
             && period.to.map { $0 >= sample.due } ?? true
         }
       }
@@ -145,8 +147,8 @@ public struct RunReport: Sendable {
     return concerns(promise, finalState.recording) ? .holds : .notAsked
   }
 
-  /// Whether anything was recorded that could break the promise. If nobody published, for example,
-  /// the order of events proves nothing.
+  /// Whether anything was recorded that could violate the promise. For example, the order of events
+  /// proves nothing if no event was published.
   private static func concerns(_ promise: Violation.Promise, _ recording: Recording) -> Bool {
     func sees(_ test: (Observation) -> Bool) -> Bool {
       recording.observations.contains { test($0.observation) }
@@ -164,7 +166,7 @@ public struct RunReport: Sendable {
     case .consumerDelivery:
       return sees { if case .consumer(_, .drained) = $0 { true } else { false } }
     case .linearizability:
-      // Records created by the set-up do not count: they are written once and never read.
+      // Records created by the set-up do not count, because they are written once and never read.
       return recording.calls.contains {
         switch $0.operation {
         case .define(_, _, .update), .define(_, _, .read): true
@@ -174,7 +176,7 @@ public struct RunReport: Sendable {
     case .witness:
       return recording.calls.contains { $0.index > .zero }
     case .idempotency:
-      // A repeat without an answer proves nothing.
+      // A repeat without a response proves nothing.
       var keys: Set<String> = []
       return recording.calls.contains {
         !$0.key.isEmpty && $0.answer != nil && !keys.insert($0.key).inserted
@@ -182,8 +184,8 @@ public struct RunReport: Sendable {
     }
   }
 
-  /// Two checkers can find a record too hard to decide, and the finding has only the sum. One of
-  /// them runs again to tell them apart, which is rare.
+  /// Splits the number of undecided records between the two checkers that can report them. The
+  /// finding has only the sum, so one checker runs again, which is rarely needed.
   private static func undecided(_ finalState: RunLoad.FinalState) -> [Violation.Promise: Int] {
     let all = finalState.finding.undecided
     guard all > 0 else { return [:] }
@@ -213,7 +215,7 @@ public struct RunReport: Sendable {
       guard
         let gap = Gaps.longest(from: start, since: pass.began, to: pass.ended, times)
       else { continue }
-      statistics.gaps.append(Double(gap.span.microseconds) / 1_000)
+      statistics.gaps.append(Double(gap.duration.microseconds) / 1_000)
       statistics.gapStarts.append(Double((gap.began - start).microseconds) / 1_000)
     }
     let latencies = writes.map { Double(($0.ended - $0.due).microseconds) / 1_000 }
@@ -229,7 +231,8 @@ public struct RunReport: Sendable {
     return statistics
   }
 
-  /// Counts lost and doubled executions by their markers alone, which is simpler than any checker.
+  /// Counts lost and duplicated executions by their markers alone, which is simpler than any
+  /// checker.
   private static func count(_ finalState: RunLoad.FinalState, into statistics: inout Statistics) {
     var stored: [UInt64: Int] = [:]
     for final in finalState.finals {
@@ -243,8 +246,8 @@ public struct RunReport: Sendable {
     statistics.doubled = stored.values.reduce(0) { $0 + max(0, $1 - 1) }
   }
 
-  /// The load's workers never fail an attempt or return a lease. An execution that is granted again
-  /// therefore means a lost lease.
+  /// Counts leases and lost leases. The load's workers never fail an attempt or return a lease, so
+  /// an execution that is granted again means a lost lease.
   private static func leases(_ finalState: RunLoad.FinalState, into statistics: inout Statistics) {
     var tokens: [RecordID: Set<RecordID>] = [:]
     for case .grant(let execution, let token, _) in finalState.recording.observations.map(
@@ -253,15 +256,16 @@ public struct RunReport: Sendable {
       tokens[execution, default: []].insert(token)
     }
     statistics.leases = tokens.values.reduce(0) { $0 + $1.count }
-    // Before all work has ended an execution may still be granted again.
+    // Until all work has ended, an execution may still be granted again.
     if finalState.isRead, statistics.leases > 0 {
       statistics.leasesLost = statistics.leases - tokens.count
     }
   }
 
-  /// Every second is due, from the one after the schedule's creation was acknowledged to one second
-  /// before the request to pause it: a due time at that moment may be decided or not. If the nodes
-  /// have other clocks than this machine, the range is from the first firing to the last.
+  /// Counts scheduled, missed and late runs. A run is expected every second, from the second after
+  /// the schedule's creation was acknowledged to one second before the request to pause it, because
+  /// a run at the moment of the pause may or may not happen. If the nodes' clocks differ from this
+  /// machine's, the range is from the first firing to the last.
   private static func schedule(_ finalState: RunLoad.FinalState, into statistics: inout Statistics)
   {
     var seconds = finalState.ticks.map(\.due.seconds)
@@ -306,12 +310,12 @@ public struct RunReport: Sendable {
       longest = longest.map { max($0, took) }
     }
     statistics.leaderMax = longest
-    // A new term is a new leader, also where the same node won it.
+    // A new term counts as a new leader, even if the same node won it.
     var began: [(term: UInt64, time: Monotonic)] = []
     for change in changes where change.leader != nil && began.last?.term != change.term {
       began.append((change.term, change.time))
     }
-    // Each try has its own allowance: what one try did not use does not count for another.
+    // Each try has its own allowance, and an unused allowance does not carry over to another try.
     var unexpected = max(0, began.count - 1)
     for pass in tries where pass.fault != nil {
       let count = began.dropFirst().count {

@@ -1,43 +1,45 @@
 internal import Checkers
 internal import Units
 
-/// What a run measured.
+/// The measurements of a run.
 public struct Statistics: Hashable, Sendable {
   public var tries = 0
   public var operations = 0
   public var acknowledged = 0
-  /// Of each try, the longest time in which no write was acknowledged, in milliseconds.
+  /// For each try, the longest time in which no write was acknowledged, in milliseconds.
   public var gaps: [Double] = []
-  /// When each of them began, in milliseconds from the try's first fault.
+  /// When each gap began, in milliseconds after the try's first fault.
   public var gapStarts: [Double] = []
   public var clientErrors = 0
-  /// Acknowledged executions that are missing. This figure and those after it are nil if the
-  /// cluster could not be read at the end, because then nothing is known.
+  /// The number of acknowledged executions that are missing. This statistic and the following ones
+  /// are nil if the cluster could not be read at the end.
   public var lost: Int?
-  /// Executions that are there more than once, and due times that fired more than once.
+  /// The number of executions that exist more than once, plus scheduled times that fired more than
+  /// once.
   public var doubled: Int?
-  /// Leases that the load's workers held, and how many of them were lost before the worker's
-  /// report; nil also if none was held.
+  /// The number of leases that the load's workers held. `leasesLost` counts those that were lost
+  /// before the worker's report, and is also nil if no lease was held.
   public var leases = 0
   public var leasesLost: Int?
-  /// From a due time until a worker got its execution; without workers, until the timestamp of the
-  /// log entry that decided it.
+  /// The time from a scheduled time until a worker received its execution. Without workers, it is
+  /// measured until the timestamp of the log entry that decided the run.
   public var lateP99: Double?
   public var lateMax: Double?
-  /// Always until that timestamp.
+  /// The time from a scheduled time until the timestamp of the log entry that decided the run.
   public var decidedLateP99: Double?
-  /// Nil also if the load has no schedule.
+  /// The number of missed runs. Also nil if the load has no schedule.
   public var missed: Int?
   public var due: Int?
-  /// From a try's first fault to the last change of its leader; nil where nobody led at its end.
+  /// The longest time from a try's first fault to its last leader change. Nil if a try ended
+  /// without a leader.
   public var leaderMax: Double?
-  /// Nil where no leader was ever seen.
+  /// The number of unexpected leader changes. Nil if no leader was ever seen.
   public var leaderChanges: Int?
   public var slowest: Double = 0
   public var latencyP50: Double?
   public var latencyP99: Double?
 
-  /// Nil where there is nothing to measure.
+  /// Returns the value of a statistic, or nil if there was nothing to measure.
   public func value(_ statistic: Scenario.Statistic) -> Double? {
     switch statistic {
     case .gapP50: Statistics.percentile(gaps, 50)
@@ -55,7 +57,7 @@ public struct Statistics: Hashable, Sendable {
     }
   }
 
-  /// By nearest rank.
+  /// Returns a percentile, using the nearest-rank method.
   static func percentile(_ values: [Double], _ percent: Int) -> Double? {
     guard !values.isEmpty else { return nil }
     let sorted = values.sorted()
@@ -64,31 +66,32 @@ public struct Statistics: Hashable, Sendable {
   }
 }
 
-/// Gaps between acknowledged writes.
+/// Finds gaps between acknowledged writes.
 enum Gaps {
   struct Gap: Hashable, Sendable {
     var began: Monotonic
-    var span: TimeSpan
+    var duration: TimeSpan
   }
 
-  /// The longest gap between two acknowledgements in a span of time. A gap that reaches beyond the
-  /// try is cut off at its ends, so that each try counts only its own part.
+  /// Returns the longest gap between two acknowledgements in a period. A gap that extends beyond
+  /// the try is clipped at the try's ends, so that each try counts only its own part.
   ///
   /// - Parameters:
-  ///   - first: the fault. A gap counts from the acknowledgement before it, but not from before
-  ///     `start`.
-  ///   - start: of the try.
-  ///   - times: of acknowledgements, rising. Of those before `first` only the last matters.
-  /// - Returns: nil where nothing was written.
+  ///   - first: the time of the fault. A gap counts from the preceding acknowledgement, but not
+  ///     from before `start`.
+  ///   - start: the start of the try.
+  ///   - times: the times of the acknowledgements, in ascending order. Of those before `first`,
+  ///     only the last matters.
+  /// - Returns: nil if nothing was written.
   static func longest(
     from first: Monotonic, since start: Monotonic, to last: Monotonic,
     _ times: some Sequence<Monotonic>
   ) -> Gap? {
     var before: Monotonic?
-    var longest = Gap(began: first, span: .zero)
+    var longest = Gap(began: first, duration: .zero)
     func measure(until time: Monotonic) {
       let began = before.map { max($0, start) } ?? first
-      if time - began > longest.span { longest = Gap(began: began, span: time - began) }
+      if time - began > longest.duration { longest = Gap(began: began, duration: time - began) }
     }
     for time in times {
       guard time < last else { break }

@@ -1,11 +1,11 @@
 internal import Checkers
 internal import Units
 
-/// A run as a self-contained HTML page: its figures, and one picture in which operations, latency,
-/// errors, leader and injected faults share one axis of time.
+/// A run as a self-contained HTML page: its statistics, and a chart in which operations, latency,
+/// errors, leader and injected faults share one time axis.
 struct Timeline {
   private let report: RunReport
-  private let span: Double
+  private let duration: Double
   private static let width = 1_160.0
   private static let left = 90.0
   private static var plot: Double { width - left - 20 }
@@ -14,7 +14,7 @@ struct Timeline {
     self.report = report
     let last = report.samples.map { ($0.ended - report.start).microseconds }.max() ?? 1
     let mark = report.marks.map(\.time.microseconds).max() ?? 1
-    span = max(Double(max(last, mark)) / 1_000_000, 0.001)
+    duration = max(Double(max(last, mark)) / 1_000_000, 0.001)
   }
 
   static func page(_ reports: [RunReport]) -> String {
@@ -46,7 +46,7 @@ struct Timeline {
       ("tries", "\(statistics.tries) (seed \(report.seed))"),
       ("operations", "\(statistics.operations), \(statistics.acknowledged) acknowledged"),
       (
-        "latency from when it was due",
+        "latency (from the scheduled send time)",
         [
           ("p50", statistics.latencyP50), ("p99", statistics.latencyP99),
           ("slowest", statistics.slowest),
@@ -54,7 +54,7 @@ struct Timeline {
         .map { "\($0.0) \(RunReport.text($0.1)) ms" }.joined(separator: ", ")
       ),
       (
-        "longest write gap of a try",
+        "longest write gap per try",
         [("p50", Scenario.Statistic.gapP50), ("p99", .gapP99), ("max", .gapMax)]
           .map { "\($0.0) \(RunReport.text(statistics.value($0.1))) ms" }.joined(separator: ", ")
       ),
@@ -66,13 +66,15 @@ struct Timeline {
       (
         "leases",
         statistics.leases == 0
-          ? "none" : "\(statistics.leases), \(RunReport.number(statistics.leasesLost)) not kept"
+          ? "none" : "\(statistics.leases), \(RunReport.number(statistics.leasesLost)) lost"
       ),
       (
-        "due times",
+        "scheduled runs",
         statistics.due.map {
-          "\($0), \(RunReport.number(statistics.missed)) missed, late p99 "
-            + "\(RunReport.text(statistics.lateP99)) ms"
+          """
+          \($0), \(RunReport.number(statistics.missed)) missed, lateness p99 \
+          \(RunReport.text(statistics.lateP99)) ms
+          """
         } ?? "none"
       ),
       (
@@ -82,20 +84,22 @@ struct Timeline {
           case .holds: "<span class=good>\(name)</span>"
           case .broken(let count): "<span class=bad>\(name): \(count)</span>"
           case .undecided(let count): "<span class=bad>\(name): \(count) undecided</span>"
-          case .notAsked: "<span class=dim>\(name): not asked</span>"
+          case .notAsked: "<span class=dim>\(name): not checked</span>"
           }
         }.joined(separator: ", ")
       ),
     ]
-    if !report.draws.isEmpty { rows.append(("drawn", report.drawn)) }
-    for note in report.notes { rows.append(("left out", Timeline.escaped(note))) }
+    if !report.draws.isEmpty { rows.append(("random faults", report.drawn)) }
+    for note in report.notes { rows.append(("note", Timeline.escaped(note))) }
     for error in report.errors {
       rows.append(("error", "\(error.count) × \(Timeline.escaped(error.text))"))
     }
     let complaints =
       report.brokenLimits.map {
-        "\($0.statistic.rawValue) is \(RunReport.text($0.was)), at most "
-          + "\(RunReport.text($0.maximum)) is allowed"
+        """
+        \($0.statistic.rawValue) is \(RunReport.text($0.was)), but the limit is \
+        \(RunReport.text($0.maximum))
+        """
       } + report.violations.prefix(50) + report.failures
     return """
       <h1>\(Timeline.escaped(report.scenario.name))
@@ -104,7 +108,7 @@ struct Timeline {
       <table>\(rows.map { "<tr><td class=dim>\($0.0)<td>\($0.1)" }.joined())</table>
       \(complaints.isEmpty ? "" : "<pre class=bad>\(Timeline.escaped(complaints.joined(separator: "\n")))</pre>")
       \(picture)
-      <details><summary>What happened when</summary><pre>\(Timeline.escaped(log))</pre></details>
+      <details><summary>Event log</summary><pre>\(Timeline.escaped(log))</pre></details>
       """
   }
 
@@ -117,7 +121,7 @@ struct Timeline {
 
   private func x(_ time: Monotonic) -> Double { x(time - report.start) }
   private func x(_ time: TimeSpan) -> Double {
-    Timeline.left + Double(time.microseconds) / 1_000_000 / span * Timeline.plot
+    Timeline.left + Double(time.microseconds) / 1_000_000 / duration * Timeline.plot
   }
 
   private static func escaped(_ text: String) -> String {
@@ -138,7 +142,7 @@ struct Timeline {
 
   // MARK: The picture
 
-  /// Buckets of time, a few pixels wide.
+  /// An interval of time, a few pixels wide.
   private struct Bucket {
     var acknowledged = 0
     var errors = 0
@@ -152,7 +156,7 @@ struct Timeline {
     for sample in report.samples {
       let time = Double((sample.ended - report.start).microseconds) / 1_000_000
       let index = min(
-        Timeline.bucketCount - 1, max(0, Int(time / span * Double(Timeline.bucketCount))))
+        Timeline.bucketCount - 1, max(0, Int(time / duration * Double(Timeline.bucketCount))))
       if sample.isAcknowledged { buckets[index].acknowledged += 1 }
       if sample.error != nil { buckets[index].errors += 1 }
       let latency = Double((sample.ended - sample.due).microseconds) / 1_000
@@ -163,9 +167,9 @@ struct Timeline {
 
   private var picture: String {
     let buckets = buckets
-    let seconds = span / Double(Timeline.bucketCount)
-    // Clips calls that were held up and answered all at once: they would flatten the rest of the
-    // curve.
+    let seconds = duration / Double(Timeline.bucketCount)
+    // Clip bursts of calls that were held up and then answered at once, because they would flatten
+    // the rest of the curve.
     let sorted = buckets.map(\.acknowledged).sorted()
     let maximum = max(1, sorted[sorted.count * 97 / 100] * 5 / 4)
     let step = Timeline.plot / Double(Timeline.bucketCount)
@@ -176,7 +180,7 @@ struct Timeline {
       curve(
         buckets.map { min(1, Double($0.acknowledged) / Double(maximum)) }, top: 20, height: 110,
         step))
-    parts.append(label(160, "latency", "log, ms"))
+    parts.append(label(160, "latency", "ms (log scale)"))
     parts.append(latencies(buckets.map(\.slowest), top: 150, height: 110, step))
     parts.append(label(285, "errors", nil))
     for (index, bucket) in buckets.enumerated() where bucket.errors > 0 {
@@ -212,11 +216,11 @@ struct Timeline {
     return "<path d=\"\(path)\" fill=\"var(--line)\" fill-opacity=.35 stroke=\"var(--line)\"/>"
   }
 
-  /// From 0.1 ms to 10 s, a tenth of the height for each half decade.
+  /// Draws latencies from 0.1 ms to 10 s, using a tenth of the height for each half decade.
   private func latencies(_ values: [Double], top: Double, height: Double, _ step: Double) -> String
   {
     func level(_ value: Double) -> Double {
-      // Five decades, each interpolated linearly: exact enough for a picture.
+      // The five decades are each interpolated linearly, which is exact enough for a chart.
       var rest = max(value, 0.1) / 0.1
       var decades = 0.0
       while rest >= 10 {
@@ -288,11 +292,11 @@ struct Timeline {
 
   private func axis(at y: Double) -> String {
     let steps: [Double] = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 60, 120, 300, 600, 1_800, 3_600]
-    let step = steps.first { span / $0 <= 14 } ?? 3_600
+    let step = steps.first { duration / $0 <= 14 } ?? 3_600
     var parts: [String] = []
     var time = 0.0
-    while time <= span {
-      let x = Timeline.short(Timeline.left + time / span * Timeline.plot)
+    while time <= duration {
+      let x = Timeline.short(Timeline.left + time / duration * Timeline.plot)
       parts.append(
         "<text x=\"\(x)\" y=\"\(Timeline.short(y + 12))\">\(RunReport.text(time)) s</text>")
       time += step
@@ -302,6 +306,6 @@ struct Timeline {
 }
 
 extension RunReport {
-  /// Several runs as one self-contained page.
+  /// Renders several runs as one self-contained HTML page.
   public static func page(_ reports: [RunReport]) -> String { Timeline.page(reports) }
 }

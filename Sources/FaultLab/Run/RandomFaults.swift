@@ -3,26 +3,26 @@ internal import Units
 
 /// Injects faults drawn from the seed. At most a minority of the members is faulty at a time, so
 /// the cluster must keep working. A fault of the whole cluster is injected only after all others
-/// are undone. Each fault is undone by itself: what another one broke stays broken.
+/// are undone. Each fault is undone separately, so anything that another fault broke stays broken.
 extension Run {
   typealias Kind = Action.RandomMix.Kind
 
   /// A fault that is in effect on one node.
   private struct ActiveFault {
     var kind: Kind
-    var place: Int
+    var nodeIndex: Int
     var until: Monotonic
     var repair: Repair
-    /// Meters that show whether the fault took effect; empty if it did so at once.
+    /// The meters that show whether the fault took effect. Empty if it took effect immediately.
     var watched: [Watched]
     var clocks: [ClockCheck]
   }
 
   private enum Repair {
     case start
-    /// The node's disk lost data: no other node gets a fault until this one votes again.
+    /// The node's disk lost data, so no other node gets a fault until this node votes again.
     case startAndWait
-    /// Restarts the node without the failpoint. If that has not fired yet, it never will.
+    /// Restarts the node without the failpoint. If the failpoint has not fired yet, it never will.
     case disarm
     case resume
     case links([LabNetwork.Link])
@@ -35,7 +35,7 @@ extension Run {
     /// Adds another member in place of the removed one.
     case add
 
-    /// The links that the fault broke; none if it is of another kind.
+    /// The links that the fault broke. Empty for other kinds of fault.
     var links: [LabNetwork.Link] {
       switch self {
       case .links(let links), .flap(let links, _), .proxies(let links): links
@@ -56,16 +56,16 @@ extension Run {
 
   func random(_ mix: Action.RandomMix, _ client: LabClient) async throws {
     guard let lab else { return }
-    let last = System.now + mix.span
+    let last = System.now + mix.duration
     var activeFaults: [ActiveFault] = []
     while System.now < last {
-      let span = mix.every.upperBound - mix.every.lowerBound
-      let wait = mix.every.lowerBound + Int64(generator.below(UInt64(span) + 1))
+      let width = mix.every.upperBound - mix.every.lowerBound
+      let wait = mix.every.lowerBound + Int64(generator.below(UInt64(width) + 1))
       try await Task.sleep(for: .microseconds(wait))
       try await repairDue(&activeFaults, all: false, client)
-      try await restartEnded(activeFaults.map(\.place), client)
-      // A removed member does not count among those that may fail.
-      let down = activeFaults.count { lab.members.contains($0.place) }
+      try await restartEnded(activeFaults.map(\.nodeIndex), client)
+      // A removed member does not count among the members that may fail.
+      let down = activeFaults.count { lab.members.contains($0.nodeIndex) }
       let allowed = (lab.members.count - 1) / 2 - down
       let kind = mix.kinds[Int(generator.below(UInt64(mix.kinds.count)))]
       if kind.affectsAll {
@@ -76,14 +76,14 @@ extension Run {
       guard allowed > 0 || lab.nodes.count < 3 else { continue }
       for _ in 0..<nodeCount(kind, max(allowed, 1)) {
         let free = lab.running.filter { index in
-          lab.members.contains(index) && !activeFaults.contains { $0.place == index }
+          lab.members.contains(index) && !activeFaults.contains { $0.nodeIndex == index }
         }
         guard !free.isEmpty else { break }
         let index = free[Int(generator.below(UInt64(free.count)))]
         var until = System.now + .milliseconds(300 + Int64(generator.below(2_700)))
-        // A wrong clock shows only after some seconds.
+        // A wrong clock becomes visible only after a few seconds.
         if kind == .clock { until = until + Run.clockDelay }
-        if kind == .drift { until = until + Run.driftSpan }
+        if kind == .drift { until = until + Run.driftDuration }
         let (kept, keptClocks) = (watched, clockChecks)
         watched = []
         clockChecks = []
@@ -96,12 +96,15 @@ extension Run {
         if meters.isEmpty, clocks.isEmpty, repair.takesEffectAtOnce { countEffect(kind) }
         activeFaults.append(
           ActiveFault(
-            kind: kind, place: index, until: until, repair: repair, watched: meters, clocks: clocks)
+            kind: kind, nodeIndex: index, until: until, repair: repair, watched: meters,
+            clocks: clocks)
         )
       }
     }
     try await repairDue(&activeFaults, all: true, client)
-    if draws.isEmpty { fail("random drew nothing within \(mix.span): there was nobody to strike") }
+    if draws.isEmpty {
+      fail("'random' injected no fault within \(mix.duration), because no node was available")
+    }
   }
 
   private func countEffect(_ kind: Kind) { draws[kind, default: Draw()].effective += 1 }
@@ -114,25 +117,25 @@ extension Run {
     for check in activeFault.clocks {
       switch await check.task.value {
       case .right: countEffect(activeFault.kind)
-      case .wrong(let what): fail("'\(check.text)': \(what): the fault did not strike")
+      case .wrong(let what): fail("'\(check.text)' had no effect: \(what)")
       case .unseen: break
       }
     }
     if case .disarm = activeFault.repair {
       checkEndedNodes()
-      if lab?.nodes[activeFault.place].pid == nil { countEffect(activeFault.kind) }
+      if lab?.nodes[activeFault.nodeIndex].pid == nil { countEffect(activeFault.kind) }
     }
   }
 
-  /// One draw in three affects several nodes at once, as far as the kind permits, and `allowed` at
-  /// most.
+  /// Draws how many nodes a fault affects. One draw in three affects up to `allowed` nodes at once,
+  /// if the kind permits that.
   private func nodeCount(_ kind: Kind, _ allowed: Int) -> Int {
     let hitsSeveral = generator.below(3) == 0
     let count = 1 + Int(generator.below(UInt64(allowed)))
     return kind.mayAffectSeveral && hitsSeveral ? count : 1
   }
 
-  /// Restarts nodes that ended by themselves, as a supervisor would. A node may find a damaged
+  /// Restarts nodes that exited on their own, as a supervisor would. A node may find a damaged
   /// block long after the fault.
   private func restartEnded(_ faulty: [Int], _ client: LabClient) async throws {
     guard let lab else { return }
@@ -142,11 +145,11 @@ extension Run {
     }
   }
 
-  /// Injects the fault into all nodes, at once or one after the other, and waits until the cluster
-  /// is whole again.
+  /// Injects the fault into all nodes, at once or one after another, and waits until the cluster
+  /// has recovered.
   private func injectIntoAll(_ kind: Kind, _ client: LabClient) async throws {
     guard let lab else { return }
-    // Any other trouble, such as a node that still catches up, would add to this fault.
+    // Any other problem, such as a node that is still catching up, would add to this fault.
     try await waitUntilWhole(client, within: scenario.recovery, atStart: false)
     draws[kind, default: Draw()].drawn += 1
     countEffect(kind)
@@ -160,7 +163,7 @@ extension Run {
     }
     if kind != .rollingRestart, kind != .rollingUpgrade {
       try await Task.sleep(for: .milliseconds(pause))
-      // Starts the nodes in a random order and not all at once.
+      // Start the nodes in a random order, and not all at once.
       var left = lab.members.sorted()
       while !left.isEmpty {
         let index = left.remove(at: Int(generator.below(UInt64(left.count))))
@@ -175,7 +178,7 @@ extension Run {
   private func inject(
     _ kind: Kind, _ index: Int, _ client: LabClient
   ) async throws -> Repair? {
-    // Drawn for every kind, even if unused, so that a seed always gives the same faults.
+    // Draw this for every kind, even if it is unused, so that a seed always gives the same faults.
     let other = other(index)
     return switch kind {
     case .cut, .oneWay, .isolate, .flap, .lose: try await injectLinkFault(kind, index, other)
@@ -242,14 +245,14 @@ extension Run {
     try await watch(text, .proxied(fault.kind, links))
     mark(text, links)
     try await lab?.proxies?.set(fault, on: links)
-    // `swallow` affects only new connections, and a node that has a connection opens no other:
-    // reset those that exist.
+    // `swallow` affects only new connections, and a node that has a connection opens no other, so
+    // reset the existing ones.
     if kind == .swallow { try await lab?.proxies?.set(.reset, on: links) }
     return .proxies(links)
   }
 
-  /// Faults of a node's process, disk or clock are steps like those of a scenario file. Nil means
-  /// that there is nothing to undo.
+  /// Injects a fault of a node's process, disk or clock, using the same steps as a scenario file.
+  /// Returns nil if there is nothing to undo.
   private func injectNodeFault(_ kind: Kind, _ index: Int, _ client: LabClient) async throws
     -> Repair?
   {
@@ -274,7 +277,8 @@ extension Run {
     let damages = Action.Damage.allCases
     let damage = damages[Int(generator.below(UInt64(damages.count)))]
     let isThere = (try? await corrupt(index, kind, damage, client)) != nil
-    // There may be no file of that class yet, or only a single block. A log always exists.
+    // There may be no file of that class yet, or the file may have only one block. A log always
+    // exists.
     if !isThere { try await corrupt(index, .log, .bit, client) }
   }
 
@@ -332,13 +336,13 @@ extension Run {
     for one in due where one.repair.waitsForCluster { try await repair(one, broken, client) }
   }
 
-  /// - Parameter broken: links that other faults keep broken.
+  /// - Parameter broken: the links that must stay broken because of other faults.
   private func repair(
     _ activeFault: ActiveFault, _ broken: Set<LabNetwork.Link>, _ client: LabClient
   ) async throws {
     guard let lab else { return }
-    let node = Selector.node(activeFault.place)
-    let name = "n\(activeFault.place + 1)"
+    let node = Selector.node(activeFault.nodeIndex)
+    let name = "n\(activeFault.nodeIndex + 1)"
     switch activeFault.repair {
     case .start: try await perform(.start(node), "start \(name)", client)
     case .startAndWait:
@@ -346,7 +350,7 @@ extension Run {
       try await waitUntilWhole(client, within: scenario.recovery, atStart: false)
     case .disarm:
       // SIGTERM could still trigger the failpoint, since a clean stop writes to the disk.
-      lab.kill(activeFault.place)
+      lab.kill(activeFault.nodeIndex)
       try await perform(.start(node), "start \(name)", client)
     case .resume: try await perform(.resume(node), "resume \(name)", client)
     case .links, .flap, .proxies:
@@ -361,20 +365,20 @@ extension Run {
         }
         try lab.network?.heal(links)
       }
-    case .disk: try lab.clearDiskFault(activeFault.place)
+    case .disk: try lab.clearDiskFault(activeFault.nodeIndex)
     case .diskAndStart:
-      try lab.clearDiskFault(activeFault.place)
+      try lab.clearDiskFault(activeFault.nodeIndex)
       try await perform(.start(node), "start \(name)", client)
     case .space:
       try await perform(.freeDisk(node), "free-disk \(name)", client)
       try await perform(.start(node), "start \(name)", client)
     case .clock:
-      mark(.undone, "clock of \(name) set right")
-      try lab.setClock(activeFault.place, offset: .zero)
+      mark(.undone, "clock of \(name) corrected")
+      try lab.setClock(activeFault.nodeIndex, offset: .zero)
     case .add:
       try await perform(.add, "add", client)
       try await waitUntilWhole(client, within: scenario.recovery, atStart: false)
     }
-    markRepaired(activeFault.place)
+    markRepaired(activeFault.nodeIndex)
   }
 }

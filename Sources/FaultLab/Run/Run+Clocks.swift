@@ -9,7 +9,7 @@ struct ClockCheck {
   enum Verdict: Sendable {
     case right
     case wrong(String)
-    /// The check has no result, and why.
+    /// The check has no result, for the given reason.
     case unseen(String)
   }
 
@@ -19,41 +19,43 @@ struct ClockCheck {
 
 /// Checks that clock faults took effect.
 extension Run {
-  /// libfaketime compares whole seconds, so it keeps its settings for up to two. A new rate also
-  /// makes the clock jump, which must come before the first reading.
+  /// The delay before a clock is first read. libfaketime compares whole seconds, so it keeps its
+  /// settings for up to two seconds. A new rate also makes the clock jump, which must happen before
+  /// the first reading.
   static let clockDelay = TimeSpan.milliseconds(2_500)
   /// How long a drifting clock is observed.
-  static let driftSpan = TimeSpan.seconds(4)
-  /// How far a clock may be from the offset that was set, in microseconds.
+  static let driftDuration = TimeSpan.seconds(4)
+  /// How far a clock may deviate from the offset that was set, in microseconds.
   private static let clockSlack: Int64 = 1_000_000
 
-  /// Checks after some seconds that the node's wall clock is off by `offset`.
+  /// Checks after a few seconds that the node's wall clock is off by `offset`.
   func watchClock(_ text: String, _ index: Int, _ offset: TimeSpan) {
     guard let setting = lab?.clockSettings[index] else { return }
     checkClock(text, index) { run, clock in
       try? await Task.sleep(for: .microseconds(Run.clockDelay.microseconds))
       let reading = await clock.read()
       guard await run.clockSetting(index) == setting else {
-        return .wrong("it was set right before it could be seen, \(Run.clockDelay) later")
+        return .wrong(
+          "the clock was corrected before it could be checked, which takes \(Run.clockDelay)")
       }
-      guard let reading else { return .unseen("n\(index + 1) does not answer") }
+      guard let reading else { return .unseen("n\(index + 1) does not respond") }
       guard abs((reading.ahead - offset).microseconds) > Run.clockSlack + reading.error.microseconds
       else { return .right }
-      return .wrong("the clock of n\(index + 1) is off by \(reading.ahead), \(offset) was ordered")
+      return .wrong("the clock of n\(index + 1) is off by \(reading.ahead) instead of \(offset)")
     }
   }
 
-  /// Checks that the node's clock runs too fast or too slow: over some seconds it must gain or lose
-  /// what the rate says.
+  /// Checks that the node's clock runs too fast or too slow: over a few seconds, it must gain or
+  /// lose as much time as the rate specifies.
   func watchDrift(_ text: String, _ index: Int, permille: Int) {
     guard let setting = lab?.clockSettings[index] else { return }
     checkClock(text, index) { run, clock in
       try? await Task.sleep(for: .microseconds(Run.clockDelay.microseconds))
       guard let first = await clock.read() else {
-        return .unseen("n\(index + 1) does not answer")
+        return .unseen("n\(index + 1) does not respond")
       }
       var last = first
-      while last.time - first.time < Run.driftSpan {
+      while last.time - first.time < Run.driftDuration {
         try? await Task.sleep(for: .milliseconds(250))
         guard let reading = await clock.read(), await run.clockSetting(index) == setting else {
           break
@@ -75,7 +77,7 @@ extension Run {
     let task = Task {
       guard let client = try? await LabClient.connect(to: [address], options: connecting, on: loop)
       else {
-        return ClockCheck.Verdict.unseen("n\(index + 1) does not answer")
+        return ClockCheck.Verdict.unseen("n\(index + 1) does not respond")
       }
       let verdict = await body(self, LabClock(client: client))
       await client.client.close()
@@ -94,13 +96,13 @@ struct LabClock: Sendable {
   struct Reading: Sendable {
     /// This machine's time in the middle of the call.
     var time: Monotonic
-    /// How far the node's clock is ahead.
+    /// How far the node's clock is ahead of this machine's.
     var ahead: TimeSpan
-    /// Half of the call's duration.
+    /// The uncertainty of the reading, which is half of the call's duration.
     var error: TimeSpan
   }
 
-  /// Nil where the node does not answer.
+  /// Reads the node's clock. Returns nil if the node does not respond.
   func read() async -> Reading? {
     let (began, before) = (System.now, System.wallClock)
     guard let time = try? await client.status(local: true).time else { return nil }
@@ -108,8 +110,8 @@ struct LabClock: Sendable {
     return Reading(time: began + half, ahead: time - (before + half), error: half)
   }
 
-  /// Whether the clock gained what its rate says between two readings, within a third of that and
-  /// the error of the readings.
+  /// Checks whether the clock gained as much as its rate specifies between two readings. The
+  /// tolerance is a third of that amount plus the error of the readings.
   static func verdict(
     from first: Reading, to last: Reading, permille: Int, of node: String
   ) -> ClockCheck.Verdict {
@@ -119,12 +121,16 @@ struct LabClock: Sendable {
     let slack = first.error.microseconds + last.error.microseconds + 5_000
     guard abs(wanted) > 3 * slack else {
       return .unseen(
-        "\(TimeSpan.microseconds(duration)) of looking at \(node), and calls that took "
-          + "\(first.error * 2) and \(last.error * 2), leave it open")
+        """
+        observing \(node) for \(TimeSpan.microseconds(duration)) was too short, given calls \
+        that took \(first.error * 2) and \(last.error * 2)
+        """)
     }
     guard abs(seen - wanted) > abs(wanted) / 3 + slack else { return .right }
     return .wrong(
-      "the clock of \(node) gained \(TimeSpan.microseconds(seen)) in \(TimeSpan.microseconds(duration)), "
-        + "\(TimeSpan.microseconds(wanted)) was ordered")
+      """
+      the clock of \(node) gained \(TimeSpan.microseconds(seen)) in \
+      \(TimeSpan.microseconds(duration)) instead of \(TimeSpan.microseconds(wanted))
+      """)
   }
 }

@@ -4,18 +4,18 @@ internal import Glibc
 internal import Messages
 internal import Units
 
-/// What each step of a scenario does to the cluster.
+/// Performs the steps of a scenario on the cluster.
 extension Run {
   private func leaderIndex() async throws -> Int {
     let last = System.now + .seconds(10)
     while System.now < last {
-      if let name = await watch?.leader, let place = lab?.index(named: name) { return place }
+      if let name = await watch?.leader, let index = lab?.index(named: name) { return index }
       try await Task.sleep(for: .milliseconds(5))
     }
-    throw LabError(.unavailable, "\(scenario.name): no leader to be found for 10 s")
+    throw LabError(.unavailable, "\(scenario.name): found no leader within 10 s")
   }
 
-  private func places(_ selector: Selector) async throws -> [Int] {
+  private func nodeIndexes(_ selector: Selector) async throws -> [Int] {
     guard let lab else { return [] }
     let found: [Int]
     switch selector {
@@ -44,10 +44,10 @@ extension Run {
     // `victim` at either end means the nodes of an earlier step. The step's own victims are the
     // nodes at its first end.
     let before = victims
-    let sources = try await places(from)
+    let sources = try await nodeIndexes(from)
     let kept = victims
     victims = before
-    let targets = try await places(to)
+    let targets = try await nodeIndexes(to)
     victims = kept
     var links: [LabNetwork.Link] = []
     for source in sources {
@@ -56,12 +56,14 @@ extension Run {
         if bothWays { links.append(LabNetwork.Link(from: target, to: source)) }
       }
     }
-    if links.isEmpty { fail("a link from a node to itself is none: the fault did not strike") }
+    if links.isEmpty {
+      fail("a link fault had no effect, because both of its ends are the same node")
+    }
     return links
   }
 
-  func named(_ places: [Int]) -> String {
-    places.map { $0 == LabNetwork.clients ? "clients" : "n\($0 + 1)" }.joined(separator: ", ")
+  func named(_ indexes: [Int]) -> String {
+    indexes.map { $0 == LabNetwork.clients ? "clients" : "n\($0 + 1)" }.joined(separator: ", ")
   }
 
   func perform(_ action: Action, _ text: String, _ client: LabClient) async throws {
@@ -75,29 +77,31 @@ extension Run {
     }
     switch action {
     case .kill(let nodes):
-      for place in running(text, recordStep(text, try await places(nodes))) { lab.kill(place) }
+      for index in running(text, recordStep(text, try await nodeIndexes(nodes))) { lab.kill(index) }
     case .stop(let nodes):
-      try await stop(running(text, recordStep(text, try await places(nodes))))
+      try await stop(running(text, recordStep(text, try await nodeIndexes(nodes))))
     case .start(let nodes):
-      for place in recordStep(text, try await places(nodes)) { try lab.start(place) }
+      for index in recordStep(text, try await nodeIndexes(nodes)) { try lab.start(index) }
     case .restart(let nodes):
-      let found = running(text, recordStep(text, try await places(nodes)))
+      let found = running(text, recordStep(text, try await nodeIndexes(nodes)))
       try await stop(found)
-      for place in found { try lab.start(place) }
+      for index in found { try lab.start(index) }
     case .pause(let nodes):
-      for place in running(text, recordStep(text, try await places(nodes))) { lab.pause(place) }
+      for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {
+        lab.pause(index)
+      }
     case .resume(let nodes):
-      for place in recordStep(text, try await places(nodes)) { lab.resume(place) }
+      for index in recordStep(text, try await nodeIndexes(nodes)) { lab.resume(index) }
     case .failpoint(let nodes, let arming):
-      for place in recordStep(text, try await places(nodes)) {
-        lab.nodes[place].arm(failpoint: arming)
+      for index in recordStep(text, try await nodeIndexes(nodes)) {
+        lab.nodes[index].arm(failpoint: arming)
       }
     case .restartArmed(let nodes, let arming):
-      let found = recordStep(text, try await places(nodes))
+      let found = recordStep(text, try await nodeIndexes(nodes))
       try await stop(found)
-      for place in found {
-        lab.nodes[place].failpoint = arming
-        try lab.start(place)
+      for index in found {
+        lab.nodes[index].failpoint = arming
+        try lab.start(index)
       }
     case .rollingRestart: try await rolling(client, upgrading: false)
     case .rollingUpgrade: try await rolling(client, upgrading: true)
@@ -108,15 +112,15 @@ extension Run {
       let found = try await links(from, to, bothWays: bothWays)
       pendingCuts += found
       if !moreCutsFollow {
-        // Cuts made at one moment are watched together, since single links may be idle: followers
-        // exchange little traffic.
+        // Cuts made at the same moment are watched together, since a single link may be idle:
+        // followers exchange little traffic.
         try await watch(text, .packets(pendingCuts))
         pendingCuts = []
       }
       mark(text, found)
       try lab.network?.cut(found, waits: moreCutsFollow)
     case .isolate(let nodes):
-      let found = running(text, recordStep(text, try await places(nodes)))
+      let found = running(text, recordStep(text, try await nodeIndexes(nodes)))
       try await watch(text, .packets(isolation(of: found)))
       try lab.network?.cut(isolation(of: found))
     case .lose(let percent, let from, let to, let bothWays):
@@ -141,75 +145,78 @@ extension Run {
       try lab.network?.heal()
       try await lab.proxies?.heal()
     case .clock(let nodes, let offset):
-      for place in running(text, recordStep(text, try await places(nodes))) {
-        try lab.setClock(place, offset: offset)
-        watchClock(text, place, offset)
+      for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {
+        try lab.setClock(index, offset: offset)
+        watchClock(text, index, offset)
       }
     case .drift(let nodes, let permille):
-      for place in running(text, recordStep(text, try await places(nodes))) {
-        try lab.setClock(place, offset: .zero, permille: permille)
-        watchDrift(text, place, permille: permille)
+      for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {
+        try lab.setClock(index, offset: .zero, permille: permille)
+        watchDrift(text, index, permille: permille)
       }
     case .fillDisk(let nodes):
-      for place in recordStep(text, try await places(nodes)) {
-        lab.nodes[place].mayEnd(with: [LabNode.Status.diskFailed])
-        try lab.fillDisk(place)
+      for index in recordStep(text, try await nodeIndexes(nodes)) {
+        lab.nodes[index].mayEnd(with: [LabNode.Status.diskFailed])
+        try lab.fillDisk(index)
       }
     case .freeDisk(let nodes):
-      for place in recordStep(text, try await places(nodes)) { try lab.freeDisk(place) }
+      for index in recordStep(text, try await nodeIndexes(nodes)) { try lab.freeDisk(index) }
     case .slowDisk(let nodes, let duration):
-      for place in running(text, recordStep(text, try await places(nodes))) {
-        try await watch(text, .syncs(place))
-        try lab.slowDisk(place, duration)
+      for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {
+        try await watch(text, .syncs(index))
+        try lab.slowDisk(index, duration)
       }
     case .failDisk(let nodes, let isOnce):
-      for place in running(text, recordStep(text, try await places(nodes))) {
-        lab.nodes[place].mayEnd(with: [LabNode.Status.diskFailed])
-        try await watch(text, .syncs(place), ending: place)
-        try lab.failDisk(place, once: isOnce)
+      for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {
+        lab.nodes[index].mayEnd(with: [LabNode.Status.diskFailed])
+        try await watch(text, .syncs(index), ending: index)
+        try lab.failDisk(index, once: isOnce)
       }
     case .powerCut(let nodes):
-      let found = recordStep(text, try await places(nodes))
+      let found = recordStep(text, try await nodeIndexes(nodes))
       // A node may notice the failed disk before it is killed.
-      for place in found { lab.nodes[place].mayEnd(with: [LabNode.Status.diskFailed]) }
+      for index in found { lab.nodes[index].mayEnd(with: [LabNode.Status.diskFailed]) }
       try lab.cutPower(found)
     case .corrupt(let nodes, let kind, let damage):
-      for place in try await places(nodes) {
-        lab.nodes[place].markDamaged()
-        let what = try lab.corrupt(place, kind, damage) { Int(generator.below(UInt64($0))) }
-        markFaulty([place])
-        mark(.fault, "\(text): n\(place + 1), \(what)")
+      for index in try await nodeIndexes(nodes) {
+        lab.nodes[index].markDamaged()
+        let what = try lab.corrupt(index, kind, damage) { Int(generator.below(UInt64($0))) }
+        markFaulty([index])
+        mark(.fault, "\(text): n\(index + 1), \(what)")
       }
     case .wipe(let nodes):
-      for place in recordStep(text, try await places(nodes)) { try lab.wipe(place) }
+      for index in recordStep(text, try await nodeIndexes(nodes)) { try lab.wipe(index) }
     case .transfer(let target):
       guard let target else { return try await transfer(client) }
-      for place in try await places(target) { try await lead(place, text, client) }
+      for index in try await nodeIndexes(target) { try await lead(index, text, client) }
     case .remove(let nodes):
-      for place in recordStep(text, try await places(nodes)) { try await remove(place, client) }
-    case .add:
-      guard let place = lab.freePlace() else {
-        throw LabError(.data, "all \(lab.nodes.count) nodes are members: none was removed")
+      for index in recordStep(text, try await nodeIndexes(nodes)) {
+        try await remove(index, client)
       }
-      mark(.fault, "\(text): n\(place + 1)")
-      try lab.start(place)
+    case .add:
+      guard let index = lab.freeIndex() else {
+        throw LabError(
+          .data, "cannot add a node: all \(lab.nodes.count) nodes are members, so remove one first")
+      }
+      mark(.fault, "\(text): n\(index + 1)")
+      try lab.start(index)
     case .undo:
       await checkWatched { _ in true }
       try await undo()
     case .whole(let limit):
-      for place in lab.members.sorted() where lab.nodes[place].pid == nil { try lab.start(place) }
+      for index in lab.members.sorted() where lab.nodes[index].pid == nil { try lab.start(index) }
       try await waitUntilWhole(client, within: limit, atStart: false)
     case .led(let limit): try await waitForLeader(within: limit)
     case .random(let mix): try await random(mix, client)
     }
   }
 
-  private func recordStep(_ text: String, _ places: [Int]) -> [Int] {
+  private func recordStep(_ text: String, _ indexes: [Int]) -> [Int] {
     let isUndoing = text.hasPrefix("start") || text.hasPrefix("resume") || text.hasPrefix("free")
-    mark(isUndoing ? .undone : .fault, "\(text): \(named(places))")
-    if !isUndoing { markFaulty(places) }
-    if places.isEmpty { fail("'\(text)' met no node: the step did nothing") }
-    return places
+    mark(isUndoing ? .undone : .fault, "\(text): \(named(indexes))")
+    if !isUndoing { markFaulty(indexes) }
+    if indexes.isEmpty { fail("'\(text)' had no effect, because it matched no node") }
+    return indexes
   }
 
   /// Records a fault of links, which affects the nodes at both ends.
@@ -218,19 +225,20 @@ extension Run {
     markFaulty(links.flatMap { [$0.from, $0.to] })
   }
 
-  /// Places with a running process. A fault of a process has no effect on a node that does not run.
-  private func running(_ text: String, _ places: [Int]) -> [Int] {
-    places.filter { index in
+  /// Returns those of the nodes that have a running process. A process fault has no effect on a
+  /// node that is not running, which fails the run.
+  private func running(_ text: String, _ indexes: [Int]) -> [Int] {
+    indexes.filter { index in
       let runs = lab?.nodes[index].pid != nil
-      if !runs { fail("'\(text)' met n\(index + 1), which does not run: the fault did not strike") }
+      if !runs { fail("'\(text)' had no effect, because n\(index + 1) is not running") }
       return runs
     }
   }
 
-  func isolation(of places: [Int]) -> [LabNetwork.Link] {
+  func isolation(of indexes: [Int]) -> [LabNetwork.Link] {
     guard let lab else { return [] }
     let others = Array(lab.nodes.indices) + [LabNetwork.clients]
-    return places.flatMap { index in
+    return indexes.flatMap { index in
       others.filter { $0 != index }.flatMap {
         [LabNetwork.Link(from: index, to: $0), LabNetwork.Link(from: $0, to: index)]
       }
@@ -254,28 +262,32 @@ extension Run {
 
   private func setCut(_ links: [LabNetwork.Link], _ isCut: Bool) {
     do { try isCut ? lab?.network?.cut(links) : lab?.network?.heal(links) } catch {
-      let complaint = "a link could not be made to flap: \(error)"
+      let complaint = "cannot make a link flap: \(error)"
       if !failures.contains(complaint) { fail(complaint) }
     }
   }
 
-  func stop(_ places: [Int]) async throws {
+  func stop(_ indexes: [Int]) async throws {
     guard let lab else { return }
-    for index in places { lab.terminate(index) }
+    for index in indexes { lab.terminate(index) }
     let last = System.now + .seconds(15)
-    for index in places {
+    for index in indexes {
       while lab.nodes[index].pid != nil {
-        // Before a node listens it has nothing to hand over, and the signal itself may end it.
+        // Before a node listens, it has nothing to hand over, so it is allowed to die from the
+        // signal.
         if let status = lab.nodes[index].reap(), status != 0,
           status != 128 + SIGTERM || lab.nodes[index].hasListened
         {
-          mark(.note, "n\(index + 1) ended with \(status) after SIGTERM")
+          mark(.note, "n\(index + 1) exited with status \(status) after SIGTERM")
           fail(
-            "n\(index + 1) ended with \(status) after SIGTERM:\n\(lab.nodes[index].lastLogLines)")
+            """
+            n\(index + 1) exited with status \(status) after \
+            SIGTERM:\n\(lab.nodes[index].lastLogLines)
+            """)
         }
         if System.now > last {
           let lines = lab.nodes[index].lastLogLines
-          fail("n\(index + 1) did not end within 15 s after SIGTERM:\n\(lines)")
+          fail("n\(index + 1) did not exit within 15 s after SIGTERM:\n\(lines)")
           lab.kill(index)
         }
         try await Task.sleep(for: .milliseconds(2))
@@ -296,13 +308,13 @@ extension Run {
       let wanted = lab.nodes[index].binary
       if !System.isSame("/proc/\(pid)/exe", wanted) {
         let runs = System.target(of: "/proc/\(pid)/exe") ?? "nothing"
-        fail("n\(index + 1) runs \(runs), not \(wanted)")
+        fail("n\(index + 1) runs \(runs) instead of \(wanted)")
       }
     }
   }
 
-  /// Retries while another change is under way or there is no leader to decide. If an answer was
-  /// lost, `notFound` shows that the node was removed.
+  /// Removes a member. Retries while another change is in progress or there is no leader. If a
+  /// response was lost, `notFound` shows that the node was removed.
   func remove(_ index: Int, _ client: LabClient) async throws {
     guard let lab else { return }
     let node = lab.nodes[index]
@@ -328,10 +340,11 @@ extension Run {
     let answer: TransferLeadershipResponse = try await client.write(
       Methods.ClusterService.transferLeadership, TransferLeadershipRequest())
     transfers += 1
-    mark(.note, "\(answer.leader) leads after the transfer")
+    mark(.note, "\(answer.leader) is the leader after the transfer")
   }
 
-  /// Repeats the transfer until the node leads: one that just came back may have to catch up first.
+  /// Repeats the transfer until the node is the leader, because a node that has just returned may
+  /// have to catch up first.
   private func lead(_ index: Int, _ text: String, _ client: LabClient) async throws {
     guard let lab else { return }
     let name = lab.nodes[index].name
@@ -343,13 +356,13 @@ extension Run {
           Methods.ClusterService.transferLeadership, TransferLeadershipRequest(member: name))
         transfers += 1
       } catch { guard System.now < last else { throw error } }
-      // The leader is polled, so a change shows a little later.
+      // The leader is polled, so a change becomes visible slightly later.
       let seen = System.now + .seconds(1)
       while System.now < seen, await watch?.leader != name {
         try await Task.sleep(for: .milliseconds(5))
       }
       guard System.now < last else {
-        throw LabError(.unavailable, "\(name) did not come to lead within 10 s")
+        throw LabError(.unavailable, "\(name) did not become the leader within 10 s")
       }
     }
   }

@@ -7,7 +7,7 @@ internal import NIOCore
 internal import NIOPosix
 public import Units
 
-/// One scenario, from an empty machine to a verdict.
+/// Runs one scenario, from starting the cluster to the verdict.
 public actor Run {
   /// Something that happened to the cluster, for the timeline.
   public struct Mark: Hashable, Sendable {
@@ -17,7 +17,7 @@ public actor Run {
       case leader
       case note
     }
-    /// Since the run began.
+    /// The time since the run began.
     public var time: TimeSpan
     public var kind: Kind
     public var text: String
@@ -26,22 +26,23 @@ public actor Run {
   /// One pass through the steps.
   struct Try: Sendable {
     var began: Monotonic
-    /// The first step that disturbs the cluster.
+    /// The time of the first step that disturbs the cluster.
     var fault: Monotonic?
     var undone: Monotonic
     var ended: Monotonic
-    /// Expected changes of leader: one for each transfer, and one for all other faults together.
+    /// The number of expected leader changes: one for each transfer, and one for all other faults
+    /// together.
     var expectedLeaderChanges = 1
   }
 
-  /// A span in which a node was faulty. Calls that go to this node alone may fail meanwhile.
+  /// A period in which a node was faulty. Calls that go only to this node may fail meanwhile.
   struct FaultyPeriod: Hashable, Sendable {
-    var place: Int
+    var nodeIndex: Int
     var from: Monotonic
     var to: Monotonic?
   }
 
-  /// How often a kind of fault was drawn, and how often it took effect.
+  /// How many times a kind of fault was drawn, and how many times it took effect.
   struct Draw: Hashable, Sendable {
     var drawn = 0
     var effective = 0
@@ -58,7 +59,7 @@ public actor Run {
   let recorder: Recorder
   private(set) var lab: Lab?
   private(set) var addresses: [Address] = []
-  /// How all clients connect.
+  /// The connection options of all clients.
   private(set) var clientOptions = ClientOptions()
   private(set) var marks: [Mark] = []
   private(set) var tries: [Try] = []
@@ -69,20 +70,20 @@ public actor Run {
   var generator: SeededGenerator
   /// The nodes that the last step selected.
   var victims: [Int] = []
-  /// Leadership transfers since the run began.
+  /// The number of leadership transfers since the run began.
   var transfers = 0
   /// Whether the next step cuts links at the same time. Such cuts are applied together.
   private(set) var moreCutsFollow = false
   var flaps: [Task<Void, Never>] = []
-  /// Checks under way of this try's clock faults.
+  /// The running checks of this try's clock faults.
   var clockChecks: [ClockCheck] = []
   /// Faults of this try that must have taken effect by its end.
   var watched: [Watched] = []
-  /// Links that are cut together with the next step's.
+  /// Links that will be cut together with those of the next step.
   var pendingCuts: [LabNetwork.Link] = []
   /// When nodes were faulty: from a node's first fault of a try until its recovery or the try's end.
   private(set) var faultyPeriods: [FaultyPeriod] = []
-  /// What `random` drew.
+  /// The faults that `random` drew.
   var draws: [Action.RandomMix.Kind: Draw] = [:]
 
   public init(
@@ -102,17 +103,18 @@ public actor Run {
     generator = SeededGenerator(seed: options.seed)
   }
 
-  /// - Throws: `LabError` where the scenario cannot be run here, or the cluster does not come up.
+  /// - Throws: `LabError` if the scenario cannot be run on this machine, or the cluster does not
+  ///   start.
   public func run() async throws -> RunReport {
     try StockClient.check(scenario, options)
     try checkNextBuild()
     if options.endpoints.isEmpty { return try await runOwnCluster() }
     addresses = try options.endpoints.map { text in
       guard let address = Address(text) else {
-        throw LabError(.usage, "'\(text)' is no address: write host:port, as in 127.0.0.1:7600")
+        throw LabError(.usage, "invalid address '\(text)': use host:port, such as 127.0.0.1:7600")
       }
       if let reason = System.resolveError(ofHost: address.host) {
-        throw LabError(.unavailable, "'\(address.host)' names no host: \(reason)")
+        throw LabError(.unavailable, "cannot resolve host '\(address.host)': \(reason)")
       }
       return address
     }
@@ -129,19 +131,25 @@ public actor Run {
     for step in scenario.steps where step.action.upgrades {
       throw LabError(
         .usage,
-        "\(scenario.path), line \(step.line): '\(step.text)' goes to another build: give its directory "
-          + "with --next-bin")
+        """
+        \(scenario.path), line \(step.line): '\(step.text)' upgrades to another build: give its \
+        directory with --next-bin
+        """)
     }
   }
 
-  /// A run that passes without its faults would prove nothing.
+  /// Rejects faults that cannot be injected into an existing cluster, because a run that passes
+  /// without its faults would prove nothing.
   private func checkFaultsArePossible() throws {
     guard !options.isLoadOnly else { return }
     for step in scenario.steps where step.action.isFault && !step.action.worksFromOutside {
       throw LabError(
         .usage,
-        "\(scenario.path), line \(step.line): '\(step.text)' cannot be done to a cluster that is given "
-          + "by --endpoint: leave --endpoint away, or give --load-only for load and checks without it"
+        """
+        \(scenario.path), line \(step.line): '\(step.text)' is not possible on a cluster given \
+        by --endpoint: omit --endpoint, or add --load-only to run the load and checks without \
+        this fault
+        """
       )
     }
   }
@@ -163,7 +171,7 @@ public actor Run {
       addresses = lab.addresses
       if let certificates = lab.certificates {
         clientOptions = try certificates.clientOptions()
-        remark("nodes and clients speak TLS")
+        remark("nodes and clients use TLS")
       }
       try await lab.makeProxies()
       for index in lab.nodes.indices { try lab.start(index) }
@@ -197,10 +205,10 @@ public actor Run {
 
   func fail(_ text: String) { if !failures.contains(text) { failures.append(text) } }
 
-  func markFaulty(_ places: [Int]) {
-    for index in places where !faultyPeriods.contains(where: { $0.place == index && $0.to == nil })
-    {
-      faultyPeriods.append(FaultyPeriod(place: index, from: System.now, to: nil))
+  func markFaulty(_ indexes: [Int]) {
+    for index in indexes
+    where !faultyPeriods.contains(where: { $0.nodeIndex == index && $0.to == nil }) {
+      faultyPeriods.append(FaultyPeriod(nodeIndex: index, from: System.now, to: nil))
     }
   }
 
@@ -209,25 +217,25 @@ public actor Run {
 
   func markRepaired(_ index: Int) {
     for number in faultyPeriods.indices
-    where faultyPeriods[number].place == index && faultyPeriods[number].to == nil {
+    where faultyPeriods[number].nodeIndex == index && faultyPeriods[number].to == nil {
       faultyPeriods[number].to = System.now + Run.recoveryTime
     }
   }
 
-  /// Adds a remark that a reader of the figures needs.
+  /// Adds a remark that readers need in order to interpret the statistics.
   func remark(_ text: String) { if !remarks.contains(text) { remarks.append(text) } }
 
   func skip(_ text: String) { if !skipped.contains(text) { skipped.append(text) } }
 
   // MARK: The run
 
-  /// - Parameter folder: the run's directory, for the files of stock clients; nil if there are
+  /// - Parameter folder: the run's directory for the files of stock clients, or nil if there are
   ///   none.
   private func load(folder: String?) async throws -> RunReport {
     let client = try await LabClient.connect(
       to: addresses, options: clientOptions, on: group.next())
     let result = await outcome { try await self.load(client, folder) }
-    // The client may only be released on its event loop, so it is closed there also after an error.
+    // The client may only be released on its event loop, so it is closed there even after an error.
     await client.client.close()
     return try result.get()
   }
@@ -247,7 +255,10 @@ public actor Run {
       let voters = try await client.status().voters
       if addresses.count <= voters / 2 {
         remark(
-          "who leads: a majority must say so, and \(addresses.count) of \(voters) nodes were named")
+          """
+          the leader cannot be determined: that needs a majority, but --endpoint names only \
+          \(addresses.count) of \(voters) nodes
+          """)
       }
     }
     defer { ledger.setSignalCleanup(nil) }
@@ -274,7 +285,7 @@ public actor Run {
     if hasRecovered { mark(.note, "the load ends") }
     let finalState = await loads.stop(client, setUp, failed: !hasRecovered, isOwn: lab != nil)
     if let failure = finalState.failure {
-      fail("what the cluster holds could not be read at the end: \(failure)")
+      fail("cannot read the cluster's final state: \(failure)")
     }
     watching.cancel()
     await watching.value
@@ -305,10 +316,10 @@ public actor Run {
     return LeaderWatch(clients, names: nodeNames, interval: .milliseconds(20))
   }
 
-  /// Runs all tries up to one that fails. The report then still has what was seen until the
-  /// failure.
+  /// Runs the tries, and stops at the first one that fails. The report still contains everything
+  /// observed until the failure.
   ///
-  /// - Returns: whether the cluster is whole at the end.
+  /// - Returns: whether the cluster has recovered at the end.
   private func runTries(_ client: LabClient) async -> Bool {
     let count = options.tries ?? scenario.tries
     try? await Task.sleep(for: .microseconds(scenario.warmUp.microseconds))
@@ -320,7 +331,7 @@ public actor Run {
     return true
   }
 
-  /// - Returns: whether the cluster is whole again, and whether all steps could be done.
+  /// Runs one try. Returns whether the cluster has recovered, and whether all steps succeeded.
   private func runTry(
     _ client: LabClient, _ number: Int, of count: Int
   ) async -> (hasRecovered: Bool, allStepsDone: Bool) {
@@ -343,7 +354,8 @@ public actor Run {
       try await waitForWrite(within: scenario.recovery)
       hasRecovered = true
     } catch { fail("at the end of try \(number): \(error)") }
-    // The leader is only polled: wait until the watch sees it, so that it counts in this try.
+    // The leader is only polled, so wait until the watch sees it. The change then counts in this
+    // try.
     if hasRecovered { try? await waitForLeader(within: .seconds(2)) }
     pass.ended = System.now
     for number in faultyPeriods.indices where hasRecovered && faultyPeriods[number].to == nil {
@@ -356,18 +368,19 @@ public actor Run {
     printProgress(
       "\(scenario.name) \(number)/\(count): "
         + (gap.map {
-          "longest gap \($0.span.milliseconds) ms, "
+          "longest gap \($0.duration.milliseconds) ms, "
             + "\(($0.began - first).milliseconds) ms after the fault"
         } ?? "no writes") + ", \(recorder.acknowledged) acknowledged")
     return (hasRecovered, allStepsDone)
   }
 
-  /// - Returns: whether all steps could be done. After one that fails the rest is left out, since
-  ///   later steps depend on earlier ones.
+  /// Runs the steps, and returns whether all succeeded. After a step fails the rest are skipped,
+  /// since later steps depend on earlier ones.
   private func runSteps(_ client: LabClient, _ pass: inout Try) async -> Bool {
     let before = transfers
     var mayChangeLeader = false
-    // When leadership first went to a named node: such a transfer only prepares the steps after it.
+    // When leadership was first transferred to a named node. Such a transfer only prepares the
+    // steps after it.
     var placedAt: Monotonic?
     defer {
       pass.expectedLeaderChanges = transfers - before + (mayChangeLeader ? 1 : 0)
@@ -391,7 +404,7 @@ public actor Run {
         try await perform(step.action, step.text, client)
         checkEndedNodes()
       } catch {
-        fail("\(scenario.path), line \(step.line): '\(step.text)' could not be done: \(error)")
+        fail("\(scenario.path), line \(step.line): '\(step.text)' failed: \(error)")
         return false
       }
     }
@@ -406,7 +419,7 @@ public actor Run {
   func undo() async throws {
     await endFlaps()
     if let lab { try await lab.undo() }
-    mark(.undone, "all undone")
+    mark(.undone, "all faults undone")
   }
 
   func endFlaps() async {
@@ -416,23 +429,24 @@ public actor Run {
     for flap in ending { await flap.value }
   }
 
-  /// Reports nodes that ended by themselves. This fails the run unless a fault explains the exit
-  /// status, as a failed disk does.
+  /// Reports nodes that exited on their own. This fails the run unless a fault, such as a failed
+  /// disk, explains the exit status.
   func checkEndedNodes() {
     guard let lab else { return }
     for (index, end) in lab.endedNodes() {
       let node = lab.nodes[index]
-      mark(.note, "\(node.name) ended by itself (\(end.status))")
+      mark(.note, "\(node.name) exited on its own with status \(end.status)")
       markFaulty([index])
       if !end.isExcused {
-        fail("\(node.name) ended by itself with status \(end.status):\n\(end.lastLogLines)")
+        fail("\(node.name) exited unexpectedly with status \(end.status):\n\(end.lastLogLines)")
       }
     }
   }
 }
 
 extension Action {
-  /// Whether the action disturbs the cluster. Figures count from the first one that does.
+  /// Whether the action disturbs the cluster. Statistics are measured from the first action that
+  /// does.
   var isFault: Bool {
     switch self {
     case .start, .resume, .heal, .freeDisk, .undo, .whole, .led, .add, .failpoint: false
@@ -440,8 +454,8 @@ extension Action {
     }
   }
 
-  /// Whether the action may change the leader. Transfers are left out, since they are counted where
-  /// they are made; a busy processor must not change the leader.
+  /// Whether the action may change the leader. Transfers are excluded, since they are counted where
+  /// they are made. A busy processor must not change the leader.
   var mayChangeLeader: Bool {
     switch self {
     case .burn, .transfer: false

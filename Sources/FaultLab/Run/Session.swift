@@ -1,8 +1,8 @@
 internal import Checkers
 internal import Units
 
-/// Implements `failover run`: runs scenarios one after the other, each on a cluster of its own, and
-/// prints their reports.
+/// Implements `failover run`: runs scenarios one after another, each on a new cluster, and prints
+/// their reports.
 public struct Session: Sendable {
   public enum Output: String, Sendable, CaseIterable {
     case table
@@ -11,7 +11,7 @@ public struct Session: Sendable {
 
   public var options: LabOptions
   public var output: Output
-  /// Files for the HTML page and the history; nil: not written.
+  /// The files for the HTML page and the history. Nothing is written if they are nil.
   public var page: String?
   public var history: String?
   public var peer: Bool
@@ -27,14 +27,15 @@ public struct Session: Sendable {
     self.peer = peer
   }
 
-  /// The scenario files of a folder, by name.
+  /// Returns the scenario files in a directory, with their names.
   public static func scenarios(in folder: String) -> [(name: String, path: String)] {
     System.list(folder).filter { $0.hasSuffix(".scenario") }.map { file in
       (String(file.dropLast(".scenario".count)), "\(folder)/\(file)")
     }
   }
 
-  /// Reads what `words` name: scenarios of `folder`, or paths of files.
+  /// Reads the scenarios that `words` name. Each word is the name of a scenario in `folder`, or the
+  /// path of a file.
   public static func read(_ words: [String], folder: String) throws -> [Scenario] {
     let known = scenarios(in: folder)
     return try words.map { word in
@@ -45,16 +46,18 @@ public struct Session: Sendable {
       let hint = Suggestion.nearest(to: word, in: known.map(\.name)).map { "did you mean '\($0)'?" }
       throw LabError(
         .noInput,
-        "there is no scenario '\(word)' in \(folder); " + (hint ?? "'failover list' names them"))
+        "scenario '\(word)' not found in \(folder); "
+          + (hint ?? "run 'failover list' to see all scenarios"))
     }
   }
 
-  /// - Returns: whether all passed.
+  /// Runs the scenarios, and returns whether all of them passed.
   public func run(_ scenarios: [Scenario], namespaces: Namespaces, ledger: CleanupLedger)
     async throws
     -> Bool
   {
-    // Checked first, so that a run of an hour does not fail at its end because of a bad path.
+    // Check the paths first, so that an hour-long run does not fail at its end because of a bad
+    // path.
     for path in [page, history] { if let path { try System.mustBeWritable(path) } }
     var reports: [RunReport] = []
     var hasPassed = true

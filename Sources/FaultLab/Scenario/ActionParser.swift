@@ -34,10 +34,12 @@ extension Action {
       self = .lose(percent: percent, link.0, link.1, bothWays: link.bothWays)
     case "flap":
       let link = try line.link()
-      guard line.next() == "every" else { throw line.wrong("'flap A -> B every 200ms' is meant") }
+      guard line.next() == "every" else {
+        throw line.wrong("expected 'every', as in 'flap A -> B every 200ms'")
+      }
       let duration = try line.duration()
       guard duration >= .milliseconds(10) else {
-        throw line.wrong("a link flaps every 10ms at most")
+        throw line.wrong("the interval of 'flap' must be at least 10ms")
       }
       self = .flap(link.0, link.1, bothWays: link.bothWays, every: duration)
     case "delay", "throttle", "stall", "swallow", "reset", "corrupt-bytes":
@@ -51,8 +53,10 @@ extension Action {
       let word = line.next()
       guard let rate = Double(word), (0.5...2).contains(rate), abs(rate - 1) >= 0.02 else {
         throw line.wrong(
-          "'\(word)' is no rate of a clock that can be seen: write 0.9 or 1.1, from 0.5 to 0.98 or from "
-            + "1.02 to 2")
+          """
+          invalid clock rate '\(word)': use 0.5 to 0.98 or 1.02 to 2, such as 1.1, so that the \
+          drift can be measured
+          """)
       }
       self = .drift(nodes, permille: Int((rate * 1_000).rounded()))
     case "fill-disk": self = .fillDisk(try line.selector())
@@ -64,13 +68,13 @@ extension Action {
     case "power-cut": self = .powerCut(try line.selector())
     case "corrupt":
       let nodes = try line.selector()
-      let kind = try line.choice(FileClass.allCases.map { ($0.rawValue, $0) }, "a class of files")
+      let kind = try line.choice(FileClass.allCases.map { ($0.rawValue, $0) }, "a file class")
       guard line.peek != nil else {
         self = .corrupt(nodes, kind, .bit)
         return
       }
       self = .corrupt(
-        nodes, kind, try line.choice(Damage.allCases.map { ($0.rawValue, $0) }, "a damage"))
+        nodes, kind, try line.choice(Damage.allCases.map { ($0.rawValue, $0) }, "a kind of damage"))
     case "wipe": self = .wipe(try line.selector())
     case "transfer": self = .transfer(to: try Action.transferTarget(&line))
     case "remove": self = .remove(try line.selector())
@@ -80,7 +84,7 @@ extension Action {
     case "led": self = .led(within: try Action.within(&line))
     case "random": self = .random(try Action.mix(&line))
     case "":
-      throw line.wrong("what is to happen then? One of \(Action.verbs.joined(separator: ", "))")
+      throw line.wrong("missing action: use one of \(Action.verbs.joined(separator: ", "))")
     default: throw line.unknown(verb, among: Action.verbs, "a fault or an action")
     }
   }
@@ -88,34 +92,38 @@ extension Action {
   private static func percent(_ line: inout ScenarioLine) throws(LabError) -> Int {
     let word = line.next()
     guard word.hasSuffix("%"), let value = Int(word.dropLast()), (1...100).contains(value) else {
-      throw line.wrong("'\(word)' is no share: write 20%, from 1% to 100%")
+      throw line.wrong("invalid percentage '\(word)': use 1% to 100%, such as 20%")
     }
     return value
   }
 
   private static func within(_ line: inout ScenarioLine) throws(LabError) -> TimeSpan {
-    guard line.next() == "within" else { throw line.wrong("'within 10s' is missing") }
+    guard line.next() == "within" else {
+      throw line.wrong("missing time limit: add one, such as 'within 10s'")
+    }
     return try line.duration()
   }
 
-  /// The node that is to lead; nil: the leader chooses.
+  /// Parses the node that should become the leader. Returns nil if the leader chooses its
+  /// successor.
   private static func transferTarget(_ line: inout ScenarioLine) throws(LabError) -> Selector? {
     guard line.peek != nil else { return nil }
     let node = try line.selector()
     switch node {
     case .node, .follower, .any, .victim: return node
     case .leader, .followers, .all, .clients:
-      throw line.wrong("'\(node)' is not one node to hand over to: write 'transfer n2'")
+      throw line.wrong(
+        "cannot transfer leadership to '\(node)': name a single node, as in 'transfer n2'")
     }
   }
 
-  /// `log.written:3=kill`, as clusterd takes it.
+  /// Parses a failpoint in the form that clusterd accepts, such as `log.written:3=kill`.
   private static func failpoint(_ line: inout ScenarioLine) throws(LabError) -> String {
     let word = line.next()
     let parts = word.split(separator: "=", omittingEmptySubsequences: false)
     guard parts.count == 2, !parts[0].isEmpty else {
       throw line.wrong(
-        "'\(word)' arms no failpoint: write name[:nth]=kill, =error or =stall:MILLISECONDS")
+        "invalid failpoint '\(word)': use name[:nth]=kill, =error or =stall:MILLISECONDS")
     }
     let point = parts[0].split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
     let name = String(point[0])
@@ -123,19 +131,20 @@ extension Action {
       throw line.unknown(name, among: Failpoint.allCases.map(\.rawValue), "a failpoint")
     }
     if point.count == 2 {
-      // A hit that is never reached would mean that the fault never takes effect.
+      // If the hit is never reached, the fault never takes effect.
       guard let nth = Int(point[1]), (1...1_000_000_000).contains(nth) else {
-        throw line.wrong("'\(point[1])' says no hit of '\(name)': hits count from 1")
+        throw line.wrong("invalid hit number '\(point[1])' for '\(name)': use a number from 1")
       }
     }
     let action = parts[1]
     guard action != "kill", action != "error" else { return word }
     guard action.hasPrefix("stall:") else {
-      throw line.wrong("'\(action)' is nothing that a failpoint does: kill, error or stall:MS")
+      throw line.wrong(
+        "invalid failpoint action '\(action)': use kill, error or stall:MILLISECONDS")
     }
     guard let duration = Int(action.dropFirst(6)), (1...60_000).contains(duration) else {
       throw line.wrong(
-        "'\(action)' is no stall: write stall:20, in milliseconds from 1 to 60000")
+        "invalid stall '\(action)': use 1 to 60000 milliseconds, such as stall:20")
     }
     return word
   }
@@ -148,7 +157,7 @@ extension Action {
     case "throttle":
       let word = line.next()
       guard word.hasSuffix("/s") else {
-        throw line.wrong("'\(word)' is no rate of bytes: write 64KiB/s")
+        throw line.wrong("invalid bandwidth '\(word)': use a size per second, such as 64KiB/s")
       }
       var size = ScenarioLine(
         path: line.path, number: line.number, words: [String(word.dropLast(2))])
@@ -160,18 +169,19 @@ extension Action {
       let word = line.next()
       guard word.hasPrefix("1/"), let count = Int(word.dropFirst(2)),
         (2...1_000_000_000).contains(count)
-      else { throw line.wrong("'\(word)' is no share of bytes: write 1/10000") }
+      else { throw line.wrong("invalid fraction of bytes '\(word)': use 1/N, such as 1/10000") }
       return .corrupt(oneIn: count)
     }
   }
 
-  /// `random kill,pause,cut every 1s..3s for 60s`
+  /// Parses the arguments of a step such as `random kill,pause,cut every 1s..3s for 60s`.
   private static func mix(_ line: inout ScenarioLine) throws(LabError) -> RandomMix {
     let names = RandomMix.Kind.allCases
     var kinds: [RandomMix.Kind] = []
     for word in line.next().split(separator: ",") {
       guard let kind = RandomMix.Kind(rawValue: String(word)) else {
-        throw line.unknown(String(word), among: names.map(\.rawValue), "a fault to draw")
+        throw line.unknown(
+          String(word), among: names.map(\.rawValue), "a fault that 'random' supports")
       }
       kinds.append(kind)
     }
@@ -179,28 +189,38 @@ extension Action {
       let bytes = kinds.first(where: { $0.network == Scenario.Network.proxies })
     {
       throw line.wrong(
-        "'\(packets.rawValue)' needs 'network namespaces' and '\(bytes.rawValue)' 'network proxies': "
-          + "draw them in two scenarios")
+        """
+        '\(packets.rawValue)' needs 'network namespaces', but '\(bytes.rawValue)' needs \
+        'network proxies': use two scenarios
+        """)
     }
     if let full = kinds.first(where: { $0.disk == .memory }),
       let ext4 = kinds.first(where: { $0.disk == .ext4 })
     {
       throw line.wrong(
-        "'\(full.rawValue)' needs 'disk memory' and '\(ext4.rawValue)' 'disk ext4': draw them in two "
-          + "scenarios")
+        """
+        '\(full.rawValue)' needs 'disk memory', but '\(ext4.rawValue)' needs 'disk ext4': use \
+        two scenarios
+        """)
     }
     guard !kinds.isEmpty, line.next() == "every" else {
-      throw line.wrong("'random kill,pause every 1s..3s for 60s' is meant")
+      throw line.wrong(
+        "expected faults and 'every', as in 'random kill,pause every 1s..3s for 60s'")
     }
     let word = line.next()
     guard let dots = word.firstRange(of: ".."),
       let first = ScenarioLine.duration(String(word[..<dots.lowerBound])),
       let last = ScenarioLine.duration(String(word[dots.upperBound...])), first <= last,
       first >= .milliseconds(100)
-    else { throw line.wrong("'\(word)' is no range of durations: write 1s..3s, from 100ms up") }
-    guard line.next() == "for" else { throw line.wrong("'for 60s' is missing") }
+    else {
+      throw line.wrong(
+        "invalid range of durations '\(word)': use a range from 100ms up, such as 1s..3s")
+    }
+    guard line.next() == "for" else {
+      throw line.wrong("missing duration: add one, such as 'for 60s'")
+    }
     return RandomMix(
-      kinds: kinds, every: first.microseconds...last.microseconds, span: try line.duration())
+      kinds: kinds, every: first.microseconds...last.microseconds, duration: try line.duration())
   }
 
   /// The network and the disk that the action needs.
@@ -256,7 +276,8 @@ extension Action {
     }
   }
 
-  /// Random faults that destroy data of a node, which only the other nodes have after that.
+  /// The names of this action's random faults that destroy a node's data, so that only the other
+  /// nodes still have it.
   var losesData: [String] {
     guard case .random(let mix) = self else { return [] }
     return mix.kinds.filter { [.wipe, .corrupt, .replace].contains($0) }.map(\.rawValue)
@@ -271,7 +292,7 @@ extension Action {
     }
   }
 
-  /// Whether nodes get clocks of their own.
+  /// Whether the action gives nodes their own clocks.
   var setsClocks: Bool {
     switch self {
     case .clock, .drift: true
@@ -280,10 +301,10 @@ extension Action {
     }
   }
 
-  /// Whether it can be done to a cluster that somebody else started.
+  /// Whether the action is possible on a cluster that the harness did not start.
   var worksFromOutside: Bool {
     switch self {
-    // Nodes of a cluster that is not ours have other names than `n1`.
+    // The nodes of an existing cluster are not named `n1`, `n2` and so on.
     case .transfer(let target): target == nil
     case .undo, .heal, .whole, .led: true
     default: false

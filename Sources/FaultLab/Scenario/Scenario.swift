@@ -1,9 +1,10 @@
 public import Units
 
-/// The content of a scenario file: a cluster, a load, what goes wrong and when, and what must hold.
+/// The content of a scenario file: a cluster, a load, the faults and their times, and the limits
+/// that must hold.
 ///
-/// A run makes the cluster, puts it under load, and then goes through the steps `tries` times; after
-/// each time everything is undone and the cluster must become whole again.
+/// A run creates the cluster, puts it under load, and then performs the steps `tries` times. After
+/// each try, all faults are undone and the cluster must recover.
 public struct Scenario: Hashable, Sendable {
   /// The file's name without its suffix.
   public var name = ""
@@ -13,63 +14,64 @@ public struct Scenario: Hashable, Sendable {
   public var network = Network.loopback
   public var disk = Disk.plain
   public var tries = 1
-  /// Load before the first step.
+  /// The duration of the load before the first step.
   public var warmUp = TimeSpan.seconds(1)
-  /// How long one try lasts at least, from its first step's time zero.
+  /// The minimum duration of one try, measured from its start.
   public var length = TimeSpan.seconds(2)
-  /// How long the cluster may take to be whole again after a try.
+  /// How long the cluster may take to recover after a try.
   public var recovery = TimeSpan.seconds(30)
   public var loads: [Load] = []
-  /// How much longer than their session the load's attempts go on without contact.
+  /// How long the load's attempts may continue without contact after their session has expired.
   public var withoutContact = TimeSpan.zero
   /// Whether the load's executions must never start twice.
   public var startsOnce = false
-  /// Lines of the statements `network` and `disk`; 0 without them.
+  /// The line numbers of the statements `network` and `disk`, or 0 if they are absent.
   public var networkLine = 0
   public var diskLine = 0
-  /// Line of the last `load stock`; 0 without one.
+  /// The line number of the last `load stock`, or 0 if there is none.
   public var stockLine = 0
-  /// Sorted by time. Steps at the same time stay in the order of their lines.
+  /// The steps, sorted by time. Steps at the same time stay in the order of their lines.
   public var steps: [Step] = []
   public var limits: [Limit] = []
 
   public init() {}
 
-  /// Whether nodes get clocks of their own, which do not agree with this machine's.
+  /// Whether nodes get their own clocks, which differ from this machine's.
   var setsClocks: Bool { steps.contains { $0.action.setsClocks } }
 
   /// How nodes reach each other.
   public enum Network: String, Hashable, Sendable, CaseIterable {
-    /// 127.0.0.1, a port each.
+    /// All nodes are on 127.0.0.1, each with its own port.
     case loopback
-    /// A network namespace each, on a bridge: packets can be lost.
+    /// Each node has its own network namespace on a bridge, so packets can be dropped.
     case namespaces
-    /// Through our proxies, one for each node, which know which node connects: bytes can be late,
-    /// lost or wrong.
+    /// Each node is behind a proxy that knows which node connects, so bytes can be delayed, dropped
+    /// or corrupted.
     case proxies
   }
 
   public enum Disk: Hashable, Sendable {
-    /// A directory.
+    /// An ordinary directory.
     case plain
-    /// An ext4 of its own on a loop file: its power can be cut.
+    /// A separate ext4 file system on a loop device, whose power can be cut.
     case ext4(ByteCount)
-    /// A tmpfs of its own: it can be full, and nothing on it is ever synced.
+    /// A separate tmpfs, which can be filled up. Nothing on it is ever synced.
     case memory(ByteCount)
   }
 
   /// Clients and workers that use the cluster during the whole run.
   public enum Load: Hashable, Sendable {
-    /// Enqueues through our client in the open loop; `rate` is per second, as below.
+    /// Enqueues through Carillon's client in an open loop. All rates are per second.
     case enqueue(rate: Int)
-    /// Our clients in the closed loop: each sends its next enqueue after the answer.
+    /// Carillon clients in a closed loop: each sends its next enqueue after the previous response.
     case closed(clients: Int)
-    /// Enqueues through stock Python gRPC in the open loop.
+    /// Enqueues through stock Python gRPC in an open loop.
     case stock(rate: Int)
-    /// Workers that complete what is enqueued, after they have held the lease for `holding`. If
-    /// `dying` is not zero, each dies that often with all its leases, and another takes its place.
+    /// Workers that complete the enqueued executions after holding each lease for `holding`. If
+    /// `dying` is not zero, each worker dies at that interval with all its leases, and another
+    /// replaces it.
     case workers(Int, holding: TimeSpan, dying: TimeSpan)
-    /// A schedule that is due every second.
+    /// A schedule that fires every second.
     case schedule
     /// Compare-and-set on job definitions.
     case define(rate: Int)
@@ -80,10 +82,10 @@ public struct Scenario: Hashable, Sendable {
     /// A durable consumer of each mode for the published events, and a replay into each.
     case consumers
 
-    /// Whether its workers die.
+    /// Whether this load has workers that die.
     var isDying: Bool { if case .workers(_, _, let dying) = self { dying > .zero } else { false } }
 
-    /// Whether its acknowledged writes are known while the run goes on.
+    /// Whether this load's acknowledged writes are known while the run is in progress.
     var writes: Bool {
       switch self {
       case .enqueue, .closed, .define, .publish: true
@@ -93,23 +95,23 @@ public struct Scenario: Hashable, Sendable {
   }
 
   public struct Step: Hashable, Sendable {
-    /// From the try's beginning.
+    /// The time since the start of the try.
     public var time: TimeSpan
     public var action: Action
     public var line: Int
-    /// As the file says it.
+    /// The step as it is written in the file.
     public var text: String
   }
 
-  /// The upper bound of a figure.
+  /// An upper bound on a statistic.
   public struct Limit: Hashable, Sendable {
     public var statistic: Statistic
-    /// Milliseconds where the figure is a time, else a count.
+    /// In milliseconds if the statistic is a time, and otherwise a count.
     public var maximum: Double
     public var line: Int
   }
 
-  /// What a run measures and a scenario may bound.
+  /// A value that a run measures and that a scenario may limit.
   public enum Statistic: String, Hashable, Sendable, CaseIterable {
     case gapP50 = "gap-p50"
     case gapP99 = "gap-p99"
@@ -117,15 +119,15 @@ public struct Scenario: Hashable, Sendable {
     case errors
     case lost
     case doubled
-    /// Leases that a worker held and did not keep to the end: their executions were granted again.
+    /// Leases that a worker lost before finishing, so that their executions were granted again.
     case leasesLost = "leases-lost"
     case lateP99 = "late-p99"
     case missed
-    /// From a try's first fault to a node that leads.
+    /// The time from a try's first fault until there is a leader.
     case leaderMax = "leader-max"
-    /// Beyond the changes that each try's faults explain.
+    /// Leader changes beyond those that each try's faults explain.
     case leaderChanges = "leader-changes"
-    /// The longest time of one write from when it was due.
+    /// The highest latency of a write, measured from the time at which it was due.
     case slowest
 
     public var isTime: Bool {
@@ -137,19 +139,19 @@ public struct Scenario: Hashable, Sendable {
   }
 }
 
-/// The nodes of a step, which are looked up when the step runs.
+/// Selects the nodes of a step. They are looked up when the step runs.
 public enum Selector: Hashable, Sendable, CustomStringConvertible {
   case leader
-  /// One that does not lead, the first by name.
+  /// The first node by name that is not the leader.
   case follower
   case followers
   case all
-  /// The nodes of the last step in this try that had any.
+  /// The nodes of the most recent step in this try that selected any.
   case victim
   /// One node, drawn at random.
   case any
   case node(Int)
-  /// Our clients, for links only.
+  /// The harness's clients. Valid only as the end of a link.
   case clients
 
   public var description: String {
@@ -166,8 +168,8 @@ public enum Selector: Hashable, Sendable, CustomStringConvertible {
   }
 }
 
-/// What a step does. Lasting faults are undone by `undo` and at the end of the try; those of links
-/// also by `heal`.
+/// The action of a step. Lasting faults are undone by `undo` and at the end of the try. Link faults
+/// are also undone by `heal`.
 public enum Action: Hashable, Sendable {
   // Processes.
   case kill(Selector)
@@ -181,9 +183,9 @@ public enum Action: Hashable, Sendable {
   case restartArmed(Selector, String)
   case rollingRestart
   case rollingUpgrade
-  /// Starts so many processes that only use up processor time.
+  /// Starts this many processes that only consume CPU time.
   case burn(Int)
-  // Links, from the first to the second, or both ways.
+  // Links, from the first selector to the second, or in both directions.
   case cut(Selector, Selector, bothWays: Bool)
   case isolate(Selector)
   case lose(percent: Int, Selector, Selector, bothWays: Bool)
@@ -192,37 +194,38 @@ public enum Action: Hashable, Sendable {
   case heal
   // Clocks.
   case clock(Selector, offset: TimeSpan)
-  /// Thousandths: 1,100 is a tenth too fast.
+  /// Changes the clock's rate, in thousandths: 1,100 is a tenth too fast.
   case drift(Selector, permille: Int)
   // Disks.
   case fillDisk(Selector)
   case freeDisk(Selector)
   case slowDisk(Selector, TimeSpan)
-  /// Every sync fails, or only the next one.
+  /// Makes every sync fail, or only the next one.
   case failDisk(Selector, isOnce: Bool)
   case powerCut(Selector)
   case corrupt(Selector, FileClass, Damage)
   case wipe(Selector)
   // The cluster itself.
-  /// To a node, which must then lead; nil: the leader chooses.
+  /// Transfers leadership to a node, which must then become the leader. If nil, the leader chooses
+  /// its successor.
   case transfer(to: Selector?)
   case remove(Selector)
   case add
-  // The lab.
+  // The harness.
   case undo
   /// Waits until all nodes are voters and up.
   case whole(within: TimeSpan)
-  /// Waits until a node leads and a majority agrees.
+  /// Waits until a node is the leader and a majority agrees.
   case led(within: TimeSpan)
   case random(RandomMix)
 
   public enum FileClass: String, Hashable, Sendable, CaseIterable {
     /// A segment of the log, or the ring of headers.
     case log
-    /// A table of the state.
+    /// A table file of the state store.
     case state
-    /// The store's MANIFEST file, which lists the tables; `current` is CURRENT, which names the
-    /// MANIFEST.
+    /// The store's MANIFEST file, which lists the tables. `current` is the CURRENT file, which
+    /// names the MANIFEST.
     case manifest
     case current
     case identity
@@ -232,11 +235,11 @@ public enum Action: Hashable, Sendable {
   public enum Damage: String, Hashable, Sendable, CaseIterable {
     /// One bit is inverted.
     case bit
-    /// A block of 4 KiB is zeros, as one that was never written.
+    /// A block of 4 KiB is zeroed, as if it had never been written.
     case zeros
-    /// The file is truncated somewhere.
+    /// The file is truncated at a random offset.
     case cut
-    /// A block of 4 KiB holds what belongs to another place of the same file.
+    /// A block of 4 KiB is overwritten with data from elsewhere in the same file.
     case misplaced
   }
 
@@ -244,7 +247,7 @@ public enum Action: Hashable, Sendable {
   public struct RandomMix: Hashable, Sendable {
     public var kinds: [Kind]
     public var every: ClosedRange<Int64>
-    public var span: TimeSpan
+    public var duration: TimeSpan
 
     public enum Kind: String, Hashable, Sendable, CaseIterable {
       case kill
@@ -271,16 +274,16 @@ public enum Action: Hashable, Sendable {
       case failpoint
       case clock
       case drift
-      /// A member is removed, and an empty node comes in its place.
+      /// A member is removed, and an empty node replaces it.
       case replace
-      // These affect all nodes, after all other faults were undone.
+      // These faults affect all nodes, and are injected after all other faults have been undone.
       case rollingRestart = "rolling-restart"
       case rollingUpgrade = "rolling-upgrade"
       case stopAll = "stop-all"
       case killAll = "kill-all"
       case powerCutAll = "power-cut-all"
 
-      /// Whether it affects the whole cluster.
+      /// Whether this kind of fault affects the whole cluster.
       var affectsAll: Bool {
         switch self {
         case .rollingRestart, .rollingUpgrade, .stopAll, .killAll, .powerCutAll: true
@@ -288,7 +291,7 @@ public enum Action: Hashable, Sendable {
         }
       }
 
-      /// Whether it may affect several nodes at one moment.
+      /// Whether this kind of fault may affect several nodes at once.
       var mayAffectSeveral: Bool {
         switch self {
         case .kill, .stop, .pause, .isolate, .slow, .powerCut, .delay, .lose: true
@@ -319,13 +322,13 @@ public enum Action: Hashable, Sendable {
 public enum ProxyFault: Hashable, Sendable {
   case delay(TimeSpan)
   case throttle(bytesPerSecond: Int)
-  /// Connections stay open and nothing comes through: half open.
+  /// Connections stay open but no data gets through, as with a half-open connection.
   case stall
   /// New connections are accepted and never answered.
   case swallow
   /// All connections of the link are reset at once.
   case reset
-  /// One byte in so many is wrong.
+  /// One in this many bytes is corrupted.
   case corrupt(oneIn: Int)
 
   /// The kind of fault, without its strength.

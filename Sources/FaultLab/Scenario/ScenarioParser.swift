@@ -3,16 +3,17 @@ internal import Units
 extension Scenario {
   /// Reads a scenario file.
   ///
-  /// One statement a line; `#` begins a comment. `docs/internals/fault-injection.md` has the grammar.
+  /// Each line has one statement, and `#` begins a comment. `docs/internals/fault-injection.md` has
+  /// the grammar.
   ///
-  /// - Throws: with file and line, for a word that does not exist (and the nearest that does), a bad
-  ///   duration, number, node or rate.
+  /// - Throws: an error with the file and line, for an unknown word (with the closest known one),
+  ///   or an invalid duration, number, node or rate.
   public init(path: String) throws {
     guard let bytes = System.read(path, limit: Scenario.maximum + 1) else {
-      throw LabError(.noInput, "\(path) cannot be read: \(System.lastError)")
+      throw LabError(.noInput, "cannot read \(path): \(System.lastError)")
     }
     guard bytes.count <= Scenario.maximum else {
-      throw LabError(.data, "\(path) is no scenario: it is larger than 1 MiB")
+      throw LabError(.data, "\(path) is not a valid scenario: it is larger than 1 MiB")
     }
     let text: Bytes
     do throws(TextFileDecoder.Unreadable) {
@@ -21,7 +22,7 @@ extension Scenario {
       throw LabError(.data, "\(path):\(error.line): \(error.what); \(error.hint)")
     }
     guard !text.contains(0) else {
-      throw LabError(.data, "\(path) is no scenario: it is no text")
+      throw LabError(.data, "\(path) is not a valid scenario: it is not a text file")
     }
     try self.init(parsing: String(decoding: text, as: UTF8.self), path: path)
   }
@@ -33,7 +34,7 @@ extension Scenario {
     if let slash = base.lastIndex(of: "/") { base = base[base.index(after: slash)...] }
     name = base.hasSuffix(".scenario") ? String(base.dropLast(9)) : String(base)
     var seen: [String: Int] = [:]
-    // Swift takes "\r\n" for one character, which is not equal to "\n".
+    // Swift treats "\r\n" as one character, which is not equal to "\n".
     let lines = text.split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }
     for (offset, raw) in lines.enumerated() {
       let code = raw.split(separator: "#", maxSplits: 1, omittingEmptySubsequences: false)[0]
@@ -43,7 +44,8 @@ extension Scenario {
       let keyword = line.next()
       if Scenario.once.contains(keyword) {
         if let first = seen[keyword] {
-          throw line.wrong("'\(keyword)' is said a second time, first in line \(first)")
+          throw line.wrong(
+            "'\(keyword)' may appear only once, and already appears in line \(first)")
         }
         seen[keyword] = line.number
       }
@@ -55,7 +57,7 @@ extension Scenario {
     try check()
   }
 
-  /// Largest size of a file, in bytes.
+  /// The maximum size of a file, in bytes.
   private static let maximum = 1 << 20
 
   private static let once: Set<String> = [
@@ -72,7 +74,7 @@ extension Scenario {
     case "about": about = line.rest()
     case "nodes": nodes = try line.number(in: 1...7, "nodes")
     case "network":
-      network = try line.choice(Network.allCases.map { ($0.rawValue, $0) }, "a network")
+      network = try line.choice(Network.allCases.map { ($0.rawValue, $0) }, "a network type")
       networkLine = line.number
     case "disk":
       disk = try Scenario.disk(&line)
@@ -86,14 +88,14 @@ extension Scenario {
       if load.isStock { stockLine = line.number }
       loads.append(load)
     case "job":
-      if try line.choice([("without-contact", false), ("once", true)], "a rule of the job") {
+      if try line.choice([("without-contact", false), ("once", true)], "a job setting") {
         startsOnce = true
       } else {
         withoutContact = try line.duration()
       }
     case "at":
       let time = try line.duration()
-      let text = line.words.dropFirst(line.place).joined(separator: " ")
+      let text = line.words.dropFirst(line.position).joined(separator: " ")
       let action = try Action(&line)
       steps.append(Step(time: time, action: action, line: line.number, text: text))
     case "expect": limits.append(try Scenario.limit(&line))
@@ -103,7 +105,7 @@ extension Scenario {
   }
 
   private static func disk(_ line: inout ScenarioLine) throws(LabError) -> Disk {
-    switch try line.choice(["plain", "ext4", "memory"].map { ($0, $0) }, "a disk") {
+    switch try line.choice(["plain", "ext4", "memory"].map { ($0, $0) }, "a disk type") {
     case "ext4": .ext4(try line.size(atLeast: .mebibytes(64)))
     case "memory": .memory(try line.size(atLeast: .mebibytes(32)))
     default: .plain
@@ -114,7 +116,7 @@ extension Scenario {
     let kinds = [
       "enqueue", "closed", "stock", "workers", "schedule", "define", "read", "publish", "consumers",
     ]
-    switch try line.choice(kinds.map { ($0, $0) }, "a load") {
+    switch try line.choice(kinds.map { ($0, $0) }, "a load type") {
     case "enqueue": return .enqueue(rate: try line.rate())
     case "closed": return .closed(clients: try line.number(in: 1...1_000, "clients"))
     case "stock": return .stock(rate: try line.rate())
@@ -126,15 +128,17 @@ extension Scenario {
         holding = try line.duration()
         // The end of a run waits for leases that are still held.
         guard holding <= .seconds(60) else {
-          throw line.wrong("a lease is held for a minute at most, not for \(holding)")
+          throw line.wrong("'holding' must be at most 1m, but is \(holding)")
         }
       }
       if line.peek == "dying" {
         _ = line.next()
-        guard line.next() == "every" else { throw line.wrong("'dying every 2s' is meant") }
+        guard line.next() == "every" else {
+          throw line.wrong("expected 'every', as in 'dying every 2s'")
+        }
         dying = try line.duration()
         guard dying >= .milliseconds(200) else {
-          throw line.wrong("a worker dies every 200ms at most, not every \(dying)")
+          throw line.wrong("the interval of 'dying' must be at least 200ms, but is \(dying)")
         }
       }
       return .workers(count, holding: holding, dying: dying)
@@ -147,19 +151,19 @@ extension Scenario {
   }
 
   private static func limit(_ line: inout ScenarioLine) throws(LabError) -> Limit {
-    let statistic = try line.choice(Statistic.allCases.map { ($0.rawValue, $0) }, "a figure")
+    let statistic = try line.choice(Statistic.allCases.map { ($0.rawValue, $0) }, "a statistic")
     let sign = line.next()
     guard sign == "<=" || (sign == "=" && !statistic.isTime) else {
-      throw line.wrong("'\(statistic.rawValue)' is bounded with '<=', not with '\(sign)'")
+      throw line.wrong("invalid operator '\(sign)' for '\(statistic.rawValue)': use '<='")
     }
     let maximum =
       statistic.isTime
       ? Double(try line.duration().microseconds) / 1_000
-      : Double(try line.number(in: 0...1_000_000_000, "a count"))
+      : Double(try line.number(in: 0...1_000_000_000, "occurrences"))
     return Limit(statistic: statistic, maximum: maximum, line: line.number)
   }
 
-  /// Checks rules that concern several lines.
+  /// Checks the rules that involve several lines.
   private func check() throws(LabError) {
     var (hasRemoved, hasVictim) = (false, false)
     for step in steps {
@@ -175,25 +179,27 @@ extension Scenario {
       }
       if let lost = step.action.losesData.first, nodes < 3 {
         throw line.wrong(
-          "'\(lost)' needs three nodes: of fewer nobody is left who has what it takes away")
+          "'\(lost)' needs three nodes, so that the others still have the data that it destroys")
       }
       if network == .namespaces, step.action.wipes {
         throw line.wrong(
-          "'wipe' needs 'network loopback' or 'network proxies': from another machine a wiped node is "
-            + "let in with a certificate only, or by 'remove' and 'add'")
+          """
+          'wipe' needs 'network loopback' or 'network proxies', because a wiped node on another \
+          machine can rejoin only with a certificate, or through 'remove' and 'add'
+          """)
       }
       for case .node(let index) in step.action.selectors where index >= nodes {
-        throw line.wrong("there is no n\(index + 1) among \(nodes) nodes")
+        throw line.wrong("node n\(index + 1) does not exist: the scenario has \(nodes) nodes")
       }
       let selectors = step.action.selectors
       guard hasVictim || !selectors.contains(.victim) else {
-        throw line.wrong("nobody is a victim yet: an earlier step must say whom it meets")
+        throw line.wrong("'victim' is not defined yet: an earlier step must select a node")
       }
       hasVictim = hasVictim || selectors.contains { $0 != .victim && $0 != .clients }
       if case .remove = step.action { hasRemoved = true }
       if step.action == .add, !hasRemoved {
         throw line.wrong(
-          "'add' takes the place of a node that was removed: 'remove' comes before it")
+          "'add' replaces a removed node, so it needs an earlier 'remove'")
       }
     }
     let makesExecutions = loads.contains {
@@ -205,24 +211,25 @@ extension Scenario {
     let reads = loads.contains { if case .read = $0 { true } else { false } }
     guard !reads || makesExecutions else {
       throw LabError(
-        .data, "\(path): 'load read' looks at what 'load enqueue' or 'load closed' made: add one")
+        .data, "\(path): 'load read' needs executions to read: add 'load enqueue' or 'load closed'")
     }
     let publishes = loads.contains { if case .publish = $0 { true } else { false } }
     guard publishes || !loads.contains(.consumers) else {
-      throw LabError(.data, "\(path): 'load consumers' gets the events of 'load publish': add it")
+      throw LabError(.data, "\(path): 'load consumers' needs events to consume: add 'load publish'")
     }
     guard !loads.isEmpty else {
-      throw LabError(.data, "\(path): there is no load: write 'load enqueue 500/s', or another")
+      throw LabError(
+        .data, "\(path): the scenario has no load: add one, such as 'load enqueue 500/s'")
     }
   }
 }
 
-/// One line while it is read.
+/// A cursor over the words of one line of a scenario file.
 struct ScenarioLine {
   let path: String
   let number: Int
   let words: [String]
-  private(set) var place = 0
+  private(set) var position = 0
 
   init(path: String, number: Int, words: [String]) {
     self.path = path
@@ -230,16 +237,16 @@ struct ScenarioLine {
     self.words = words
   }
 
-  /// The longest word in an error message, in characters.
-  private static let longest = 80
+  /// The maximum length of a word in an error message, in characters.
+  private static let maxWordLength = 80
 
   func wrong(_ what: String) -> LabError {
-    // A file that is no scenario may have very long words.
+    // A file that is not a scenario may have very long words.
     let short = what.split(separator: " ", omittingEmptySubsequences: false).map { word in
-      word.count > ScenarioLine.longest + 2
-        ? "\(word.prefix(ScenarioLine.longest))…'" : String(word)
+      word.count > ScenarioLine.maxWordLength + 2
+        ? "\(word.prefix(ScenarioLine.maxWordLength))…'" : String(word)
     }.joined(separator: " ")
-    // Control characters are shown as numbers, so that they cannot steer the terminal.
+    // Control characters are shown as escapes, so that they cannot affect the terminal.
     let shown = short.unicodeScalars.map { scalar in
       scalar.properties.generalCategory == .control
         ? "\\u{\(String(scalar.value, radix: 16))}" : String(scalar)
@@ -250,32 +257,32 @@ struct ScenarioLine {
   func unknown(_ word: String, among names: [String], _ what: String) -> LabError {
     let hint = Suggestion.nearest(to: word, in: names).map { "did you mean '\($0)'?" }
     return wrong(
-      "'\(word)' is not \(what); " + (hint ?? "there are \(names.joined(separator: ", "))"))
+      "'\(word)' is not \(what); " + (hint ?? "use one of \(names.joined(separator: ", "))"))
   }
 
-  /// The next word, or an empty one.
+  /// Consumes the next word. Returns an empty string at the end of the line.
   mutating func next() -> String {
-    guard place < words.count else { return "" }
-    place += 1
-    return words[place - 1]
+    guard position < words.count else { return "" }
+    position += 1
+    return words[position - 1]
   }
 
-  var peek: String? { place < words.count ? words[place] : nil }
+  var peek: String? { position < words.count ? words[position] : nil }
 
   /// Consumes the next word if it is this one.
   mutating func hasWord(_ word: String) -> Bool {
     guard peek == word else { return false }
-    place += 1
+    position += 1
     return true
   }
 
   mutating func rest() -> String {
-    defer { place = words.count }
-    return words[place...].joined(separator: " ")
+    defer { position = words.count }
+    return words[position...].joined(separator: " ")
   }
 
   func end() throws(LabError) {
-    guard place >= words.count else { throw wrong("'\(words[place])' is one word too many") }
+    guard position >= words.count else { throw wrong("unexpected word '\(words[position])'") }
   }
 
   mutating func choice<Value>(
@@ -292,30 +299,33 @@ struct ScenarioLine {
     let word = next()
     guard let value = Int(word), range.contains(value) else {
       throw wrong(
-        "'\(word)' is no number of \(what) from \(range.lowerBound) to \(range.upperBound)")
+        "invalid number of \(what) '\(word)': use \(range.lowerBound) to \(range.upperBound)")
     }
     return value
   }
 
-  /// `500us`, `20ms`, `1.5s`, `10m`, `1h`.
+  /// Parses a duration such as `500us`, `20ms`, `1.5s`, `10m` or `1h`.
   mutating func duration() throws(LabError) -> TimeSpan {
     let word = next()
     guard let duration = ScenarioLine.duration(word), duration >= .zero else {
-      throw wrong("'\(word)' is no duration: write 500us, 20ms, 1.5s, 10m or 1h")
+      throw wrong(
+        "invalid duration '\(word)': use a number and a unit, such as 500us, 20ms, 1.5s, 10m or 1h")
     }
     return duration
   }
 
-  /// With a sign in front, as in `-1h`.
+  /// Parses a duration with a leading sign, such as `-1h`.
   mutating func offset() throws(LabError) -> TimeSpan {
     let word = next()
     let isBack = word.hasPrefix("-")
     guard isBack || word.hasPrefix("+"),
       let duration = ScenarioLine.duration(String(word.dropFirst()))
-    else { throw wrong("'\(word)' is no offset of a clock: write +1h or -30s") }
+    else {
+      throw wrong("invalid clock offset '\(word)': use a sign and a duration, such as +1h or -30s")
+    }
     // libfaketime reads its settings once a second.
     guard duration >= .seconds(2) else {
-      throw wrong("a clock is set off by 2s at least, so that it can be seen, not by \(word)")
+      throw wrong("clock offset \(word) is too small to be measured: use at least 2s")
     }
     return isBack ? TimeSpan.zero - duration : duration
   }
@@ -337,29 +347,30 @@ struct ScenarioLine {
     return .microseconds(Int64(duration.rounded()))
   }
 
-  /// `500/s`
+  /// Parses a rate such as `500/s`.
   mutating func rate() throws(LabError) -> Int {
     let word = next()
     guard word.hasSuffix("/s"), let value = Int(word.dropLast(2)), (1...100_000).contains(value)
-    else { throw wrong("'\(word)' is no rate: write 500/s, from 1 to 100000") }
+    else { throw wrong("invalid rate '\(word)': use 1/s to 100000/s, such as 500/s") }
     return value
   }
 
-  /// `64MiB`
+  /// Parses a size such as `64MiB`.
   mutating func size(atLeast minimum: ByteCount) throws(LabError) -> ByteCount {
     let word = next()
     let digits = word.prefix(while: \.isNumber)
     guard let value = UInt64(digits), value < 1 << 20 else {
-      throw wrong("'\(word)' is no size: write 512KiB, 64MiB or 2GiB")
+      throw wrong("invalid size '\(word)': use a number and a unit, such as 512KiB, 64MiB or 2GiB")
     }
     let size: ByteCount
     switch word.dropFirst(digits.count) {
     case "KiB": size = .kibibytes(value)
     case "MiB": size = .mebibytes(value)
     case "GiB": size = .gibibytes(value)
-    default: throw wrong("'\(word)' is no size: write 512KiB, 64MiB or 2GiB")
+    default:
+      throw wrong("invalid size '\(word)': use a number and a unit, such as 512KiB, 64MiB or 2GiB")
     }
-    guard size >= minimum else { throw wrong("\(word) is too small: \(minimum) is the least") }
+    guard size >= minimum else { throw wrong("size \(word) is too small: use at least \(minimum)") }
     return size
   }
 
@@ -377,18 +388,19 @@ struct ScenarioLine {
     throw unknown(word, among: names.map(\.0) + ["n1"], "a node")
   }
 
-  /// `A -> B` or `A <-> B`.
+  /// Parses `A -> B` or `A <-> B`.
   mutating func link() throws(LabError) -> (Selector, Selector, bothWays: Bool) {
     let from = try selector(clients: true)
     let arrow = next()
     guard arrow == "->" || arrow == "<->" else {
-      throw wrong("'\(arrow)' is no arrow: write 'n1 -> n2' for one way, 'n1 <-> n2' for both")
+      throw wrong(
+        "invalid arrow '\(arrow)': use 'n1 -> n2' for one direction, or 'n1 <-> n2' for both")
     }
     let to = try selector(clients: true)
     switch from {
     case .node, .leader, .clients:
       guard from != to else {
-        throw wrong("a link has two ends, and both are '\(words[place - 1])'")
+        throw wrong("a link needs two different ends, but both are '\(words[position - 1])'")
       }
     default: break
     }

@@ -2,12 +2,12 @@ internal import Glibc
 internal import Synchronization
 internal import Units
 
-/// Lists what a run has created and not yet undone, in a file that is synced before each creation.
-/// A harness that was killed leaves the file behind; `failover clean`, or the next run, undoes what
-/// it lists.
+/// Lists everything that a run has created and not yet removed, in a file that is synced before
+/// each creation. If the harness is killed, the file remains, and `failover clean` or the next run
+/// removes what it lists.
 ///
-/// There is one file for each run, named after the process that owns it. A line is `made KIND
-/// WORDS` or `undone KIND WORDS`; a path takes the rest of its line. Processes are listed with
+/// There is one file for each run, named after the process that owns it. Each line is `made KIND
+/// WORDS` or `undone KIND WORDS`, and a path takes the rest of its line. Processes are listed with
 /// their start time, so that a reused pid is never killed.
 public final class CleanupLedger: Sendable {
   public enum Item: Hashable, Sendable, CustomStringConvertible {
@@ -26,14 +26,15 @@ public final class CleanupLedger: Sendable {
       case ("process", 3):
         guard let pid = Int32(words[1]), let started = UInt64(words[2]) else { return nil }
         self = .process(pid, started: started)
-      // A path may hold spaces.
+      // A path may contain spaces.
       case ("directory", 2...): self = .directory(words.dropFirst().joined(separator: " "))
       default: return nil
       }
     }
   }
 
-  /// The directory of ledgers: `$XDG_STATE_HOME/carillon/failover`, else in the home directory.
+  /// The directory of ledgers: `$XDG_STATE_HOME/carillon/failover`, or the equivalent in the home
+  /// directory if that variable is not set.
   public static var home: String {
     if let state = System.variable("XDG_STATE_HOME") { return state + "/carillon/failover" }
     return (System.variable("HOME") ?? "/tmp") + "/.local/state/carillon/failover"
@@ -42,7 +43,7 @@ public final class CleanupLedger: Sendable {
   public let path: String
   private let open = Mutex<[Item]>([])
 
-  /// The process that owns a ledger, as seen from outside our namespaces.
+  /// The process that owns a ledger, as seen from outside the run's namespaces.
   public struct Owner: Hashable, Sendable {
     var pid: Int32
     var started: UInt64
@@ -57,7 +58,10 @@ public final class CleanupLedger: Sendable {
     do { try System.makeDirectory(folder) } catch {
       throw LabError(
         error.code,
-        "\(error): a run records there what it creates; XDG_STATE_HOME names another place")
+        """
+        \(error): failover keeps its cleanup records there; set XDG_STATE_HOME to use another \
+        directory
+        """)
     }
     path = "\(folder)/\(owner.pid)-\(owner.started).ledger"
     try System.write("", to: path, syncing: true)
@@ -67,7 +71,7 @@ public final class CleanupLedger: Sendable {
   public func willMake(_ item: Item) throws {
     if case .directory(let path) = item, path.contains("\n") {
       throw LabError(
-        .usage, "\(path): a path with a line break cannot be recorded: name another")
+        .usage, "invalid path '\(path)': it must not contain a line break")
     }
     open.withLock { $0.append(item) }
     try System.write("made \(item)\n", to: path, appending: true, syncing: true)
@@ -85,7 +89,7 @@ public final class CleanupLedger: Sendable {
 
   private final class Flag: Sendable { let isSet = Atomic(false) }
 
-  /// Sets the cleanup in the cluster that must run before a signal ends this process; nil: none.
+  /// Sets the cluster cleanup that must run before a signal ends this process, or nil for none.
   func setSignalCleanup(_ body: (@Sendable () async -> Void)?) {
     signalCleanup.withLock { $0 = body }
   }
@@ -109,7 +113,7 @@ public final class CleanupLedger: Sendable {
   private let closing = Mutex(())
 
   /// Undoes everything that is left, newest first, and deletes the ledger. A second caller, such as
-  /// a signal, waits for the first, since the process ends afterwards.
+  /// a signal handler, waits for the first, since the process exits afterwards.
   public func close() {
     closing.withLock { _ in
       let left = open.withLock { items in
@@ -121,7 +125,7 @@ public final class CleanupLedger: Sendable {
     }
   }
 
-  /// Undoes one item, together with what is mounted in it.
+  /// Undoes one item, including anything that is mounted inside it.
   func undo(_ item: Item) {
     CleanupLedger.undo(item)
     if case .directory(let path) = item, System.exists(path) { return }
@@ -130,7 +134,7 @@ public final class CleanupLedger: Sendable {
 
   // MARK: After a crash
 
-  /// What the ledger of a dead run lists as still there, oldest first.
+  /// Returns the items that a dead run's ledger lists as still existing, oldest first.
   static func leftovers(in text: String) -> [Item] {
     var items: [Item] = []
     for line in text.split(separator: "\n") {
@@ -142,9 +146,9 @@ public final class CleanupLedger: Sendable {
     return items
   }
 
-  /// Undoes what dead runs have left.
+  /// Undoes everything that dead runs have left behind.
   ///
-  /// - Returns: a line for each thing undone.
+  /// - Returns: a description of each item that was undone.
   public static func clean(folder: String = CleanupLedger.home) -> [String] {
     var undone: [String] = []
     for name in System.list(folder) where name.hasSuffix(".ledger") {
@@ -162,8 +166,8 @@ public final class CleanupLedger: Sendable {
     return undone
   }
 
-  /// Starts a process that waits until the owner has ended in any way, and then undoes what is
-  /// left. Must be called before any thread is started, and outside our namespaces.
+  /// Starts a process that waits until the owner has exited for any reason, and then undoes what is
+  /// left. Must be called before any thread is started, and outside the run's namespaces.
   public static func watch(over owner: Owner) {
     var environment: [String: String] = [:]
     environment["XDG_STATE_HOME"] = System.variable("XDG_STATE_HOME")
@@ -171,7 +175,10 @@ public final class CleanupLedger: Sendable {
       _ = try System.spawn(
         ["/proc/self/exe", "watch", String(owner.pid), String(owner.started)],
         environment: environment)
-    } catch { System.printError("failover: nobody will clean up after a kill -9: \(error)") }
+    } catch {
+      System.printError(
+        "failover: cannot start the process that cleans up after a kill -9: \(error)")
+    }
   }
 
   /// The work of the process that `watch(over:)` starts.
@@ -180,14 +187,14 @@ public final class CleanupLedger: Sendable {
     _ = clean()
   }
 
-  /// Calls `clean` and reports what it undid on standard error. Must be called outside our
-  /// namespaces, since processes of other runs are invisible inside.
+  /// Calls `clean` and reports what it undid on standard error. Must be called outside the run's
+  /// namespaces, since the processes of other runs are invisible inside them.
   public static func cleanFirst() {
-    for line in clean() { System.printError("undone, left by a run that was killed: \(line)") }
+    for line in clean() { System.printError("cleaned up after a killed run: \(line)") }
   }
 
-  /// Decodes a path of the kernel's list of mounts, where blanks and backslashes are written as
-  /// three octal digits.
+  /// Decodes a path from the kernel's list of mounts, in which whitespace and backslashes are
+  /// written as three octal digits.
   static func unescaped(_ word: Substring) -> String {
     var bytes: [UInt8] = []
     var rest = word.utf8[...]
@@ -204,7 +211,7 @@ public final class CleanupLedger: Sendable {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// - Returns: whether there was something to undo.
+  /// Undoes one item. Returns whether there was anything to undo.
   @discardableResult
   private static func undo(_ item: Item) -> Bool {
     switch item {

@@ -1,12 +1,12 @@
-/// Why something was not done: one sentence that says what was wrong, where, and what would be
-/// right; and the status to exit with (sysexits.h).
+/// An error of the harness: one sentence that says what was wrong, where, and how to fix it,
+/// together with the exit status (sysexits.h).
 public struct LabError: Error, Hashable, CustomStringConvertible {
   public enum Code: Int32, Sendable {
     case usage = 64
-    /// A scenario asks for something impossible.
+    /// A scenario is invalid or requests something impossible.
     case data = 65
     case noInput = 66
-    /// The cluster does not answer, or a program is missing.
+    /// The cluster does not respond, or a program is missing.
     case unavailable = 69
     case software = 70
     case system = 71

@@ -4,8 +4,8 @@ internal import Glibc
 internal import SystemClock
 internal import Units
 
-/// Wraps the operating system's functions that FaultLab uses. Those that block are not called from
-/// the event loop of clients or proxies.
+/// Wraps the operating system functions that FaultLab uses. Do not call the blocking ones from the
+/// event loop of clients or proxies.
 enum System {
   static var lastError: String {
     guard let text = unsafe strerror(errno) else { return "error \(errno)" }
@@ -32,10 +32,10 @@ enum System {
 
   // MARK: Processes
 
-  /// Starts `words[0]`, a path, with the rest as its arguments.
+  /// Starts the program at the path `words[0]`, with the remaining words as its arguments.
   ///
   /// - Parameters:
-  ///   - output: becomes its standard output and error; -1: thrown away.
+  ///   - output: the descriptor for standard output and error, or -1 to discard them.
   ///   - network: a descriptor of the network namespace to run in, or -1.
   static func spawn(
     _ words: [String], environment: [String: String] = [:], output: Int32 = -1,
@@ -69,12 +69,15 @@ enum System {
     defer { unsafe copies.forEach { unsafe free($0) } }
     unsafe copies.append(nil)
     return unsafe copies.withUnsafeMutableBufferPointer { buffer in
-      guard let start = buffer.baseAddress else { preconditionFailure("the list ends with nil") }
+      guard let start = buffer.baseAddress else {
+        preconditionFailure("the list cannot be empty, because it ends with nil")
+      }
       return unsafe body(start)
     }
   }
 
-  /// Its exit status once it has ended (128 plus the signal if one ended it); nil while it runs.
+  /// Returns the exit status of a process (128 plus the signal number if it was killed), or nil
+  /// while it runs.
   static func reap(_ pid: Int32) -> Int32? {
     var status: Int32 = 0
     let ended = unsafe carillon_lab_reap(pid, &status)
@@ -86,18 +89,21 @@ enum System {
 
   static func signal(_ pid: Int32, _ number: Int32) { _ = kill(pid, number) }
 
-  /// Runs a program to its end.
+  /// Runs a program to completion.
   ///
-  /// - Returns: what it printed, at most 64 KiB.
-  /// - Throws: if the program is missing or its exit status is not 0, with the end of its output.
+  /// - Returns: its output, up to 64 KiB.
+  /// - Throws: if the program is missing or its exit status is not 0. The error includes the end of
+  ///   the output.
   @discardableResult
   static func run(_ words: [String], network: Int32 = -1) throws(LabError) -> String {
     guard let path = find(words[0]) else {
       throw LabError(
-        .unavailable, "there is no '\(words[0])' on this machine: tools/setup --faults installs it")
+        .unavailable, "'\(words[0])' not found: install it with tools/setup --faults")
     }
     var ends: [Int32] = [-1, -1]
-    guard unsafe pipe(&ends) == 0 else { throw LabError(.system, "no pipe: \(lastError)") }
+    guard unsafe pipe(&ends) == 0 else {
+      throw LabError(.system, "cannot create a pipe: \(lastError)")
+    }
     let pid: Int32
     do {
       pid = try spawn([path] + words.dropFirst(), output: ends[1], network: network)
@@ -117,7 +123,8 @@ enum System {
         let text = String(decoding: output, as: UTF8.self)
         guard status == 0 else {
           throw LabError(
-            .system, "'\(words.joined(separator: " "))' failed (\(status)): \(text.suffix(400))")
+            .system,
+            "'\(words.joined(separator: " "))' failed with status \(status): \(text.suffix(400))")
         }
         return text
       }
@@ -129,7 +136,7 @@ enum System {
     usleep(UInt32(clamping: max(0, duration.microseconds)))
   }
 
-  /// The path of a program, in PATH and where root's programs are.
+  /// Finds a program in PATH or in the system directories such as /usr/sbin.
   static func find(_ program: String) -> String? {
     if program.hasPrefix("/") { return isExecutable(program) ? program : nil }
     let path = (variable("PATH") ?? "") + ":/usr/sbin:/sbin:/usr/bin:/bin"
@@ -155,7 +162,7 @@ enum System {
     }
   }
 
-  /// The whole file, up to `limit` bytes; nil where it cannot be read.
+  /// Reads a file, up to `limit` bytes. Returns nil if it cannot be read.
   static func read(_ path: String, limit: Int = 16 << 20) -> Bytes? {
     let descriptor = unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return nil }
@@ -180,7 +187,7 @@ enum System {
     let flags = O_WRONLY | O_CREAT | O_CLOEXEC | (appending ? O_APPEND : O_TRUNC)
     let descriptor = unsafe Glibc.open(path, flags, 0o644)
     guard descriptor >= 0 else {
-      throw LabError(.cannotCreate, "\(path) cannot be written: \(lastError)")
+      throw LabError(.cannotCreate, "cannot write \(path): \(lastError)")
     }
     defer { close(descriptor) }
     var rest = Bytes(text.utf8)[...]
@@ -190,14 +197,14 @@ enum System {
       }
       if count < 0 {
         if errno == EINTR { continue }
-        throw LabError(.cannotCreate, "\(path) cannot be written: \(lastError)")
+        throw LabError(.cannotCreate, "cannot write \(path): \(lastError)")
       }
       rest = rest.dropFirst(count)
     }
     if syncing { fdatasync(descriptor) }
   }
 
-  /// Why a host name cannot be resolved; nil if it can.
+  /// Returns why a host name cannot be resolved, or nil if it can.
   static func resolveError(ofHost host: String) -> String? {
     var hints = unsafe addrinfo()
     unsafe hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
@@ -211,27 +218,27 @@ enum System {
     return unsafe String(cString: text)
   }
 
-  /// Throws if the file cannot be written. Leaves its content as it is.
+  /// Throws if the file cannot be written. Does not change its content.
   static func mustBeWritable(_ path: String) throws(LabError) {
     let isNew = !exists(path)
     try write("", to: path, appending: true)
     if isNew { unsafe unlink(path) }
   }
 
-  /// Opens a log to append to.
+  /// Opens a log file for appending.
   static func log(_ path: String) throws(LabError) -> Int32 {
     let descriptor = unsafe Glibc.open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o644)
     guard descriptor >= 0 else {
-      throw LabError(.cannotCreate, "\(path) cannot be written: \(lastError)")
+      throw LabError(.cannotCreate, "cannot write \(path): \(lastError)")
     }
     return descriptor
   }
 
-  /// Opens for reading; -1 where it cannot be.
+  /// Opens a file for reading. Returns -1 on failure.
   static func open(_ path: String) -> Int32 { unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC) }
   static func closeDescriptor(_ descriptor: Int32) { if descriptor >= 0 { close(descriptor) } }
 
-  /// Names in a folder, sorted; empty where it cannot be read.
+  /// Returns the sorted names in a directory, or an empty list if it cannot be read.
   static func list(_ path: String) -> [String] {
     guard let folder = unsafe opendir(path) else { return [] }
     defer { unsafe closedir(folder) }
@@ -252,7 +259,7 @@ enum System {
     for part in path.split(separator: "/") {
       made += "/" + part
       if unsafe mkdir(made, 0o755) != 0, errno != EEXIST {
-        throw LabError(.cannotCreate, "\(made) cannot be made: \(lastError)")
+        throw LabError(.cannotCreate, "cannot create \(made): \(lastError)")
       }
     }
   }
@@ -263,7 +270,7 @@ enum System {
     _ = try? run(["rm", "-rf", "--one-file-system", path])
   }
 
-  /// The target of a symbolic link; nil if the path is none.
+  /// Returns the target of a symbolic link, or nil if the path is not a link.
   static func target(of link: String) -> String? {
     var bytes = [CChar](repeating: 0, count: 4_096)
     let count = unsafe readlink(link, &bytes, bytes.count)
@@ -287,8 +294,8 @@ enum System {
     return unsafe String(cString: folder) + "/" + path
   }
 
-  /// When the process started, in clock ticks since boot: with the pid, a process's identity. Nil for
-  /// one that has ended.
+  /// Returns when the process started, in clock ticks since boot, or nil if it has exited. Together
+  /// with the pid, this identifies a process.
   static func startTime(of pid: Int32) -> UInt64? {
     guard let text = text("/proc/\(pid)/stat"), let end = text.lastIndex(of: ")") else {
       return nil
@@ -299,7 +306,7 @@ enum System {
     return UInt64(fields[19])
   }
 
-  /// Writes to standard output without a buffer, since a run of several scenarios takes an hour.
+  /// Writes to standard output without buffering, since a run of several scenarios takes an hour.
   static func printOutput(_ text: String) { writeLine(text, 1) }
   static func printError(_ line: String) { writeLine(line, 2) }
 
