@@ -1,10 +1,10 @@
 public import Messages
 public import Units
 
-/// Where a message goes, and in which form.
+/// The destination and format of a message.
 public enum NoticeDestination: Hashable, Sendable {
   case mail(MailRelay, to: [String])
-  /// The secret is `whsec_` and a key in base64, or else the key itself.
+  /// The signing secret is either `whsec_` followed by a base64 key, or the key itself.
   case webhook(url: String, secret: Bytes?, options: WebhookOptions = WebhookOptions())
   case slack(url: String, options: WebhookOptions = WebhookOptions())
 }
@@ -14,7 +14,7 @@ public struct WebhookOptions: Hashable, Sendable {
   public var headers: [Label] = []
   /// Headers whose values come from secrets.
   public var secretHeaders: [Label] = []
-  /// Replaces the body of Carillon's own format.
+  /// A template that replaces Carillon's own body format.
   public var template: BodyTemplate?
   /// The values of the secrets that the template names.
   public var secrets: [String: String] = [:]
@@ -22,14 +22,16 @@ public struct WebhookOptions: Hashable, Sendable {
   public init() {}
 }
 
-/// The SMTP server that takes the cluster's mail.
+/// The SMTP server that relays the cluster's email.
 public struct MailRelay: Hashable, Sendable {
-  /// `smtps://` begins with TLS. `smtp://` demands STARTTLS, except on loopback.
+  /// The server's URL. `smtps://` uses TLS from the start. `smtp://` requires STARTTLS, except on
+  /// loopback.
   public var url: String
   public var from: String
   public var user: String
   public var password: String
-  /// Makes `smtp://` go without TLS. Beyond loopback it excludes a login.
+  /// Whether `smtp://` is used without TLS. Except on loopback, this cannot be combined with a
+  /// login.
   public var allowsPlaintext: Bool
 
   public init(
@@ -44,15 +46,16 @@ public struct MailRelay: Hashable, Sendable {
   }
 }
 
-/// What admins have decided for all destinations.
+/// The administrator's settings that apply to all destinations.
 public struct SendPolicy: Hashable, Sendable {
-  /// Each is a host or `*.DOMAIN`, with or without `:PORT`, or `*`. An empty list allows nothing.
+  /// The hosts that messages may be sent to. Each entry is `*`, or a host or `*.DOMAIN` with an
+  /// optional `:PORT`. An empty list allows nothing.
   public var allowedHosts: [String]
-  /// Authorities in PEM, trusted beside those of the system.
+  /// CA certificates in PEM format, which are trusted in addition to the system's.
   public var trustedCertificates: String
-  /// For webhooks beyond loopback. The environment's proxy is never used.
+  /// The proxy for webhooks that are not on loopback. The proxy in the environment is never used.
   public var proxy: String
-  /// For one whole transfer.
+  /// The time limit for one whole transfer.
   public var timeout: TimeSpan
 
   public init(

@@ -1,6 +1,6 @@
 public import Units
 
-/// One notification, with everything that its readers need. The texts may contain anything.
+/// One notification, with everything that its readers need. The texts are untrusted.
 public struct NoticeContent: Hashable, Sendable {
   /// The raw values are part of the webhook's format.
   public enum Kind: String, CaseIterable, Sendable {
@@ -15,21 +15,21 @@ public struct NoticeContent: Hashable, Sendable {
     case test
   }
 
-  /// Which part of the log a notification has, so that its title is true.
+  /// The part of the log that a notification includes, which determines its heading.
   public enum LogPart: Hashable, Sendable {
     case end
     /// The attempt is still running.
     case soFar
     /// The end of the log was dropped at its size limit.
     case beforeLimit
-    /// The whole output, which a mail shows without shortening it further.
+    /// The whole output, which an email shows without shortening it further.
     case output
   }
 
   /// A time zone at the moment of the notification.
   public struct LocalZone: Hashable, Sendable {
     public var name: String
-    /// The seconds to add to UTC.
+    /// The offset from UTC, in seconds.
     public var offset: Int64
 
     public init(name: String, offset: Int64) { (self.name, self.offset) = (name, offset) }
@@ -38,10 +38,11 @@ public struct NoticeContent: Hashable, Sendable {
   public var kind: Kind
   public var job: String
   public var time: Instant
-  /// Nil for UTC.
+  /// The job's time zone, or nil for UTC.
   public var zone: LocalZone?
   public var isReminder = false
-  /// For `didNotStart`: it is about scheduled runs, and an earlier run may well be in progress.
+  /// For `didNotStart`, whether the notification is about missed scheduled runs. An earlier run may
+  /// still be in progress.
   public var hasMissedRuns = false
   public var execution = ""
   /// The execution's error, or the reason for the notification in words.
@@ -49,17 +50,17 @@ public struct NoticeContent: Hashable, Sendable {
   /// The job's health as a sentence, if `error` does not already say it.
   public var status = ""
   public var nextStep = ""
-  /// Sentences about the message itself, such as what was left out of it.
+  /// Sentences about the message itself, such as what was omitted from it.
   public var notes: [String] = []
   public var host = ""
   public var link = ""
 
-  // These are already masked.
+  // Secrets are already masked in these four fields.
   public var command = ""
   public var handler = ""
   public var user = ""
   public var description = ""
-  /// Only its last 4 KiB are sent, except in a mail with the whole output.
+  /// The log excerpt. Only its last 4 KiB are sent, except in an email with the whole output.
   public var log = Bytes()
   public var logPart = LogPart.end
 
@@ -70,11 +71,11 @@ public struct NoticeContent: Hashable, Sendable {
   }
 }
 
-/// What one mail or one request says: a notice, or a digest of several.
+/// The contents of one email or request: a single notification, or a digest of several.
 public struct NoticeMessage: Hashable, Sendable {
-  /// The same on every try, so that receivers can drop a repetition.
+  /// The message's ID, which is the same on every retry so that receivers can drop duplicates.
   public var id: String
-  /// The caller bounds their number.
+  /// The notifications. The caller limits their number.
   public var notices: [NoticeContent]
 
   public init(id: String, notices: [NoticeContent]) {

@@ -1,8 +1,9 @@
 public import Units
 
-/// How one try ended. No text in it has a password, or more of a URL than its host and port.
+/// The outcome of one delivery attempt. Its texts contain no password, and no part of a URL except
+/// the host and port.
 public enum SendOutcome: Hashable, Sendable {
-  /// The receiver took the message, for all recipients but these.
+  /// The receiver accepted the message for all recipients except these.
   case sent(refused: [RefusedRecipient])
   case failed(SendFailure)
 }
@@ -13,19 +14,19 @@ public struct RefusedRecipient: Hashable, Sendable {
 }
 
 public struct SendFailure: Error, Hashable, Sendable {
-  /// What a failure is about.
+  /// The cause of a failure, which determines what can be retried.
   public enum Scope: Hashable, Sendable {
-    /// The connection, the login or the address. Any other message would fail too.
+    /// The connection, the login or the address failed, so any other message would fail too.
     case receiver
-    /// The content of this message, which must not be sent again as it is.
+    /// The message's content was rejected, so it must not be resent unchanged.
     case message
-    /// The receiver saw the content and then failed, which may or may not have been its cause.
+    /// The receiver failed after it saw the content, which may or may not have been the cause.
     case unclear
   }
 
   public var message: String
   public var scope: Scope
-  /// How long the receiver asked to be left alone, at most an hour.
+  /// The delay that the receiver requested before the next attempt, at most one hour.
   public var retryAfter: TimeSpan?
 
   public init(message: String, scope: Scope = .receiver, retryAfter: TimeSpan? = nil) {
@@ -34,5 +35,5 @@ public struct SendFailure: Error, Hashable, Sendable {
     self.retryAfter = retryAfter
   }
 
-  static let cancelled = SendFailure(message: "the sending was cancelled")
+  static let cancelled = SendFailure(message: "the delivery was cancelled")
 }

@@ -104,6 +104,6 @@ struct DestinationCheckTests {
     dialogue.received("550-not with hunter2 or aHVudGVyMg==\r\n")
     dialogue.received("550 sorry\r\n")
     dialogue.sent("QUIT\r\n")
-    #expect(dialogue.refusal?.message == "refused the sender: 550-not with *** or ***")
+    #expect(dialogue.refusal?.message == "rejected the sender: 550-not with *** or ***")
   }
 }

@@ -103,9 +103,26 @@ struct FormTests {
     #expect(!text.utf8.contains(UInt8(ascii: "<")))
   }
 
+  /// A name that begins with `+` stands for that job's recovery, and any other for a failure.
+  @Test(arguments: [
+    ("a b", "2 notifications: a and b failed"), ("a b a c", "4 notifications: a, b and c failed"),
+    ("a +c b", "3 notifications: a and b failed; c recovered"),
+    ("a +a", "2 notifications: a failed; a recovered"),
+    ("+d a b c", "4 notifications: 3 failed, 1 recovered"),
+    ("a\r\nBcc: b", "2 notifications: a Bcc: and b failed"),
+  ])
+  func aDigestsSubjectNamesAFewJobs(_ jobs: String, _ headline: String) {
+    let notices = jobs.split(separator: " ").map { name in
+      NoticeContent(
+        kind: name.hasPrefix("+") ? .recovered : .failed, job: String(name.trimmingPrefix("+")),
+        time: Self.now)
+    }
+    #expect(NoticeMessage(id: "1", notices: notices).mailSubject == "[carillon] " + headline)
+  }
+
   @Test func aDigestListsOrCountsEveryNotice() throws {
     let digest = message("job", count: 1_000)
-    #expect(digest.subject == "[carillon] 1000 notifications: 1000 failed")
+    #expect(digest.subject == "[carillon] 1000 notifications: job failed")
     #expect(
       MailForm.body(of: digest).split(separator: "\n").count { $0.hasPrefix("2026") } == 1_000)
     let json = try JSON(parsing: WebhookForm.body(of: digest, now: Self.now))

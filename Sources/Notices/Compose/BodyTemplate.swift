@@ -1,8 +1,9 @@
 internal import Messages
 internal import Units
 
-/// The body of a webhook as an admin has written it: JSON with placeholders in its strings. Values are
-/// put into the parsed document, so no value can change its structure or become a placeholder itself.
+/// An administrator's template for a webhook body: JSON with placeholders in its strings. Values
+/// are substituted into the parsed document, so no value can change its structure or become a
+/// placeholder itself.
 public struct BodyTemplate: Hashable, Sendable {
   enum Field: String, CaseIterable {
     case summary, details, log, link, kind, action, key, job, host, execution, error
@@ -22,7 +23,7 @@ public struct BodyTemplate: Hashable, Sendable {
   private static let sizes = 16...16_384
 
   private let document: JSON
-  /// The secrets that it names, each once.
+  /// The names of the secrets that the template uses, without duplicates.
   public let secretNames: [String]
 
   public init(_ text: String) throws(SendFailure) {
@@ -50,7 +51,7 @@ public struct BodyTemplate: Hashable, Sendable {
 
   func body(of message: NoticeMessage, secrets: [String: String]) -> Bytes {
     let filled = document.mapStrings { text in
-      // `init` has parsed every string.
+      // This cannot fail, because `init` has already parsed every string.
       ((try? BodyTemplate.pieces(of: text)) ?? []).map { piece in
         switch piece {
         case .text(let text): String(text)
@@ -68,7 +69,8 @@ public struct BodyTemplate: Hashable, Sendable {
     var (pieces, rest) = ([Piece](), text[...])
     while let open = rest.firstRange(of: "{{") {
       guard let close = rest[open.upperBound...].firstRange(of: "}}") else {
-        throw SendFailure(message: "a '{{' in the template has no '}}' in the same string")
+        throw SendFailure(
+          message: "the template has a '{{' without a closing '}}' in the same string")
       }
       pieces.append(.text(rest[..<open.lowerBound]))
       pieces.append(try placeholder(rest[open.upperBound..<close.lowerBound]))
@@ -91,8 +93,10 @@ public struct BodyTemplate: Hashable, Sendable {
     guard parts.count == 2 else { return .field(field, maxBytes: sizes.upperBound) }
     guard field != .action, let size = Int(parts[1]), sizes.contains(size) else {
       throw SendFailure(
-        message: "invalid size in \(shown): use \(sizes.lowerBound) to \(sizes.upperBound) bytes, "
-          + "and no size for action")
+        message: """
+          invalid size in \(shown): use \(sizes.lowerBound) to \(sizes.upperBound) bytes (the \
+          action placeholder takes no size)
+          """)
     }
     return .field(field, maxBytes: size)
   }
@@ -101,7 +105,8 @@ public struct BodyTemplate: Hashable, Sendable {
 
   private static func text(_ field: Field, of message: NoticeMessage, _ maxBytes: Int) -> String {
     let text = value(field, of: message)
-    // Chat services would end a code block at the first, and Google Chat reads the second as a mention.
+    // Chat services would end a code block at three backticks, and Google Chat reads `<users/` as a
+    // mention.
     var bytes = Bytes(text.utf8)
     bytes.replace("```".utf8, with: "'''".utf8)
     bytes.replace("<users/".utf8, with: "< users/".utf8)
@@ -151,8 +156,9 @@ public struct BodyTemplate: Hashable, Sendable {
     }
   }
 
-  /// All alerts of a job and its recovery have one key, so that the recovery resolves the incident. Other
-  /// notifications must neither join that incident nor be resolved with it.
+  /// Returns the deduplication key. A job's alerts and its recovery share one key, so that the
+  /// recovery resolves the incident. Other notifications must neither join that incident nor be
+  /// resolved with it.
   private static func key(of notice: NoticeContent, in message: NoticeMessage) -> String {
     switch notice.kind {
     case .output, .approvalWanted, .test: "carillon/\(notice.job)/\(message.headerID)"
@@ -162,7 +168,7 @@ public struct BodyTemplate: Hashable, Sendable {
 }
 
 extension JSON {
-  /// The string values, without the names of members.
+  /// All string values in the document, excluding member names.
   fileprivate var strings: [String] {
     switch self {
     case .string(let text): [text]

@@ -1,11 +1,11 @@
 internal import Units
 
-/// Writes any text as the short ASCII lines that every mail server passes on unchanged.
+/// Encodes any text as the short ASCII lines that every mail server passes on unchanged.
 enum MailEncoding {
   static let maxLineBytes = 76
 
-  /// An unstructured header. Printable ASCII is folded at its spaces, so that simple filters can read it.
-  /// Other text, and text with very long words, becomes encoded words (RFC 2047).
+  /// Encodes an unstructured header. Printable ASCII is folded at spaces, so that simple filters
+  /// can read it. Other text, and text with very long words, becomes encoded words (RFC 2047).
   static func header(_ name: String, _ value: String) -> String {
     let parts = value.split(separator: " ", omittingEmptySubsequences: false)
     if value.utf8.allSatisfy({ (0x20...0x7E).contains($0) }), !value.contains("=?"),
@@ -31,14 +31,15 @@ enum MailEncoding {
     return "\(name): " + encoded.joined(separator: "\r\n ")
   }
 
-  /// RFC 2045, section 6.7. No line begins with a dot, so none can end the mail on its way.
+  /// Encodes text as in RFC 2045, section 6.7. No line begins with a dot, so no line can end the
+  /// email prematurely.
   static func quotedPrintable(_ text: String) -> Bytes {
     let digits = Bytes("0123456789ABCDEF".utf8)
     var result = Bytes()
     for line in Bytes(text.utf8).split(separator: 0x0A, omittingEmptySubsequences: false) {
       var column = 0
       for (index, byte) in zip(line.indices, line) {
-        // Leaves room for one escape and the mark of a soft break.
+        // Leave space for one escape and a soft line break.
         if column > maxLineBytes - 4 {
           result += "=\r\n".utf8
           column = 0
@@ -62,7 +63,7 @@ enum MailEncoding {
     return result
   }
 
-  /// RFC 5322, section 3.3.
+  /// Formats a date as in RFC 5322, section 3.3.
   static func date(_ time: Instant) -> String {
     let date = CivilDate(daysSinceEpoch: time.seconds.flooredQuotient(dividingBy: 86_400))
     let weekdays = "Sun Mon Tue Wed Thu Fri Sat".split(separator: " ")

@@ -1,6 +1,6 @@
 internal import Units
 
-/// A message as plain-text mail (RFC 5322).
+/// Formats a message as a plain-text email (RFC 5322).
 enum MailForm {
   /// The addresses must have passed `DestinationCheck`.
   static func mail(_ message: NoticeMessage, from: String, to: [String], now: Instant) -> Bytes {
@@ -10,7 +10,8 @@ enum MailForm {
       "To: \(to.joined(separator: ",\r\n "))",
       MailEncoding.header("Subject", message.mailSubject),
       "Message-ID: <\(message.headerID)\(from.drop { $0 != "@" })>",
-      // These two keep out-of-office replies away: RFC 3834, and Exchange's own.
+      // These two headers suppress out-of-office replies. The first is from RFC 3834, and the
+      // second is for Exchange.
       "Auto-Submitted: auto-generated",
       "X-Auto-Response-Suppress: All",
       "X-Carillon-Notice: \(message.single?.kind.rawValue ?? "digest")",
@@ -26,7 +27,7 @@ enum MailForm {
     if let single = message.single { return details(of: single) }
     var lines = [message.headline, ""] + message.notices.map(\.listLine)
     if message.notices.count > NoticeMessage.maxDetailed {
-      lines += ["", "The first \(NoticeMessage.maxDetailed) follow in full."]
+      lines += ["", "The details of the first \(NoticeMessage.maxDetailed) notifications follow."]
     }
     for notice in message.notices.prefix(NoticeMessage.maxDetailed) {
       lines += ["", String(repeating: "-", count: 60), details(of: notice)]
@@ -51,11 +52,11 @@ enum MailForm {
 extension NoticeContent.LogPart {
   fileprivate var title: String {
     switch self {
-    case .end: "The end of the log:"
-    case .soFar: "The latest stored lines of the log (the run has not ended):"
+    case .end: "Last lines of the log:"
+    case .soFar: "Latest lines of the log (the run is still in progress):"
     case .beforeLimit:
-      "The last lines before the log reached its size limit (its end was not stored):"
-    case .output: "The output:"
+      "Last lines before the log reached its size limit (the rest was not stored):"
+    case .output: "Output:"
     }
   }
 }

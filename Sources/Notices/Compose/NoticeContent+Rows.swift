@@ -1,13 +1,13 @@
 internal import Units
 
-/// A notification as plain text, for mail and templates.
+/// Formats a notification as plain text, for emails and templates.
 extension NoticeContent {
   private static let labelWidth = 13
 
-  /// Its line in a digest.
+  /// The notification's line in a digest.
   var listLine: String { "\(shownTime)  \(headline)\(error.isEmpty ? "" : ": \(shortError)")" }
 
-  /// A labelled row for each fact that it has, the most important first.
+  /// A labelled row for each non-empty field, the most important first.
   var rows: [String] {
     func name(_ text: String) -> String { PlainText.line(text, maxBytes: Self.maxNameBytes) }
     let facts = [
@@ -21,7 +21,8 @@ extension NoticeContent {
     return facts.filter { !$1.isEmpty }.map { Self.row($0, $1) }
   }
 
-  /// The indentation keeps a job's output from passing for a row.
+  /// Formats a row. Continuation lines are indented, so that a job's output cannot be mistaken for
+  /// a row.
   static func row(_ label: String, _ value: String) -> String {
     "\(label):" + String(repeating: " ", count: labelWidth - label.count - 1)
       + PlainText.continued(value, indent: labelWidth)

@@ -1,14 +1,16 @@
 internal import Units
 
-/// The wording and the bounds that all forms share.
+/// The wording and size limits that all formats share.
 extension NoticeMessage {
-  /// The notices of a digest that come with their logs.
+  /// The maximum number of notifications in a digest that are shown with their logs.
   static let maxDetailed = 20
+  /// The maximum number of job names in a digest's headline.
+  static let maxNamedJobs = 3
 
-  /// Nil for a digest.
+  /// The message's only notification, or nil for a digest.
   var single: NoticeContent? { notices.count == 1 ? notices.first : nil }
 
-  /// The ID as headers carry it. A dot would make the signed text ambiguous.
+  /// The ID in the form used in headers. A dot would make the signed text ambiguous.
   var headerID: String {
     let isSafe = id.utf8.allSatisfy { $0.isAlphanumeric(or: "-_") }
     if isSafe, (1...128).contains(id.utf8.count) { return id }
@@ -17,7 +19,8 @@ extension NoticeMessage {
 
   var subject: String { "[carillon] \(headline)" }
 
-  /// Like cron's, it has the command. The lines of a script would say less than the job's description.
+  /// The email's subject, which includes the command as cron's does. For a multi-line script, the
+  /// job's description is used instead because it says more.
   var mailSubject: String {
     guard let single, !single.command.isEmpty else { return subject }
     let isScript = single.shownCommand.contains("\n") && !single.description.isEmpty
@@ -27,11 +30,36 @@ extension NoticeMessage {
 
   var headline: String {
     if let single { return single.headline }
+    return "\(notices.count) notifications: \(eventsByJob ?? eventCounts)"
+  }
+
+  /// Says what happened to each job, as in `backup and sync failed; report recovered`. Returns nil
+  /// if that takes more than `maxNamedJobs` names.
+  private var eventsByJob: String? {
+    var groups: [(event: String, jobs: [String])] = []
+    for notice in notices {
+      if let index = groups.firstIndex(where: { $0.event == notice.event }) {
+        if !groups[index].jobs.contains(notice.shownJob) {
+          groups[index].jobs.append(notice.shownJob)
+        }
+      } else {
+        groups.append((notice.event, [notice.shownJob]))
+      }
+      if groups.flatMap(\.jobs).count > Self.maxNamedJobs { return nil }
+    }
+    return groups.map { event, jobs in
+      let others = jobs.dropLast().joined(separator: ", ")
+      return "\(jobs.count > 1 ? others + " and " : "")\(jobs[jobs.count - 1]) \(event)"
+    }.joined(separator: "; ")
+  }
+
+  /// Counts the notifications of each kind, as in `20 failed, 5 recovered`.
+  private var eventCounts: String {
     let parts: [String] = NoticeContent.Kind.allCases.compactMap { kind in
       let count = notices.count { $0.kind == kind }
       return count == 0 ? nil : "\(count) \(kind.words)"
     }
-    return "\(notices.count) notifications: \(parts.joined(separator: ", "))"
+    return parts.joined(separator: ", ")
   }
 }
 
@@ -43,14 +71,20 @@ extension NoticeContent {
 
   var headline: String {
     if kind == .test { return "Test notification" }
-    let place = host.isEmpty ? "" : " on \(PlainText.line(host, maxBytes: Self.maxNameBytes))"
-    let name = PlainText.line(job, maxBytes: Self.maxNameBytes)
-    let event = hasMissedRuns ? "missed scheduled runs" : kind.words
-    let words = kind == .output && isFailure ? "failed and \(event)" : event
-    return "\(isReminder ? "Reminder: " : "")\(name) \(words)\(place)"
+    let onHost = host.isEmpty ? "" : " on \(PlainText.line(host, maxBytes: Self.maxNameBytes))"
+    return "\(isReminder ? "Reminder: " : "")\(shownJob) \(event)\(onHost)"
   }
 
-  /// Only the first failure in a row is of the kind `failed`. Later ones arrive as output with an error.
+  /// The words that follow the job's name in a headline. They also fit a list of several jobs.
+  fileprivate var event: String {
+    let words = hasMissedRuns ? "missed scheduled runs" : kind.words
+    return kind == .output && isFailure ? "failed and \(words)" : words
+  }
+
+  fileprivate var shownJob: String { PlainText.line(job, maxBytes: Self.maxNameBytes) }
+
+  /// Only the first of consecutive failures has the kind `failed`. Later ones arrive as output with
+  /// an error.
   var isFailure: Bool { kind == .failed || (kind == .output && !error.isEmpty) }
 
   var shownError: String {
@@ -61,7 +95,8 @@ extension NoticeContent {
   var shownCommand: String { PlainText.lines(command) }
   var shownDescription: String { PlainText.line(description, maxBytes: Self.maxErrorBytes) }
 
-  /// `2027-03-01 03:00:07 +01:00 (Europe/Berlin)`, or `2027-03-01 02:00:07 UTC`.
+  /// The local time, such as `2027-03-01 03:00:07 +01:00 (Europe/Berlin)` or `2027-03-01 02:00:07
+  /// UTC`.
   var shownTime: String {
     let local = time + .seconds(zone?.offset ?? 0)
     let clock = "\(local.description.prefix(10)) \(local.timeOfDay)"
@@ -70,7 +105,7 @@ extension NoticeContent {
     return "\(clock) \(zone.offset < 0 ? "-" : "+")\(offset) (\(zone.name))"
   }
 
-  /// Empty unless the link is a web address that no form could take for markup.
+  /// The link, or empty unless it is a web address that no format could mistake for markup.
   var shownLink: String {
     let isWeb = link.hasPrefix("https://") || link.hasPrefix("http://")
     let isPlain = link.utf8.allSatisfy { $0.isAlphanumeric(or: "-._~:/?#[]@!$&'()*+,;=%") }
@@ -85,16 +120,16 @@ extension NoticeContent.Kind {
     case .recovered: "recovered"
     case .ranTooLong: "ran too long"
     case .didNotStart: "did not start"
-    case .workerLost: "lost its worker"
+    case .workerLost: "lost a worker"
     case .output: "wrote output"
-    case .noSuccess: "had no success"
-    case .approvalWanted: "asked for approval"
+    case .noSuccess: "had no recent successful run"
+    case .approvalWanted: "requested approval"
     case .test: "test"
     }
   }
 }
 
 extension Instant {
-  /// `02:00:07`, in UTC.
+  /// The time of day in UTC, such as `02:00:07`.
   var timeOfDay: Substring { description.dropLast(8).suffix(8) }
 }

@@ -1,8 +1,9 @@
 internal import Units
 
-/// Makes text from jobs and servers fit for showing.
+/// Sanitizes text from jobs and servers for display.
 enum PlainText {
-  /// Text whose only control characters are tab and line feed, without a terminal's colours.
+  /// Returns the text without terminal colors, and with no control characters other than tab and
+  /// line feed.
   static func lines(_ text: String) -> String {
     var result = String.UnicodeScalarView()
     var rest = text.unicodeScalars[...]
@@ -14,7 +15,7 @@ enum PlainText {
       case 0x1B where rest.first == "[":
         rest = rest.dropFirst().drop { (0x20...0x3F).contains($0.value) }
         if let last = rest.first, (0x40...0x7E).contains(last.value) { rest = rest.dropFirst() }
-      // The last two ranges reorder the text around them.
+      // The last two ranges are bidirectional controls, which reorder the text around them.
       case ..<0x20, 0x7F...0x9F, 0x202A...0x202E, 0x2066...0x2069: result.append("\u{FFFD}")
       default: result.append(scalar)
       }
@@ -32,7 +33,8 @@ enum PlainText {
     text.utf8.count <= maxBytes ? text : text.prefix(bytes: maxBytes - 3) + "..."
   }
 
-  /// The last lines of a log. A line that was cut is left out, unless little else would remain.
+  /// Returns the last lines of a log. A truncated first line is omitted, unless little else would
+  /// remain.
   static func end(of log: Bytes, maxBytes: Int) -> String {
     var end = log.suffix(maxBytes)
     if end.count < log.count {

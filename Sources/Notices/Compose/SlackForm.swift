@@ -1,7 +1,8 @@
 internal import Messages
 internal import Units
 
-/// A message for an incoming webhook of Slack. Discord and Google Chat refuse it, and have templates.
+/// Formats a message for a Slack incoming webhook. Discord and Google Chat reject this format, and
+/// need templates instead.
 enum SlackForm {
   /// Slack splits a text of more than 4,000 characters, even inside a code block.
   static let maxTextBytes = 3_900
@@ -56,7 +57,8 @@ enum SlackForm {
     escaped(text.unicodeScalars, maxBytes: maxBytes).joined()
   }
 
-  /// One piece for each character that fits, so that no cut falls inside an entity.
+  /// Returns one escaped piece for each character that fits, so that the text is never cut inside
+  /// an entity.
   private static func escaped(_ text: some Sequence<Unicode.Scalar>, maxBytes: Int) -> [String] {
     var pieces: [String] = []
     var room = maxBytes - "…".utf8.count
@@ -66,7 +68,7 @@ enum SlackForm {
         case "&": "&amp;"
         case "<": "&lt;"
         case ">": "&gt;"
-        // It would end a code block, and Slack has no escape for it.
+        // A backtick would end a code block, and Slack has no escape for it.
         case "`": "'"
         default: String(scalar)
         }

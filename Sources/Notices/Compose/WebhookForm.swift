@@ -2,9 +2,11 @@ internal import Crypto
 internal import Messages
 internal import Units
 
-/// A message as JSON, with the headers of Standard Webhooks (https://www.standardwebhooks.com).
+/// Formats a message as JSON, with the headers of Standard Webhooks
+/// (https://www.standardwebhooks.com).
 enum WebhookForm {
-  /// A notice and a digest have the same members, so a receiver needs one code path.
+  /// A single notification and a digest have the same structure, so a receiver needs only one code
+  /// path.
   static func body(of message: NoticeMessage, now: Instant) -> Bytes {
     let notices = message.notices.enumerated().map { index, notice in
       json(of: notice, isDetailed: index < NoticeMessage.maxDetailed)
@@ -46,8 +48,9 @@ enum WebhookForm {
       + (keys.isEmpty ? [] : ["webhook-signature: \(signatures.joined(separator: " "))"])
   }
 
-  /// A secret without `whsec_` is the key itself. The libraries of Standard Webhooks decode such a secret
-  /// as base64 too, so where that is possible, the request is signed with both keys.
+  /// Returns the signing keys. A secret without `whsec_` is the key itself. The Standard Webhooks
+  /// libraries decode such a secret as base64 too, so if it is valid base64, the request is signed
+  /// with both keys.
   static func keys(of secret: Bytes) throws(SendFailure) -> [Bytes] {
     guard !secret.isEmpty else { throw SendFailure(message: "the signing secret is empty") }
     let prefix = "whsec_".utf8
@@ -57,7 +60,7 @@ enum WebhookForm {
     guard hasPrefix else { return [secret] + (decoded ?? []) }
     guard let decoded else {
       throw SendFailure(
-        message: "the signing secret begins with whsec_, but no key in base64 follows")
+        message: "the signing secret begins with whsec_, but the rest is not a valid base64 key")
     }
     return decoded
   }

@@ -1,6 +1,6 @@
 internal import Units
 
-/// Follows an SMTP session, because libcurl says neither which recipients were refused nor why.
+/// Tracks an SMTP session, because libcurl reports neither which recipients were rejected nor why.
 struct MailDialogue {
   private enum Step: Equatable {
     case greeting, login, sender, data, content, quit
@@ -10,7 +10,7 @@ struct MailDialogue {
   private var step = Step.greeting
   private let secrets: [String]
   private(set) var refused: [RefusedRecipient] = []
-  /// What the last reply refused. Its message continues the server's name.
+  /// The rejection in the last reply. Its message is meant to follow the server's name.
   private(set) var refusal: SendFailure?
 
   init(user: String, password: String) {
@@ -31,7 +31,7 @@ struct MailDialogue {
     if step != .quit { refusal = nil }
   }
 
-  /// Of a reply with several lines, the first counts.
+  /// Records a reply line. Only the first line of a multi-line reply is used.
   mutating func received(_ line: String) {
     if step == .data, line.hasPrefix("354") { step = .content }
     guard refusal == nil, let code = Int(line.prefix(3)), code >= 400 else { return }
@@ -41,16 +41,16 @@ struct MailDialogue {
     switch step {
     case .quit: return
     case .greeting: what = "the connection: \(reply)"
-    // The reply may repeat a part of what it was sent.
-    case .login: what = "the login with code \(code): check the user and the password"
+    // The reply is not quoted, because it may repeat part of the credentials.
+    case .login: what = "the login with code \(code): check the user name and password"
     case .sender: what = "the sender: \(reply)"
-    case .data, .content: what = "the mail: \(reply)"
+    case .data, .content: what = "the email: \(reply)"
     case .recipient(let address):
       refused.append(RefusedRecipient(address: address, reply: reply))
       what = "\(address)\(refused.count > 1 ? " and \(refused.count - 1) more" : ""): \(reply)"
     }
     // Only the reply to the end of the data can be about the content (RFC 5321, section 4.2.5).
     let scope: SendFailure.Scope = step != .content ? .receiver : code >= 500 ? .message : .unclear
-    refusal = SendFailure(message: "refused \(what)", scope: scope)
+    refusal = SendFailure(message: "rejected \(what)", scope: scope)
   }
 }

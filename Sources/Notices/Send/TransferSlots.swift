@@ -1,5 +1,5 @@
-/// Bounds the transfers that run, in all and for each receiver, so that a receiver that hangs cannot
-/// take every slot.
+/// Limits the number of concurrent transfers, in total and for each receiver, so that a hanging
+/// receiver cannot take every slot.
 struct TransferSlots<Transfer: AnyObject> {
   let maxRunning: Int
   let maxPerReceiver: Int
@@ -25,14 +25,15 @@ struct TransferSlots<Transfer: AnyObject> {
     return .waits
   }
 
-  /// Returns whether the transfer was still waiting.
+  /// Removes a transfer from the queue, and returns whether it was still waiting.
   mutating func withdraw(_ transfer: Transfer) -> Bool {
     guard let index = waiting.firstIndex(where: { $0.transfer === transfer }) else { return false }
     waiting.remove(at: index)
     return true
   }
 
-  /// Passes a slot to the oldest transfer of the receiver that has the fewest running.
+  /// Frees a slot, and passes it to the oldest waiting transfer of the receiver that has the fewest
+  /// running.
   mutating func release(_ receiver: String) -> Transfer? {
     running[receiver] = running[receiver].flatMap { $0 > 1 ? $0 - 1 : nil }
     let counts = waiting.map { running[$0.receiver, default: 0] }
