@@ -5,29 +5,122 @@ extension StateMachine {
   /// Everything in memory that apply decides on, as lines in a defined order. A machine and its
   /// copy that was loaded from the store give the same lines, whatever the order of their slots and
   /// heaps is.
-  package var memoryLines: [String] {
+  package var memoryLines: [String] { Keys.Kind.allCases.flatMap { memoryLines(of: $0) ?? [] } }
+
+  /// Returns the lines for the state that is loaded from one kind of record, or nil if the kind is not
+  /// loaded. Kinds that share a table share a case, and the first of them has the table's lines. The
+  /// switch has no `default`, so that a new kind cannot be forgotten.
+  func memoryLines(of kind: Keys.Kind) -> [String]? {
     var lines: [String] = []
     func add(_ kind: String, _ bytes: Bytes, _ more: String = "") {
-      lines.append("\(kind) \(Hash128(of: bytes)) \(more)")
+      lines.append(Self.line(kind, bytes, more))
     }
-    add("meta", metaRecord(), "\(counts)")
-    add("settings", settings.encoded())
-    lines.append("zones \(zones.hash) members \(members)")
-    if access.revision > 0 { add("access", access.encodedSwitch()) }
-    for token in access.tokens {
-      add("token", token.encoded(), "\(token.credentials.map { access.token($0)?.id })")
+    switch kind {
+    case .meta: add("meta", metaRecord(), "\(counts)")
+    case .setting: add("settings", settings.encoded())
+    case .zones: return ["zones \(zones.hash)"]
+    case .member: return ["members \(members)"]
+    case .access: if access.revision > 0 { add("access", access.encodedSwitch()) }
+    case .token:
+      for token in access.tokens {
+        add("token", token.encoded(), "\(token.credentials.map { access.token($0)?.id })")
+      }
+    case .binding:
+      for binding in access.bindings {
+        add("binding", binding.encoded(), "\(binding.id) \(access.rights(of: binding.principal))")
+      }
+    case .freeze:
+      for freeze in freezes.all { add("freeze", freeze.encoded(), "\(freeze.id)") }
+    case .job, .jobVersion, .jobCounts: return kind == .job ? jobLines : []
+    case .queue:
+      for slot in queues.sortedSlots() {
+        let queue = queues[slot]
+        add(
+          "queue", queue.encoded(),
+          "\(queue.name) \(queue.waiting) \(queue.pending) \(queue.delayed) \(queue.running)"
+        )
+      }
+    case .schedule:
+      for schedule in schedules.schedules {
+        add("schedule", schedule.encoded(), "\(schedule.id) \(schedule.live)")
+      }
+      lines.append("due \(schedules.due.soonest.map { "\($0)" } ?? "none")")
+      lines.append("compute \(schedules.uncomputed(limit: .max).sorted())")
+    case .scheduleRemoval:
+      for removal in removals {
+        lines.append("removal \(removal.job) \(removal.jobName) \(removal.left.map(\.id))")
+      }
+    case .session:
+      for session in sessions.sessions {
+        add("session", session.encoded(), "\(session.id) \(session.leases)")
+      }
+    case .module:
+      for module in modules.modules { add("module", module.encoded(), "\(module.id)") }
+      // A name for each pattern: `vm.x` for `vm.*`.
+      let names = modules.modules.flatMap(\.listeners).map { listener in
+        String(listener.pattern.map { $0 == "*" ? "x" : $0 })
+      }
+      for name in Set(names).sorted() {
+        lines.append("listeners of \(name) \(events.listeners(of: name))")
+      }
+    case .bundle:
+      for bundle in modules.bundles { add("bundle", bundle.encoded(), "\(bundle.hash)") }
+    case .live: return executionLines
+    case .deadLetter: return ["dead \(deadLetters.sorted().map(\.id))"]
+    case .batch, .batchProgress: return kind == .batch ? batchLines : []
+    case .indexedLabel:
+      for (key, since) in searchIndex.labelKeys.sorted(by: { $0.key < $1.key }) {
+        lines.append("label \(key) \(since)")
+      }
+    case .operation:
+      for operation in operations.all { add("operation", operation.encoded(), "\(operation.id)") }
+      if !operations.running.isEmpty { lines.append("operations \(operations.running)") }
+    case .idempotency: return ["keys \(idempotency.records)"]
+    case .root:
+      let chains = roots.all().sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
+      lines.append("roots \(chains)")
+    case .host: return hosts.memoryLines
+    case .pool: return pools.memoryLines
+    case .bucket: return gateLines
+    case .throttleWindow: return dedupLines
+    case .eventType: return eventTypes.memoryLines
+    case .eventSeries: return eventLedger.memoryLines
+    case .delayedEvent: return delayedEvents.memoryLines
+    case .coalescedRun: return coalesced.memoryLines
+    case .hookCall: return hookCalls.memoryLines
+    case .ledger, .series: return kind == .ledger ? ledger.memoryLines : []
+    case .secret, .secretKey: return kind == .secret ? secrets.memoryLines : []
+    case .calendar, .windowPlan, .restore: return kind == .calendar ? exclusionLines : []
+    case .flow, .flowProgress, .flowMember, .departedHost, .resultHolder, .resultStore:
+      return kind == .flow ? flows.memoryLines : []
+    case .consumer, .consumerProgress, .pendingEvent, .deadEvent:
+      return kind == .consumer ? consumers.memoryLines : []
+    case .notice, .noticeSettings, .noticeChannel, .jobWatch, .noticeCounts, .outbox,
+      .noticeMessage:
+      return kind == .notice ? noticeState.memoryLines : []
+    case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .byState, .byLabel,
+      .removedJob, .skip, .ledgerEntry, .ledgerNote, .flowArchive, .flowResult, .event, .eventIndex,
+      .correlation, .eventByType, .eventOffset, .answer, .bundleChunk, .moduleVersion, .audit,
+      .outcomes, .jobDay, .earlierSettings:
+      return nil
     }
-    for binding in access.bindings {
-      add("binding", binding.encoded(), "\(binding.id) \(access.rights(of: binding.principal))")
-    }
-    for freeze in freezes.all { add("freeze", freeze.encoded(), "\(freeze.id)") }
+    return lines
+  }
+
+  private static func line(_ kind: String, _ bytes: Bytes, _ more: String = "") -> String {
+    "\(kind) \(Hash128(of: bytes)) \(more)"
+  }
+
+  private var jobLines: [String] {
+    var lines: [String] = []
     for slot in jobs.order {
       let job = jobs[job: slot]
       let current = jobs[version: job.current]
-      add(
-        "job", job.encoded(current.definition),
-        "\(job.name) \(job.id) live \(job.live) running \(job.running) \(job.schedules)")
-      add("counts", job.counts.encoded())
+      lines.append(
+        Self.line(
+          "job", job.encoded(current.definition),
+          "\(job.name) \(job.id) live \(job.live) running \(job.running) \(job.schedules)"))
+      lines.append(Self.line("counts", job.counts.encoded()))
       if access.isOn { lines.append("target \(jobs.directory.target(of: job.id))") }
       for version in job.versions.sorted(by: { jobs[version: $0].number < jobs[version: $1].number }
       ) {
@@ -46,51 +139,25 @@ extension StateMachine {
         lines.append(
           "version \(state.number) queue \(queues[state.queue].name) live \(state.live) "
             + "ready \(ready.sorted())")
-        if let moved = state.movedTo { add("moved", moved.encoded()) }
+        if let moved = state.movedTo { lines.append(Self.line("moved", moved.encoded())) }
       }
     }
-    for slot in queues.sortedSlots() {
-      let queue = queues[slot]
-      add(
-        "queue", queue.encoded(),
-        "\(queue.name) \(queue.waiting) \(queue.pending) \(queue.delayed) \(queue.running)"
-      )
-    }
-    for schedule in schedules.schedules {
-      add("schedule", schedule.encoded(), "\(schedule.id) \(schedule.live)")
-    }
-    lines.append("due \(schedules.due.soonest.map { "\($0)" } ?? "none")")
-    lines.append("compute \(schedules.uncomputed(limit: .max).sorted())")
-    lines += flows.memoryLines + hosts.memoryLines
-    for session in sessions.sessions {
-      add("session", session.encoded(), "\(session.id) \(session.leases)")
-    }
-    for module in modules.modules { add("module", module.encoded(), "\(module.id)") }
-    for bundle in modules.bundles { add("bundle", bundle.encoded(), "\(bundle.hash)") }
+    return lines
+  }
+
+  private var executionLines: [String] {
+    var lines: [String] = []
     for slot in executions.sortedSlots() {
       let live = executions[slot]
-      add(
-        "live",
-        live.encoded(
-          job: jobs[job: live.job].id, version: jobs[version: live.version].number,
-          queue: queues[live.queue].name), "\(live.id) \(live.isReady)")
+      lines.append(
+        Self.line(
+          "live",
+          live.encoded(
+            job: jobs[job: live.job].id, version: jobs[version: live.version].number,
+            queue: queues[live.queue].name), "\(live.id) \(live.isReady)"))
       if live.dedup != .zero { lines.append("dedup \(dedup[live.dedup] ?? .none)") }
     }
-    lines.append("dedups \(dedup.count) dead \(deadLetters.sorted().map(\.id))")
-    for (key, since) in searchIndex.labelKeys.sorted(by: { $0.key < $1.key }) {
-      lines.append("label \(key) \(since)")
-    }
-    lines += ledger.memoryLines + secrets.memoryLines + gateLines
-    lines += pools.memoryLines + exclusionLines
-    lines += dedupLines
-    lines += eventTypes.memoryLines + eventLedger.memoryLines
-    lines += consumers.memoryLines + noticeState.memoryLines
-    lines += delayedEvents.memoryLines + coalesced.memoryLines + hookCalls.memoryLines
-    for operation in operations.all { add("operation", operation.encoded(), "\(operation.id)") }
-    if !operations.running.isEmpty { lines.append("operations \(operations.running)") }
-    lines.append("keys \(idempotency.records)")
-    let chains = roots.all().sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
-    lines.append("roots \(chains)")
+    lines.append("dedups \(dedup.count)")
     func timers(_ heap: TimerHeap, _ isLive: (TimerHeap.Item) -> Bool) -> [String] {
       Set(heap.items.filter(isLive).map { "\($0.when) \($0.id)" }).sorted()
     }
@@ -105,6 +172,11 @@ extension StateMachine {
       // A node that has just started may have more of a very large job in its list.
       lines.append("sweep \(sweep.job) \(left.first ?? .none)")
     }
+    return lines
+  }
+
+  private var batchLines: [String] {
+    var lines: [String] = []
     for batch in batches {
       lines.append("batch \(batch.first) \(batch.cursor.place) of \(batch.command.count)")
     }
@@ -112,16 +184,6 @@ extension StateMachine {
       "\(queues[$0.key].name) \($0.value)"
     }
     lines.append("uncreated \(uncreated.sorted())")
-    for removal in removals {
-      lines.append("removal \(removal.job) \(removal.jobName) \(removal.left.map(\.id))")
-    }
-    // A name for each pattern: `vm.x` for `vm.*`.
-    let names = modules.modules.flatMap(\.listeners).map { listener in
-      String(listener.pattern.map { $0 == "*" ? "x" : $0 })
-    }
-    for name in Set(names).sorted() {
-      lines.append("listeners of \(name) \(events.listeners(of: name))")
-    }
     return lines
   }
 }
