@@ -129,6 +129,7 @@ let package = Package(
     module("Raft", ["Units", deque], exclude: ["DESIGN.md"]),
     module("Journal", ["Units"], exclude: ["DESIGN.md"]),
     module("Cron", ["Units"]),
+    module("APISchema", ["Units", "Messages"]),
     module("JSONSchema", ["Units", "Messages"]),
     module("Masking", ["JSONSchema", "Messages", "Units"]),
     module(
@@ -182,13 +183,14 @@ let package = Package(
     module(
       "Gateway",
       [
-        "Client", "GRPC", "Certificates", "Messages", "SystemClock", "Units", logging, http1,
+        "APISchema", "Client", "GRPC", "Certificates", "Messages", "SystemClock", "Units", logging,
+        http1,
       ] + http + nio + tls, exclude: ["DESIGN.md"]),
     module(
       "Console",
       [
-        "Gateway", "Client", "Archives", "Cron", "GRPC", "Masking", "Messages", "SystemClock",
-        "Units",
+        "Gateway", "APISchema", "Client", "Archives", "Cron", "GRPC", "Masking", "Messages",
+        "SystemClock", "Units",
       ]
         + http + nio,
       exclude: ["DESIGN.md", "Assets"]),
@@ -214,7 +216,8 @@ let package = Package(
       "Control",
       [
         "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine", "GRPC",
-        "JobImport", "Certificates", "Messages", "SystemClock", "Sealing", "Units", arguments,
+        "APISchema", "JobImport", "Certificates", "Messages", "SystemClock", "Sealing", "Units",
+        arguments,
       ] + nio),
 
     module(
@@ -369,7 +372,7 @@ let package = Package(
       "GatewayTests",
       [
         "TestKit", "NetworkTestKit", "Gateway", "Client", "GRPC", "Certificates", "Messages",
-        "Units", logging,
+        "APISchema", "Units", logging,
       ] + http + nio),
     tests("ConsoleTests", ["TestKit", "Console", "Messages", "Units"]),
     tests(
@@ -383,7 +386,7 @@ let package = Package(
       "ControlTests",
       [
         "TestKit", "Control", "Console", "Client", "GRPC", "Certificates", "Messages", "Units",
-        arguments,
+        "APISchema", "StateMachine", arguments,
       ]),
     tests("WorkloadTests", ["Workload", "Checkers", "Messages", "Units"]),
     tests(

@@ -1,3 +1,4 @@
+import APISchema
 import Certificates
 import Client
 public import GRPC

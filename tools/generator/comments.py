@@ -1,4 +1,6 @@
-"""Sources/Gateway/Generated/Comments.swift: the comments of the API, for its OpenAPI document."""
+"""Sources/APISchema/Generated/CommentText.swift: the comments of the API, for OpenAPI and help texts."""
+
+from itertools import groupby
 
 
 def documented(file):
@@ -14,18 +16,21 @@ def documented(file):
                 yield f"{message.full_name}.{field.name}", field.docs or of_group
 
 
+def one_line(docs):
+    return "\t".join(" ".join(lines) for has_text, lines in groupby(docs, bool) if has_text)
+
+
 def comments(files):
     lines = [
         "// Made by tools/generate from proto/; do not edit.",
         "// swift-format-ignore-file",
         "",
-        "/// The comments of `proto/`, which the embedded descriptors lack.",
-        "enum Comments {",
-        "  /// One a line: a full name, a space, and the comment.",
+        "extension Comments {",
+        "  /// Each line has a full name, a space, and the comment. Tabs separate its paragraphs.",
         '  static let text = ##"""',
     ]
     for file in files:
         if file.package == "carillon.v1":
-            lines += [f"    {name} {' '.join(docs)}" for name, docs in documented(file) if docs]
+            lines += [f"    {name} {one_line(docs)}" for name, docs in documented(file) if docs]
     lines += ['    """##', "}", ""]
-    return {"Sources/Gateway/Generated/Comments.swift": "\n".join(lines)}
+    return {"Sources/APISchema/Generated/CommentText.swift": "\n".join(lines)}

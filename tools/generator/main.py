@@ -8,6 +8,7 @@ import tempfile
 import assets
 import carriers
 import comments
+import forms
 import methods
 import model
 import python
@@ -16,12 +17,12 @@ import swift
 
 ROOTS = ("carillon", "google", "grpc")
 OWNED = (
+    "Sources/APISchema/Generated",
     "Sources/CMessages/generated",
     "Sources/CMessages/include",
     "Sources/Console/Generated",
     "Sources/Functions/Generated",
     "Sources/Messages/Generated",
-    "Sources/Gateway/Generated",
     "proto/python/carillon/api",
 )
 BY_HAND = {
@@ -63,6 +64,7 @@ def make():
     outputs.update(swift.Generator(files, members, descriptors, table).outputs())
     outputs.update(methods.methods(files, table))
     outputs.update(comments.comments(files))
+    outputs.update(forms.job_rows(files))
     outputs.update(assets.assets())
     outputs.update(python.outputs(files))
     return outputs

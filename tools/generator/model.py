@@ -8,6 +8,7 @@ DEPRECATED_FIELD_OPTION, DEPRECATED_VALUE_OPTION = 3, 1
 JSON_OPTION, SEALED_OPTION, ROLE_OPTION, HTTP_OPTION = 50002, 50001, 50003, 72295728
 SINCE_OPTION, WORDING_OPTION, OUTPUT_ONLY_OPTION = 50004, 50005, 50008
 VALUE_SINCE_OPTION, METHOD_SINCE_OPTION, FIRST_RELEASE_OPTION = 50006, 50007, 50009
+SIZE_OPTION, NO_FLAG_OPTION = 50010, 50016
 
 
 class Docs:
@@ -42,6 +43,8 @@ class Field:
         self.is_output_only = bool(one(options, OUTPUT_ONLY_OPTION, 0))
         self.is_deprecated = bool(one(options, DEPRECATED_FIELD_OPTION, 0))
         self.is_in_first_release = bool(one(options, FIRST_RELEASE_OPTION, 0))
+        self.is_size = bool(one(options, SIZE_OPTION, 0))
+        self.has_no_flag = bool(one(options, NO_FLAG_OPTION, 0))
         self.docs = docs
         self.is_repeated = self.label == REPEATED
 

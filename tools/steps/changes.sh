@@ -10,7 +10,7 @@ watched_paths=(
   'commands: '{Sources/{Control,clusterd},Tests/ProcessTests}
   'python: '{Sources/{GRPC,HTTP2,Services},proto/carillon}
   'py-library: '{proto/python,Tests/InteropTests/library}
-  'rest: '{Sources/Gateway,Tests/InteropTests/rest}
+  'rest: '{Sources/{Gateway,APISchema},Tests/InteropTests/rest}
   'handlers: '{Sources/{Functions,Worker,Sandbox,CLinux},Tests/InteropTests/handlers}
   'notices: '{Sources/Notices,Tests/InteropTests/notices}
   'console: '{Sources/Console,Tests/InteropTests/console}

@@ -99,8 +99,12 @@ struct FormValues: Sendable {
 
   /// `KEY=VALUE`, one a line.
   func labels(_ name: String) throws(Failure) -> [Label] {
+    try FormValues.labels(in: self[name], field: name)
+  }
+
+  static func labels(in text: String, field name: String) throws(Failure) -> [Label] {
     var labels: [Label] = []
-    let lines = self[name].split(separator: "\n", maxSplits: FormValues.maxItems)
+    let lines = text.split(separator: "\n", maxSplits: FormValues.maxItems)
     guard lines.count <= FormValues.maxItems else {
       throw .field(name, .fieldInvalid, "it has more than \(FormValues.maxItems) lines")
     }

@@ -6,32 +6,38 @@ internal import Units
 enum ExecutionOptions: FlagTable {
   static let type = MessageType(EnqueueRequest.self)
 
-  static let rows: [FlagRow] =
-    [
-      FlagRow(
-        "content_type", "content-type", "Of the payload (default: application/json).",
-        valueName: "type"),
-      FlagRow("payload", "payload", "JSON, @file, or @- for standard input."),
-      FlagRow(
-        "queue", "queue", "Instead of the job's queue.", valueName: "name",
-        completion: Completion.queues),
-      FlagRow("priority", "priority", "1 (highest) to 9."),
-      FlagRow("labels", "label", "A label to find it by; may be repeated."),
-      FlagRow("delay", "delay", "Start no sooner than after this span."),
-      FlagRow("not_before_time", "not-before", "Start no sooner than at this local time."),
-      FlagRow("start_by_time", "start-by", "It expires if it has not started by this local time."),
-      FlagRow(
-        "dedup_key", "dedup-key", "The job has at most one live execution with this key.",
-        valueName: "key"),
-      FlagRow(
-        "deduplication.conflict", "on-duplicate",
-        "If that key is taken (default: as the job says, or keep)."
-      ),
-      FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
-      FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
-    ] + RequestFlags.ofExecution + PlacementFlags.rows + FlowFlags.ofExecution
-    + LimitFlags.ofExecution
-    + AttemptFlags.ofExecution
+  static let rows: [FlagRow] = [
+    own,
+    JobOptions.rowsOfExecution("deduplication.key_pointer", "deduplication.window", "placement"),
+    FlowFlags.ofExecution, LimitFlags.ofExecution, JobOptions.rowsOfExecution("timeouts", "retry"),
+  ].flatMap { $0 }
+
+  private static let own: [FlagRow] = [
+    FlagRow(
+      "content_type", "content-type", "Of the payload (default: application/json).",
+      valueName: "type"),
+    FlagRow("payload", "payload", "JSON, @file, or @- for standard input."),
+    FlagRow(
+      "queue", "queue", "Instead of the job's queue.", valueName: "name",
+      completion: Completion.queues),
+    FlagRow("priority", "priority", "1 (highest) to 9."),
+    FlagRow("labels", "label", "A label to find it by; may be repeated."),
+    FlagRow("delay", "delay", "Start no sooner than after this span."),
+    FlagRow("not_before_time", "not-before", "Start no sooner than at this local time."),
+    FlagRow("start_by_time", "start-by", "It expires if it has not started by this local time."),
+    FlagRow(
+      "dedup_key", "dedup-key", "The job has at most one live execution with this key.",
+      valueName: "key"),
+    FlagRow(
+      "deduplication.conflict", "on-duplicate",
+      "If that key is taken (default: as the job says, or keep)."
+    ),
+    FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
+    FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
+    FlagRow(
+      "finish_by_time", "finish-by",
+      "Report the execution as late if it has not finished by this local time."),
+  ]
 }
 
 struct ExecutionRun: ClusterCommand {

@@ -1,89 +1,89 @@
+internal import APISchema
 internal import ArgumentParser
 internal import Messages
 internal import Units
 
-/// The flags of `job create` and `job update`: one row for each field.
+/// The flags of `job create` and `job update`. They are derived from the fields of `Job` in `proto/`, so
+/// only a field with a syntax of its own is named here.
 enum JobOptions: FlagTable {
   static let type = StatedJob.type
 
-  static let rows = [
-    general, process, ending, PlacementFlags.rows, FlowFlags.ofJob, LimitFlags.ofJob,
-    RequestFlags.ofJob,
-    notices, reminders,
-    AttemptFlags.ofJob,
-    protection, limits,
-    retention,
-  ].flatMap { $0 }
+  static let rows: [FlagRow] = FieldInfo.job.filter(\.isEditable).flatMap { info in
+    info.path == "command" ? [row(for: info), scriptRow(beside: info)] : [row(for: info)]
+  }
 
-  private static let general: [FlagRow] = [
-    FlagRow(
-      "handler", "handler",
-      "A file of the module, a function in one, or a name that workers offer.",
-      valueName: "name"),
-    FlagRow(
-      "module", "module", "The module whose files it runs.", valueName: "name",
-      completion: Completion.modules),
-    FlagRow("description", "description", "What it is for."),
-    FlagRow("enabled", "enable", "Whether its executions start; a new job is enabled."),
-    FlagRow(
-      "queue", "queue", "The queue of its executions.", valueName: "name",
-      completion: Completion.queues),
-    FlagRow("priority", "priority", "1 (highest) to 9 (default: 5)."),
-    FlagRow("concurrency.limit", "concurrency", "The most executions at a time; 0 is no limit."),
-    FlagRow(
-      "schedule", "schedule", "A cron expression, for a schedule named 'default'; or @reboot.",
-      valueName: "cron"),
-    FlagRow("zone", "zone", "The IANA zone of that schedule (default: UTC).", valueName: "zone"),
-    FlagRow("config", "config", "JSON, or @file, that every execution gets."),
-    FlagRow(
-      "payload_schema", "payload-schema",
-      "A JSON Schema that each payload has to satisfy; - is standard input.", valueName: "file",
-      completion: .file(), clearFlag: "no-payload-schema"
-    ) { ["payload_schema": .bytes(try schema($0[0]))] },
-    FlagRow("labels", "label", "A label of the job; may be repeated.", clearFlag: "no-labels"),
-    FlagRow(
-      "indexed_labels", "index-label",
-      "A label that lists find by an index, also taken from the payload; up to four times.",
-      valueName: "key[=/pointer]", clearFlag: "no-index-labels"
-    ) { ["indexed_labels": .list(try $0.map { FieldValues(of: try indexedLabel($0)) })] },
-  ]
+  /// Returns the flag of a job's field, for another message that has the same field.
+  static func row(_ path: String) -> FlagRow { row(for: FieldInfo.job(path)) }
 
-  private static let limits: [FlagRow] = [
-    FlagRow(
-      "resources.memory_bytes", "memory",
-      "The most memory of an attempt, as in 512MiB; above it the attempt is killed."),
-    FlagRow("resources.cpu_time", "cpu-time", "The most CPU time of an attempt, as in 90s."),
-    FlagRow(
-      "resources.cpu_permille", "cpu-permille",
-      "Its share of CPU, where 1000 is one core."),
-    FlagRow("resources.processes", "processes", "The most processes of an attempt."),
-    FlagRow("resources.open_files", "open-files", "The most open files of each of its processes."),
-    FlagRow(
-      "resources.file_bytes", "file-size",
-      "The largest file that it may write (default: 1GiB; a command: any)."),
-    FlagRow(
-      "resources.scratch_bytes", "scratch-size",
-      "The most data in its directory."),
-    FlagRow(
-      "resources.network", "network",
-      "Whether it has the network in a sandbox (default: no)."),
-    FlagRow(
-      "resources.strict", "strict-limits",
-      "Whether it waits for a worker that enforces all its limits."),
-  ]
+  /// Returns the flags of the fields at or inside `paths` for one execution. Their help omits the
+  /// defaults, because an execution takes its defaults from its job.
+  static func rowsOfExecution(_ paths: String...) -> [FlagRow] {
+    FieldInfo.job.filter { $0.isEditable && paths.contains(where: $0.path.isOrIsIn) }
+      .map { row(for: $0, showsDefault: false) }
+  }
 
-  private static let retention: [FlagRow] =
-    ["completed", "failed", "cancelled"].flatMap { outcome -> [FlagRow] in
-      let (path, flag) = ("retention.\(outcome)", "keep-\(outcome)")
-      return [
-        FlagRow("\(path).age", flag, "How long its \(outcome) executions are kept, as in 7d."),
-        FlagRow("\(path).count", "\(flag)-count", "The most of them that are kept."),
-        FlagRow("\(path).bytes", "\(flag)-size", "The most space that they take."),
-      ]
-    } + [
-      FlagRow(
-        "retention.keep_last", "keep-last", "So many of its newest executions stay in any case.")
-    ]
+  private static func row(for info: FieldInfo, showsDefault: Bool = true) -> FlagRow {
+    var row = FlagRow(info, showsDefault: showsDefault)
+    switch info.path {
+    case "module": row.completion = Completion.modules
+    case "queue": row.completion = Completion.queues
+    case "config": row.help += " Give the JSON itself, or @file."
+    // Recipients may also be separated by commas.
+    case "notify.to": row.read = nil
+    case "placement.required", "placement.preferred": row = PlacementFlags.adapting(row)
+    case "payload_schema":
+      row.help += " Use - to read it from standard input."
+      row.completion = .file()
+      row.read = { ["payload_schema": .bytes(try schema($0[0]))] }
+    case "indexed_labels":
+      row.read = { ["indexed_labels": .list(try $0.map { FieldValues(of: try indexedLabel($0)) })] }
+    case "secrets":
+      row.help += " Write \(SecretReference.textForms)."
+      row.read = { ["secrets": .list(try $0.map { FieldValues(of: try secret($0)) })] }
+    case "steps":
+      row.help += " JSON after a space is the step's payload."
+      row.read = { ["steps": .list(try $0.map { FieldValues(of: try FlowFlags.step($0)) })] }
+    case "target":
+      row.completion = .list(["all", "one"])
+      row.read = { try FlowFlags.target($0[0]) }
+    case "rate": row.read = { try LimitFlags.rate($0[0]) }
+    case "pools":
+      row.completion = Pool.completion
+      row.read = { try LimitFlags.pools($0) }
+    case "deduplication":
+      row = rule(row, "conflict", FieldInfo.job("deduplication.conflict").choices.map(\.word))
+    case "approval": row = rule(row, "by", ["operator", "admin"])
+    default: break
+    }
+    return row
+  }
+
+  private static func scriptRow(beside command: FieldInfo) -> FlagRow {
+    var row = FlagRow(
+      command.path, "script",
+      "A script file of up to 64 KiB to store as the command. Use - to read standard input.",
+      valueName: "file", completion: .file()
+    ) { ["command": .text(try script($0[0]))] }
+    row.group = command.group
+    return row
+  }
+
+  /// Makes the flag of a message set one enum field in it. An empty value removes the whole message.
+  private static func rule(_ row: FlagRow, _ field: String, _ words: [String]) -> FlagRow {
+    let (path, flag, list) = ("\(row.path).\(field)", row.flag, words.joined(separator: ", "))
+    var row = row
+    row.help += " One of \(list)."
+    (row.valueName, row.completion) = ("choice", .list(words))
+    row.read = { texts in
+      guard words.contains(texts[0].lowercased()), let kind = type[path]?.kind else {
+        throw Problem(
+          "--\(flag): invalid value '\(Table.cut(texts[0], to: 80))': use one of \(list)",
+          status: .usage)
+      }
+      return [path: try FieldValue(texts[0], as: kind, for: "--\(flag)")]
+    }
+    return row
+  }
 
   /// Also takes `@file`, as `--config` does.
   static func schema(_ file: String, removedBy command: String = "job update --no-payload-schema")
@@ -116,6 +116,30 @@ enum JobOptions: FlagTable {
         status: .usage)
     }
     return IndexedLabel(key: String(parts[0]), pointer: parts.count == 1 ? "" : String(parts[1]))
+  }
+
+  private static func script(_ path: String) throws -> String {
+    guard let bytes = try JSONFile.text(path, limit: 1 << 20) else {
+      throw Problem(
+        "there is no file \(path)", hint: "--command takes the line itself", status: .missing)
+    }
+    let name = path == "-" ? "standard input" : path
+    guard !bytes.isEmpty else { throw Problem("\(name) is empty", status: .data) }
+    guard let text = String(validating: bytes, as: UTF8.self), !bytes.contains(0) else {
+      throw Problem(
+        "\(name) is no text in UTF-8", hint: "a program belongs into a module, or onto the host",
+        status: .data)
+    }
+    return text
+  }
+
+  private static func secret(_ text: String) throws -> SecretReference {
+    guard let secret = SecretReference(text: text) else {
+      throw Problem(
+        "--secret takes \(SecretReference.textForms)", hint: "as in db/password=PGPASSWORD",
+        status: .usage)
+    }
+    return secret
   }
 }
 

@@ -58,7 +58,7 @@ enum QueueOptions: FlagTable {
     FlagRow(
       "depth_limit", "depth-limit",
       "The most executions that it holds; more are refused. 0 is 10,000,000."),
-    LimitFlags.rate, LimitFlags.burst,
+    JobOptions.row("rate"), JobOptions.row("rate.burst"),
     FlagRow(
       "concurrency_per_key", "concurrency-per-key", "Like --concurrency, for each fairness key."),
     FlagRow(

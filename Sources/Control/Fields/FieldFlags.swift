@@ -1,3 +1,4 @@
+internal import APISchema
 internal import ArgumentParser
 internal import Messages
 internal import Units
@@ -17,6 +18,8 @@ struct FlagRow: Sendable {
   var clearFlag: String?
   /// Reads the values of a flag whose type does not say how.
   var read: (@Sendable ([String]) throws -> FieldValues)?
+  /// The heading under which the help lists the flag.
+  var group = FieldGroup.other
 
   init(
     _ path: String, _ flag: String, _ help: String, valueName: String? = nil,
@@ -32,6 +35,20 @@ struct FlagRow: Sendable {
     var row = self
     row.repeats = true
     return row
+  }
+}
+
+extension FlagRow {
+  /// Derives the flag from the field's comment and options in `proto/`.
+  init(_ info: FieldInfo, showsDefault: Bool = true) {
+    let help =
+      (showsDefault ? info.help : info.plainSummary) + (info.isList ? " May be repeated." : "")
+    self.init(
+      info.path, info.flag, help, valueName: info.field.options.valueName, clearFlag: info.clearFlag
+    )
+    group = info.group
+    // Paths and regular expressions may contain commas, so the values are not split.
+    if info.isList, info.field.kind == .string { read = { [info.path: .texts($0)] } }
   }
 }
 

@@ -20,7 +20,7 @@ typealias FieldValues = [String: FieldValue]
 
 extension FieldValues {
   init<Message: WireMessage>(of message: Message) {
-    self.init(WireFields(message.encoded()[...]), MessageType(Message.self))
+    self.init(WireView(message.encoded()), MessageType(Message.self))
   }
 
   func message<Message: WireMessage>(_: Message.Type = Message.self) throws(Problem) -> Message {
@@ -40,30 +40,29 @@ extension FieldValues {
   /// Whether the payload is JSON by its content type.
   var hasJSONPayload: Bool { ["", "application/json"].contains(text("content_type")) }
 
-  private init(_ wire: WireFields, _ type: MessageType) {
+  private init(_ wire: WireView, _ type: MessageType) {
     self.init()
     for field in type.fields {
-      let inner = wire.messages(field.kind.holdsMessages ? field.number : 0)
+      guard let last = wire.last(field.number) else { continue }
+      let (all, content) = (
+        wire.messages(field.number), WireView(wire.bytes, last.content ?? 0..<0)
+      )
       var value: FieldValue?
       switch field.kind {
-      case .bool, .number, .size, .choice: value = wire.number(field.number).map { .number($0) }
-      case .text: value = wire.text(field.number).map { .text($0) }
-      case .texts: value = wire.texts(field.number).map { .texts($0) }
-      case .choices(let all):
-        value = wire.packedNumbers(field.number).map { numbers in
-          .texts(numbers.map { FieldValue.number($0).text(as: .choice(all)) })
-        }
-      case .numbers: value = wire.packedNumbers(field.number).map { .texts($0.map { String($0) }) }
-      case .json: value = wire.bytes(field.number).map { .bytes($0) }
-      case .duration: value = inner.last.map { .duration(.microseconds(Self.microseconds($0))) }
-      case .time: value = inner.last.map { .time(Instant(microseconds: Self.microseconds($0))) }
-      case .labels:
-        let labels = inner.map { Label($0.text(1) ?? "", $0.text(2) ?? "") }
-        value = labels.isEmpty ? nil : .labels(labels)
-      case .list(let name):
-        value = inner.isEmpty ? nil : .list(inner.map { Self($0, MessageType(named: name)) })
+      case .bool, .number, .size, .choice: value = .number(last.value)
+      case .text: value = .text(wire.text(field.number))
+      case .texts: value = .texts(all.map { String(decoding: $0.bytes[$0.range], as: UTF8.self) })
+      case .choices(let choices):
+        value = .texts(
+          content.packed(.varint).map { FieldValue.number($0).text(as: .choice(choices)) })
+      case .numbers: value = .texts(content.packed(.varint).map { String($0) })
+      case .json: value = .bytes(Bytes(wire.content(field.number)))
+      case .duration: value = .duration(.microseconds(Self.microseconds(content)))
+      case .time: value = .time(Instant(microseconds: Self.microseconds(content)))
+      case .labels: value = .labels(all.map { Label($0.text(1), $0.text(2)) })
+      case .list(let name): value = .list(all.map { Self($0, MessageType(named: name)) })
       case .message(let name):
-        for (path, value) in Self(inner.last ?? WireFields(), MessageType(named: name)) {
+        for (path, value) in Self(content, MessageType(named: name)) {
           self["\(field.name).\(path)"] = value
         }
       case .other: break
@@ -73,61 +72,55 @@ extension FieldValues {
   }
 
   private func encoded(as type: MessageType, under prefix: String = "") -> Bytes {
-    type.fields.flatMap { field -> Bytes in
-      func encode(_ content: Bytes) -> Bytes { WireFields.encode(field.number, content: content) }
+    var bytes = Bytes()
+    for field in type.fields {
+      func add(_ content: some Collection<UInt8>) {
+        bytes.appendField(field.number, content: content)
+      }
+      func add(number: UInt64) { bytes.appendField(field.number, varint: number) }
       switch (self[prefix + field.name], field.kind) {
       case (_, .message(let name)):
         let inner = encoded(as: MessageType(named: name), under: "\(prefix)\(field.name).")
-        return inner.isEmpty ? [] : encode(inner)
-      case (.number(let number)?, _):
-        return number == 0 && field.oneof == nil
-          ? [] : WireFields.encode(field.number, number: number)
-      case (.text(let text)?, _): return encode(Bytes(text.utf8))
+        if !inner.isEmpty { add(inner) }
+      case (.number(let number)?, _): if number != 0 || field.oneof != nil { add(number: number) }
+      case (.text(let text)?, _): add(text.utf8)
       case (.texts(let words)?, .choices(let all)):
-        return words.compactMap { word in all.first { FieldValue.word($0.name) == word } }
-          .flatMap { WireFields.encode(field.number, number: $0.number) }
-      case (.texts(let texts)?, .numbers):
-        return texts.compactMap { UInt64($0) }.flatMap {
-          WireFields.encode(field.number, number: $0)
+        for word in words {
+          if let choice = all.first(where: { FieldValue.word($0.name) == word }) {
+            add(number: choice.number)
+          }
         }
-      case (.texts(let texts)?, _): return texts.flatMap { encode(Bytes($0.utf8)) }
-      case (.bytes(let bytes)?, _): return encode(bytes)
+      case (.texts(let texts)?, .numbers):
+        for number in texts.compactMap({ UInt64($0) }) { add(number: number) }
+      case (.texts(let texts)?, _): for text in texts { add(text.utf8) }
+      case (.bytes(let content)?, _): add(content)
       case (.duration(let duration)?, _):
-        return encode(
-          Self.encoded(seconds: duration.microseconds / 1_000_000, of: duration.microseconds))
-      case (.time(let time)?, _):
-        return encode(Self.encoded(seconds: time.seconds, of: time.microseconds))
+        add(Self.encoded(seconds: duration.microseconds / 1_000_000, of: duration.microseconds))
+      case (.time(let time)?, _): add(Self.encoded(seconds: time.seconds, of: time.microseconds))
       case (.labels(let labels)?, _):
-        return labels.flatMap {
-          encode(
-            WireFields.encode(1, content: Bytes($0.key.utf8))
-              + WireFields.encode(2, content: Bytes($0.value.utf8)))
+        for label in labels {
+          bytes.appendMessage(field.number) {
+            $0.appendField(1, content: label.key.utf8)
+            $0.appendField(2, content: label.value.utf8)
+          }
         }
       case (.list(let items)?, .list(let name)):
-        return items.flatMap { encode($0.encoded(as: MessageType(named: name))) }
-      case (.list?, _), (nil, _): return []
+        for item in items { add(item.encoded(as: MessageType(named: name))) }
+      case (.list?, _), (nil, _): break
       }
     }
+    return bytes
   }
 
-  /// Of a Duration or a Timestamp.
-  private static func microseconds(_ wire: WireFields) -> Int64 {
-    Int64(bitPattern: wire.number(1) ?? 0) * 1_000_000
-      + Int64(bitPattern: wire.number(2) ?? 0) / 1_000
+  /// Reads a Duration or a Timestamp.
+  private static func microseconds(_ wire: WireView) -> Int64 {
+    Int64(bitPattern: wire.number(1)) * 1_000_000 + Int64(bitPattern: wire.number(2)) / 1_000
   }
 
   private static func encoded(seconds: Int64, of microseconds: Int64) -> Bytes {
-    let nanoseconds = (microseconds - seconds * 1_000_000) * 1_000
-    return WireFields.encode(1, number: UInt64(bitPattern: seconds))
-      + WireFields.encode(2, number: UInt64(bitPattern: nanoseconds))
-  }
-}
-
-extension MessageType.Field.Kind {
-  fileprivate var holdsMessages: Bool {
-    switch self {
-    case .duration, .time, .labels, .list, .message: true
-    case .bool, .number, .size, .choice, .choices, .numbers, .text, .texts, .json, .other: false
-    }
+    var bytes = Bytes()
+    bytes.appendField(1, varint: UInt64(bitPattern: seconds))
+    bytes.appendField(2, varint: UInt64(bitPattern: (microseconds - seconds * 1_000_000) * 1_000))
+    return bytes
   }
 }

@@ -1,7 +1,8 @@
+internal import APISchema
 internal import Messages
-internal import Units
 
-/// A message of the API with the fields that a request may set, from the embedded descriptors.
+/// A view of a message of `Schema.api`: the fields that a request may set, by the kind of value that
+/// people type for them.
 struct MessageType: Sendable {
   struct Field: Sendable {
     enum Kind: Hashable, Sendable {
@@ -31,7 +32,7 @@ struct MessageType: Sendable {
     var number: Int
     var kind: Kind
     /// The index of its `oneof`. Such a field tells zero from absent.
-    var oneof: UInt64?
+    var oneof: Int?
   }
 
   /// A field that holds a value, at any depth.
@@ -49,8 +50,25 @@ struct MessageType: Sendable {
   init(_ message: (some WireMessage).Type) { self.init(named: message.typeName) }
 
   init(named name: String) {
-    guard let type = MessageType.all[name] else { preconditionFailure("no message is \(name)") }
+    guard let type = MessageType.all[name] else { preconditionFailure("unknown message \(name)") }
     self = type
+  }
+
+  private static let all = Dictionary(
+    uniqueKeysWithValues: Schema.api.messages.map { ($0.name, MessageType(declared: $0)) })
+
+  private init(declared: APISchema.MessageType) {
+    for field in declared.declaredFields {
+      guard field.isWritable else {
+        unwritable[field.name] = field.options.isOutputOnly
+        unwritable[field.jsonName] = field.options.isOutputOnly
+        continue
+      }
+      fields.append(
+        Field(
+          name: field.name, jsonName: field.jsonName, number: field.number,
+          kind: MessageType.kind(of: field), oneof: field.options.group))
+    }
   }
 
   var leaves: [Leaf] {
@@ -73,74 +91,26 @@ struct MessageType: Sendable {
     return MessageType(named: name)[String(parts[1])]
   }
 
-  // MARK: Reading descriptors; descriptor.proto and options.proto have the numbers.
-
-  private static let (json, since, valueSince, outputOnly) = (50_002, 50_004, 50_006, 50_008)
-
-  private static let all: [String: MessageType] = {
-    var messages: [String: WireFields] = [:]
-    var enums: [String: WireFields] = [:]
-    func add(_ declared: [WireFields], _ declaredEnums: [WireFields], in scope: String) {
-      for one in declaredEnums { enums["\(scope).\(one.text(1) ?? "")"] = one }
-      for message in declared {
-        let name = "\(scope).\(message.text(1) ?? "")"
-        messages[name] = message
-        add(message.messages(3), message.messages(4), in: name)
-      }
+  private static func kind(of field: APISchema.Field) -> Field.Kind {
+    let isList = field.options.isRepeated
+    if let inner = Schema.api.type(of: field) {
+      return isList ? .list(of: inner.name) : .message(inner.name)
     }
-    for name in [
-      "types", "jobs", "schedules", "executions", "settings", "events", "consumers", "notices",
-      "secrets", "queues", "options",
-    ] {
-      let file = WireFields(Descriptors.file(named: "carillon/v1/\(name).proto")?[...] ?? [])
-      add(file.messages(4), file.messages(5), in: "carillon.v1")
+    if let values = Schema.api.enumType(of: field)?.writableValues {
+      let choices = values.map { Field.Choice(name: $0.name, number: UInt64($0.number)) }
+      return isList ? .choices(choices) : .choice(choices)
     }
-    return messages.mapValues { MessageType($0, messages, enums) }
-  }()
-
-  private init(
-    _ message: WireFields, _ messages: [String: WireFields], _ enums: [String: WireFields]
-  ) {
-    for field in message.messages(2) {
-      let options = field.messages(8).first ?? WireFields()
-      let (name, jsonName) = (field.text(1) ?? "", field.text(10) ?? "")
-      let isOutputOnly = options.number(MessageType.outputOnly) == 1
-      guard options.number(MessageType.since) != nil, !isOutputOnly else {
-        (unwritable[name], unwritable[jsonName]) = (isOutputOnly, isOutputOnly)
-        continue
-      }
-      let isJSON = options.number(MessageType.json) == 1
-      fields.append(
-        Field(
-          name: name, jsonName: jsonName, number: Int(field.number(3) ?? 0),
-          kind: isJSON ? .json : MessageType.kind(of: field, messages, enums),
-          oneof: field.number(9)))
-    }
-  }
-
-  private static func kind(
-    of field: WireFields, _ messages: [String: WireFields], _ enums: [String: WireFields]
-  ) -> Field.Kind {
-    let type = String((field.text(6) ?? "").dropFirst())
-    if let values = enums[type]?.messages(2) {
-      let served = values.filter { $0.messages(3).first?.number(valueSince) != nil }
-        .map { Field.Choice(name: $0.text(1) ?? "", number: $0.number(2) ?? 0) }
-      return field.number(4) == 3 ? .choices(served) : .choice(served)
-    }
-    if field.number(4) == 3 {
-      if field.number(5) == 9 { return .texts }
-      if field.number(5) == 5 { return .numbers }
-      guard let element = messages[type] else { return .other }
-      return element.messages(7).first?.number(7) == 1 ? .labels : .list(of: type)
-    }
-    if type == "google.protobuf.Duration" { return .duration }
-    if type == "google.protobuf.Timestamp" { return .time }
-    if messages[type] != nil { return .message(type) }
-    switch field.number(5) {
-    case 4: return field.text(1)?.contains("bytes") == true ? .size : .number(max: .max)
-    case 8: return .bool
-    case 9: return .text
-    case 13: return .number(max: UInt64(UInt32.max))
+    switch (field.kind, isList) {
+    case (.string, true): return .texts
+    case (.int32, true): return .numbers
+    case (.string, false): return .text
+    case (.bool, false): return .bool
+    case (.uint32, false): return .number(max: UInt64(UInt32.max))
+    case (.uint64, false): return field.options.isSize ? .size : .number(max: .max)
+    case (.json, false): return .json
+    case (.duration, false): return .duration
+    case (.timestamp, false): return .time
+    case (.map, false): return .labels
     default: return .other
     }
   }

@@ -4,15 +4,12 @@ internal import Messages
 /// `--on` and `--prefer`: as options of their own, and as rows for a table.
 struct PlacementFlags: ParsableArguments {
   private static let onHelp =
-    "Only on workers with this label, as in host=db1, or that match a selector; may be repeated."
-  private static let preferHelp = "Like --on, but other workers run it if these have no room."
+    "Run only on workers that have this label, such as host=db1, or match this selector. May be repeated."
+  private static let preferHelp =
+    "Like --on, but other workers are used if the matching ones have no capacity."
 
   @Option(help: ArgumentHelp(onHelp, valueName: "key=value")) var on: [String] = []
   @Option(help: ArgumentHelp(preferHelp, valueName: "key=value")) var prefer: [String] = []
-
-  static let rows = [
-    row("placement.required", "on", onHelp), row("placement.preferred", "prefer", preferHelp),
-  ]
 
   func placement() throws -> Placement? {
     let placement = Placement(
@@ -20,10 +17,13 @@ struct PlacementFlags: ParsableArguments {
     return placement == Placement() ? nil : placement
   }
 
-  private static func row(_ path: String, _ flag: String, _ help: String) -> FlagRow {
-    FlagRow(path, flag, help, valueName: "key=value") { texts in
-      texts == [""] ? [:] : [path: .text(try selector(texts, flag))]
-    }.repeating
+  /// Gives the flag of a selector field the syntax and help of these options.
+  static func adapting(_ row: FlagRow) -> FlagRow {
+    let (path, flag) = (row.path, row.flag)
+    var row = row.repeating
+    (row.help, row.valueName) = (flag == "on" ? onHelp : preferHelp, "key=value")
+    row.read = { texts in texts == [""] ? [:] : [path: .text(try selector(texts, flag))] }
+    return row
   }
 
   /// All of `texts` have to hold. A worker has one value for a key, so several values are alternatives.

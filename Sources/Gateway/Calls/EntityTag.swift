@@ -1,3 +1,4 @@
+import APISchema
 import HTTPTypes
 import Messages
 import Units

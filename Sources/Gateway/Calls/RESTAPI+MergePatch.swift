@@ -1,3 +1,4 @@
+import APISchema
 import Client
 import GRPC
 import HTTPTypes

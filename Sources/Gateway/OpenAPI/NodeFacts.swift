@@ -1,3 +1,4 @@
+import APISchema
 import Messages
 
 /// What the node does and `proto/` does not say. Tests/InteropTests/rest/test_document.py compares it

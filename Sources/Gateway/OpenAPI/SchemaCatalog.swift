@@ -1,3 +1,4 @@
+import APISchema
 import Messages
 
 /// The JSON Schemas of the messages that the routes use. A message has one schema for answers and one,
@@ -7,19 +8,15 @@ struct SchemaCatalog {
 
   private let schema: Schema
   private var made: [String: JSON] = [:]
-  private let comments: [Substring: String]
   /// The messages in the requests of writes, where the option `since` says what is served.
   private var written: Set<String> = []
 
   init(_ schema: Schema, routes: [Route]) {
     self.schema = schema
-    let lines = Comments.text.split(separator: "\n").map { $0.split(separator: " ", maxSplits: 1) }
-    comments = Dictionary(lines.map { ($0[0], String($0[$0.count - 1])) }) { first, _ in first }
     var pending = routes.filter { $0.method.since != nil }.map(\.request)
     while let type = pending.popLast() {
       guard written.insert(type.name).inserted else { continue }
-      pending += type.fields.filter { $0.options.hasSince && !$0.options.isOutputOnly }.compactMap(
-        schema.type)
+      pending += type.fields.filter(\.isWritable).compactMap(schema.type)
     }
   }
 
@@ -27,7 +24,10 @@ struct SchemaCatalog {
     made.sorted { $0.key < $1.key }.map { JSON.Member($0.key, $0.value) }
   }
 
-  func comment(on name: String) -> JSON? { comments[name[...]].map(JSON.string) }
+  func comment(on name: String) -> JSON? {
+    let paragraphs = Comments.paragraphs(on: name)
+    return paragraphs.isEmpty ? nil : .string(paragraphs.joined(separator: " "))
+  }
 
   /// The description of a field in a request, and a mark if the node refuses the field.
   func describe(_ value: JSON, as field: Field, of type: MessageType, _ text: JSON?) -> JSON {

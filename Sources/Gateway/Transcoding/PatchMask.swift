@@ -1,3 +1,4 @@
+import APISchema
 import Messages
 
 /// The update mask of a PATCH: the fields that its body names.

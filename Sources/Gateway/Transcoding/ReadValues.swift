@@ -1,3 +1,4 @@
+import APISchema
 import Units
 
 /// Lets a client change one spelling of a field in a resource that it has read, and write the whole

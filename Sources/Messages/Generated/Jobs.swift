@@ -7,107 +7,151 @@ public import Units
 /// A definition. An execution keeps the version that it was created with, except that a waiting one follows a
 /// change of the placement. Waiting executions of a module's job follow the newest version.
 public struct Job: WireMessage {
+  /// The job's name: lower-case letters, digits, dots, dashes and underscores. Required.
   public var name: String = ""
   public var id: String = ""
   public var version: UInt64 = 0
-  /// The module whose files it runs, by name or id. The job follows that module: to each new version,
-  /// out of service while it is disabled, and into its deletion.
+  /// The module whose files the job runs, by name or ID.
+  ///
+  /// The job follows its module: it runs each new version, stops while the module is disabled, and is
+  /// deleted with it.
   public var module: String = ""
-  /// A file, or a function in one: `jobs/sync.py#run`.
+  /// A file in the module, a function in a file (`jobs/sync.py#run`), or a handler name that workers
+  /// offer.
+  ///
+  /// A job needs a handler, a command or steps.
   public var handler: String = ""
   public var enabled: Bool?
+  /// A description of what the job does.
   public var description: String = ""
+  /// The queue in which the job's executions wait. Default: the queue named `default`.
   public var queue: String = ""
-  /// 1 is the highest, 9 the lowest; 0 is 5.
+  /// The priority, from 1 (highest) to 9 (lowest). Default: 5.
   public var priority: UInt32 = 0
-  /// JSON, handed to every execution.
+  /// JSON that is passed to every execution.
+  ///
+  /// A handler reads it from the file `$CARILLON_CONFIG`.
   public var config: Bytes = []
+  /// When a failed attempt is retried.
   public var retry: RetryPolicy?
+  /// Time limits for attempts and executions.
   public var timeouts: Timeouts?
+  /// Limits on the number of executions that run at the same time.
   public var concurrency: Concurrency?
-  /// The schedule named `default`: a cron expression; clearing it deletes that schedule.
+  /// When the job runs: a cron expression (minute, hour, day, month and weekday), `@every 10m`, `@daily`
+  /// or `@reboot`.
+  ///
+  /// This field is the job's schedule named `default`. Clearing it deletes that schedule.
   public var schedule: String = ""
+  /// The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
   public var zone: String = ""
   public var createTime: Instant?
   public var updateTime: Instant?
+  /// Labels for finding the job in lists.
   public var labels: [Label] = []
   public var creator: String = ""
-  /// How often an attempt may start.
+  /// The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced.
   public var rate: RateLimit? {
     get { rateBox?.value }
     set { rateBox = newValue.map { Box($0) } }
   }
   private var rateBox: Box<RateLimit>?
+  /// What happens to a new execution when another one already holds its deduplication key.
+  ///
   /// Without `key_pointer`, all executions that have no `dedup_key` share one key.
   public var deduplication: Deduplication?
+  /// The workers that may run the job.
   public var placement: Placement?
+  /// On how many of the matching hosts the job runs: all, a number, or one for an ordinary run. Default:
+  /// one.
   public var target: Target? {
     get { targetBox?.value }
     set { targetBox = newValue.map { Box($0) } }
   }
   private var targetBox: Box<Target>?
+  /// Resource limits for each attempt.
   public var resources: ResourceLimits? {
     get { resourcesBox?.value }
     set { resourcesBox = newValue.map { Box($0) } }
   }
   private var resourcesBox: Box<ResourceLimits>?
-  /// JSON Schema (2020-12) that each payload has to satisfy.
+  /// A JSON Schema (2020-12) that every payload must satisfy.
   public var payloadSchema: Bytes = []
+  /// Hold each execution until somebody with this role approves it.
   public var approval: Approval?
-  /// What it leaves out comes from the cluster's settings.
+  /// How long the job's finished executions are kept. The cluster's settings apply to whatever is not set
+  /// here.
   public var retention: Retention? {
     get { retentionBox?.value }
     set { retentionBox = newValue.map { Box($0) } }
   }
   private var retentionBox: Box<Retention>?
+  /// The secrets that the job receives.
   public var secrets: [SecretReference] = []
-  /// What each attempt takes, all or nothing; at most 8.
+  /// The pools from which each attempt takes units, at most 8. An attempt takes all of its units or none.
   public var pools: [PoolClaim] = []
-  /// Where the payload has the key by which starts are shared, as a JSON pointer.
+  /// A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to
+  /// start.
   public var fairnessPointer: String = ""
-  /// The share of a key without another weight: 1 to 1,000; 0 is 1.
+  /// The share of starts for a fairness key that has no weight of its own, from 1 to 1000. Default: 1.
   public var fairnessWeight: UInt32 = 0
+  /// How much log output each attempt keeps.
   public var logs: LogPolicy?
-  /// What a flow's parent does when a child does not complete.
+  /// What happens when a step, a child or the run on one host does not complete. Default: `continue` for a
+  /// job that runs on multiple hosts, otherwise `fail-parent`.
   public var childPolicy: Execution.ChildPolicy = .unspecified
-  /// At most four labels by which lists find its executions through an index.
+  /// Up to four execution labels to index for fast searches. A JSON pointer takes a label's value from the
+  /// payload.
   public var indexedLabels: [IndexedLabel] = []
-  /// Instead of `handler`: a command line or a script for `shell`, or a script that begins with `#!`. Unless
-  /// the job sets them, a command has no timeout, no retries and no limit on the size of files.
+  /// A shell command line or a script, to run instead of a handler.
+  ///
+  /// It is run by `shell`, unless it begins with `#!`. By default, a command has no timeout, no retries
+  /// and no limit on the size of files.
   public var command: String = ""
-  /// An absolute path; empty is /bin/sh.
+  /// The absolute path of the shell that runs the command. Default: /bin/sh.
   public var shell: String = ""
-  /// The standard input of a command, instead of the payload.
+  /// The standard input of the command. Default: the payload.
   public var input: String = ""
-  /// Variables for the command or handler. Nothing in the values is expanded.
+  /// Environment variables for the command or handler. Their values are not expanded.
   public var environment: [Label] = []
-  /// Where it starts: an absolute path. Empty is the user's home for a command, else a new directory.
+  /// The absolute path of the working directory. Default: the user's home for a command, and a new
+  /// directory for a handler.
   public var directory: String = ""
-  /// As whom it runs; if empty, the worker decides. It waits for a worker that may become this one.
+  /// The user that the job runs as. Default: the worker's user.
+  ///
+  /// Executions wait for a worker that is allowed to switch to this user.
   public var user: String = ""
-  /// The attempt lasts until the processes that it left in the background have ended. Else they are killed.
+  /// Wait for background processes to exit instead of killing them.
   public var waitForBackground: Bool = false
-  /// Runs once on each host that may run it, when that host has booted: cron's `@reboot`.
+  /// Run once on each eligible host after the host has booted, like `@reboot` in cron.
   public var atBoot: Bool = false
+  /// The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
   public var isolation: Isolation.Mode = .unspecified
-  /// What a handler in a sandbox may write beside its own directory: absolute paths.
+  /// Absolute paths that a sandboxed job may write to, in addition to its own directory.
   public var writablePaths: [String] = []
+  /// What is masked in the job's logs, in addition to its secrets.
   public var masking: MaskingPolicy?
+  /// Who is notified when the job is unhealthy, and about what.
   public var notify: NotifyPolicy? {
     get { notifyBox?.value }
     set { notifyBox = newValue.map { Box($0) } }
   }
   private var notifyBox: Box<NotifyPolicy>?
-  /// Instead of `handler`: other jobs, each of which runs after those that it needs. At most 100.
+  /// Other jobs to run instead of a command or handler, at most 100. Each step starts after the steps that
+  /// it needs.
   public var steps: [FlowStep] = []
-  /// The attempt ends when its command exits, and the processes that it started in the background keep
-  /// running, as they do under cron. It cannot be combined with `wait_for_background` or a sandbox.
+  /// Leave background processes running after the command has exited, as cron does.
+  ///
+  /// The attempt ends when its command exits. This field cannot be combined with `wait_for_background` or
+  /// a sandbox.
   public var keepBackground: Bool = false
   /// Exit codes from 1 to 255 that count as success, in addition to 0.
   public var successExitCodes: [Int32] = []
-  /// Written by `clusterctl import`: hashes of what it last imported, by which the next import tells a change
-  /// in the file from an operator's edit. Other clients pass it on unchanged. A job that has it and was
-  /// created disabled can be tried: its schedules are skipped, but a run that somebody requests starts.
+  /// Hashes of what `clusterctl import` last imported, which let the next import tell a change in the file
+  /// from an operator's edit. Other clients pass this field on unchanged.
+  ///
+  /// A job that has this field and was created disabled can be tried out: its scheduled runs are skipped,
+  /// but a run that somebody requests starts.
   public var importRecord: String = ""
   /// Output only.
   public var nextRunTime: Instant?

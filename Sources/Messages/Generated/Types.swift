@@ -292,7 +292,7 @@ public struct TimeRange: WireMessage {
   public init() {}
 }
 
-/// Backoff between attempts, and how many there are.
+/// How often an execution is retried, and the backoff between attempts. The defaults given here are a job's.
 public struct RetryPolicy: WireMessage {
   public enum Backoff: WireEnum {
     case unspecified
@@ -372,18 +372,30 @@ public struct RetryPolicy: WireMessage {
   }
 
   public var retries: UInt32?
+  /// Whether the delay between attempts grows or stays fixed. Default: `exponential`.
   public var backoff: RetryPolicy.Backoff = .unspecified
+  /// The delay before the first retry. Default: 1s.
   public var delay: TimeSpan?
+  /// The maximum delay between attempts. Default: 5m.
   public var maxDelay: TimeSpan?
-  /// Percent of the delay, 0 to 100, drawn by the leader and carried in the log.
+  /// The random variation of each retry delay, from 0 to 100 percent. Default: 20.
+  ///
+  /// In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter. The
+  /// leader draws the random number and records it in the log.
   public var jitterPercent: UInt32 = 0
-  /// The factor between two exponential waits, in thousandths: 1,000 to 100,000; 0 is 2,000.
+  /// The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay.
+  /// Default: 2000.
   public var multiplierPermille: UInt32 = 0
-  /// So many LOST and MEMORY in a row fail the execution as POISONED: 1 to 100; 0 is 3.
+  /// Fail the execution after this many attempts in a row have lost their worker or run out of memory,
+  /// from 1 to 100. Default: 3.
+  ///
+  /// These are the attempts that end LOST or MEMORY. The execution fails as POISONED.
   public var lostLimit: UInt32 = 0
-  /// An attempt that fails with one of these, 1 to 255, is not retried.
+  /// Exit codes from 1 to 255 after which the execution is not retried.
   public var finalExitCodes: [Int32] = []
-  /// For attempts that end LOST, INTERRUPTED or MEMORY.
+  /// What happens after an attempt is lost or interrupted. Default: `repeat`.
+  ///
+  /// It applies to attempts that end LOST, INTERRUPTED or MEMORY.
   public var onLost: RetryPolicy.OnLost = .unspecified
 
   public init(retries: UInt32? = nil, backoff: RetryPolicy.Backoff = .unspecified, delay: TimeSpan? = nil, maxDelay: TimeSpan? = nil, jitterPercent: UInt32 = 0, multiplierPermille: UInt32 = 0, lostLimit: UInt32 = 0, finalExitCodes: [Int32] = [], onLost: RetryPolicy.OnLost = .unspecified) {
@@ -402,20 +414,32 @@ public struct RetryPolicy: WireMessage {
 }
 
 public struct Timeouts: WireMessage {
-  /// Of each attempt; 300 s where it is absent.
+  /// The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command.
   public var attempt: TimeSpan?
-  /// From when the execution could first start to its end, waits and retries included: then TIMEOUT.
+  /// The maximum duration of an execution, including waits and retries.
+  ///
+  /// It counts from when the execution could first start. The execution then ends as TIMEOUT.
   public var total: TimeSpan?
-  /// The worker ends an attempt that shows neither progress nor output for this long, as TIMEOUT.
+  /// Stop an attempt that reports no progress and writes no output for this long.
+  ///
+  /// The attempt ends as TIMEOUT.
   public var progress: TimeSpan?
-  /// Not started this long after it was due: EXPIRED.
+  /// Expire an execution that has not started this long after its scheduled time.
+  ///
+  /// The execution ends as EXPIRED.
   public var startWithin: TimeSpan?
-  /// Not ended this long after it could first start: the event `execution.late` and a notice. It goes on.
+  /// Report an execution as late if it has not finished this long after it could first start. The
+  /// execution continues.
+  ///
+  /// The cluster publishes the event `execution.late` and sends a notification.
   public var finishWithin: TimeSpan?
-  /// Between SIGTERM and SIGKILL; if it is absent, the cluster's setting `kill_grace` applies.
+  /// The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.
+  ///
+  /// That setting is also named `kill_grace`.
   public var killGrace: TimeSpan?
-  /// How much longer than the setting `session_ttl` an attempt goes on while its worker has no contact with
-  /// the cluster. The execution is not granted again meanwhile.
+  /// How much longer an attempt continues while its worker cannot reach the cluster, such as 6h.
+  ///
+  /// This time is added to the setting `session_ttl`. The execution is not started elsewhere meanwhile.
   public var withoutContact: TimeSpan?
 
   public init(attempt: TimeSpan? = nil, total: TimeSpan? = nil, progress: TimeSpan? = nil, startWithin: TimeSpan? = nil, finishWithin: TimeSpan? = nil, killGrace: TimeSpan? = nil, withoutContact: TimeSpan? = nil) {
@@ -433,11 +457,13 @@ public struct Timeouts: WireMessage {
 
 /// How many may run at once.
 public struct Concurrency: WireMessage {
-  /// Of the job; 0 is without limit.
+  /// The maximum number of executions that run at the same time. Default: 0, which means no limit.
   public var limit: UInt32 = 0
-  /// Per key; 0 is without limit.
+  /// The maximum number of executions with the same concurrency key that run at the same time. Default: 0,
+  /// which means no limit.
   public var limitPerKey: UInt32 = 0
-  /// Where the key is in the payload, as a JSON pointer; a key in the request wins.
+  /// A JSON pointer to the concurrency key in the payload, such as /host. A key in the request takes
+  /// precedence.
   public var keyPointer: String = ""
 
   public init(limit: UInt32 = 0, limitPerKey: UInt32 = 0, keyPointer: String = "") {
@@ -451,13 +477,19 @@ public struct Concurrency: WireMessage {
 
 /// A token bucket.
 public struct RateLimit: WireMessage {
+  /// The number of starts in each period. A rate limit requires this field.
   public var permits: UInt32 = 0
-  /// Absent is a second.
+  /// The period of the rate limit. Default: 1s.
   public var period: TimeSpan?
-  /// How many may start at once after a quiet time; 0 is what a tenth of a second brings, and at least 1.
-  /// Only for jobs and queues.
+  /// How many executions may start at once under the rate limit after an idle period. Default: the starts
+  /// that the rate allows in 100ms, and at least 1.
+  ///
+  /// Only jobs and queues use this field.
   public var burst: UInt32 = 0
-  /// Where the key is in the payload: each has its own bucket. Only for jobs.
+  /// A JSON pointer to a key in the payload, such as /account. The rate limit applies to each key
+  /// separately.
+  ///
+  /// Only jobs use this field.
   public var keyPointer: String = ""
 
   public init(permits: UInt32 = 0, period: TimeSpan? = nil, burst: UInt32 = 0, keyPointer: String = "") {
@@ -530,10 +562,14 @@ public struct Deduplication: WireMessage {
     public static let allCases: [Self] = [.unspecified, .keep, .replace, .after, .refuse, .throttle, .debounce]
   }
 
+  /// What happens to a new execution when its key is already held. Default: `keep`.
   public var conflict: Deduplication.Conflict = .unspecified
-  /// Where the payload has the key, unless the request has a `dedup_key`.
+  /// A JSON pointer to the deduplication key in the payload, such as /host. Default: one key for the whole
+  /// job.
+  ///
+  /// A `dedup_key` in the request takes precedence.
   public var keyPointer: String = ""
-  /// For THROTTLE and DEBOUNCE, up to 31 days.
+  /// The time window for throttling and debouncing, which both require it. At most 31 days.
   public var window: TimeSpan?
 
   public init(conflict: Deduplication.Conflict = .unspecified, keyPointer: String = "", window: TimeSpan? = nil) {
@@ -547,9 +583,13 @@ public struct Deduplication: WireMessage {
 
 /// Which workers may run it.
 public struct Placement: WireMessage {
-  /// Over worker labels: `rack = "b4" AND disk = "ssd"`. Each worker has the label `host`.
+  /// Run only on workers whose labels match this selector, such as `host = db1 AND rack != b4`. Default:
+  /// any worker.
+  ///
+  /// Every worker has the label `host`.
   public var required: String = ""
-  /// Among the workers that may run it and have room, those that match this come first.
+  /// Prefer workers whose labels match this selector. Other eligible workers run the job if these have no
+  /// capacity.
   public var preferred: String = ""
 
   public init(required: String = "", preferred: String = "") {
@@ -603,16 +643,22 @@ public struct Target: WireMessage {
     public static let allCases: [Self] = [.unspecified, .one, .count, .all]
   }
 
+  /// Whether the job runs on one, several or all of the matching hosts.
+  ///
+  /// In a manifest, a target without a mode has `count` if it sets a count, and otherwise `all`.
   public var mode: Target.Mode = .unspecified
+  /// The number of hosts for the mode `count`.
   public var count: UInt32 = 0
-  /// Hosts at a time; 0 is all. A wave begins `wave_pause` after the one before it has ended.
+  /// The number of hosts that run at the same time, as one wave. Default: 0, which means all hosts.
   public var wave: UInt32 = 0
+  /// The pause between the end of one wave and the start of the next.
   public var wavePause: TimeSpan?
-  /// Failures after which no further wave begins; 0 is never.
+  /// Start no further wave after this many failures. Default: 0, which means no limit.
   public var stopAfter: UInt32 = 0
-  /// How long a host may be away when it has its turn; 5 minutes if absent.
+  /// How long a wave waits for a host that is offline. Default: 5m.
   public var waitForHost: TimeSpan?
-  /// A host without a worker counts if it had one this recently; 24 hours if absent.
+  /// Include an offline host if it had a worker this recently; 0s includes only online hosts. Default:
+  /// 24h.
   public var seenWithin: TimeSpan?
 
   public init(mode: Target.Mode = .unspecified, count: UInt32 = 0, wave: UInt32 = 0, wavePause: TimeSpan? = nil, stopAfter: UInt32 = 0, waitForHost: TimeSpan? = nil, seenWithin: TimeSpan? = nil) {
@@ -644,16 +690,25 @@ public struct PoolClaim: WireMessage {
 
 /// Per attempt; 0 is without limit of its own.
 public struct ResourceLimits: WireMessage {
+  /// The maximum memory of all processes of an attempt, such as 512MiB. An attempt that exceeds it is
+  /// killed.
   public var memoryBytes: UInt64 = 0
+  /// The maximum CPU time of each process of an attempt, such as 90s.
   public var cpuTime: TimeSpan?
+  /// The maximum number of processes and threads of an attempt. Default: 256.
   public var processes: UInt32 = 0
+  /// The maximum number of open files of each process. Default: 1024.
   public var openFiles: UInt32 = 0
+  /// The maximum size of a file that an attempt writes. Default: 1GiB for a handler, and no limit for a
+  /// command.
   public var fileBytes: UInt64 = 0
+  /// The maximum size of an attempt's scratch directory.
   public var scratchBytes: UInt64 = 0
+  /// The maximum CPU use of an attempt, where 1000 is one core and 500 is half a core.
   public var cpuPermille: UInt32 = 0
-  /// Whether a handler in a sandbox has the host's network. Other handlers always have it.
+  /// Give a sandboxed job access to the host's network. A job without a sandbox always has access.
   public var network: Bool = false
-  /// Run only on a host that enforces all of these limits.
+  /// Run only on hosts that can enforce all of the job's resource limits.
   public var strict: Bool = false
 
   public init(memoryBytes: UInt64 = 0, cpuTime: TimeSpan? = nil, processes: UInt32 = 0, openFiles: UInt32 = 0, fileBytes: UInt64 = 0, scratchBytes: UInt64 = 0, cpuPermille: UInt32 = 0, network: Bool = false, strict: Bool = false) {
@@ -673,11 +728,13 @@ public struct ResourceLimits: WireMessage {
 
 /// Each execution is BLOCKED until somebody approves it. An empty message asks for no approval.
 public struct Approval: WireMessage {
-  /// OPERATOR, the default, or ADMIN.
+  /// The role that may approve or reject an execution: `operator` or `admin`. Default: `operator`.
   public var by: Access.Role = .unspecified
-  /// Who asked for the execution cannot approve it. Without access control all callers are one.
+  /// Prevent the person who requested an execution from approving it. Without access control, all callers
+  /// count as one person.
   public var notSelf: Bool = false
-  /// EXPIRED without a decision this long after its due time. Absent is never.
+  /// Expire an execution that is still waiting for approval this long after its scheduled time. Default:
+  /// never.
   public var expiresAfter: TimeSpan?
 
   public init(by: Access.Role = .unspecified, notSelf: Bool = false, expiresAfter: TimeSpan? = nil) {
@@ -693,8 +750,15 @@ public struct Approval: WireMessage {
 public struct Retention: WireMessage {
   /// The strictest of the three bounds applies.
   public struct Rule: WireMessage {
+    /// The maximum age to keep, such as 7d.
+    ///
+    /// The age of an execution counts from its end.
     public var age: TimeSpan?
+    /// The maximum number to keep.
     public var count: UInt64 = 0
+    /// The maximum total size to keep, such as 1GiB.
+    ///
+    /// The size of an execution includes its payload, result and logs.
     public var bytes: UInt64 = 0
 
     public init(age: TimeSpan? = nil, count: UInt64 = 0, bytes: UInt64 = 0) {
@@ -706,8 +770,11 @@ public struct Retention: WireMessage {
     public init() {}
   }
 
+  /// Applies to completed executions.
   public var completed: Retention.Rule?
+  /// Applies to executions that failed, timed out or expired.
   public var failed: Retention.Rule?
+  /// Applies to cancelled executions.
   public var cancelled: Retention.Rule?
   public var keepLast: UInt32?
 
@@ -792,7 +859,7 @@ public struct Isolation: WireMessage {
 /// What a worker replaces in an attempt's log, beside the values of its secrets.
 public struct MaskingPolicy: WireMessage {
   public var defaults: Bool?
-  /// Regular expressions.
+  /// Regular expressions for other text to mask in the job's logs.
   public var rules: [String] = []
 
   public init(defaults: Bool? = nil, rules: [String] = []) {
@@ -872,17 +939,24 @@ public struct NotifyPolicy: WireMessage {
     public static let allCases: [Self] = [.unspecified, .failed, .recovered, .ranTooLong, .didNotStart, .noSuccess, .approvalWanted, .output, .workerLost]
   }
 
-  /// Mail addresses, and names of channels.
+  /// Email addresses and channels to notify when the job is unhealthy.
   public var to: [String] = []
-  /// If it is empty, every kind except OUTPUT is sent.
+  /// The kinds of notification to send. Naming `output` does not turn off the other kinds. Default: all
+  /// except `output`.
   public var on: [NotifyPolicy.Kind] = []
-  /// How long an attempt may run before the job is overdue. By default, the limit follows from its recent runs.
+  /// Notify when an attempt runs longer than this. Default: a limit that is derived from recent runs.
+  ///
+  /// The job is then overdue, and RAN_TOO_LONG is sent.
   public var longerThan: TimeSpan?
-  /// How long an execution may wait after it was due before DID_NOT_START is sent. The default is 15 minutes.
+  /// Notify when an execution has not started this long after its scheduled time. Default: 15m.
+  ///
+  /// DID_NOT_START is sent.
   public var startWithin: TimeSpan?
-  /// How old the last success may be before the job is stale. By default there is no limit.
+  /// Notify when the last successful run is older than this. Default: never.
+  ///
+  /// The job is then stale, and NO_SUCCESS is sent.
   public var successWithin: TimeSpan?
-  /// Repeats a notification at this interval while the job stays unhealthy. By default there are no reminders.
+  /// Repeat a notification at this interval while the job stays unhealthy. Default: never.
   public var remindEvery: TimeSpan?
 
   public init(to: [String] = [], on: [NotifyPolicy.Kind] = [], longerThan: TimeSpan? = nil, startWithin: TimeSpan? = nil, successWithin: TimeSpan? = nil, remindEvery: TimeSpan? = nil) {
@@ -1101,8 +1175,11 @@ public struct LogPolicy: WireMessage {
     public static let allCases: [Self] = [.unspecified, .truncate, .fail]
   }
 
-  /// Of each attempt, 1 KiB or more. The setting `log_bytes_per_attempt` applies beside it.
+  /// The maximum size of an attempt's log, at least 1KiB. The cluster's limit also applies.
+  ///
+  /// That limit is the setting `log_bytes_per_attempt`.
   public var limitBytes: UInt64 = 0
+  /// What happens when an attempt's output exceeds the maximum log size. Default: `truncate`.
   public var overflow: LogPolicy.Overflow = .unspecified
 
   public init(limitBytes: UInt64 = 0, overflow: LogPolicy.Overflow = .unspecified) {

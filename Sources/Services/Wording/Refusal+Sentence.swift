@@ -300,22 +300,12 @@ extension Refusal {
   private func sentence(_ kind: ResourceKind, notUpdatable path: String) -> String {
     let fields =
       switch kind {
-      case .job:
-        "module, handler, enabled, description, queue, priority, config, retry, timeouts, concurrency, "
-          + "schedule, zone, labels, resources, payload_schema, indexed_labels, retention, command, "
-          + "shell, input, environment, directory, user, wait_for_background, at_boot, placement, "
-          + "rate, pools, fairness_pointer, fairness_weight, "
-          + "isolation, writable_paths, secrets, masking, notify, keep_background, success_exit_codes"
       case .consumer:
         "mode, filter, max_in_flight, max_deliveries, acknowledge_timeout, backoff, description, job, "
           + "coalesce, reenter, labels; a seek moves it"
       case .noticeChannel:
         "description, addresses, url, url_secret, format, signing_secret, all_jobs, modules, on"
-      case .queue:
-        "description, labels, concurrency, depth_limit, rate, weights, concurrency_per_key, "
-          + "depth_limit_per_key, windows"
       case .calendar: "description, zone, days, windows, labels"
-      case .pool: "description, units, labels"
       case .settings:
         "payload_bytes, result_bytes, event_bytes, log_bytes_per_attempt, queue_depth, sessions, "
           + "schedules, jobs, idempotency_keys, idempotency_age, session_ttl, kill_grace, lateness, "
@@ -324,7 +314,7 @@ extension Refusal {
       case .secret: "value, description, modules, no_jobs, labels"
       case .eventType:
         "description, schema, retention, hard_cap_bytes, consumers_win, owner, labels"
-      default: ""
+      default: kind.updatableFields?.joined(separator: ", ") ?? ""
       }
     return "\(quoted(path)) is no field that can be updated"
       + (fields.isEmpty ? "" : ": those are \(fields)")

@@ -128,3 +128,19 @@ extension Optional where Wrapped: WireMessage {
     set { self = newValue }
   }
 }
+
+extension Refusal.ResourceKind {
+  /// The top-level fields that an update mask may name, or nil for a kind without a `FieldTable`.
+  public var updatableFields: [String]? {
+    func paths<Message>(_ table: FieldTable<Message>) -> [String] {
+      table.fields.filter(\.isTopLevel).map(\.path)
+    }
+    return switch self {
+    case .job: paths(FieldTable.job)
+    case .schedule: paths(FieldTable.schedule)
+    case .queue: paths(FieldTable.queue)
+    case .pool: paths(FieldTable.pool)
+    default: nil
+    }
+  }
+}

@@ -1,62 +1,37 @@
 import Messages
 import Units
 
-/// The fields that make a job's executions parents.
+/// The fields that give a job's executions children: steps, or runs on several hosts.
 extension FieldTable<Job> {
   static let flows: [JobField] = [
     steps,
-    flowRow(
-      "child_policy", \.childPolicy, "childPolicy", .choice, "fail-parent; a target: continue",
-      "what follows when a step, child or host does not complete"),
+    row("child_policy", \.childPolicy, "childPolicy", .choice),
     target,
-    flowRow(
-      "target.mode", \.target.orEmpty.mode, "target/mode", .choice, "all; with `count`: count",
-      "on how many of the matching hosts"),
-    flowRow(
-      "target.count", \.target.orEmpty.count, "target/count", .number(1...10_000), "none",
-      "so many hosts"),
-    flowRow(
-      "target.wave", \.target.orEmpty.wave, "target/wave", .number(0...10_000), "all",
-      "hosts at a time"),
-    flowRow(
+    row("target.mode", \.target.orEmpty.mode, "target/mode", .choice),
+    row("target.count", \.target.orEmpty.count, "target/count", .number(1...10_000)),
+    row("target.wave", \.target.orEmpty.wave, "target/wave", .number(0...10_000)),
+    row(
       "target.wave_pause", \.target.orEmpty.wavePause, "target/wavePause",
-      .durationOrZero(max: maxDuration),
-      "none", "between two waves"),
-    flowRow(
-      "target.stop_after", \.target.orEmpty.stopAfter, "target/stopAfter", .number(0...10_000),
-      "never", "failures after which no further wave begins"),
-    flowRow(
+      .durationOrZero(max: maxDuration)),
+    row("target.stop_after", \.target.orEmpty.stopAfter, "target/stopAfter", .number(0...10_000)),
+    row(
       "target.wait_for_host", \.target.orEmpty.waitForHost, "target/waitForHost",
-      .durationOrZero(max: maxDuration), "5m", "how long a host may be away when it has its turn"),
-    flowRow(
+      .durationOrZero(max: maxDuration)),
+    row(
       "target.seen_within", \.target.orEmpty.seenWithin, "target/seenWithin",
-      .durationOrZero(max: maxDuration), "24h",
-      "a host without a worker counts if it had one this recently"
-    ),
+      .durationOrZero(max: maxDuration)),
   ]
 
   private static var steps: JobField {
-    var field = flowRow(
-      "steps", \.steps, "steps", .steps, "none",
-      "instead of `handler`: other jobs that run in order")
+    var field = row("steps", \.steps, "steps", .steps)
     field.check = FlowCheck.steps(of:_:)
     return field
   }
 
   private static var target: JobField {
-    var field = flowRow(
-      "target", \.target, "target", .object(.target), "one worker", "runs it on several hosts")
+    var field = row("target", \.target, "target", .object(.target))
     field.check = { job, path throws(Refusal) in try FlowCheck.target(job.target, path) }
     return field
-  }
-
-  private static func flowRow<Value: Equatable & Sendable>(
-    _ path: String, _ member: any WritableKeyPath<Job, Value> & Sendable, _ key: String,
-    _ value: ManifestValue<Value>, _ defaultValue: String, _ meaning: String
-  ) -> JobField {
-    JobField(
-      path, member, since: .v9,
-      manifest: ManifestEntry(key, value, defaultValue, meaning, since: .v9))
   }
 }
 
@@ -75,11 +50,14 @@ extension ManifestValue<[FlowStep]> {
 
 extension ManifestPart {
   static let stepKeys = [
-    ManifestKey("name", .text(maximum: 255), "", "of the step"),
-    ManifestKey("job", .text(maximum: 255), "the step's name", "the job that it runs"),
-    ManifestKey("needs", .texts, "none", "steps that complete first, and whose results it gets"),
+    ManifestKey("name", .text(maximum: 255), "", "The name of the step."),
+    ManifestKey("job", .text(maximum: 255), "the step's name", "The job that the step runs."),
     ManifestKey(
-      "payload", .json(maximum: FlowCheck.maxStepPayloadBytes), "the flow's", "for its job"),
+      "needs", .texts, "none",
+      "The steps that must complete first. The step receives their results."),
+    ManifestKey(
+      "payload", .json(maximum: FlowCheck.maxStepPayloadBytes), "the flow's payload",
+      "The payload for the step's job."),
   ]
 }
 

@@ -6,8 +6,8 @@ extension FieldTable<Job> {
   static let startLimits = byKey + rate + [pools]
 
   static let claimKeys = [
-    ManifestKey("pool", .text(maximum: 255), "", "its name; it has to exist"),
-    ManifestKey("units", .number(1...maxLimit), "1", "how many an attempt takes"),
+    ManifestKey("pool", .text(maximum: 255), "", "The name of an existing pool."),
+    ManifestKey("units", .number(1...maxLimit), "1", "The number of units that an attempt takes."),
   ]
 
   private static let maxLimit = Int64(LimitCheck.maxCount)
@@ -16,25 +16,21 @@ extension FieldTable<Job> {
   private static let byKey: [JobField] = [
     row(
       "concurrency.limit_per_key", \.concurrency.orEmpty.limitPerKey, "concurrencyPerKey",
-      .number(0...maxLimit), "0",
-      "how many run at a time [with one key](../guides/concurrency.md#keys); 0 is no limit"
+      .number(0...maxLimit)
     ) { limit, field throws(Refusal) in try LimitCheck.count(limit, field) },
     concurrencyPointer,
     row(
-      "fairness_pointer", \.fairnessPointer, "fairnessPointer", keyPointer, "none",
-      "where the payload has the key for [fair shares](../guides/concurrency.md#fair-shares): `/tenant`",
+      "fairness_pointer", \.fairnessPointer, "fairnessPointer", keyPointer,
       check: IndexedLabelValidation.check(pointer:_:)),
     row(
       "fairness_weight", \.fairnessWeight, "fairnessWeight",
-      .number(1...Int64(LimitOptions.maxWeight)), "1",
-      "the share of a key that has no other weight"
+      .number(1...Int64(LimitOptions.maxWeight))
     ) { weight, field throws(Refusal) in try LimitCheck.weight(max(1, weight), field) },
   ]
 
   private static var concurrencyPointer: JobField {
     var field = row(
-      "concurrency.key_pointer", \.concurrency.orEmpty.keyPointer, "concurrencyPointer", keyPointer,
-      "none", "where the payload has that key: `/host`")
+      "concurrency.key_pointer", \.concurrency.orEmpty.keyPointer, "concurrencyPointer", keyPointer)
     // Release 0.2.0 accepts any text here, but no limit by key.
     field.check = { job, field throws(Refusal) in
       guard let concurrency = job.concurrency, concurrency.limitPerKey > 0 else { return }
@@ -44,29 +40,16 @@ extension FieldTable<Job> {
   }
 
   private static let rate: [JobField] = [
+    row("rate", \.rate, "rate", .object(.rate), check: LimitCheck.rate),
+    row("rate.permits", \.rate.orEmpty.permits, "rate/permits", .number(1...maxLimit)),
+    row("rate.period", \.rate.orEmpty.period, "rate/period", .duration(max: LimitCheck.maxPeriod)),
+    row("rate.burst", \.rate.orEmpty.burst, "rate/burst", .number(0...maxLimit)),
     row(
-      "rate", \.rate, "rate", .object(.rate), "no limit",
-      "[how often](../guides/concurrency.md#rates) an attempt may start", check: LimitCheck.rate),
-    row(
-      "rate.permits", \.rate.orEmpty.permits, "rate/permits", .number(1...maxLimit), "",
-      "starts in each period, evenly spaced"),
-    row(
-      "rate.period", \.rate.orEmpty.period, "rate/period", .duration(max: LimitCheck.maxPeriod),
-      "1s",
-      "the period"),
-    row(
-      "rate.burst", \.rate.orEmpty.burst, "rate/burst", .number(0...maxLimit),
-      "what 100ms bring, at least 1", "how many may start at once after a quiet time"),
-    row(
-      "rate.key_pointer", \.rate.orEmpty.keyPointer, "rate/keyPointer", keyPointer, "none",
-      "where the payload has a key; each key has the whole rate",
+      "rate.key_pointer", \.rate.orEmpty.keyPointer, "rate/keyPointer", keyPointer,
       check: IndexedLabelValidation.check(pointer:_:)),
   ]
 
-  private static let pools = row(
-    "pools", \.pools, "pools", .claims, "none",
-    "what each attempt takes of up to eight [pools](../guides/concurrency.md#pools)",
-    check: LimitCheck.claims)
+  private static let pools = row("pools", \.pools, "pools", .claims, check: LimitCheck.claims)
 }
 
 extension ManifestValue<[PoolClaim]> {

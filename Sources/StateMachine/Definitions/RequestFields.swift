@@ -8,46 +8,36 @@ extension FieldTable<Job> {
   private static let maxApprovalWait = TimeSpan.hours(24 * 366)
 
   private static let deduplication: [JobField] = [
+    row("deduplication", \.deduplication, "deduplication", .object(.deduplication)),
     row(
-      "deduplication", \.deduplication, "deduplication", .object(.deduplication), "none",
-      "what becomes of [repeated requests](../guides/concurrency.md#duplicates)"),
-    row(
-      "deduplication.conflict", \.deduplication.orEmpty.conflict, "deduplication/conflict", .choice,
-      "keep", "what happens if the key is taken"),
+      "deduplication.conflict", \.deduplication.orEmpty.conflict, "deduplication/conflict", .choice),
     row(
       "deduplication.key_pointer", \.deduplication.orEmpty.keyPointer, "deduplication/keyPointer",
-      .text(max: IndexedLabelValidation.maxPointer), "one key for the job",
-      "where the payload has the key: `/host`", check: IndexedLabelValidation.check(pointer:_:)),
+      .text(max: IndexedLabelValidation.maxPointer), check: IndexedLabelValidation.check(pointer:_:)
+    ),
     dedupWindow,
   ]
 
   private static var dedupWindow: JobField {
     var field = row(
       "deduplication.window", \.deduplication.orEmpty.window, "deduplication/window",
-      .duration(max: Deduplication.maxWindow), "none", "`throttle` and `debounce` need it")
+      .duration(max: Deduplication.maxWindow))
     field.check = { job, field throws(Refusal) in try job.deduplication?.checkWindow(field) }
     return field
   }
 
   private static let approval: [JobField] = [
-    row(
-      "approval", \.approval, "approval", .object(.approval), "none",
-      "each execution waits until somebody [approves](../guides/flows.md#approval) it"),
-    row(
-      "approval.by", \.approval.orEmpty.by, "approval/by", .approver, "operator",
-      "the role that may decide"
-    ) { role, field throws(Refusal) in
+    row("approval", \.approval, "approval", .object(.approval)),
+    row("approval.by", \.approval.orEmpty.by, "approval/by", .approver) {
+      role, field throws(Refusal) in
       guard role == .unspecified || role == .operator || role == .admin else {
         throw .unknownMember(field, allowed: ["operator", "admin"])
       }
     },
-    row(
-      "approval.not_self", \.approval.orEmpty.notSelf, "approval/notSelf", .flag, "`false`",
-      "who asked for an execution cannot approve it"),
+    row("approval.not_self", \.approval.orEmpty.notSelf, "approval/notSelf", .flag),
     row(
       "approval.expires_after", \.approval.orEmpty.expiresAfter, "approval/expiresAfter",
-      .duration(max: maxApprovalWait), "never",
-      "how long after its due time it expires without a decision"
+      .duration(max: maxApprovalWait)
     ) { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxApprovalWait) },
   ]
 }

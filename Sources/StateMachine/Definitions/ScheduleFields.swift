@@ -13,60 +13,72 @@ extension FieldTable<Schedule> {
     timing(
       "cron", \.cron,
       .init(
-        "cron", .optional(.text(max: ScheduleValidation.maxExpressionBytes)), "`every` or `at`",
-        "a cron expression")),
+        "cron", .optional(.text(max: ScheduleValidation.maxExpressionBytes)), "none",
+        "A cron expression. A schedule needs exactly one of `cron`, `every` and `at`.")),
     timing(
       "interval", \.interval,
-      .init("every", .interval, "`cron` or `at`", "counted from `anchorTime` or `startTime`")),
-    timing("at_time", \.atTime, .init("at", .time, "`cron` or `every`", "once")),
+      .init(
+        "every", .interval, "none", "A fixed interval, counted from `anchorTime` or `startTime`.")),
+    timing("at_time", \.atTime, .init("at", .time, "none", "The time of a single run.")),
     ScheduleField(
       "zone", \.zone,
-      manifest: .init("timezone", .text(max: 255), "the job's", "in which it is read")),
+      manifest: .init(
+        "timezone", .text(max: 255), "UTC; in a manifest or job file, the job's time zone",
+        "The IANA time zone of the schedule.")),
     ScheduleField(
-      "enabled", \.enabled, manifest: .init("enabled", .optional(.flag), "true", "whether it fires")
+      "enabled", \.enabled,
+      manifest: .init("enabled", .optional(.flag), "true", "Whether the schedule starts runs.")
     ),
     ScheduleField(
       "start_time", \.startTime,
-      manifest: .init("startTime", .time, "none", "no due time is earlier")),
+      manifest: .init("startTime", .time, "none", "No run is scheduled before this time.")),
     ScheduleField(
-      "end_time", \.endTime, manifest: .init("endTime", .time, "none", "no due time is later")),
+      "end_time", \.endTime,
+      manifest: .init("endTime", .time, "none", "No run is scheduled after this time.")),
     ScheduleField(
       "max_runs", \.maxRuns,
-      manifest: .init("maxRuns", .number(0...(1 << 50)), "0", "the most runs; 0 is no limit")),
+      manifest: .init(
+        "maxRuns", .number(0...(1 << 50)), "0", "The maximum number of runs; 0 means no limit.")),
     ScheduleField(
       "jitter", \.jitter,
-      manifest: .init("jitter", .duration(max: day), "none", "each run is later by up to this")),
+      manifest: .init(
+        "jitter", .duration(max: day), "none",
+        "Delay each run by a random duration up to this value.")),
     ScheduleField(
       "spread", \.spread,
       manifest: .init(
-        "spread", .duration(max: day), "none", "all due times are later by the same part of this")),
+        "spread", .duration(max: day), "none",
+        "Delay all runs by the same fixed duration up to this value.")),
   ]
 
   private static let policies: [ScheduleField] = [
     ScheduleField(
       "overlap", \.overlap,
-      manifest: .init("overlap", .choice, "skip", "if an earlier run has not ended")),
+      manifest: .init(
+        "overlap", .choice, "skip", "What happens to a run while an earlier one has not finished.")),
     ScheduleField(
       "buffer_limit", \.bufferLimit,
       manifest: .init(
         "bufferLimit", .number(1...Int64(ScheduleState.maxBuffered)), "1000",
-        "the most due times that `buffer-all` holds")),
+        "The maximum number of scheduled runs that `buffer-all` holds.")),
     ScheduleField(
       "lateness", \.lateness,
       manifest: .init(
-        "lateness", .durationOrZero(max: day), "the cluster's",
-        "a due time that is decided later is missed")),
+        "lateness", .durationOrZero(max: day), "the cluster's setting",
+        "A run counts as missed if the cluster gets to it this long after its scheduled time.")),
     ScheduleField(
       "catch_up", \.catchUp,
-      manifest: .init("catchUp", .choice, "latest", "which missed due times run")),
+      manifest: .init("catchUp", .choice, "latest", "Which missed runs are run later.")),
     ScheduleField(
       "catch_up_window", \.catchUpWindow,
       manifest: .init(
-        "catchUpWindow", .durationOrZero(max: day * 366), "the cluster's",
-        "older ones never run")),
+        "catchUpWindow", .durationOrZero(max: day * 366), "the cluster's setting",
+        "Missed runs that are older than this are never run.")),
     ScheduleField(
       "catch_up_limit", \.catchUpLimit,
-      manifest: .init("catchUpLimit", .number(1...200), "100", "the most that `each` runs")),
+      manifest: .init(
+        "catchUpLimit", .number(1...200), "100",
+        "The maximum number of missed runs that `each` runs.")),
   ]
 
   private static let contents: [ScheduleField] = [
@@ -74,15 +86,17 @@ extension FieldTable<Schedule> {
       "payload", \.payload,
       manifest: .init(
         "payload", .json(max: Manifest.maxBytes), "none",
-        "of each run; a text if `contentType` is not JSON")),
+        "The payload of each run. In a manifest, it is a string if `contentType` is not JSON.")),
     ScheduleField(
       "content_type", \.contentType,
-      manifest: .init("contentType", .text(max: 255), "JSON", "of the payload")),
+      manifest: .init("contentType", .text(max: 255), "JSON", "The content type of the payload.")),
     ScheduleField(
       "description", \.description,
-      manifest: .init("description", .text(max: Bounds.text), "none", "for people")),
+      manifest: .init(
+        "description", .text(max: Bounds.text), "none", "A description of the schedule.")),
     ScheduleField(
-      "labels", \.labels, manifest: .init("labels", .labels, "none", "by which lists find it")),
+      "labels", \.labels,
+      manifest: .init("labels", .labels, "none", "Labels for finding the schedule in lists.")),
   ]
 
   private static let options: [ScheduleField] = [
@@ -90,25 +104,26 @@ extension FieldTable<Schedule> {
       "calendars", \.calendars, since: .v9,
       manifest: .init(
         "calendars", .texts, "none",
-        "the [calendars](../guides/schedules.md#calendars-and-windows) on whose days it does not fire"
+        "The calendars on whose days no run starts."
       ),
       check: checkCalendars),
     ScheduleField(
       "exclusions", \.exclusions, since: .v9,
-      manifest: .init("exclusions", .windows, "none", "windows in which it does not fire"),
+      manifest: .init("exclusions", .windows, "none", "Time windows in which no run starts."),
       check: WindowCheck.check),
     ScheduleField(
       "pause_on_failure", \.pauseOnFailure, since: .v9,
-      manifest: .init("pauseOnFailure", .flag, "false", "whether a failed run pauses it")),
+      manifest: .init("pauseOnFailure", .flag, "false", "Pause the schedule when a run fails.")),
     ScheduleField(
       "queue", \.queue, since: .v9,
-      manifest: .init("queue", .name, "the job's", "of its runs"),
+      manifest: .init("queue", .name, "the job's queue", "The queue of the schedule's runs."),
       check: { name, field throws(Refusal) in
         if !name.isEmpty, let refusal = Names.refuse(name, field) { throw refusal }
       }),
     ScheduleField(
       "priority", \.priority, since: .v9,
-      manifest: .init("priority", .number(1...9), "the job's", "of its runs"),
+      manifest: .init(
+        "priority", .number(1...9), "the job's priority", "The priority of the schedule's runs."),
       check: { value, field throws(Refusal) in
         if value > 9 { throw .outOfRange(field, value: Int64(value), minimum: 1, maximum: 9) }
       }),

@@ -34,7 +34,8 @@ public struct ManifestKey: Sendable {
 
   public var name: String
   public var value: Value
-  /// The value that applies without the key; empty if the key is required.
+  /// The value that applies without the key; empty if the key is required. For a job's fields, this
+  /// and `meaning` are empty, because `proto/` has them.
   public var defaultValue: String
   public var meaning: String
   /// The machine version from which the key is allowed.

@@ -14,10 +14,12 @@ struct ManifestEntry<Value>: Sendable {
   let key: ManifestKey
   let value: ManifestValue<Value>
 
+  /// The entry of a job's field omits the default and the meaning, which are in `proto/`.
+  ///
   /// - Parameter path: the key, behind those of the objects around it: `retry/delay`.
   init(
-    _ path: String, _ value: ManifestValue<Value>, _ defaultValue: String, _ meaning: String,
-    since: MachineVersion = .v1
+    _ path: String, _ value: ManifestValue<Value>, _ defaultValue: String = "",
+    _ meaning: String = "", since: MachineVersion = .v1
   ) {
     let keys = path.split(separator: "/").map { String($0) }
     objects = keys.dropLast()

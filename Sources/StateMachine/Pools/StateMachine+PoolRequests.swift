@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension FieldTable<Pool> {
-  fileprivate static let pool = FieldTable([
+  static let pool = FieldTable([
     DefinitionField(
       "description", \.description,
       check: { text, field throws(Refusal) in try Bounds.check(text: text, field) }),

@@ -14,7 +14,7 @@ enum JobForms {
     ]
     let force =
       job.deduplication == nil ? [] : [Field("force", "Even if it is a duplicate", .checkbox)]
-    let target = job.steps.isEmpty ? JobRow.target.under(JobRow.targetGroup) : []
+    let target = job.steps.isEmpty ? JobRow.target : []
     let folded =
       options.map { $0.under("Priority, labels and host") } + target.map { $0.field(job) }
     let whole = Field("payload", "Payload", .lines(6), hint: "JSON, or nothing.")

@@ -1,161 +1,157 @@
+import APISchema
 import Messages
 import Units
 
 typealias JobRow = FormRow<Job>
 
-/// The fields of a job in its form.
+/// The rows of a job's form. They are derived from the fields of `Job` in `proto/`, so only a field with
+/// a syntax of its own is named here.
 extension FormRow<Job> {
-  static let handlerGroup = "A handler instead of a command"
-  static let generalGroup = "Description, queue and retries"
+  static let generalGroup = FieldGroup.general.title
 
-  static let all = [
-    essentials, handler.under(handlerGroup), general.under(generalGroup),
-    start.under("When and where it starts"), notices.under("Which notices"),
-    target.under(targetGroup), flow.under("Steps and children"),
-    startLimits.under("Rate, pools and keys"),
-    requestRules.under("Approval and duplicates"),
-    process.under("User and environment"), protection.under("Isolation and masking"),
-    attempts.under("Waits and lost attempts"),
-    givingUp.under("Further timeouts, exit codes and log"),
-    limits.under("Limits of an attempt"),
-    retention.under("Retention"), data.under("Labels, configuration and schema"),
-  ].flatMap { $0 }
+  static let all = rows(FieldInfo.job)
 
-  private static let essentials: [JobRow] = [
-    exact(
-      "command", \.command, "command", "Command", 3, hint: "A line for the shell, or a script."),
-    text(
-      "schedule", \.schedule, "schedule", "Expression", .cron,
-      hint: "Minute, hour, day, month and weekday. Empty is no schedule."),
-    text("zone", \.zone, "zone", "Time zone").with { $0.suggesting("zones") },
-    host, recipients, secrets,
-  ]
+  /// The rows of the job's target, which the form that runs a job also has.
+  static let target = rows(FieldInfo.job.filter { $0.group == .target })
 
-  private static let handler: [JobRow] = [
-    text("module", \.module, "module", "Module"),
-    text(
-      "handler", \.handler, "handler", "Handler",
-      hint: "A file of the module, a function as jobs/sync.py#run, or a name that workers know."),
-  ]
+  /// Returns the values that are set, under their labels in the form.
+  static func facts(of job: Job, _ rows: [JobRow]) -> [(String, HTML?)] {
+    rows.compactMap { row -> (String, HTML?)? in
+      let field = row.field(job)
+      guard field.initial != row.field(Job()).initial else { return nil }
+      switch field.kind {
+      case .checkbox: return (field.label, .text(field.initial.isEmpty ? "no" : "yes"))
+      case .choice(let options):
+        let option = options.first { $0.value == field.initial }
+        return (field.label, .text(option?.label ?? field.initial))
+      default:
+        let isCode = FieldInfo.job(row.path).field.kind == .string
+        let lines = field.initial.split(separator: "\n").map(String.init)
+        return (field.label, HTML(lines.map { isCode ? .code($0) : .text($0) }, separator: ", "))
+      }
+    }
+  }
 
-  private static let general: [JobRow] = [
-    text("description", \.description, "description", "Description", .lines(2)),
-    text("queue", \.queue, "queue", "Queue"),
-    JobRow("priority", "priority", { .priority($0.priority) }) { values, job throws(Failure) in
-      job.priority = try values.number("priority") ?? 0
-    },
-    duration(
-      "timeouts.attempt", \.timeouts.orEmpty.attempt, "attempt-timeout", "Timeout of an attempt",
-      hint: "Empty is 5m for a handler, and none for a command."),
-    count(
-      "retry.retries", \.retry.orEmpty.retries, "retries", "Retries",
-      hint: "Empty is 3 for a handler, and none for a command."),
-    number(
-      "concurrency.limit", \.concurrency.orEmpty.limit, "concurrency", "At a time",
-      hint: "Empty is any number."),
-    flag("enabled", \.enabledOrDefault, "enable", "Enabled"),
-  ]
+  private static func rows(_ fields: [FieldInfo]) -> [JobRow] {
+    fields.filter(\.isEditable).map { info in
+      guard let row = handWritten(info) ?? derived(info) else {
+        preconditionFailure("the type of \(info.path) needs a row in JobRow.handWritten")
+      }
+      // The common fields are always visible, and the others are folded.
+      return info.group == .common ? row : row.with { $0.under(info.group.title) }
+    }
+  }
 
-  private static let start: [JobRow] = [
-    text("placement.preferred", \.placement.orEmpty.preferred, "prefer", "Preferably on"),
-    flag("at_boot", \.atBoot, "at-boot", "Run on each host that has booted"),
-    duration(
-      "timeouts.start_within", \.timeouts.orEmpty.startWithin, "start-within", "Start within",
-      hint: "An execution expires if it has not started this long after it was due."),
-  ]
+  private static func handWritten(_ info: FieldInfo) -> JobRow? {
+    switch info.path {
+    case "command": exact(info.path, \.command, info.flag, info.label, 3, hint: info.help)
+    case "input": exact(info.path, \.input, info.flag, info.label, 2, hint: info.help)
+    case "description": text(for: info, \.description, .lines(2))
+    case "schedule": text(for: info, \.schedule, .cron)
+    case "zone": text(for: info, \.zone).with { $0.suggesting("zones") }
+    case "priority":
+      JobRow(info.path, info.flag, { .priority($0.priority) }) { values, job throws(Failure) in
+        job.priority = try values.number("priority") ?? 0
+      }
+    // An empty field means the default, so a jitter of 0 must be shown.
+    case "retry.jitter_percent": number(for: info, \.retry.orEmpty.jitterPercent, zero: "0")
+    // Spaces around a regular expression are part of it.
+    case "masking.rules": lines(for: info, \.masking.orEmpty.rules, text: { $0 }, parse: { $0 })
+    case "notify.to":
+      list(
+        info.path, \.notify.orEmpty.to, info.flag, info.label,
+        hint: info.help + " Separate them with commas."
+      ).repeated(clearedBy: info.clearFlag ?? "")
+    case "indexed_labels":
+      labels(
+        info.path, \.indexedPointers, info.flag, info.label,
+        hint: info.help + " Enter one KEY=/pointer per line.")
+    case "secrets":
+      lines(
+        for: info, \.secrets, syntax: SecretReference.textForms, text: { $0.text },
+        parse: { SecretReference(text: $0.trimmed) })
+    case "pools":
+      lines(
+        for: info, \.pools, syntax: "NAME or NAME=UNITS", text: { $0.text },
+        parse: { PoolClaim(text: $0.trimmed) })
+    case "steps":
+      lines(
+        for: info, \.steps, syntax: "NAME[=JOB][:NEED,NEED] [PAYLOAD], such as test:build",
+        text: { $0.text }, parse: { FlowStep(text: $0) }
+      ).with { $0.hiding(FlowStep.hidingPasswords) }
+    case "rate": rate(\.rate)
+    case "target": hosts(info)
+    case "approval":
+      rule(
+        info, \.approval, \.by, none: "No approval needed",
+        [.operator: "An operator", .admin: "An admin"])
+    case "deduplication":
+      rule(
+        info, \.deduplication, \.conflict, none: "Run it, unless its request has a key",
+        [
+          .keep: "Drop it", .replace: "Replace the payload of the waiting execution",
+          .after: "Run once more after the running execution", .refuse: "Reject it",
+          .throttle: "Drop it within the window (throttle)",
+          .debounce: "Postpone the start by the window (debounce)",
+        ])
+    default: nil
+    }
+  }
 
-  private static let attempts: [JobRow] = [
-    choice(
-      "retry.backoff", \.retry.orEmpty.backoff, "backoff", "Waits between attempts",
-      [.exponential: "Double each time", .fixed: "Stay the same"], usual: .exponential),
-    duration(
-      "retry.delay", \.retry.orEmpty.delay, "retry-delay", "First wait", hint: "Empty is 1s."),
-    number(
-      "retry.multiplier_permille", \.retry.orEmpty.multiplierPermille, "retry-multiplier",
-      "Factor in thousandths", hint: "Empty is 2000: each wait is twice the last."),
-    duration(
-      "retry.max_delay", \.retry.orEmpty.maxDelay, "retry-max-delay", "Longest wait",
-      hint: "Empty is 5m."),
-    number(
-      "retry.jitter_percent", \.retry.orEmpty.jitterPercent, "retry-jitter", "Jitter in percent",
-      zero: "0"),
-    choice(
-      "retry.on_lost", \.retry.orEmpty.onLost, "on-lost", "If an attempt is cut off",
-      [.repeat: "Start another", .fail: "Fail the execution"], usual: .repeat),
-    number(
-      "retry.lost_limit", \.retry.orEmpty.lostLimit, "lost-limit", "Most cut off in a row",
-      hint: "Empty is 3."),
-    duration(
-      "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, "without-contact",
-      "Go on without contact for", hint: "While its worker cannot reach the cluster, as in 6h."),
-  ]
+  private static func hosts(_ info: FieldInfo) -> JobRow {
+    let field: @Sendable (Job) -> Field = {
+      Field("target", info.label, .text, $0.target?.hostsText ?? "", hint: info.help)
+    }
+    return JobRow("target", info.flag, field) { values, job throws(Failure) in
+      guard !values.text("target").isEmpty else {
+        job.target = nil
+        return
+      }
+      guard let typed = Target(hosts: values.text("target")) else {
+        throw .field("target", .fieldInvalid, "enter all, one, or a number of at least 1")
+      }
+      job.target.orEmpty.mode = typed.mode
+      job.target.orEmpty.count = typed.count
+    }
+  }
 
-  private static let limits: [JobRow] = [
-    size(
-      "resources.memory_bytes", \.resources.orEmpty.memoryBytes, "memory", "Memory",
-      hint: "Such as 512MiB."),
-    duration("resources.cpu_time", \.resources.orEmpty.cpuTime, "cpu-time", "CPU time"),
-    number(
-      "resources.cpu_permille", \.resources.orEmpty.cpuPermille, "cpu-permille",
-      "Thousandths of a core"),
-    number("resources.processes", \.resources.orEmpty.processes, "processes", "Processes"),
-    number("resources.open_files", \.resources.orEmpty.openFiles, "open-files", "Open files"),
-    size("resources.file_bytes", \.resources.orEmpty.fileBytes, "file-size", "Size of a file"),
-    size(
-      "resources.scratch_bytes", \.resources.orEmpty.scratchBytes, "scratch-size",
-      "Size of its directory"),
-    flag(
-      "resources.strict", \.resources.orEmpty.strict, "strict-limits",
-      "Run only where all limits are enforced"),
-  ]
-
-  private static let retention: [JobRow] =
-    rule("completed", \.completed) + rule("failed", \.failed) + rule("cancelled", \.cancelled) + [
-      count(
-        "retention.keep_last", \.retention.orEmpty.keepLast, "keep-last", "Always keep the newest",
-        hint: "What is empty here comes from the cluster's settings.")
-    ]
-
-  private static let data: [JobRow] = [
-    labels("labels", \.labels, "label", "Labels", hint: "KEY=VALUE, one a line."),
-    json("config", \.config, "config", "Configuration", 4, hint: "JSON that every execution gets."),
-    json(
-      "payload_schema", \.payloadSchema, "payload-schema", "Schema of the payload", 6,
-      hint: "JSON Schema. The Run form is made from it."),
-    labels(
-      "indexed_labels", \.indexedPointers, "index-label", "Indexed labels",
-      hint: "KEY=/place/in/the/payload, one a line. Lists find executions by them."),
-  ]
-
-  private static func rule(
-    _ outcome: String, _ rule: any WritableKeyPath<Retention, Retention.Rule?> & Sendable
-  ) -> [JobRow] {
-    let (path, flag) = ("retention.\(outcome)", "keep-\(outcome)")
-    return [
-      duration("\(path).age", \.[rule: rule].age, flag, "Keep \(outcome) executions for"),
-      number("\(path).count", \.[rule: rule].count, "\(flag)-count", "Most \(outcome) executions"),
-      size(
-        "\(path).bytes", \.[rule: rule].bytes, "\(flag)-size", "Most bytes of \(outcome) ones"),
-    ]
+  /// Sets one field of a message, or removes the whole message. The first choice is the default.
+  private static func rule<Rule: WireMessage, Value: WireEnum>(
+    _ info: FieldInfo, _ rule: any Path<Rule?>,
+    _ value: any WritableKeyPath<Rule, Value> & Sendable,
+    none: String, _ choices: KeyValuePairs<Value, String>
+  ) -> JobRow {
+    let kind = Field.Kind.choice([("", none)] + choices.map { ($0.key.word, $0.value) })
+    let usual = choices[0].key.word
+    let field: @Sendable (Job) -> Field = { job in
+      let chosen = job[keyPath: rule]?[keyPath: value]
+      let initial = chosen.map { $0.rawValue == 0 ? usual : $0.word } ?? ""
+      return Field(info.path, info.label, kind, initial, hint: info.help)
+    }
+    return FormRow(info.path, info.flag, field) { values, job in
+      var changed = job[keyPath: rule].orEmpty
+      changed[keyPath: value] = values.choice(info.path)
+      job[keyPath: rule] = values[info.path].isEmpty ? nil : changed
+    }
   }
 }
 
 extension Job {
-  fileprivate var enabledOrDefault: Bool {
-    get { enabled ?? true }
-    set { enabled = newValue }
-  }
-
   fileprivate var indexedPointers: [Label] {
     get { indexedLabels.map { Label($0.key, $0.pointer) } }
     set { indexedLabels = newValue.map { IndexedLabel(key: $0.key, pointer: $0.value) } }
   }
+}
 
-  /// A key path that is appended to another is not `Sendable`; one through a subscript is.
-  fileprivate subscript(
-    rule path: any WritableKeyPath<Retention, Retention.Rule?> & Sendable
-  ) -> Retention.Rule {
-    get { retention.orEmpty[keyPath: path].orEmpty }
-    set { retention.orEmpty[keyPath: path].orEmpty = newValue }
+extension FlowStep {
+  var withoutPasswords: FlowStep {
+    FlowStep(name: name, job: job, needs: needs, payload: Passwords().hiding(in: payload))
+  }
+
+  fileprivate static func hidingPasswords(inLines text: String) -> String {
+    text.split(separator: "\n").map {
+      FlowStep(text: String($0))?.withoutPasswords.text ?? String($0)
+    }
+    .joined(separator: "\n")
   }
 }

@@ -1,3 +1,4 @@
+import APISchema
 import HummingbirdCore
 import Masking
 import Messages
@@ -80,36 +81,37 @@ struct PortableJob: Sendable {
   }
 
   private func json() throws -> JSON {
-    var json = try JSON(parsing: job.json).withTypedDurations().setting("schedule", nil)
+    var json = try JSON(parsing: job.json).withTypedDurations(as: Schema.api[Job.typeName])
+      .setting("schedule", nil)
     if !job.schedule.isEmpty { json = json.setting("zone", nil) }
     // In a file, an absent jitter is the default and not zero.
     if job.setsWaits, job.retry?.jitterPercent == 0 {
       json = json.setting("retry", json["retry"]?.setting("jitterPercent", .number("0")))
     }
-    let list = try schedules.map { try JSON(parsing: $0.json).withTypedDurations() }
+    let list = try schedules.map {
+      try JSON(parsing: $0.json).withTypedDurations(as: Schema.api[Schedule.typeName])
+    }
     return json.setting("schedules", list.isEmpty ? nil : .array(list))
   }
 }
 
 extension JSON {
-  private static let durationKeys: Set = [
-    "delay", "maxDelay", "attempt", "startWithin", "withoutContact", "cpuTime", "age", "longerThan",
-    "successWithin", "jitter", "spread", "catchUpWindow", "lateness", "total", "progress",
-    "finishWithin", "killGrace", "wavePause", "waitForHost", "seenWithin", "span", "period",
-    "window", "expiresAfter", "remindEvery",
-  ]
-  private static let userKeys: Set = [
-    "config", "payload", "payloadSchema", "labels", "environment",
-  ]
-
   /// A file has `1m30s500ms` where the API has `90.500s`.
-  fileprivate func withTypedDurations(key: String = "") -> JSON {
+  fileprivate func withTypedDurations(as type: MessageType?, isDuration: Bool = false) -> JSON {
     switch self {
-    case .object(let members) where !JSON.userKeys.contains(key):
-      return .object(members.map { Member($0.key, $0.value.withTypedDurations(key: $0.key)) })
-    case .array(let items) where key == "exclusions":
-      return .array(items.map { $0.withTypedDurations() })
-    case .string(let text) where JSON.durationKeys.contains(key):
+    case .object(let members):
+      guard let type else { return self }
+      return .object(
+        members.map { member in
+          guard let field = type.fields.first(where: { $0.jsonName == member.key }) else {
+            return member
+          }
+          let value = member.value.withTypedDurations(
+            as: Schema.api.type(of: field), isDuration: field.kind == .duration)
+          return Member(member.key, value)
+        })
+    case .array(let items): return .array(items.map { $0.withTypedDurations(as: type) })
+    case .string(let text) where isDuration:
       let parts: [String] = text.dropLast().split(separator: ".").map(String.init) + ["0", "0"]
       let duration = TimeSpan(text: "\(parts[0])s\((parts[1] + "00000").prefix(6))us")
       return .string(duration?.exact ?? text)

@@ -23,7 +23,8 @@ enum ConsumerOptions: FlagTable {
     FlagRow("backoff.delay", "retry-delay", "The wait after the first rejection (default: 1s)."),
     FlagRow("backoff.max_delay", "retry-max-delay", "The longest wait (default: 5m)."),
     FlagRow(
-      "backoff.multiplier_permille", "retry-multiplier", AttemptFlags.multiplierHelp,
+      "backoff.multiplier_permille", "retry-multiplier",
+      JobOptions.row("retry.multiplier_permille").help,
       valueName: "permille"),
     FlagRow(
       "backoff.jitter_percent", "retry-jitter", "By how much a wait varies, 0 to 100.",

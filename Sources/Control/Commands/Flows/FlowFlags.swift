@@ -4,17 +4,8 @@ internal import Units
 
 /// The flags for targets, steps and children.
 enum FlowFlags {
-  static let ofJob: [FlagRow] =
-    shared + [
-      FlagRow(
-        "steps", "step",
-        "Runs a job after the steps that it needs; JSON after a space is its payload. May be repeated.",
-        valueName: "name[=job][:need,…]", clearFlag: "no-steps"
-      ) { ["steps": .list(try $0.map { FieldValues(of: try step($0)) })] }
-    ]
-
   static let ofExecution: [FlagRow] =
-    shared + [
+    JobOptions.rowsOfExecution("target", "child_policy") + [
       FlagRow("parent", "parent", "A live execution that gets it as a child.", valueName: "id"),
       FlagRow(
         "children", "children", "A JSON list of executions that run first; - is standard input.",
@@ -22,34 +13,20 @@ enum FlowFlags {
       ) { ["children": .list(try $0.flatMap(children))] },
     ]
 
-  private static let shared: [FlagRow] = [
-    FlagRow(
-      "target", "target", "On how many of the hosts that match it runs.", valueName: "all|n|one",
-      completion: .list(["all", "one"])
-    ) { texts in
-      guard let target = Target(hosts: texts[0]) else {
-        throw Problem(
-          "--target: '\(Table.cut(texts[0], to: 80))' is no number of hosts",
-          hint: "write all, one, or a number from 1; --on selects the hosts", status: .usage)
-      }
-      return [
-        "target.mode": .number(UInt64(target.mode.rawValue)),
-        "target.count": .number(UInt64(target.count)),
-      ]
-    },
-    FlagRow("target.wave", "wave", "Hosts at a time; 0 is all."),
-    FlagRow("target.wave_pause", "wave-pause", "Between the end of a wave and the next one."),
-    FlagRow(
-      "target.stop_after", "stop-after", "No wave begins after so many failures; 0 is no limit."),
-    FlagRow(
-      "target.wait_for_host", "wait-for-host", "How long a wave waits for a host that is away."),
-    FlagRow(
-      "target.seen_within", "seen-within",
-      "A host that is away counts if it was here this recently."),
-    FlagRow("child_policy", "child-policy", "What follows if a step, a host or a child fails."),
-  ]
+  /// Reads the value of `--target`.
+  static func target(_ text: String) throws(Problem) -> FieldValues {
+    guard let target = Target(hosts: text) else {
+      throw Problem(
+        "--target: '\(Table.cut(text, to: 80))' is no number of hosts",
+        hint: "write all, one, or a number from 1; --on selects the hosts", status: .usage)
+    }
+    return [
+      "target.mode": .number(UInt64(target.mode.rawValue)),
+      "target.count": .number(UInt64(target.count)),
+    ]
+  }
 
-  private static func step(_ text: String) throws(Problem) -> FlowStep {
+  static func step(_ text: String) throws(Problem) -> FlowStep {
     guard let step = FlowStep(text: text) else {
       throw Problem(
         "--step: '\(Table.cut(text, to: 80))' is no step",

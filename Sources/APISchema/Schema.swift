@@ -3,22 +3,28 @@ import Units
 
 /// The messages of the API, read once from the embedded descriptors (descriptor.proto has the numbers
 /// that are used here).
-final class Schema: Sendable {
-  static let api = Schema()
+package final class Schema: Sendable {
+  package static let api = Schema()
 
-  let messages: [MessageType]
-  let enums: [EnumType]
+  package let messages: [MessageType]
+  package let enums: [EnumType]
   private let places: [String: Int]
 
-  subscript(name: String) -> MessageType? { places[name].map { messages[$0] } }
+  package subscript(name: String) -> MessageType? { places[name].map { messages[$0] } }
 
   /// The type of a field that holds a message.
-  func type(of field: Field) -> MessageType? {
+  package func type(of field: Field) -> MessageType? {
     guard case .message(let index) = field.kind else { return nil }
     return messages[index]
   }
 
-  static func shortName(_ name: String) -> String {
+  /// The type of a field that holds an enum.
+  package func enumType(of field: Field) -> EnumType? {
+    guard case .enumeration(let index) = field.kind else { return nil }
+    return enums[index]
+  }
+
+  package static func shortName(_ name: String) -> String {
     name.split(separator: ".").dropFirst(2).joined(separator: ".")
   }
 
@@ -48,6 +54,8 @@ private struct Declarations {
   /// The numbers of the options in `options.proto`.
   private static let (sealed, json, outputOnly) = (50_001, 50_002, 50_008)
   private static let (since, valueSince) = (50_004, 50_006)
+  private static let (isSize, label, flag, clearFlag) = (50_010, 50_011, 50_012, 50_013)
+  private static let (valueName, fieldGroup, noFlag, valueLabel) = (50_014, 50_015, 50_016, 50_017)
   /// In `descriptor.proto`.
   private static let (deprecatedField, deprecatedValue) = (3, 1)
   /// Without a payload these keep an existing one, which a client that writes null for what it has not
@@ -79,10 +87,14 @@ private struct Declarations {
       let deprecated = withoutSince.filter {
         $0.messages(3).first?.number(Declarations.deprecatedValue) == 1
       }
+      var labels: [String: String] = [:]
+      for value in descriptor.messages(2) {
+        labels[value.text(1)] = value.messages(3).first?.option(Declarations.valueLabel)
+      }
       enums.append(
         EnumType(
           name: name, values: values, valuesWithoutSince: withoutSince.map { $0.text(1) },
-          deprecatedValues: deprecated.map { $0.text(1) }))
+          deprecatedValues: deprecated.map { $0.text(1) }, labels: labels))
     }
     for descriptor in new {
       let name = "\(scope).\(descriptor.text(1))"
@@ -108,7 +120,7 @@ private struct Declarations {
       guard
         let kind = Declarations.scalars[descriptor.number(5)]
           ?? named[String(descriptor.text(6).dropFirst())]
-      else { preconditionFailure("the gateway lacks the type of \(message.text(1)).\(name)") }
+      else { preconditionFailure("unsupported type of the field \(message.text(1)).\(name)") }
       var options = Field.Options()
       options.isRepeated = descriptor.number(4) == 3 && kind != .map
       options.isSealed = declared.number(Declarations.sealed) != 0
@@ -121,9 +133,21 @@ private struct Declarations {
       options.sendsDefault = name == "network" && message.text(1) == "ResourceLimits"
       options.isDeprecated = declared.number(Declarations.deprecatedField) != 0
       options.hasSince = declared.last(Declarations.since) != nil
+      options.isSize = declared.number(Declarations.isSize) != 0
+      options.label = declared.option(Declarations.label)
+      options.flag = declared.option(Declarations.flag)
+      options.clearFlag = declared.option(Declarations.clearFlag)
+      options.valueName = declared.option(Declarations.valueName)
+      options.fieldGroup = declared.option(Declarations.fieldGroup)
+      options.hasNoFlag = declared.number(Declarations.noFlag) != 0
       return Field(
         name: name, jsonName: descriptor.text(10), number: Int(descriptor.number(3)),
         kind: declared.number(Declarations.json) != 0 ? .json : kind, options: options)
     }
   }
+}
+
+extension WireView {
+  /// Returns the value of a string option, or nil if the option is not set.
+  fileprivate func option(_ number: Int) -> String? { last(number) == nil ? nil : text(number) }
 }

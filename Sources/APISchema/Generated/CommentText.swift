@@ -1,9 +1,8 @@
 // Made by tools/generate from proto/; do not edit.
 // swift-format-ignore-file
 
-/// The comments of `proto/`, which the embedded descriptors lack.
-enum Comments {
-  /// One a line: a full name, a space, and the comment.
+extension Comments {
+  /// Each line has a full name, a space, and the comment. Tabs separate its paragraphs.
   static let text = ##"""
     carillon.v1.Access Who may do what. A binding gives a role over modules or names.
     carillon.v1.Selection What a bulk action touches: a filter, or ids, not both.
@@ -14,66 +13,87 @@ enum Comments {
     carillon.v1.ListNote What a list says about itself beside its records.
     carillon.v1.ListNote.stopped_early A term of the filter had no index and the bounded scan stopped before the end.
     carillon.v1.TimeRange A time range: from `start_time` (inclusive) to `end_time` (exclusive).
-    carillon.v1.RetryPolicy Backoff between attempts, and how many there are.
-    carillon.v1.RetryPolicy.retries Retries after the first attempt: 3 is four attempts in all. Presence: 0 is a meaningful value.
-    carillon.v1.RetryPolicy.jitter_percent Percent of the delay, 0 to 100, drawn by the leader and carried in the log.
-    carillon.v1.RetryPolicy.multiplier_permille The factor between two exponential waits, in thousandths: 1,000 to 100,000; 0 is 2,000.
-    carillon.v1.RetryPolicy.lost_limit So many LOST and MEMORY in a row fail the execution as POISONED: 1 to 100; 0 is 3.
-    carillon.v1.RetryPolicy.final_exit_codes An attempt that fails with one of these, 1 to 255, is not retried.
-    carillon.v1.RetryPolicy.on_lost For attempts that end LOST, INTERRUPTED or MEMORY.
-    carillon.v1.Timeouts.attempt Of each attempt; 300 s where it is absent.
-    carillon.v1.Timeouts.total From when the execution could first start to its end, waits and retries included: then TIMEOUT.
-    carillon.v1.Timeouts.progress The worker ends an attempt that shows neither progress nor output for this long, as TIMEOUT.
-    carillon.v1.Timeouts.start_within Not started this long after it was due: EXPIRED.
-    carillon.v1.Timeouts.finish_within Not ended this long after it could first start: the event `execution.late` and a notice. It goes on.
-    carillon.v1.Timeouts.kill_grace Between SIGTERM and SIGKILL; if it is absent, the cluster's setting `kill_grace` applies.
-    carillon.v1.Timeouts.without_contact How much longer than the setting `session_ttl` an attempt goes on while its worker has no contact with the cluster. The execution is not granted again meanwhile.
+    carillon.v1.RetryPolicy How often an execution is retried, and the backoff between attempts. The defaults given here are a job's.
+    carillon.v1.RetryPolicy.retries The maximum number of retries after the first attempt. Default: 3 for a handler, and 0 for a command.	An explicit 0 differs from an absent value.
+    carillon.v1.RetryPolicy.backoff Whether the delay between attempts grows or stays fixed. Default: `exponential`.
+    carillon.v1.RetryPolicy.delay The delay before the first retry. Default: 1s.
+    carillon.v1.RetryPolicy.max_delay The maximum delay between attempts. Default: 5m.
+    carillon.v1.RetryPolicy.jitter_percent The random variation of each retry delay, from 0 to 100 percent. Default: 20.	In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter. The leader draws the random number and records it in the log.
+    carillon.v1.RetryPolicy.multiplier_permille The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay. Default: 2000.
+    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row have lost their worker or run out of memory, from 1 to 100. Default: 3.	These are the attempts that end LOST or MEMORY. The execution fails as POISONED.
+    carillon.v1.RetryPolicy.final_exit_codes Exit codes from 1 to 255 after which the execution is not retried.
+    carillon.v1.RetryPolicy.on_lost What happens after an attempt is lost or interrupted. Default: `repeat`.	It applies to attempts that end LOST, INTERRUPTED or MEMORY.
+    carillon.v1.Timeouts.attempt The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command.
+    carillon.v1.Timeouts.total The maximum duration of an execution, including waits and retries.	It counts from when the execution could first start. The execution then ends as TIMEOUT.
+    carillon.v1.Timeouts.progress Stop an attempt that reports no progress and writes no output for this long.	The attempt ends as TIMEOUT.
+    carillon.v1.Timeouts.start_within Expire an execution that has not started this long after its scheduled time.	The execution ends as EXPIRED.
+    carillon.v1.Timeouts.finish_within Report an execution as late if it has not finished this long after it could first start. The execution continues.	The cluster publishes the event `execution.late` and sends a notification.
+    carillon.v1.Timeouts.kill_grace The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.	That setting is also named `kill_grace`.
+    carillon.v1.Timeouts.without_contact How much longer an attempt continues while its worker cannot reach the cluster, such as 6h.	This time is added to the setting `session_ttl`. The execution is not started elsewhere meanwhile.
     carillon.v1.Concurrency How many may run at once.
-    carillon.v1.Concurrency.limit Of the job; 0 is without limit.
-    carillon.v1.Concurrency.limit_per_key Per key; 0 is without limit.
-    carillon.v1.Concurrency.key_pointer Where the key is in the payload, as a JSON pointer; a key in the request wins.
+    carillon.v1.Concurrency.limit The maximum number of executions that run at the same time. Default: 0, which means no limit.
+    carillon.v1.Concurrency.limit_per_key The maximum number of executions with the same concurrency key that run at the same time. Default: 0, which means no limit.
+    carillon.v1.Concurrency.key_pointer A JSON pointer to the concurrency key in the payload, such as /host. A key in the request takes precedence.
     carillon.v1.RateLimit A token bucket.
-    carillon.v1.RateLimit.period Absent is a second.
-    carillon.v1.RateLimit.burst How many may start at once after a quiet time; 0 is what a tenth of a second brings, and at least 1. Only for jobs and queues.
-    carillon.v1.RateLimit.key_pointer Where the key is in the payload: each has its own bucket. Only for jobs.
+    carillon.v1.RateLimit.permits The number of starts in each period. A rate limit requires this field.
+    carillon.v1.RateLimit.period The period of the rate limit. Default: 1s.
+    carillon.v1.RateLimit.burst How many executions may start at once under the rate limit after an idle period. Default: the starts that the rate allows in 100ms, and at least 1.	Only jobs and queues use this field.
+    carillon.v1.RateLimit.key_pointer A JSON pointer to a key in the payload, such as /account. The rate limit applies to each key separately.	Only jobs use this field.
     carillon.v1.Deduplication Of the executions of a job with one key, one runs at a time. An empty message is no rule.
-    carillon.v1.Deduplication.key_pointer Where the payload has the key, unless the request has a `dedup_key`.
-    carillon.v1.Deduplication.window For THROTTLE and DEBOUNCE, up to 31 days.
+    carillon.v1.Deduplication.conflict What happens to a new execution when its key is already held. Default: `keep`.
+    carillon.v1.Deduplication.key_pointer A JSON pointer to the deduplication key in the payload, such as /host. Default: one key for the whole job.	A `dedup_key` in the request takes precedence.
+    carillon.v1.Deduplication.window The time window for throttling and debouncing, which both require it. At most 31 days.
     carillon.v1.Placement Which workers may run it.
-    carillon.v1.Placement.required Over worker labels: `rack = "b4" AND disk = "ssd"`. Each worker has the label `host`.
-    carillon.v1.Placement.preferred Among the workers that may run it and have room, those that match this come first.
+    carillon.v1.Placement.required Run only on workers whose labels match this selector, such as `host = db1 AND rack != b4`. Default: any worker.	Every worker has the label `host`.
+    carillon.v1.Placement.preferred Prefer workers whose labels match this selector. Other eligible workers run the job if these have no capacity.
     carillon.v1.Target On how many matching hosts. With COUNT and ALL, the execution is the parent of one for each host.
-    carillon.v1.Target.wave Hosts at a time; 0 is all. A wave begins `wave_pause` after the one before it has ended.
-    carillon.v1.Target.stop_after Failures after which no further wave begins; 0 is never.
-    carillon.v1.Target.wait_for_host How long a host may be away when it has its turn; 5 minutes if absent.
-    carillon.v1.Target.seen_within A host without a worker counts if it had one this recently; 24 hours if absent.
+    carillon.v1.Target.mode Whether the job runs on one, several or all of the matching hosts.	In a manifest, a target without a mode has `count` if it sets a count, and otherwise `all`.
+    carillon.v1.Target.count The number of hosts for the mode `count`.
+    carillon.v1.Target.wave The number of hosts that run at the same time, as one wave. Default: 0, which means all hosts.
+    carillon.v1.Target.wave_pause The pause between the end of one wave and the start of the next.
+    carillon.v1.Target.stop_after Start no further wave after this many failures. Default: 0, which means no limit.
+    carillon.v1.Target.wait_for_host How long a wave waits for a host that is offline. Default: 5m.
+    carillon.v1.Target.seen_within Include an offline host if it had a worker this recently; 0s includes only online hosts. Default: 24h.
     carillon.v1.PoolClaim Units of a pool that one execution takes.
     carillon.v1.PoolClaim.units 0 is 1.
     carillon.v1.ResourceLimits Per attempt; 0 is without limit of its own.
-    carillon.v1.ResourceLimits.network Whether a handler in a sandbox has the host's network. Other handlers always have it.
-    carillon.v1.ResourceLimits.strict Run only on a host that enforces all of these limits.
+    carillon.v1.ResourceLimits.memory_bytes The maximum memory of all processes of an attempt, such as 512MiB. An attempt that exceeds it is killed.
+    carillon.v1.ResourceLimits.cpu_time The maximum CPU time of each process of an attempt, such as 90s.
+    carillon.v1.ResourceLimits.processes The maximum number of processes and threads of an attempt. Default: 256.
+    carillon.v1.ResourceLimits.open_files The maximum number of open files of each process. Default: 1024.
+    carillon.v1.ResourceLimits.file_bytes The maximum size of a file that an attempt writes. Default: 1GiB for a handler, and no limit for a command.
+    carillon.v1.ResourceLimits.scratch_bytes The maximum size of an attempt's scratch directory.
+    carillon.v1.ResourceLimits.cpu_permille The maximum CPU use of an attempt, where 1000 is one core and 500 is half a core.
+    carillon.v1.ResourceLimits.network Give a sandboxed job access to the host's network. A job without a sandbox always has access.
+    carillon.v1.ResourceLimits.strict Run only on hosts that can enforce all of the job's resource limits.
     carillon.v1.Approval Each execution is BLOCKED until somebody approves it. An empty message asks for no approval.
-    carillon.v1.Approval.by OPERATOR, the default, or ADMIN.
-    carillon.v1.Approval.not_self Who asked for the execution cannot approve it. Without access control all callers are one.
-    carillon.v1.Approval.expires_after EXPIRED without a decision this long after its due time. Absent is never.
+    carillon.v1.Approval.by The role that may approve or reject an execution: `operator` or `admin`. Default: `operator`.
+    carillon.v1.Approval.not_self Prevent the person who requested an execution from approving it. Without access control, all callers count as one person.
+    carillon.v1.Approval.expires_after Expire an execution that is still waiting for approval this long after its scheduled time. Default: never.
     carillon.v1.Retention How long finished executions are kept.
-    carillon.v1.Retention.keep_last Of each job, so many of the newest completed, failed and cancelled executions stay whatever the rules say. If it is absent, 3 of each stay, but not against an age below an hour or the job's own count and bytes.
+    carillon.v1.Retention.completed Applies to completed executions.
+    carillon.v1.Retention.failed Applies to executions that failed, timed out or expired.
+    carillon.v1.Retention.cancelled Applies to cancelled executions.
+    carillon.v1.Retention.keep_last Always keep this many of a job's newest executions of each outcome, regardless of the other rules. Default: the cluster's setting.	If neither the job nor the cluster sets it, 3 of each outcome are kept, unless the age limit is under one hour or the job's own `count` or `bytes` is exceeded.
     carillon.v1.Retention.Rule The strictest of the three bounds applies.
+    carillon.v1.Retention.Rule.age The maximum age to keep, such as 7d.	The age of an execution counts from its end.
+    carillon.v1.Retention.Rule.count The maximum number to keep.
+    carillon.v1.Retention.Rule.bytes The maximum total size to keep, such as 1GiB.	The size of an execution includes its payload, result and logs.
     carillon.v1.SecretReference A secret by name and where the handler finds it.
     carillon.v1.SecretReference.environment The name of an environment variable.
     carillon.v1.SecretReference.descriptor The number of a file descriptor, 5 to 9.
     carillon.v1.SecretReference.file The name of an environment variable that has the path of a file with the value.
     carillon.v1.Isolation How far a handler is kept from its host.
     carillon.v1.MaskingPolicy What a worker replaces in an attempt's log, beside the values of its secrets.
-    carillon.v1.MaskingPolicy.defaults Bearer tokens, passwords in URLs and assignments, private keys. Absent is true.
-    carillon.v1.MaskingPolicy.rules Regular expressions.
+    carillon.v1.MaskingPolicy.defaults Mask bearer tokens, private keys, and passwords in URLs and assignments in the job's logs. Default: true, unless the cluster's settings turn it off.
+    carillon.v1.MaskingPolicy.rules Regular expressions for other text to mask in the job's logs.
     carillon.v1.NotifyPolicy Who is notified when a job becomes unhealthy, and about what.
-    carillon.v1.NotifyPolicy.to Mail addresses, and names of channels.
-    carillon.v1.NotifyPolicy.on If it is empty, every kind except OUTPUT is sent.
-    carillon.v1.NotifyPolicy.longer_than How long an attempt may run before the job is overdue. By default, the limit follows from its recent runs.
-    carillon.v1.NotifyPolicy.start_within How long an execution may wait after it was due before DID_NOT_START is sent. The default is 15 minutes.
-    carillon.v1.NotifyPolicy.success_within How old the last success may be before the job is stale. By default there is no limit.
-    carillon.v1.NotifyPolicy.remind_every Repeats a notification at this interval while the job stays unhealthy. By default there are no reminders.
+    carillon.v1.NotifyPolicy.to Email addresses and channels to notify when the job is unhealthy.
+    carillon.v1.NotifyPolicy.on The kinds of notification to send. Naming `output` does not turn off the other kinds. Default: all except `output`.
+    carillon.v1.NotifyPolicy.longer_than Notify when an attempt runs longer than this. Default: a limit that is derived from recent runs.	The job is then overdue, and RAN_TOO_LONG is sent.
+    carillon.v1.NotifyPolicy.start_within Notify when an execution has not started this long after its scheduled time. Default: 15m.	DID_NOT_START is sent.
+    carillon.v1.NotifyPolicy.success_within Notify when the last successful run is older than this. Default: never.	The job is then stale, and NO_SUCCESS is sent.
+    carillon.v1.NotifyPolicy.remind_every Repeat a notification at this interval while the job stays unhealthy. Default: never.
     carillon.v1.JobHealth Whether a job does its work. If it has several problems, this is the most urgent one.
     carillon.v1.JobHealth.message The reason as a sentence. It is empty for a healthy job.
     carillon.v1.JobHealth.next_step What an operator can do about it, as a sentence.
@@ -83,7 +103,8 @@ enum Comments {
     carillon.v1.JobHealth.step The step of a flow that is waiting or has lost its worker.
     carillon.v1.JobHealth.cause The error of the failed run, or why the execution waits.
     carillon.v1.LogPolicy What happens to log lines beyond the limit.
-    carillon.v1.LogPolicy.limit_bytes Of each attempt, 1 KiB or more. The setting `log_bytes_per_attempt` applies beside it.
+    carillon.v1.LogPolicy.limit_bytes The maximum size of an attempt's log, at least 1KiB. The cluster's limit also applies.	That limit is the setting `log_bytes_per_attempt`.
+    carillon.v1.LogPolicy.overflow What happens when an attempt's output exceeds the maximum log size. Default: `truncate`.
     carillon.v1.ExclusionWindow A wall-clock window, in a zone, when nothing starts.
     carillon.v1.ExclusionWindow.cron When it begins.
     carillon.v1.ExclusionWindow.span How long it lasts, in elapsed time: 1 s to 366 days.
@@ -599,34 +620,51 @@ enum Comments {
     carillon.v1.JobService.ExecuteJob The manual trigger.
     carillon.v1.JobService.ApplyJobs Many definitions in one entry; `validate_only` makes it a diff.
     carillon.v1.Job A definition. An execution keeps the version that it was created with, except that a waiting one follows a change of the placement. Waiting executions of a module's job follow the newest version.
-    carillon.v1.Job.module The module whose files it runs, by name or id. The job follows that module: to each new version, out of service while it is disabled, and into its deletion.
-    carillon.v1.Job.handler A file, or a function in one: `jobs/sync.py#run`.
-    carillon.v1.Job.enabled Absent is true.
-    carillon.v1.Job.priority 1 is the highest, 9 the lowest; 0 is 5.
-    carillon.v1.Job.config JSON, handed to every execution.
-    carillon.v1.Job.schedule The schedule named `default`: a cron expression; clearing it deletes that schedule.
-    carillon.v1.Job.rate How often an attempt may start.
-    carillon.v1.Job.deduplication Without `key_pointer`, all executions that have no `dedup_key` share one key.
-    carillon.v1.Job.payload_schema JSON Schema (2020-12) that each payload has to satisfy.
-    carillon.v1.Job.retention What it leaves out comes from the cluster's settings.
-    carillon.v1.Job.pools What each attempt takes, all or nothing; at most 8.
-    carillon.v1.Job.fairness_pointer Where the payload has the key by which starts are shared, as a JSON pointer.
-    carillon.v1.Job.fairness_weight The share of a key without another weight: 1 to 1,000; 0 is 1.
-    carillon.v1.Job.child_policy What a flow's parent does when a child does not complete.
-    carillon.v1.Job.indexed_labels At most four labels by which lists find its executions through an index.
-    carillon.v1.Job.command Instead of `handler`: a command line or a script for `shell`, or a script that begins with `#!`. Unless the job sets them, a command has no timeout, no retries and no limit on the size of files.
-    carillon.v1.Job.shell An absolute path; empty is /bin/sh.
-    carillon.v1.Job.input The standard input of a command, instead of the payload.
-    carillon.v1.Job.environment Variables for the command or handler. Nothing in the values is expanded.
-    carillon.v1.Job.directory Where it starts: an absolute path. Empty is the user's home for a command, else a new directory.
-    carillon.v1.Job.user As whom it runs; if empty, the worker decides. It waits for a worker that may become this one.
-    carillon.v1.Job.wait_for_background The attempt lasts until the processes that it left in the background have ended. Else they are killed.
-    carillon.v1.Job.at_boot Runs once on each host that may run it, when that host has booted: cron's `@reboot`.
-    carillon.v1.Job.writable_paths What a handler in a sandbox may write beside its own directory: absolute paths.
-    carillon.v1.Job.steps Instead of `handler`: other jobs, each of which runs after those that it needs. At most 100.
-    carillon.v1.Job.keep_background The attempt ends when its command exits, and the processes that it started in the background keep running, as they do under cron. It cannot be combined with `wait_for_background` or a sandbox.
+    carillon.v1.Job.name The job's name: lower-case letters, digits, dots, dashes and underscores. Required.
+    carillon.v1.Job.module The module whose files the job runs, by name or ID.	The job follows its module: it runs each new version, stops while the module is disabled, and is deleted with it.
+    carillon.v1.Job.handler A file in the module, a function in a file (`jobs/sync.py#run`), or a handler name that workers offer.	A job needs a handler, a command or steps.
+    carillon.v1.Job.enabled Allow the job's executions to start. Default: true.	A job that an operator has disabled stays disabled through later deploys of its module.
+    carillon.v1.Job.description A description of what the job does.
+    carillon.v1.Job.queue The queue in which the job's executions wait. Default: the queue named `default`.
+    carillon.v1.Job.priority The priority, from 1 (highest) to 9 (lowest). Default: 5.
+    carillon.v1.Job.config JSON that is passed to every execution.	A handler reads it from the file `$CARILLON_CONFIG`.
+    carillon.v1.Job.retry When a failed attempt is retried.
+    carillon.v1.Job.timeouts Time limits for attempts and executions.
+    carillon.v1.Job.concurrency Limits on the number of executions that run at the same time.
+    carillon.v1.Job.schedule When the job runs: a cron expression (minute, hour, day, month and weekday), `@every 10m`, `@daily` or `@reboot`.	This field is the job's schedule named `default`. Clearing it deletes that schedule.
+    carillon.v1.Job.zone The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
+    carillon.v1.Job.labels Labels for finding the job in lists.
+    carillon.v1.Job.rate The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced.
+    carillon.v1.Job.deduplication What happens to a new execution when another one already holds its deduplication key.	Without `key_pointer`, all executions that have no `dedup_key` share one key.
+    carillon.v1.Job.placement The workers that may run the job.
+    carillon.v1.Job.target On how many of the matching hosts the job runs: all, a number, or one for an ordinary run. Default: one.
+    carillon.v1.Job.resources Resource limits for each attempt.
+    carillon.v1.Job.payload_schema A JSON Schema (2020-12) that every payload must satisfy.
+    carillon.v1.Job.approval Hold each execution until somebody with this role approves it.
+    carillon.v1.Job.retention How long the job's finished executions are kept. The cluster's settings apply to whatever is not set here.
+    carillon.v1.Job.secrets The secrets that the job receives.
+    carillon.v1.Job.pools The pools from which each attempt takes units, at most 8. An attempt takes all of its units or none.
+    carillon.v1.Job.fairness_pointer A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to start.
+    carillon.v1.Job.fairness_weight The share of starts for a fairness key that has no weight of its own, from 1 to 1000. Default: 1.
+    carillon.v1.Job.logs How much log output each attempt keeps.
+    carillon.v1.Job.child_policy What happens when a step, a child or the run on one host does not complete. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
+    carillon.v1.Job.indexed_labels Up to four execution labels to index for fast searches. A JSON pointer takes a label's value from the payload.
+    carillon.v1.Job.command A shell command line or a script, to run instead of a handler.	It is run by `shell`, unless it begins with `#!`. By default, a command has no timeout, no retries and no limit on the size of files.
+    carillon.v1.Job.shell The absolute path of the shell that runs the command. Default: /bin/sh.
+    carillon.v1.Job.input The standard input of the command. Default: the payload.
+    carillon.v1.Job.environment Environment variables for the command or handler. Their values are not expanded.
+    carillon.v1.Job.directory The absolute path of the working directory. Default: the user's home for a command, and a new directory for a handler.
+    carillon.v1.Job.user The user that the job runs as. Default: the worker's user.	Executions wait for a worker that is allowed to switch to this user.
+    carillon.v1.Job.wait_for_background Wait for background processes to exit instead of killing them.
+    carillon.v1.Job.at_boot Run once on each eligible host after the host has booted, like `@reboot` in cron.
+    carillon.v1.Job.isolation The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
+    carillon.v1.Job.writable_paths Absolute paths that a sandboxed job may write to, in addition to its own directory.
+    carillon.v1.Job.masking What is masked in the job's logs, in addition to its secrets.
+    carillon.v1.Job.notify Who is notified when the job is unhealthy, and about what.
+    carillon.v1.Job.steps Other jobs to run instead of a command or handler, at most 100. Each step starts after the steps that it needs.
+    carillon.v1.Job.keep_background Leave background processes running after the command has exited, as cron does.	The attempt ends when its command exits. This field cannot be combined with `wait_for_background` or a sandbox.
     carillon.v1.Job.success_exit_codes Exit codes from 1 to 255 that count as success, in addition to 0.
-    carillon.v1.Job.import_record Written by `clusterctl import`: hashes of what it last imported, by which the next import tells a change in the file from an operator's edit. Other clients pass it on unchanged. A job that has it and was created disabled can be tried: its schedules are skipped, but a run that somebody requests starts.
+    carillon.v1.Job.import_record Hashes of what `clusterctl import` last imported, which let the next import tell a change in the file from an operator's edit. Other clients pass this field on unchanged.	A job that has this field and was created disabled can be tried out: its scheduled runs are skipped, but a run that somebody requests starts.
     carillon.v1.Job.next_run_time Output only.
     carillon.v1.Job.bundle Of the bundle that the newest executions use.
     carillon.v1.Job.usual_duration The median of the last five attempts that completed.

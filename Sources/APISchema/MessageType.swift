@@ -1,8 +1,8 @@
-import Units
+package import Units
 
-/// A field of a message, with what transcoding needs to know about it.
-final class Field: Sendable {
-  enum Kind: Hashable {
+/// A field of a message, as its descriptor declares it.
+package final class Field: Sendable {
+  package enum Kind: Hashable, Sendable {
     case bool, int32, uint32, fixed32, int64, uint64, fixed64
     case string, bytes
     /// Bytes with the option `json`.
@@ -15,7 +15,7 @@ final class Field: Sendable {
     /// With the index in `Schema.messages`.
     case message(Int)
 
-    var wireType: UInt64 {
+    package var wireType: UInt64 {
       switch self {
       case .bool, .int32, .uint32, .int64, .uint64, .enumeration: 0
       case .fixed64: 1
@@ -25,30 +25,40 @@ final class Field: Sendable {
     }
   }
 
-  struct Options {
-    var isRepeated = false
-    var isSealed = false
-    var isOutputOnly = false
+  package struct Options: Sendable {
+    package var isRepeated = false
+    package var isSealed = false
+    package var isOutputOnly = false
     /// The index of its `oneof`.
-    var group: Int?
+    package var group: Int?
     /// The number of the field whose value says whether this one holds JSON.
-    var contentType: Int?
+    package var contentType: Int?
     /// Whether a JSON null is the field's value, and not its absence.
-    var holdsNull = false
+    package var holdsNull = false
     /// Whether a default that the caller wrote is sent, because the node answers it with a warning.
-    var sendsDefault = false
+    package var sendsDefault = false
     /// Whether it has the option `since`, without which no write acts on it.
-    var hasSince = false
-    var isDeprecated = false
+    package var hasSince = false
+    package var isDeprecated = false
+    /// Whether the field is a number of bytes.
+    package var isSize = false
+    /// The placeholder for the value of the field's flag.
+    package var valueName: String?
+    // `FieldInfo` adds the defaults of these options.
+    var label: String?
+    var flag: String?
+    var clearFlag: String?
+    var fieldGroup: String?
+    var hasNoFlag = false
   }
 
-  let name: String
-  let jsonName: String
-  let number: Int
-  let kind: Kind
-  let options: Options
+  package let name: String
+  package let jsonName: String
+  package let number: Int
+  package let kind: Kind
+  package let options: Options
   /// `"jsonName":`
-  let key: Bytes
+  package let key: Bytes
 
   init(name: String, jsonName: String, number: Int, kind: Kind, options: Options) {
     self.name = name
@@ -59,8 +69,11 @@ final class Field: Sendable {
     key = Bytes("\"\(jsonName)\":".utf8)
   }
 
+  /// Whether a request may set the field.
+  package var isWritable: Bool { options.hasSince && !options.isOutputOnly }
+
   /// Whether a zero or an empty value differs from an absent one.
-  var hasPresence: Bool {
+  package var hasPresence: Bool {
     switch kind {
     case .timestamp, .duration, .message: true
     default: options.isRepeated || options.group != nil || options.sendsDefault
@@ -69,17 +82,17 @@ final class Field: Sendable {
 }
 
 /// A name by which JSON, a path or a query may refer to a field.
-final class Spelling: Sendable {
-  let name: String
+package final class Spelling: Sendable {
+  package let name: String
   /// The messages that contain the field, from the outermost one; empty for a message's own field.
-  let parents: [Field]
-  let field: Field
+  package let parents: [Field]
+  package let field: Field
   /// Whether a duration is written as a number of milliseconds.
-  let isMilliseconds: Bool
+  package let isMilliseconds: Bool
   /// `"name":`
-  let key: Bytes
+  package let key: Bytes
 
-  init(_ name: String, parents: [Field] = [], field: Field, isMilliseconds: Bool = false) {
+  package init(_ name: String, parents: [Field] = [], field: Field, isMilliseconds: Bool = false) {
     self.name = name
     self.parents = parents
     self.field = field
@@ -88,23 +101,26 @@ final class Spelling: Sendable {
   }
 }
 
-final class MessageType: Sendable {
+package final class MessageType: Sendable {
   /// `carillon.v1.Job`
-  let name: String
+  package let name: String
   /// In the order of their numbers.
-  let fields: [Field]
+  package let fields: [Field]
+  /// In the order of their declarations.
+  package let declaredFields: [Field]
   /// The short names of `ShortNames`.
-  let aliases: [Spelling]
+  package let aliases: [Spelling]
   /// By JSON name, name in the proto, and short name.
-  let spellings: [String: Spelling]
+  package let spellings: [String: Spelling]
   /// The list of a page, which answers show even when it is empty.
-  let pageItems: Field?
+  package let pageItems: Field?
   /// Whether clients read it, change it and write it back; see `ReadValues`.
-  let hasReadValues: Bool
+  package let hasReadValues: Bool
   /// By number: the fields that answers show under their own names.
-  let shown: [Field?]
+  package let shown: [Field?]
 
   init(name: String, fields: [Field], aliases: [Spelling]) {
+    declaredFields = fields
     let fields = fields.sorted { $0.number < $1.number }
     var spellings: [String: Spelling] = [:]
     var shown = [Field?](repeating: nil, count: (fields.last?.number ?? 0) + 1)
@@ -124,16 +140,23 @@ final class MessageType: Sendable {
   }
 
   /// A field by its name in the proto.
-  subscript(name: String) -> Field? { fields.first { $0.name == name } }
+  package subscript(name: String) -> Field? { fields.first { $0.name == name } }
 
   /// `Job`, `Execution.State`
-  var shortName: String { Schema.shortName(name) }
+  package var shortName: String { Schema.shortName(name) }
 }
 
-struct EnumType: Sendable {
-  var name: String
-  var values: [(name: String, number: Int32)]
+package struct EnumType: Sendable {
+  package var name: String
+  package var values: [(name: String, number: Int32)]
   /// The values besides the default that lack the option `value_since`.
-  var valuesWithoutSince: [String]
-  var deprecatedValues: [String]
+  package var valuesWithoutSince: [String]
+  package var deprecatedValues: [String]
+  /// The option `value_label`, by the value's name.
+  var labels: [String: String] = [:]
+
+  /// The values besides the default that a request may set.
+  package var writableValues: [(name: String, number: Int32)] {
+    values.filter { $0.number != 0 && !valuesWithoutSince.contains($0.name) }
+  }
 }
