@@ -146,25 +146,26 @@ let package = Package(
 
     // Layer 3: disk, network and processes.
     module("SystemClock", ["Units"]),
+    module("Files", ["Units"]),
     module("Storage", ["CLinux", "CRocksDB", "Journal", "Units"], exclude: ["DESIGN.md"]),
     module("HTTP2", ["CNghttp2", "Units"] + nio, settings: checksExclusivityInDebugOnly),
     module(
-      "Certificates", ["Units", .product(name: "CryptoExtras", package: "swift-crypto")] + signing),
+      "Certificates", ["Files", "Units", .product(name: "CryptoExtras", package: "swift-crypto")] + signing),
     module(
       "GRPC", ["HTTP2", "Certificates", "CZlib", "SystemClock", "Units"] + nio + tls,
       settings: checksExclusivityInDebugOnly),
-    module("Sandbox", ["CLinux", "SystemClock", "Units"]),
-    module("Telemetry", ["CLinux", "SystemClock", "Units", logging, metrics, http1] + nio + tls),
+    module("Sandbox", ["Files", "CLinux", "SystemClock", "Units"]),
+    module("Telemetry", ["Files", "CLinux", "SystemClock", "Units", logging, metrics, http1] + nio + tls),
     module("Archives", ["CArchive", "Units"]),
-    module("Sealing", ["Certificates", "Units"] + signing),
-    module("Notices", ["CCurl", "Messages", "Units"] + signing),
+    module("Sealing", ["Files", "Certificates", "Units"] + signing),
+    module("Notices", ["Files", "CCurl", "Messages", "Units"] + signing),
     module("Functions", ["Sandbox", "Units"], exclude: ["Assets"]),
 
     // Layer 4: the node, its services, clients and workers.
     module(
       "Node",
       [
-        "CLinux", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC", "Certificates",
+        "Files", "CLinux", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC", "Certificates",
         "Telemetry", "Messages", "Cron", "SystemClock", "Sealing", "Units", logging, metrics, deque,
       ]
         + nio, exclude: ["DESIGN.md"]),
@@ -215,15 +216,15 @@ let package = Package(
     module(
       "Control",
       [
-        "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine", "GRPC",
-        "APISchema", "JobImport", "Certificates", "Messages", "SystemClock", "Sealing", "Units",
-        arguments,
+        "Files", "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine",
+        "GRPC", "APISchema", "JobImport", "Certificates", "Messages", "SystemClock", "Sealing",
+        "Units", arguments,
       ] + nio),
 
     module(
       "FaultLab",
       [
-        "CFaultLab", "CLinux", "Client", "GRPC", "Certificates", "Storage", "Checkers", "Messages",
+        "Files", "CFaultLab", "CLinux", "Client", "GRPC", "Certificates", "Storage", "Checkers", "Messages",
         "SystemClock", "Units", deque,
       ] + nio),
 
@@ -231,7 +232,7 @@ let package = Package(
     program(
       "clusterd",
       [
-        "CLinux", "Node", "Services", "Worker", "Gateway", "Console", "Client", "Sandbox", "GRPC",
+        "Files", "CLinux", "Node", "Services", "Worker", "Gateway", "Console", "Client", "Sandbox", "GRPC",
         "Archives", "Certificates", "Telemetry", "Messages", "Sealing", "Units", arguments, logging,
         metrics,
         .product(name: "Configuration", package: "swift-configuration"),
@@ -241,11 +242,11 @@ let package = Package(
     program("clusterctl", ["Control", "Sandbox", arguments]),
     program(
       "simulate",
-      ["Simulator", "Checkers", "Raft", "RaftScripts", "Replica", "Units", arguments]),
+      ["Files", "Simulator", "Checkers", "Raft", "RaftScripts", "Replica", "Units", arguments]),
     program(
       "bench",
       [
-        "CLinux", "FaultLab", "Client", "GRPC", "Certificates", "Masking", "Messages", "Raft",
+        "Files", "CLinux", "FaultLab", "Client", "GRPC", "Certificates", "Masking", "Messages", "Raft",
         "Carillon", "StateMachine", "SystemClock", "Units", arguments,
         .product(name: "Histogram", package: "hdrhistogram-swift"),
       ] + nio),
@@ -295,6 +296,7 @@ let package = Package(
       "SimulatorTests",
       ["TestKit", "Simulator", "Checkers", "Replica", "Raft", "StateMachine", "Journal", "Units"]),
     tests("SystemClockTests", ["SystemClock", "Units"]),
+    tests("FilesTests", ["TestKit", "Files", "Units"]),
     tests("StorageTests", ["TestKit", "Storage", "Journal", "Units"]),
     tests(
       "HTTP2Tests",

@@ -1,3 +1,5 @@
+internal import Files
+
 extension CertificateDirectory {
   /// The certificates in a directory.
   public struct Contents: Sendable {
@@ -13,7 +15,7 @@ extension CertificateDirectory {
     for name in try FileSystem.names(in: path) { files.append(name + "/certificate.pem") }
     var contents = Contents()
     var known: Set<ParsedCertificate> = []
-    for file in files where FileSystem.exists(path + "/" + file) {
+    for file in files where Files.exists(path + "/" + file) {
       do throws(CertificateProblem) {
         for certificate in try certificates(in: file) where known.insert(certificate).inserted {
           contents.certificates.append((path + "/" + file, certificate))
@@ -49,8 +51,8 @@ extension CertificateDirectory {
   /// Leaves out those of the authority that a holder has after its own.
   private func certificates(in file: String) throws(CertificateProblem) -> [ParsedCertificate] {
     let index = path + "/" + file
-    if file.hasSuffix("/certificate.pem"), FileSystem.exists(authorityPath) {
-      guard let own = try HolderDirectory.readCertificate(in: FileSystem.parent(of: index)) else {
+    if file.hasSuffix("/certificate.pem"), Files.exists(authorityPath) {
+      guard let own = try HolderDirectory.readCertificate(in: Files.parent(of: index)) else {
         return []
       }
       return [own]

@@ -1,11 +1,13 @@
+internal import Files
+
 /// Tells the directory of all certificates from those within it, which are easily mistaken for it.
 extension CertificateDirectory {
   /// The directory of all certificates that `file` is in, directly or in the directory of one node or
   /// client. For copies elsewhere `pki`, as the manual calls it.
   static func containing(_ file: String) -> String {
-    let directory = FileSystem.parent(of: file)
-    for index in [directory, FileSystem.parent(of: directory)]
-    where FileSystem.exists(index + "/ca/authority.pem") {
+    let directory = Files.parent(of: file)
+    for index in [directory, Files.parent(of: directory)]
+    where Files.exists(index + "/ca/authority.pem") {
       return index
     }
     return "pki"
@@ -14,7 +16,7 @@ extension CertificateDirectory {
   /// Refuses the directory of one node or client. An authority in it would be a second one.
   func checkIsForAll(isRenewal: Bool) throws(CertificateProblem) {
     let file = path + "/certificate.pem"
-    guard !FileSystem.exists(authorityPath), FileSystem.exists(file) else { return }
+    guard !Files.exists(authorityPath), Files.exists(file) else { return }
     let certificate = try? HolderDirectory.readCertificate(in: path)
     let name = certificate.map { Holder(of: $0).name } ?? HolderDirectory.name(of: path)
     let kind = certificate.map { $0.node == nil ? "client" : "node" } ?? "node or client"
@@ -32,13 +34,13 @@ extension CertificateDirectory {
   static func checkIsForOne(
     _ certificate: String, node: String?
   ) throws(CertificateProblem) {
-    guard !FileSystem.exists(certificate) else { return }
-    let directory = FileSystem.parent(of: certificate)
-    var isForAll = FileSystem.exists(directory + "/ca/authority.pem")
+    guard !Files.exists(certificate) else { return }
+    let directory = Files.parent(of: certificate)
+    var isForAll = Files.exists(directory + "/ca/authority.pem")
     var hint = "use \(directory)/NAME"
     if let node {
       let own = directory + "/" + Holder.directory(of: node)
-      if FileSystem.exists(own + "/certificate.pem") {
+      if Files.exists(own + "/certificate.pem") {
         isForAll = true
         hint = "use \(own)"
       } else {

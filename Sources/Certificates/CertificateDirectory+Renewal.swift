@@ -1,3 +1,4 @@
+import Files
 public import Units
 
 extension CertificateDirectory {
@@ -50,7 +51,7 @@ extension CertificateDirectory {
   private func readHolders() throws(CertificateProblem) -> Holders {
     var holders = Holders()
     for name in try FileSystem.names(in: path)
-    where FileSystem.exists("\(path)/\(name)/certificate.pem") {
+    where Files.exists("\(path)/\(name)/certificate.pem") {
       do throws(CertificateProblem) {
         holders.directories[name] = try HolderDirectory(reading: "\(path)/\(name)")
       } catch {
@@ -68,7 +69,7 @@ extension CertificateDirectory {
     // So that no lock is left in a directory of something else.
     _ = try FileSystem.names(in: path)
     try checkIsForAll(isRenewal: true)
-    guard FileSystem.exists(authorityPath) else { throw missingAuthority }
+    guard Files.exists(authorityPath) else { throw missingAuthority }
     return try FileSystem.lock(path)
   }
 

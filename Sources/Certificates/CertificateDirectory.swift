@@ -1,3 +1,4 @@
+import Files
 public import Units
 
 /// A directory with the certificates of one cluster and its authority, on which `clusterctl cert`
@@ -100,13 +101,13 @@ public struct CertificateDirectory: Sendable {
 
   /// Nil if there is none. Its key may be kept elsewhere.
   func readAuthority() throws(CertificateProblem) -> Authority? {
-    guard FileSystem.exists(authorityPath) else { return nil }
+    guard Files.exists(authorityPath) else { return nil }
     let certificate = try ParsedCertificate.all(
       inPEM: FileSystem.read(authorityPath), of: authorityPath)[0]
     guard certificate.isAuthority else {
       throw CertificateProblem("\(authorityPath) is no certificate of an authority")
     }
-    guard FileSystem.exists(authorityKeyPath) else {
+    guard Files.exists(authorityKeyPath) else {
       return Authority(certificate, key: nil)
     }
     let keys = try PrivateKey.all(
@@ -123,12 +124,12 @@ public struct CertificateDirectory: Sendable {
   /// being written.
   private func newAuthorityKey() throws(CertificateProblem) -> PrivateKey {
     // Written after the authority's own files: so there was one, and others trust it.
-    guard !FileSystem.exists(path + "/authority.pem") else {
+    guard !Files.exists(path + "/authority.pem") else {
       throw CertificateProblem(
         "\(authorityPath) is missing, and there are certificates of that authority",
         hint: "put \(path)/ca back, or begin in an empty directory")
     }
-    guard FileSystem.exists(authorityKeyPath) else { return try PrivateKey() }
+    guard Files.exists(authorityKeyPath) else { return try PrivateKey() }
     return try PrivateKey.all(
       inPEM: FileSystem.read(authorityKeyPath), of: authorityKeyPath)[0]
   }

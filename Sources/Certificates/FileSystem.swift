@@ -1,30 +1,17 @@
+import Files
 import Glibc
 package import Units
 
-/// The system calls of this module. What fails is said in a sentence that names the file.
+/// File operations for certificates and keys, which report failures as a `CertificateProblem`.
 package enum FileSystem {
   /// A certificate has some 700 bytes. Longer files are bundles of public authorities, none of
   /// which may be trusted here.
   static let maxBytes = 65_536
 
   package static func read(_ path: String) throws(CertificateProblem) -> Bytes {
-    let descriptor = unsafe open(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { throw problem(path, "cannot be read", errno) }
-    defer { _ = close(descriptor) }
-    var bytes = Bytes()
-    var chunk = Bytes(repeating: 0, count: 16_384)
-    while bytes.count <= maxBytes {
-      let count = unsafe chunk.withUnsafeMutableBytes { buffer in
-        unsafe Glibc.read(descriptor, buffer.baseAddress, buffer.count)
-      }
-      if count == 0 { return bytes }
-      if count > 0 {
-        bytes += chunk[..<count]
-      } else if errno != EINTR {
-        throw problem(path, "cannot be read", errno)
-      }
+    do { return try Files.read(path, limit: maxBytes) } catch {
+      throw error.isTooLarge ? tooLarge(path) : problem(error)
     }
-    throw tooLarge(path)
   }
 
   static func tooLarge(_ path: String) -> CertificateProblem {
@@ -33,7 +20,6 @@ package enum FileSystem {
       hint: "it should hold the certificates of this cluster only")
   }
 
-  package static func exists(_ path: String) -> Bool { unsafe access(path, F_OK) == 0 }
 
   /// `FILE cannot be read: permission denied`.
   package static func problem(_ path: String, _ what: String, _ number: Int32) -> CertificateProblem
@@ -43,11 +29,15 @@ package enum FileSystem {
     return CertificateProblem("\(path) \(what): \(why.prefix(1).lowercased())\(why.dropFirst())")
   }
 
+  static func problem(_ error: FileError) -> CertificateProblem {
+    problem(error.path, "cannot be \(error.step.rawValue)", error.code)
+  }
+
   // MARK: Directories
 
   /// Creates a directory that only its owner can read. An existing one is fine.
   package static func makeDirectory(_ path: String) throws(CertificateProblem) {
-    if unsafe mkdir(path, 0o700) == 0 { return try syncDirectory(parent(of: path)) }
+    if unsafe mkdir(path, 0o700) == 0 { return try syncDirectory(Files.parent(of: path)) }
     guard errno == EEXIST else { throw problem(path, "cannot be made", errno) }
   }
 
@@ -55,18 +45,9 @@ package enum FileSystem {
   package static func names(in path: String, skipping prefix: String = ".")
     throws(CertificateProblem) -> [String]
   {
-    guard let directory = unsafe opendir(path) else { throw problem(path, "cannot be read", errno) }
-    defer { unsafe closedir(directory) }
-    var names: [String] = []
-    while let entry = unsafe readdir(directory) {
-      let name = unsafe withUnsafePointer(to: &entry.pointee.d_name) { pointer in
-        unsafe pointer.withMemoryRebound(to: CChar.self, capacity: 256) {
-          unsafe String(cString: $0)
-        }
-      }
-      if !name.hasPrefix(prefix) { names.append(name) }
+    do { return try Files.list(path).filter { !$0.hasPrefix(prefix) }.sorted() } catch {
+      throw problem(error)
     }
-    return names.sorted()
   }
 
   /// Waits for others that change this directory, for up to 10 s. Returns what `unlock` takes.
@@ -97,16 +78,9 @@ package enum FileSystem {
     return path
   }
 
-  package static func parent(of path: String) -> String {
-    guard let slash = path.lastIndex(of: "/") else { return "." }
-    return slash == path.startIndex ? "/" : String(path[..<slash])
-  }
 
   /// Makes new and changed names in a directory durable.
   package static func syncDirectory(_ path: String) throws(CertificateProblem) {
-    let descriptor = unsafe open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-    guard descriptor >= 0 else { throw problem(path, "cannot be read", errno) }
-    defer { _ = close(descriptor) }
-    guard fsync(descriptor) == 0 else { throw problem(path, "cannot be synced", errno) }
+    do { try Files.sync(path) } catch { throw problem(error) }
   }
 }

@@ -1,3 +1,4 @@
+import Files
 package import Units
 
 /// The directory of one node or client: `certificate.pem`, `key.pem` and `authority.pem`, of which
@@ -27,7 +28,7 @@ struct HolderDirectory {
     // Nothing else tells whether the directory is for a node or a client.
     let name = HolderDirectory.name(of: path)
     let command =
-      "clusterctl cert init \(FileSystem.parent(of: path)) --client \(name), or --node \(name)=HOST"
+      "clusterctl cert init \(Files.parent(of: path)) --client \(name), or --node \(name)=HOST"
     return try MadeFile.read(
       path + "/certificate.pem", ParsedCertificate.all(inPEM:of:), madeBy: command
     ).first
@@ -35,7 +36,7 @@ struct HolderDirectory {
 
   /// The command that makes a certificate, a key and a list of authorities for the same holder.
   private static func renewal(of path: String) -> String {
-    "clusterctl cert renew \(FileSystem.parent(of: path)) \(name(of: path))"
+    "clusterctl cert renew \(Files.parent(of: path)) \(name(of: path))"
   }
 
   /// The holder's name, by that of the directory.
@@ -78,7 +79,7 @@ struct HolderDirectory {
     for holder: Holder, with key: PrivateKey, by authority: Authority, days: Int?, at now: Instant
   ) throws(CertificateProblem) -> (certificate: ParsedCertificate, writes: [FileWrite]) {
     let made = try authority.issue(
-      for: holder, key: key, days: days, in: FileSystem.parent(of: path), at: now)
+      for: holder, key: key, days: days, in: Files.parent(of: path), at: now)
     var writes = trusting(authority, at: now)
     let keyWrite = FileWrite(path: keyPath, content: key.text, isSecret: true)
     let chain = FileWrite(path: certificatePath, content: [made, authority.certificate].text)

@@ -1,3 +1,4 @@
+import Files
 import Units
 
 /// A file that `cert init` has made. Where certificates are made, a damaged one need not be copied
@@ -12,7 +13,7 @@ enum MadeFile {
     _ path: String, _ parse: (Bytes, String) throws(CertificateProblem) -> [Part],
     madeBy command: String
   ) throws(CertificateProblem) -> [Part] {
-    guard FileSystem.exists(path) else { return [] }
+    guard Files.exists(path) else { return [] }
     let text = try FileSystem.read(path)
     do throws(CertificateProblem) {
       return try parse(text, path)

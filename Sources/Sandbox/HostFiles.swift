@@ -1,3 +1,4 @@
+import Files
 import Glibc
 public import Units
 
@@ -46,8 +47,7 @@ public enum HostFiles {
   /// into place, and its directory afterwards. Otherwise a power cut may leave the name without the
   /// bytes.
   public static func sync(_ path: String) throws(Failure) {
-    let result = Kernel.sync(path)
-    guard result == 0 else { throw Failure("sync", path, result) }
+    do { try Files.sync(path) } catch { throw Failure("sync", path, error.code) }
   }
 
   /// The first `limit` bytes of a file, or nil if it cannot be read.

@@ -137,13 +137,6 @@ extension Kernel {
 
   // MARK: Durability
 
-  /// Makes a file's contents or a directory's entries durable. Returns 0 or an errno.
-  static func sync(_ path: String) -> Int32 {
-    let descriptor = unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { return errno }
-    defer { close(descriptor) }
-    return fsync(descriptor) == 0 ? 0 : errno
-  }
 
   /// Returns the status of a file or directory without following links, or nil if it does not
   /// exist.

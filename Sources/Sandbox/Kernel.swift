@@ -1,4 +1,5 @@
 import CLinux
+import Files
 import Glibc
 import SystemClock
 import Units
@@ -100,18 +101,7 @@ enum Kernel {
 
   /// The first `limit` bytes of a file, or nil if it cannot be read.
   static func contents(_ path: String, limit: Int = 65_536) -> Bytes? {
-    let descriptor = unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { return nil }
-    defer { close(descriptor) }
-    var bytes: Bytes = []
-    while bytes.count < limit {
-      switch read(descriptor, limit: min(8_192, limit - bytes.count), into: &bytes) {
-      case .bytes: continue
-      case .end: return bytes
-      case .wouldBlock, .failed: return nil
-      }
-    }
-    return bytes
+    Files.prefix(of: path, limit: limit)
   }
 
   /// Returns the first 8 KiB of a regular file that this user owns. For anything else, it returns
@@ -148,14 +138,9 @@ enum Kernel {
     guard descriptor >= 0 else {
       throw Failure(what: "cannot create a file for the payload", number: errno)
     }
-    var rest = bytes[...]
-    while !rest.isEmpty {
-      guard case .bytes(let count) = write(descriptor, rest), count > 0 else {
-        let number = errno
-        close(descriptor)
-        throw Failure(what: "cannot write the payload", number: number)
-      }
-      rest = rest.dropFirst(count)
+    do { try Files.write(bytes, to: descriptor) } catch {
+      close(descriptor)
+      throw Failure(what: "cannot write the payload", number: error.code)
     }
     _ = lseek(descriptor, 0, SEEK_SET)
     return descriptor
@@ -189,11 +174,7 @@ enum Kernel {
     while true {
       let piece = try next()
       if piece.isEmpty { break }
-      var rest = piece[...]
-      while !rest.isEmpty {
-        guard case .bytes(let count) = write(descriptor, rest), count > 0 else { return errno }
-        rest = rest.dropFirst(count)
-      }
+      do { try Files.write(piece, to: descriptor) } catch { return error.code }
     }
     // Sets the requested mode whatever the umask is.
     return fchmod(descriptor, mode_t(mode)) == 0 ? 0 : errno
@@ -221,18 +202,7 @@ enum Kernel {
 
   /// Returns a directory's entries in no particular order, or none if it cannot be read.
   static func names(in path: String, limit: Int = .max) -> [String] {
-    guard let stream = unsafe opendir(path) else { return [] }
-    defer { _ = unsafe closedir(stream) }
-    var names: [String] = []
-    while names.count < limit, let entry = unsafe readdir(stream) {
-      let name = unsafe withUnsafePointer(to: &entry.pointee.d_name) { pointer in
-        unsafe pointer.withMemoryRebound(to: CChar.self, capacity: 256) {
-          unsafe String(cString: $0)
-        }
-      }
-      if name != ".", name != ".." { names.append(name) }
-    }
-    return names
+    Files.names(in: path, limit: limit)
   }
 
   // MARK: Processes

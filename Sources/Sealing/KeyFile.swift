@@ -1,4 +1,5 @@
 import Certificates
+import Files
 import Glibc
 public import Units
 
@@ -13,8 +14,8 @@ public struct KeyFile: Sendable {
   /// Returns the path of the key file that `carillon-start` creates next to a configuration file,
   /// or nil if it does not exist.
   public static func path(besideConfiguration file: String) -> String? {
-    let path = FileSystem.parent(of: file) + "/keys/secret.key"
-    return FileSystem.exists(path) || errno == EACCES ? path : nil
+    let path = Files.parent(of: file) + "/keys/secret.key"
+    return Files.exists(path) || errno == EACCES ? path : nil
   }
 
   /// Returns the file's keys, of which there is at least one.
@@ -29,14 +30,14 @@ public struct KeyFile: Sendable {
   /// Appends a random key, creating the file if it is missing. The file is modified in place,
   /// because a running handler could see a replacement if only the file itself is hidden.
   public func addKey() throws(KeyProblem) -> KeyID {
-    let old = FileSystem.exists(path) ? try lines() : []
+    let old = Files.exists(path) ? try lines() : []
     guard old.compactMap(\.key).count < KeyFile.maxKeys else {
       throw problem("already contains the maximum of \(KeyFile.maxKeys) keys: remove an old one")
     }
     let bytes = (0..<SecretKey.size).map { _ in UInt8.random(in: 0...255) }
     let newline = [UInt8(ascii: "\n")]
     let line = (old.last?.isEmpty == false ? newline : []) + Base64.encode(bytes) + newline
-    let directory = FileSystem.parent(of: path)
+    let directory = Files.parent(of: path)
     do throws(CertificateProblem) {
       try FileSystem.makeDirectory(directory)
       let file = unsafe open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0o600)
@@ -61,9 +62,9 @@ public struct KeyFile: Sendable {
   /// because that also covers a file that is replaced or created later. Names that begin with two
   /// dots are ignored, since Kubernetes keeps its copies there.
   public var privatePath: String {
-    let directory = FileSystem.parent(of: path)
+    let directory = Files.parent(of: path)
     let names = try? FileSystem.names(in: directory, skipping: "..")
-    return names?.allSatisfy { $0 == "." || path.hasSuffix("/" + $0) } == true ? directory : path
+    return names?.allSatisfy { path.hasSuffix("/" + $0) } == true ? directory : path
   }
 
   private func lines() throws(KeyProblem) -> [(key: SecretKey?, isEmpty: Bool)] {

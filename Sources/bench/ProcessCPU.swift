@@ -1,4 +1,4 @@
-import Glibc
+import Files
 
 /// The CPU time that processes have used so far, as the kernel counts it.
 struct ProcessCPU {
@@ -43,17 +43,5 @@ struct ProcessCPU {
 /// Reads up to 64 KiB of a small file, such as those in /proc. Returns nil if the file cannot be
 /// read.
 func readFile(_ path: String) -> String? {
-  let descriptor = unsafe open(path, O_RDONLY | O_CLOEXEC)
-  guard descriptor >= 0 else { return nil }
-  defer { close(descriptor) }
-  var bytes: [UInt8] = []
-  var chunk = [UInt8](repeating: 0, count: 4_096)
-  while bytes.count < 65_536 {
-    let count = unsafe chunk.withUnsafeMutableBytes { buffer in
-      unsafe read(descriptor, buffer.baseAddress, buffer.count)
-    }
-    if count <= 0 { return count == 0 ? String(decoding: bytes, as: UTF8.self) : nil }
-    bytes += chunk[..<count]
-  }
-  return String(decoding: bytes, as: UTF8.self)
+  Files.prefix(of: path, limit: 65_536).map { String(decoding: $0, as: UTF8.self) }
 }

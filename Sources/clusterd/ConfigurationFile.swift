@@ -1,5 +1,5 @@
 import Configuration
-import Glibc
+import Files
 import Messages
 import Units
 
@@ -80,26 +80,12 @@ struct ConfigurationFile {
   }
 
   private static func read(_ path: String) throws(UsageFailure) -> Bytes {
-    func failure(_ number: Int32) -> UsageFailure {
-      let why = unsafe strerror(number).map { unsafe String(cString: $0) } ?? "error \(number)"
-      return UsageFailure(
-        .noInput, "\(path) cannot be read: \(why); name another file with --config")
-    }
-    let descriptor = unsafe open(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { throw failure(errno) }
-    defer { close(descriptor) }
-    var bytes: Bytes = []
-    var chunk = Bytes(repeating: 0, count: 65_536)
-    while true {
-      let count = unsafe chunk.withUnsafeMutableBytes { buffer in
-        unsafe Glibc.read(descriptor, buffer.baseAddress, buffer.count)
-      }
-      if count < 0 { throw failure(errno) }
-      if count == 0 { return bytes }
-      bytes += chunk[..<count]
-      guard bytes.count <= sizeLimit else {
+    do { return try Files.read(path, limit: sizeLimit) } catch {
+      if error.isTooLarge {
         throw UsageFailure(.configuration, "\(path) is larger than \(ByteCount(sizeLimit))")
       }
+      throw UsageFailure(
+        .noInput, "\(path) cannot be read: \(error.reason); name another file with --config")
     }
   }
 }

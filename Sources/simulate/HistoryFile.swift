@@ -1,3 +1,4 @@
+import Files
 import Glibc
 import Units
 
@@ -26,16 +27,7 @@ enum HistoryFile {
   }
 
   static func write(_ bytes: Bytes, to file: Int32, _ path: String) throws(WriteError) {
-    var rest = bytes[...]
-    while !rest.isEmpty {
-      // The slice outlives the call, which reads no further than its count.
-      let count = unsafe rest.withUnsafeBytes { buffer in
-        unsafe Glibc.write(file, buffer.baseAddress, buffer.count)
-      }
-      if count < 0, errno == EINTR { continue }
-      guard count > 0 else { throw WriteError(path: path, number: errno) }
-      rest = rest.dropFirst(count)
-    }
+    do { try Files.write(bytes, to: file) } catch { throw WriteError(path: path, number: error.code) }
   }
 
   struct WriteError: Error, CustomStringConvertible {

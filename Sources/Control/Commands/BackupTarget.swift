@@ -1,3 +1,4 @@
+internal import Files
 internal import Recovery
 internal import Units
 
@@ -77,10 +78,10 @@ extension Backups {
       throw Problem("- is standard input, which is a terminal", hint: "name a file", status: .usage)
     }
     var stream = BackupStream(name: "standard input")
-    do throws(SmallFile.Failure) {
-      while let chunk = try SmallFile.chunk(from: 0) { stream.append(chunk) }
+    do throws(FileError) {
+      while let chunk = try Files.chunk(from: 0) { stream.append(chunk) }
     } catch {
-      throw Problem("standard input cannot be read: \(error)", status: .disk)
+      throw Problem("standard input cannot be read: \(error.reason)", status: .disk)
     }
     return try offline { () throws(RecoveryFailure) in try stream.finish() }
   }

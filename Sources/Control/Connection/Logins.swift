@@ -1,4 +1,5 @@
 internal import Certificates
+internal import Files
 internal import GRPC
 internal import Glibc
 internal import Messages
@@ -99,7 +100,7 @@ struct Logins {
   private func write(_ make: () throws(Problem) -> FileWrite) throws(Problem) {
     let lock: Int32
     do {
-      try FileSystem.makeDirectory(FileSystem.parent(of: directory))
+      try FileSystem.makeDirectory(Files.parent(of: directory))
       try FileSystem.makeDirectory(directory)
       lock = try FileSystem.lock(directory)
     } catch { throw Problem(error, status: .disk) }

@@ -1,3 +1,4 @@
+internal import Files
 internal import Glibc
 internal import Units
 
@@ -19,37 +20,14 @@ enum SmallFile {
 
   /// The bytes of `path`; `-` is standard input.
   static func read(_ path: String, limit: Int) throws(Failure) -> [UInt8] {
-    let descriptor: Int32
-    if path == "-" {
-      descriptor = 0
-    } else {
-      descriptor = unsafe open(path, O_RDONLY | O_CLOEXEC)
-      if descriptor < 0 {
-        let error = errno
-        if error == ENOENT { throw .missing }
-        throw .failed(unsafe String(cString: strerror(error)))
-      }
+    do {
+      return try path == "-" ? Files.read(from: 0, limit: limit) : Files.read(path, limit: limit)
+    } catch {
+      if error.isMissing { throw .missing }
+      throw error.isTooLarge ? .tooLarge(limit: limit) : .failed(error.reason)
     }
-    defer { if descriptor > 0 { close(descriptor) } }
-    var bytes: [UInt8] = []
-    while let chunk = try chunk(from: descriptor) {
-      bytes += chunk
-      if bytes.count > limit { throw .tooLarge(limit: limit) }
-    }
-    return bytes
   }
 
-  /// The next bytes of an open file; nil at its end.
-  static func chunk(from descriptor: Int32) throws(Failure) -> [UInt8]? {
-    var chunk = [UInt8](repeating: 0, count: 65_536)
-    while true {
-      let count = unsafe chunk.withUnsafeMutableBytes { buffer in
-        unsafe Glibc.read(descriptor, buffer.baseAddress, buffer.count)
-      }
-      if count >= 0 { return count == 0 ? nil : Array(chunk[..<count]) }
-      guard errno == EINTR else { throw .failed(unsafe String(cString: strerror(errno))) }
-    }
-  }
 
   /// The working directory and those above it, nearest first.
   static func ancestors() -> [String] {
@@ -57,8 +35,8 @@ enum SmallFile {
     defer { unsafe free(start) }
     var path = unsafe String(cString: start)
     var all = [path]
-    while let slash = path.lastIndex(of: "/"), path != "/" {
-      path = slash == path.startIndex ? "/" : String(path[..<slash])
+    while path != "/" {
+      path = Files.parent(of: path)
       all.append(path)
     }
     return all

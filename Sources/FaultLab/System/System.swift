@@ -1,5 +1,6 @@
 internal import CFaultLab
 internal import CLinux
+internal import Files
 internal import Glibc
 internal import SystemClock
 internal import Units
@@ -114,7 +115,7 @@ enum System {
     }
     close(ends[1])
     var output: Bytes = []
-    while let chunk = readChunk(ends[0]), !chunk.isEmpty {
+    while let chunk = try? Files.chunk(from: ends[0]) {
       if output.count < 65_536 { output += chunk }
     }
     close(ends[0])
@@ -149,31 +150,12 @@ enum System {
   // MARK: Files
 
   static func isExecutable(_ path: String) -> Bool { unsafe access(path, X_OK) == 0 }
-  static func exists(_ path: String) -> Bool { unsafe access(path, F_OK) == 0 }
+  static func exists(_ path: String) -> Bool { Files.exists(path) }
 
-  private static func readChunk(_ descriptor: Int32) -> Bytes? {
-    var chunk = Bytes(repeating: 0, count: 16_384)
-    while true {
-      let count = unsafe chunk.withUnsafeMutableBytes { buffer in
-        unsafe Glibc.read(descriptor, buffer.baseAddress, buffer.count)
-      }
-      if count >= 0 { return Bytes(chunk[..<count]) }
-      guard errno == EINTR else { return nil }
-    }
-  }
 
   /// Reads a file, up to `limit` bytes. Returns nil if it cannot be read.
   static func read(_ path: String, limit: Int = 16 << 20) -> Bytes? {
-    let descriptor = unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { return nil }
-    defer { close(descriptor) }
-    var bytes: Bytes = []
-    while bytes.count < limit {
-      guard let chunk = readChunk(descriptor) else { return nil }
-      if chunk.isEmpty { break }
-      bytes += chunk
-    }
-    return bytes
+    Files.prefix(of: path, limit: limit)
   }
 
   static func text(_ path: String, limit: Int = 16 << 20) -> String? {
@@ -190,16 +172,8 @@ enum System {
       throw LabError(.cannotCreate, "cannot write \(path): \(lastError)")
     }
     defer { close(descriptor) }
-    var rest = Bytes(text.utf8)[...]
-    while !rest.isEmpty {
-      let count = unsafe rest.withUnsafeBytes { buffer in
-        unsafe Glibc.write(descriptor, buffer.baseAddress, buffer.count)
-      }
-      if count < 0 {
-        if errno == EINTR { continue }
-        throw LabError(.cannotCreate, "cannot write \(path): \(lastError)")
-      }
-      rest = rest.dropFirst(count)
+    do { try Files.write(Bytes(text.utf8), to: descriptor) } catch {
+      throw LabError(.cannotCreate, "cannot write \(path): \(error.reason)")
     }
     if syncing { fdatasync(descriptor) }
   }
@@ -240,18 +214,7 @@ enum System {
 
   /// Returns the sorted names in a directory, or an empty list if it cannot be read.
   static func list(_ path: String) -> [String] {
-    guard let folder = unsafe opendir(path) else { return [] }
-    defer { unsafe closedir(folder) }
-    var names: [String] = []
-    while let entry = unsafe readdir(folder) {
-      let name = unsafe withUnsafePointer(to: &entry.pointee.d_name) { tuple in
-        unsafe tuple.withMemoryRebound(to: CChar.self, capacity: 256) { start in
-          unsafe String(cString: start)
-        }
-      }
-      if name != ".", name != ".." { names.append(name) }
-    }
-    return names.sorted()
+    Files.names(in: path).sorted()
   }
 
   static func makeDirectory(_ path: String) throws(LabError) {
@@ -311,14 +274,7 @@ enum System {
   static func printError(_ line: String) { writeLine(line, 2) }
 
   private static func writeLine(_ text: String, _ descriptor: Int32) {
-    var bytes = Array((text + "\n").utf8)[...]
-    while !bytes.isEmpty {
-      let count = unsafe bytes.withUnsafeBytes {
-        unsafe Glibc.write(descriptor, $0.baseAddress, $0.count)
-      }
-      // The reader has closed its end.
-      guard count > 0 || errno == EINTR else { return }
-      bytes = bytes.dropFirst(max(count, 0))
-    }
+    // An error means that the reader has closed its end.
+    try? Files.write(Bytes((text + "\n").utf8), to: descriptor)
   }
 }

@@ -1,4 +1,5 @@
 public import Certificates
+import Files
 import GRPC
 import Glibc
 import Logging

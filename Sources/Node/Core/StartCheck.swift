@@ -1,3 +1,4 @@
+import Files
 public import GRPC
 import Glibc
 import Messages

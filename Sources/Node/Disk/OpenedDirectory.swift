@@ -1,3 +1,4 @@
+import Files
 import GRPC
 import Journal
 import Messages

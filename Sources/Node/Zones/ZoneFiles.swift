@@ -1,5 +1,5 @@
 public import Cron
-import Glibc
+import Files
 
 /// Reads the system's time zone data into one bundle, for a new cluster or an update.
 public enum ZoneFiles {
@@ -17,7 +17,7 @@ public enum ZoneFiles {
     var zones: [(name: String, tzif: [UInt8])] = []
     for name in names {
       guard zones.count < ZoneBundle.nameLimit else { break }
-      guard let bytes = Files.read(directory + "/" + name, limit: 64 << 10), bytes.count > 44,
+      guard let bytes = Files.readRegular(directory + "/" + name, limit: 64 << 10), bytes.count > 44,
         bytes.prefix(4).elementsEqual("TZif".utf8)
       else { continue }
       zones.append((name, bytes))
@@ -28,7 +28,7 @@ public enum ZoneFiles {
           description:
             "there is no zone data in \(directory): install tzdata, or name its directory"))
     }
-    let index = Files.read(directory + "/tzdata.zi", limit: 1 << 20) ?? []
+    let index = Files.readRegular(directory + "/tzdata.zi", limit: 1 << 20) ?? []
     addLinks(index, to: &zones)
     do {
       return .success(try ZoneBundle(release: release(index), zones: zones))
@@ -39,7 +39,7 @@ public enum ZoneFiles {
 
   /// The release of the data in the directory, as `bundle` names it. Nil if it has no zones.
   static func release(in directory: String) -> String? {
-    if let index = Files.read(directory + "/tzdata.zi", limit: 1 << 20) { return release(index) }
+    if let index = Files.readRegular(directory + "/tzdata.zi", limit: 1 << 20) { return release(index) }
     return Files.names(in: directory).isEmpty ? nil : ""
   }
 
@@ -49,15 +49,13 @@ public enum ZoneFiles {
   private static func walk(
     _ directory: String, _ prefix: String, depth: Int, _ names: inout [String]
   ) {
-    guard depth < 4, let listing = unsafe opendir(directory + "/" + prefix) else { return }
-    defer { unsafe closedir(listing) }
-    while let entry = unsafe readdir(listing) {
-      let name = unsafe Files.name(of: entry)
+    guard depth < 4 else { return }
+    for name in Files.names(in: directory + "/" + prefix) {
       guard !name.hasPrefix("."), !name.contains("."), !skippedNames.contains(name) else {
         continue
       }
       let path = prefix.isEmpty ? name : prefix + "/" + name
-      if unsafe entry.pointee.d_type == UInt8(DT_DIR) {
+      if Files.isRealDirectory(directory + "/" + path) {
         walk(directory, path, depth: depth + 1, &names)
       } else {
         names.append(path)

@@ -1,4 +1,4 @@
-internal import FoundationEssentials
+internal import Files
 internal import Glibc
 
 /// The name with which a node greets a mail server. RFC 5321, section 4.1.1.1, asks for a fully
@@ -10,7 +10,7 @@ enum GreetingName {
     guard unsafe gethostname(&buffer, buffer.count - 1) == 0 else { return nil }
     let host = String(
       decoding: buffer.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
-    let hosts = FileManager.default.contents(atPath: "/etc/hosts") ?? Data()
+    let hosts = Files.prefix(of: "/etc/hosts", limit: 16 << 20) ?? []
     return qualified(host, hosts: String(decoding: hosts, as: UTF8.self))
   }()
 

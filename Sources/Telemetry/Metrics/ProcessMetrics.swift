@@ -1,3 +1,4 @@
+import Files
 import Glibc
 import Synchronization
 import SystemClock
@@ -60,13 +61,7 @@ public enum ProcessMetrics {
   }
 
   private static func readStat() -> Bytes {
-    let file = unsafe open("/proc/self/stat", O_RDONLY | O_CLOEXEC)
-    guard file >= 0 else { return [] }
-    defer { close(file) }
-    let size = 1_024
-    var bytes = Bytes(repeating: 0, count: size)
-    let count = unsafe read(file, &bytes, size)
-    return Bytes(bytes.prefix(max(0, count)))
+    Files.prefix(of: "/proc/self/stat", limit: 1_024) ?? []
   }
 
   private static let lastListing = Mutex<(count: Int, validUntil: Double)>((0, 0))
@@ -86,11 +81,7 @@ public enum ProcessMetrics {
   }
 
   static func listOpenFiles() -> Int? {
-    guard let directory = unsafe opendir("/proc/self/fd") else { return nil }
-    defer { unsafe closedir(directory) }
-    var count = 0
-    while unsafe readdir(directory) != nil { count += 1 }
-    // Without ".", ".." and the listing's own descriptor.
-    return count - 3
+    // The descriptor of the listing itself does not count.
+    (try? Files.list("/proc/self/fd")).map { $0.count - 1 }
   }
 }
