@@ -150,22 +150,28 @@ let package = Package(
     module("Storage", ["CLinux", "CRocksDB", "Journal", "Units"], exclude: ["DESIGN.md"]),
     module("HTTP2", ["CNghttp2", "Units"] + nio, settings: checksExclusivityInDebugOnly),
     module(
-      "Certificates", ["Files", "Units", .product(name: "CryptoExtras", package: "swift-crypto")] + signing),
+      "Certificates",
+      ["Files", "Units", .product(name: "CryptoExtras", package: "swift-crypto")] + signing),
     module(
       "GRPC", ["HTTP2", "Certificates", "CZlib", "SystemClock", "Units"] + nio + tls,
       settings: checksExclusivityInDebugOnly),
     module("Sandbox", ["Files", "CLinux", "SystemClock", "Units"]),
-    module("Telemetry", ["Files", "CLinux", "SystemClock", "Units", logging, metrics, http1] + nio + tls),
+    module(
+      "Telemetry", ["Files", "CLinux", "SystemClock", "Units", logging, metrics, http1] + nio),
+    module("Curl", ["CCurl", "Files", "Units"]),
+    // Separate from `Telemetry`, so that `clusterctl` and the client library do not link libcurl.
+    module("TraceExport", ["CCurl", "Curl", "Telemetry", "Units", logging] + nio + tls),
     module("Archives", ["CArchive", "Units"]),
     module("Sealing", ["Files", "Certificates", "Units"] + signing),
-    module("Notices", ["Files", "CCurl", "Messages", "Units"] + signing),
+    module("Notices", ["Files", "CCurl", "Curl", "Messages", "Units"] + signing),
     module("Functions", ["Sandbox", "Units"], exclude: ["Assets"]),
 
     // Layer 4: the node, its services, clients and workers.
     module(
       "Node",
       [
-        "Files", "CLinux", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC", "Certificates",
+        "Files", "CLinux", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC",
+        "Certificates",
         "Telemetry", "Messages", "Cron", "SystemClock", "Sealing", "Units", logging, metrics, deque,
       ]
         + nio, exclude: ["DESIGN.md"]),
@@ -224,7 +230,8 @@ let package = Package(
     module(
       "FaultLab",
       [
-        "Files", "CFaultLab", "CLinux", "Client", "GRPC", "Certificates", "Storage", "Checkers", "Messages",
+        "Files", "CFaultLab", "CLinux", "Client", "GRPC", "Certificates", "Storage", "Checkers",
+        "Messages",
         "SystemClock", "Units", deque,
       ] + nio),
 
@@ -232,8 +239,10 @@ let package = Package(
     program(
       "clusterd",
       [
-        "Files", "CLinux", "Node", "Services", "Worker", "Gateway", "Console", "Client", "Sandbox", "GRPC",
-        "Archives", "Certificates", "Telemetry", "Messages", "Sealing", "Units", arguments, logging,
+        "Files", "CLinux", "Node", "Services", "Worker", "Gateway", "Console", "Client", "Sandbox",
+        "GRPC",
+        "Archives", "Certificates", "Telemetry", "TraceExport", "Messages", "Sealing", "Units",
+        arguments, logging,
         metrics,
         .product(name: "Configuration", package: "swift-configuration"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
@@ -246,7 +255,8 @@ let package = Package(
     program(
       "bench",
       [
-        "Files", "CLinux", "FaultLab", "Client", "GRPC", "Certificates", "Masking", "Messages", "Raft",
+        "Files", "CLinux", "FaultLab", "Client", "GRPC", "Certificates", "Masking", "Messages",
+        "Raft",
         "Carillon", "StateMachine", "SystemClock", "Units", arguments,
         .product(name: "Histogram", package: "hdrhistogram-swift"),
       ] + nio),
@@ -335,7 +345,10 @@ let package = Package(
       path: "Tests/Flips", swiftSettings: strict),
     tests(
       "TelemetryTests",
-      ["TestKit", "Telemetry", "SystemClock", "Units", logging, metrics, http1] + nio),
+      [
+        "TestKit", "Telemetry", "TraceExport", "Curl", "SystemClock", "Units", logging, metrics,
+        http1,
+      ] + nio),
     tests("FunctionsTests", ["TestKit", "Functions", "Sandbox", "Units"]),
     tests("NoticesTests", ["Notices", "Messages", "Units"]),
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),

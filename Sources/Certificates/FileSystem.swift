@@ -20,7 +20,6 @@ package enum FileSystem {
       hint: "it should hold the certificates of this cluster only")
   }
 
-
   /// `FILE cannot be read: permission denied`.
   package static func problem(_ path: String, _ what: String, _ number: Int32) -> CertificateProblem
   {
@@ -77,7 +76,6 @@ package enum FileSystem {
     while path.count > 1, path.hasSuffix("/") { path.removeLast() }
     return path
   }
-
 
   /// Makes new and changed names in a directory durable.
   package static func syncDirectory(_ path: String) throws(CertificateProblem) {

@@ -1,3 +1,4 @@
+internal import Curl
 public import Messages
 internal import SwiftASN1
 internal import Units
@@ -86,7 +87,7 @@ public enum DestinationCheck {
     switch destination {
     case .mail(let relay, let recipients): url = try mailURL(of: relay, to: recipients)
     case .webhook(let text, _, let options), .slack(let text, let options):
-      url = try ParsedURL(text, schemes: webSchemes)
+      url = try ParsedURL.destination(text, schemes: webSchemes)
       let isExposed = url.scheme == "http" && !url.isLoopback
       if url.hasLogin, isExposed {
         throw SendFailure(
@@ -111,7 +112,7 @@ public enum DestinationCheck {
   private static func mailURL(of relay: MailRelay, to recipients: [String]) throws(SendFailure)
     -> ParsedURL
   {
-    let url = try ParsedURL(relay.url, schemes: mailSchemes)
+    let url = try ParsedURL.destination(relay.url, schemes: mailSchemes)
     guard !url.hasLogin else {
       throw SendFailure(
         message: "the mail server's URL must have no login: name a user and a secret instead")
@@ -138,7 +139,7 @@ public enum DestinationCheck {
     guard url.path == "/", url.text.hasSuffix("/"), let name = GreetingName.current else {
       return url
     }
-    return try ParsedURL(url.text + name, schemes: mailSchemes)
+    return try ParsedURL.destination(url.text + name, schemes: mailSchemes)
   }
 
   /// One broken certificate would make libcurl refuse all of them.
@@ -157,5 +158,15 @@ public enum DestinationCheck {
 
   private static func quoted(_ text: String) -> String {
     JSONString.quoted(PlainText.start(of: text, maxBytes: 80))
+  }
+}
+
+extension ParsedURL {
+  fileprivate static func destination(_ text: String, schemes: [String]) throws(SendFailure)
+    -> ParsedURL
+  {
+    do { return try ParsedURL(text, schemes: schemes) } catch {
+      throw SendFailure(message: error.message)
+    }
   }
 }

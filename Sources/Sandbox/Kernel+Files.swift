@@ -137,7 +137,6 @@ extension Kernel {
 
   // MARK: Durability
 
-
   /// Returns the status of a file or directory without following links, or nil if it does not
   /// exist.
   static func status(_ path: String) -> stat? {

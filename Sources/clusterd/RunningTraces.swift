@@ -3,6 +3,7 @@ import NIOCore
 import NIOPosix
 import Node
 import Telemetry
+import TraceExport
 import Units
 import Worker
 

@@ -1,6 +1,6 @@
 import Configuration
 import Sandbox
-import Telemetry
+import TraceExport
 import Units
 
 /// Where spans are sent, and how many. Reading them opens the files that they name, and no connection.

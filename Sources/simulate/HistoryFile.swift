@@ -27,7 +27,9 @@ enum HistoryFile {
   }
 
   static func write(_ bytes: Bytes, to file: Int32, _ path: String) throws(WriteError) {
-    do { try Files.write(bytes, to: file) } catch { throw WriteError(path: path, number: error.code) }
+    do { try Files.write(bytes, to: file) } catch {
+      throw WriteError(path: path, number: error.code)
+    }
   }
 
   struct WriteError: Error, CustomStringConvertible {

@@ -74,7 +74,9 @@ struct FilesTests {
 
   @Test func failedReplacementLeavesNoTemporaryFile() throws {
     unsafe mkdir(path, 0o700)
-    let error = #expect(throws: FileError.self) { try Files.replace(path, with: [], isSecret: false) }
+    let error = #expect(throws: FileError.self) {
+      try Files.replace(path, with: [], isSecret: false)
+    }
     #expect(error?.step == .replaced && Files.names(in: directory.path) == ["file"])
   }
 

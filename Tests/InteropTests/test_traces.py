@@ -268,14 +268,14 @@ class Traces(unittest.TestCase):
 
     def test_an_unknown_certificate_gets_nothing(self):
         self.node(self.other_cluster(), "wary", "--traces-endpoint", self.secure.url)
-        self.logged("wary", "spans do not reach the collector", "CERTIFICATE_VERIFY_FAILED")
+        self.logged("wary", "spans do not reach the collector", "unknown certificate authority")
         self.assertNotIn("wary", [seen.resource["service.instance.id"] for seen in self.seen])
 
     def test_bad_settings(self):
         url, address = ("--traces-endpoint", self.plain.url), f"127.0.0.1:{free_port()}"
         for flags, sentence in [
-            (("--traces-endpoint", "127.0.0.1:4318"), "traces.endpoint: it is no URL"),
-            (("--traces-endpoint", f"http://a:{SECRET}@127.0.0.1"), "it has credentials"),
+            (("--traces-endpoint", "127.0.0.1:4318"), "traces.endpoint: the URL must begin with"),
+            (("--traces-endpoint", f"http://a:{SECRET}@127.0.0.1"), "must not contain credentials"),
             ((*url, "--traces-sample", "1.5"), "from 0 to 1"),
             ((*url, "--traces-sample", "nan"), "from 0 to 1"),
             ((*url, "--traces-headers", f"Key: {SECRET}"), "traces.headers: it must name a file"),

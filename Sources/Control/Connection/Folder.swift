@@ -5,7 +5,8 @@ enum Folder {
   /// Sorted, and without `.` and `..`.
   static func names(in path: String, hint: String? = nil) throws(Problem) -> [String] {
     do { return try Files.list(path).sorted() } catch {
-      throw Problem("the folder \(path) cannot be read: \(error.reason)", hint: hint, status: .missing)
+      throw Problem(
+        "the folder \(path) cannot be read: \(error.reason)", hint: hint, status: .missing)
     }
   }
 }

@@ -28,7 +28,6 @@ enum SmallFile {
     }
   }
 
-
   /// The working directory and those above it, nearest first.
   static func ancestors() -> [String] {
     guard let start = unsafe realpath(".", nil) else { return [] }

@@ -152,7 +152,6 @@ enum System {
   static func isExecutable(_ path: String) -> Bool { unsafe access(path, X_OK) == 0 }
   static func exists(_ path: String) -> Bool { Files.exists(path) }
 
-
   /// Reads a file, up to `limit` bytes. Returns nil if it cannot be read.
   static func read(_ path: String, limit: Int = 16 << 20) -> Bytes? {
     Files.prefix(of: path, limit: limit)

@@ -17,7 +17,8 @@ public enum ZoneFiles {
     var zones: [(name: String, tzif: [UInt8])] = []
     for name in names {
       guard zones.count < ZoneBundle.nameLimit else { break }
-      guard let bytes = Files.readRegular(directory + "/" + name, limit: 64 << 10), bytes.count > 44,
+      guard let bytes = Files.readRegular(directory + "/" + name, limit: 64 << 10),
+        bytes.count > 44,
         bytes.prefix(4).elementsEqual("TZif".utf8)
       else { continue }
       zones.append((name, bytes))
@@ -39,7 +40,9 @@ public enum ZoneFiles {
 
   /// The release of the data in the directory, as `bundle` names it. Nil if it has no zones.
   static func release(in directory: String) -> String? {
-    if let index = Files.readRegular(directory + "/tzdata.zi", limit: 1 << 20) { return release(index) }
+    if let index = Files.readRegular(directory + "/tzdata.zi", limit: 1 << 20) {
+      return release(index)
+    }
     return Files.names(in: directory).isEmpty ? nil : ""
   }
 

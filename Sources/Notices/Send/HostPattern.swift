@@ -1,3 +1,5 @@
+internal import Curl
+
 /// An entry of the allowed hosts.
 enum HostPattern {
   case any

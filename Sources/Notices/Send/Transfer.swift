@@ -1,10 +1,9 @@
+internal import Curl
 internal import Dispatch
-internal import Glibc
 internal import Synchronization
 internal import Units
 
-/// A request on its way. It has a thread of its own, because libcurl blocks while it waits for a name
-/// server or for the answer to a mail, also in its multi interface.
+/// A request in progress, on a thread of its own.
 final class Transfer: Sendable {
   private struct State {
     var outcome: SendOutcome?
@@ -40,23 +39,11 @@ final class Transfer: Sendable {
 
   func start() {
     after(request.policy.timeout + Self.grace) { $0.interrupt($0.request.timedOut) }
-    // The thread takes over this reference.
-    let reference = unsafe Unmanaged.passRetained(self)
-    var thread = pthread_t()
-    let code = unsafe pthread_create(
-      &thread, nil,
-      { argument in
-        guard let argument = unsafe argument else { return nil }
-        unsafe Unmanaged<Transfer>.fromOpaque(argument).takeRetainedValue().run()
-        return nil
-      }, reference.toOpaque())
-    guard code == 0 else {
-      unsafe reference.release()
+    guard TransferThread.start({ self.run() }) else {
       record(.failed(SendFailure(message: "the node cannot start a thread")))
       finish()
       return DispatchQueue.global().async(execute: onEnd)
     }
-    pthread_detach(thread)
   }
 
   /// The caller waits briefly for the thread, so that a process does not exit while it is in OpenSSL.
@@ -78,11 +65,6 @@ final class Transfer: Sendable {
   }
 
   private func run() {
-    // With CURLOPT_NOSIGNAL, libcurl leaves SIGPIPE to the program.
-    var signals = sigset_t()
-    unsafe sigemptyset(&signals)
-    unsafe sigaddset(&signals, SIGPIPE)
-    unsafe pthread_sigmask(SIG_BLOCK, &signals, nil)
     CurlTransfer.run(request, sockets: sockets) { outcome in
       record(outcome)
       after(Self.grace) { $0.interrupt(.cancelled) }

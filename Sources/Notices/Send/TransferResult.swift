@@ -1,23 +1,18 @@
 internal import CCurl
-internal import Glibc
+internal import Curl
 internal import Units
 
-/// What a transfer saw, and what that means. libcurl's detailed error texts are not used, because they
-/// may quote the URL.
+/// Interprets the result of a transfer as the outcome of a notification.
 struct TransferResult {
-  var code = CURLE_OK
-  var status = 0
-  var proxyStatus = 0
-  var systemError = 0
-  var retryAfterSeconds = 0
-  var answerBytes = 0
-  var bodyStart = ""
-  /// Nil for a webhook.
-  var dialogue: MailDialogue?
+  let response: CurlResponse
+  /// The SMTP session, or nil for a webhook.
+  let dialogue: MailDialogue?
+
+  private var status: Int { response.status }
 
   func outcome(of request: TransferRequest) -> SendOutcome {
     if let dialogue {
-      if code == CURLE_OK { return .sent(refused: dialogue.refused) }
+      if response.code == CURLE_OK { return .sent(refused: dialogue.refused) }
       if var refusal = dialogue.refusal {
         refusal.message = "\(request.receiver) \(refusal.message)"
         return .failed(refusal)
@@ -34,13 +29,15 @@ struct TransferResult {
       return SendFailure(message: message + "; redirects are not followed: use the final URL")
     }
     // Slack names its reason in one word, like `channel_is_archived`. Other bodies may repeat the URL.
+    let bodyStart = String(decoding: response.body, as: UTF8.self)
     let isWord = bodyStart.utf8.allSatisfy { (0x61...0x7A).contains($0) || $0 == UInt8(ascii: "_") }
     if isWord, (1...48).contains(bodyStart.utf8.count), !request.contains(bodyStart) {
       message += " (\(bodyStart))"
     }
+    let seconds = response.retryAfterSeconds
     return SendFailure(
       message: message, scope: TransferResult.scope(ofStatus: status),
-      retryAfter: retryAfterSeconds > 0 ? .seconds(Int64(min(retryAfterSeconds, 3_600))) : nil)
+      retryAfter: seconds > 0 ? .seconds(Int64(min(seconds, 3_600))) : nil)
   }
 
   /// RFC 9110, section 15.5. A firewall that objects to the content often answers with 403.
@@ -54,19 +51,18 @@ struct TransferResult {
 
   private func connectionFailure(of request: TransferRequest) -> SendFailure {
     let receiver = request.receiver
-    if proxyStatus >= 300 {
+    if response.proxyStatus >= 300 {
       return SendFailure(
-        message: "the proxy refused \(request.url.hostAndPort) with status \(proxyStatus)")
+        message: "the proxy refused \(request.url.hostAndPort) with status \(response.proxyStatus)")
     }
-    if answerBytes > CurlTransfer.maxAnswerBytes {
-      let limit = ByteCount(CurlTransfer.maxAnswerBytes)
+    if response.isTooLarge {
+      let limit = ByteCount(CurlResponse.maxBytes)
       return SendFailure(message: "\(receiver) answered with more than \(limit)")
     }
-    switch code {
+    switch response.code {
     case CURLE_OPERATION_TIMEDOUT: return request.timedOut
-    case CURLE_COULDNT_CONNECT where systemError != 0:
-      let reason = unsafe String(cString: strerror(Int32(clamping: systemError)))
-      return SendFailure(message: "cannot connect to \(receiver): \(reason)")
+    case CURLE_COULDNT_CONNECT where response.systemError != 0:
+      return SendFailure(message: "cannot connect to \(receiver): \(response.reason)")
     case CURLE_PEER_FAILED_VERIFICATION, CURLE_SSL_CACERT_BADFILE:
       return SendFailure(
         message:
@@ -82,8 +78,7 @@ struct TransferResult {
     case CURLE_LOGIN_DENIED:
       return SendFailure(message: "\(receiver) offers no login by PLAIN, LOGIN or CRAM-MD5")
     default:
-      let reason = unsafe String(cString: curl_easy_strerror(code))
-      return SendFailure(message: "sending to \(receiver) failed: \(reason)")
+      return SendFailure(message: "sending to \(receiver) failed: \(response.reason)")
     }
   }
 }

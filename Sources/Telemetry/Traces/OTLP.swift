@@ -1,4 +1,4 @@
-import Units
+package import Units
 
 /// The process that spans come from.
 public struct TraceResource: Sendable {
@@ -13,9 +13,9 @@ public struct TraceResource: Sendable {
 }
 
 /// Encodes and decodes the two messages of opentelemetry/proto/collector/trace/v1 as binary protobuf.
-enum OTLP {
+package enum OTLP {
   /// Encodes an `ExportTraceServiceRequest`.
-  static func request(_ spans: ArraySlice<TraceSpan>, of resource: TraceResource) -> Bytes {
+  package static func request(_ spans: ArraySlice<TraceSpan>, of resource: TraceResource) -> Bytes {
     var request = Bytes()
     request.appendMessage(1) { resourceSpans in
       resourceSpans.appendMessage(1) { $0.appendAttributes(1, resource.attributes) }
@@ -29,7 +29,7 @@ enum OTLP {
 
   /// Returns `partial_success.rejected_spans` of an `ExportTraceServiceResponse`, or 0 if the
   /// response does not contain it.
-  static func rejectedSpans(in response: Bytes) -> Int {
+  package static func rejectedSpans(in response: Bytes) -> Int {
     WireView(response).messages(1).last.flatMap { Int(exactly: $0.number(1)) } ?? 0
   }
 }

@@ -60,7 +60,7 @@ public final class Tracer: Sendable {
 
   public var counts: Counts { state.withLock { $0.counts } }
 
-  func count(exported: Int, failed: Int) {
+  package func count(exported: Int, failed: Int) {
     state.withLock { state in
       state.counts.exported += exported
       state.counts.failed += failed

@@ -1,23 +1,24 @@
-import NIOHTTP1
+import Curl
 import Testing
 import Units
 
-@testable import Telemetry
+@testable import TraceExport
 
 @Suite struct CollectorTests {
   @Test(arguments: [
-    ("http://127.0.0.1:4318", "127.0.0.1 4318 /v1/traces"), ("http://otel/", "otel 80 /v1/traces"),
-    ("https://otel.test/otlp/v1/traces", "otel.test 443 /otlp/v1/traces"),
-    ("http://[::1]:9?key=secret", "::1 9 /v1/traces?key=secret"),
+    ("http://127.0.0.1:4318", "http://127.0.0.1:4318/v1/traces"),
+    ("http://otel/", "http://otel/v1/traces"),
+    ("https://otel.test/otlp/v1/traces", "https://otel.test/otlp/v1/traces"),
+    ("http://[::1]:9?key=secret", "http://[::1]:9/v1/traces?key=secret"),
   ])
-  func readsURLs(url: String, parts: String) throws {
+  func readsURLs(url: String, expected: String) throws {
     let collector = try Collector(url: url)
-    #expect("\(collector.host) \(collector.port) \(collector.target)" == parts)
+    #expect(collector.url.text == expected)
     #expect(!collector.description.contains("secret"))
   }
 
   @Test(arguments: [
-    "otel:4318", "grpc://otel", "http://", "http://:1", "http://otel:", "http://otel:0",
+    "otel:4318", "grpc://otel", "http://", "http://:1", "http://otel/#secret", "http://otel:0",
     "http://otel:65536", "http://otel:+1", "http://[::1", "http://[::1]x", "http://::1",
     "http://ann:secret@otel", "http://otel/a secret", "http://otel/\r\nsecret: 1",
   ])
@@ -29,8 +30,7 @@ import Units
   @Test func readsHeaders() throws {
     var collector = try Collector(url: "http://otel")
     try collector.addHeaders(Bytes("# why\r\n\r\nAuthorization:  Basic a:b= \r\nX-Org: 7".utf8))
-    let headers = collector.head(bodyLength: 3).headers
-    #expect(headers["authorization"] == ["Basic a:b="] && headers["x-org"] == ["7"])
+    #expect(collector.headers.suffix(2) == ["Authorization: Basic a:b=", "X-Org: 7"])
   }
 
   @Test(arguments: [

@@ -4,7 +4,7 @@ import NIOHTTP1
 import NIOPosix
 import Synchronization
 
-@testable import Telemetry
+@testable import TraceExport
 
 /// A server on loopback that treats its requests as a script says, and later ones with 200.
 final class MockCollector: Sendable {
@@ -12,6 +12,8 @@ final class MockCollector: Sendable {
     /// These bytes, and then the end of the connection.
     case raw(String)
     case silence
+    /// Status 200, after which the connection stays open.
+    case keepAlive
 
     static func status(_ code: Int, _ body: String = "") -> Answer {
       .raw("HTTP/1.1 \(code) X\r\nContent-Length: \(body.utf8.count)\r\n\r\n\(body)")
@@ -21,6 +23,8 @@ final class MockCollector: Sendable {
   private struct State {
     var script: [Answer]
     var bodies: [[UInt8]] = []
+    var heads: [HTTPRequestHead] = []
+    var connections = 0
     var listener: (any Channel)?
   }
 
@@ -29,17 +33,20 @@ final class MockCollector: Sendable {
   init(_ script: [Answer]) { state = Mutex(State(script: script)) }
 
   var bodies: [[UInt8]] { state.withLock { $0.bodies } }
+  var heads: [HTTPRequestHead] { state.withLock { $0.heads } }
+  var connections: Int { state.withLock { $0.connections } }
 
-  func listen() async throws -> Collector {
+  func listen(path: String = "") async throws -> Collector {
     let listener = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
       .childChannelInitializer { [self] channel in
-        channel.eventLoop.makeCompletedFuture {
+        state.withLock { $0.connections += 1 }
+        return channel.eventLoop.makeCompletedFuture {
           try channel.pipeline.syncOperations.addHandlers(
             ByteToMessageHandler(HTTPRequestDecoder()), Handler(self))
         }
       }.bind(host: "127.0.0.1", port: 0).get()
     state.withLock { $0.listener = listener }
-    return try Collector(url: "http://127.0.0.1:\(listener.localAddress?.port ?? 0)")
+    return try Collector(url: "http://127.0.0.1:\(listener.localAddress?.port ?? 0)\(path)")
   }
 
   func close() async throws { try await state.withLock { $0.listener }?.close() }
@@ -60,13 +67,20 @@ final class MockCollector: Sendable {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
       switch Handler.unwrapInboundIn(data) {
-      case .head: break
+      case .head(let head):
+        body = []
+        collector.state.withLock { $0.heads.append(head) }
       case .body(let part): body += part.readableBytesView
       case .end:
-        guard case .raw(let text) = collector.answer(body) else { return }
         let channel = context.channel
-        channel.writeAndFlush(ByteBuffer(string: text)).whenComplete { _ in
-          channel.close(promise: nil)
+        switch collector.answer(body) {
+        case .silence: break
+        case .keepAlive:
+          channel.writeAndFlush(ByteBuffer(string: "HTTP/1.1 204 X\r\n\r\n"), promise: nil)
+        case .raw(let text):
+          channel.writeAndFlush(ByteBuffer(string: text)).whenComplete { _ in
+            channel.close(promise: nil)
+          }
         }
       }
     }

@@ -6,6 +6,7 @@ import Testing
 import Units
 
 @testable import Telemetry
+@testable import TraceExport
 
 @Suite struct SpanExporterTests {
   static func start(
@@ -57,6 +58,7 @@ import Units
       "too many", [.status(200, "\u{0A}\u{02}\u{08}\u{7F}")], requests: 1, exported: 0, "rejected"),
     Case("unreadable body", [.status(200, "\u{0A}é")], requests: 1, exported: 3, nil),
     Case("closed", [.raw("")], requests: 2, exported: 3, "closed"),
+    Case("closed while idle", [.keepAlive, .raw("")], requests: 1, exported: 3, nil),
     Case("junk", [.raw("SSH-2.0\r\n")], requests: 1, exported: 0, "not HTTP"),
     Case(
       "large", [.status(200, String(repeating: "x", count: 70_000))], requests: 1, exported: 0,
@@ -82,6 +84,20 @@ import Units
     try await mock.close()
   }
 
+  @Test func reusesTheConnectionAndSendsTheConfiguredRequest() async throws {
+    let (mock, tracer, log) = (MockCollector([.keepAlive]), Tracer(ratio: 1), ExporterLog())
+    var collector = try await mock.listen(path: "/a/../b?key=1")
+    try collector.addHeaders(Bytes("User-Agent: test\nX-Org: 7".utf8))
+    let exporter = SpanExporterTests.start(tracer, spans: 2, collector, log) { $0.batch = 1 }
+    await exporter.stop(within: .seconds(60))
+    #expect(tracer.counts == Tracer.Counts(exported: 2) && mock.connections == 1)
+    let head = try #require(mock.heads.last)
+    #expect(
+      head.uri == "/a/../b?key=1" && head.headers["content-type"] == ["application/x-protobuf"])
+    #expect(head.headers["user-agent"] == ["test"] && head.headers["x-org"] == ["7"])
+    try await mock.close()
+  }
+
   @Test("a request without an answer is repeated after its timeout", .tags(.timingSensitive))
   func timeout() async throws {
     let (mock, tracer, log) = (MockCollector([.silence]), Tracer(ratio: 1), ExporterLog())
@@ -91,7 +107,7 @@ import Units
     }
     try await eventually("it is sent") { tracer.counts.exported == 1 }
     await exporter.stop(within: .seconds(60))
-    #expect(log.lines.first?.contains("has not answered") == true, "\(log.lines)")
+    #expect(log.lines.first?.contains("did not respond") == true, "\(log.lines)")
     try await mock.close()
   }
 
@@ -138,13 +154,12 @@ import Units
   }
 
   @Test(arguments: [
-    (1, "", 250...500), (3, "", 1_000...2_000), (900, "", 15_000...30_000), (1, "0", 250...500),
-    (1, "7", 7_000...7_000), (1, "999999", 300_000...300_000), (1, "-1", 250...500),
+    (3, 0, 1_000...2_000), (900, 0, 15_000...30_000), (1, 0, 250...500),
+    (1, 7, 7_000...7_000), (1, 999_999, 300_000...300_000), (1, -1, 250...500),
   ])
-  func backoff(failures: Int, retryAfter: String, milliseconds: ClosedRange<Int>) {
-    let head = HTTPResponseHead(
-      version: .http1_1, status: .tooManyRequests, headers: ["Retry-After": retryAfter])
-    guard case .retryable(_, let asked) = ExportResult(head, []) else {
+  func backoff(failures: Int, retryAfter: Int, milliseconds: ClosedRange<Int>) {
+    let result = ExportResult(status: 429, retryAfter: retryAfter, body: [])
+    guard case .retryable(_, let asked) = result else {
       Issue.record("429 is retryable")
       return
     }

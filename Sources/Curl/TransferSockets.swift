@@ -1,15 +1,17 @@
 internal import Glibc
 internal import Synchronization
 
-/// The sockets of one transfer. libcurl blocks in parts of SMTP, and shutting the sockets down is how
-/// another thread ends that.
-final class TransferSockets: Sendable {
+/// Tracks the sockets of one `CurlHandle`, so that another thread can abort a blocked transfer by
+/// shutting them down.
+package final class TransferSockets: Sendable {
   private struct State {
     var open: Set<Int32> = []
     var isInterrupted = false
   }
 
   private let state = Mutex(State())
+
+  package init() {}
 
   /// Returns -1 on failure.
   func open(family: Int32) -> Int32 {
@@ -28,7 +30,8 @@ final class TransferSockets: Sendable {
     }
   }
 
-  func interrupt() {
+  /// Aborts the current transfer and makes all later ones fail.
+  package func interrupt() {
     state.withLock { state in
       state.isInterrupted = true
       for descriptor in state.open { shutdown(descriptor, Int32(SHUT_RDWR)) }

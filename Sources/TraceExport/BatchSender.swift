@@ -1,10 +1,15 @@
 import Logging
 import NIOCore
+import Telemetry
 import Units
 
-/// The work of a `SpanExporter`, confined to its event loop. Until it has stopped, either a request
-/// is open or the timer is set.
+/// Does the work of a `SpanExporter`, confined to its event loop. Until the sender has stopped, either
+/// a request is in progress or the timer is set.
 final class BatchSender {
+  /// How long a stop waits for the connection's thread, so that the process does not exit while that
+  /// thread is in OpenSSL.
+  private static let closeTime = TimeAmount.milliseconds(250)
+
   private let tracer: Tracer
   private let resource: TraceResource
   private let collector: Collector
@@ -12,10 +17,12 @@ final class BatchSender {
   private let options: SpanExporter.Options
   private let logger: Logger
 
-  /// Taken from the tracer and not settled. The batch that is being sent is at the front.
+  /// The spans taken from the tracer that are not yet exported or given up. The current batch is first.
   private var spans: ArraySlice<TraceSpan> = []
   private var failures = 0
-  private var export: Export?
+  private var connection: CollectorConnection?
+  /// Ends the current request at its time limit. Nil if no request is in progress.
+  private var requestTimer: Scheduled<Void>?
   private var timer: Scheduled<Void>?
   private var onStopped: (() -> Void)?
   private var stopTimer: Scheduled<Void>?
@@ -40,10 +47,23 @@ final class BatchSender {
     if spans.isEmpty { spans = tracer.takeAll()[...] }
     if spans.isEmpty { return onStopped == nil ? pause(options.interval) : finish() }
     let batch = spans.prefix(options.batch)
-    export = Export(
-      OTLP.request(batch, of: resource), to: collector, on: loop, timeout: options.timeout
-    ) { [self, count = batch.count] result in
-      export = nil
+    connection = connection ?? CollectorConnection(to: collector, timeout: options.timeout)
+    guard let connection else {
+      return ended(.retryable("cannot start a thread", after: nil), count: batch.count)
+    }
+    // libcurl can exceed its own time limit while it waits for a name server.
+    let limit = TimeAmount.microseconds(options.timeout.microseconds)
+    requestTimer = loop.assumeIsolated().scheduleTask(in: limit) { [self, count = batch.count] in
+      requestTimer = nil
+      self.connection.take()?.close()
+      ended(.timedOut(after: options.timeout), count: count)
+    }
+    let response = loop.makePromise(of: ExportResult.self)
+    connection.send(OTLP.request(batch, of: resource)) { response.succeed($0) }
+    response.futureResult.assumeIsolated().whenSuccess { [self, count = batch.count] result in
+      // A timeout or a stop closes the connection, and has already dealt with this batch.
+      guard connection === self.connection else { return }
+      requestTimer.take()?.cancel()
       ended(result, count: count)
     }
   }
@@ -64,7 +84,7 @@ final class BatchSender {
       if failures >= options.attempts { settle(count, failed: count) }
       return pause(backoff)
     }
-    // After a batch that was not full, spans gather for a while.
+    // After a partial batch, wait for more spans to accumulate.
     if count == options.batch || onStopped != nil { sendNext() } else { pause(options.interval) }
   }
 
@@ -74,8 +94,8 @@ final class BatchSender {
     failures = 0
   }
 
-  /// Random in its upper half, so that the nodes of a cluster do not return together. The collector
-  /// may ask for more, up to ten times the longest backoff.
+  /// Returns a random delay in the upper half of the backoff, so that the nodes of a cluster do not
+  /// retry together. The collector may request a longer delay, up to ten times the maximum backoff.
   static func backoff(after failures: Int, asked: TimeSpan?, _ options: SpanExporter.Options)
     -> TimeSpan
   {
@@ -85,27 +105,27 @@ final class BatchSender {
     return max(own, min(asked ?? .zero, options.maxBackoff * 10))
   }
 
-  private func pause(_ span: TimeSpan) {
-    timer = loop.assumeIsolated().scheduleTask(in: .microseconds(span.microseconds)) { [self] in
+  private func pause(_ duration: TimeSpan) {
+    timer = loop.assumeIsolated().scheduleTask(in: .microseconds(duration.microseconds)) { [self] in
       sendNext()
     }
   }
 
-  // MARK: The end
+  // MARK: Stopping
 
-  func stop(within span: TimeSpan, then: @escaping () -> Void) {
+  func stop(within duration: TimeSpan, then: @escaping () -> Void) {
     onStopped = then
-    stopTimer = loop.assumeIsolated().scheduleTask(in: .microseconds(span.microseconds)) { [self] in
+    stopTimer = loop.assumeIsolated().scheduleTask(in: .microseconds(duration.microseconds)) {
+      [self] in
       finish()
     }
     timer?.cancel()
-    if export == nil { sendNext() }
+    if requestTimer == nil { sendNext() }
   }
 
   private func finish() {
     stopTimer?.cancel()
-    export?.cancel()
-    export = nil
+    requestTimer.take()?.cancel()
     let left = spans.count + tracer.takeAll().count
     settle(left, failed: left)
     if left > 0 {
@@ -113,15 +133,24 @@ final class BatchSender {
         "spans were not exported before the stop",
         metadata: ["collector": "\(collector)", "spans": "\(left)"])
     }
-    onStopped?()
-    onStopped = nil
+    let closed = loop.makePromise(of: Void.self)
+    if let connection = connection.take() {
+      connection.close { closed.succeed() }
+    } else {
+      closed.succeed()
+    }
+    let limit = loop.scheduleTask(in: BatchSender.closeTime) { closed.succeed() }
+    closed.futureResult.assumeIsolated().whenSuccess { [onStopped = onStopped.take()] in
+      limit.cancel()
+      onStopped?()
+    }
   }
 
-  // MARK: The log
+  // MARK: Logging
 
   private func noteSuccess() {
     if tracer.counts.dropped > reportedDrops {
-      warn("more spans were made than could wait: lower traces.sample if this goes on")
+      warn("the span queue overflowed: lower traces.sample if this continues")
     } else if isWarningOpen {
       isWarningOpen = false
       logger.info("spans are exported again", metadata: ["collector": "\(collector)"])

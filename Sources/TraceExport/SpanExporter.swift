@@ -1,22 +1,23 @@
 public import Logging
 public import NIOCore
+public import Telemetry
 public import Units
 
 /// Sends a tracer's spans to a collector, one batch at a time.
 public struct SpanExporter: Sendable {
   public struct Options: Sendable {
-    /// How often spans that wait are looked for.
+    /// How often the exporter checks for queued spans.
     public var interval = TimeSpan.milliseconds(500)
-    /// The most spans in a request.
+    /// The maximum number of spans in a request.
     public var batch = 1_024
-    /// Of one request, from connecting to the end of the answer.
+    /// The time limit of one request, from connecting to the end of the response.
     public var timeout = TimeSpan.seconds(10)
-    /// The pause before a retry doubles from the first to the longest.
+    /// The delay before the first retry. It doubles with each retry, up to `maxBackoff`.
     public var firstBackoff = TimeSpan.milliseconds(500)
     public var maxBackoff = TimeSpan.seconds(30)
     /// A batch is given up after this many requests.
     public var attempts = 8
-    /// The least time between two warnings.
+    /// The minimum time between two warnings.
     public var warningInterval = TimeSpan.minutes(1)
 
     public init() {}
@@ -25,8 +26,8 @@ public struct SpanExporter: Sendable {
   private let loop: any EventLoop
   private let sender: EventLoopFuture<NIOLoopBound<BatchSender>>
 
-  /// Starts to send.
-  /// - Parameter loop: encodes, and does the work of TLS; not the loop of a node.
+  /// Starts exporting.
+  /// - Parameter loop: the event loop that encodes the spans. It must not be a node's loop.
   public init(
     _ tracer: Tracer, of resource: TraceResource, to collector: Collector, on loop: any EventLoop,
     options: Options = Options(), logger: Logger
@@ -39,10 +40,11 @@ public struct SpanExporter: Sendable {
     }
   }
 
-  /// Sends what waits, without retries, and returns after `span` at the latest. Call it once.
-  public func stop(within span: TimeSpan) async {
+  /// Sends the queued spans without retries, gives up after `duration`, and closes the connection. Call
+  /// this method only once.
+  public func stop(within duration: TimeSpan) async {
     let stopped = loop.makePromise(of: Void.self)
-    sender.map { $0.value.stop(within: span) { stopped.succeed() } }.cascadeFailure(to: stopped)
+    sender.map { $0.value.stop(within: duration) { stopped.succeed() } }.cascadeFailure(to: stopped)
     _ = try? await stopped.futureResult.get()
   }
 }
