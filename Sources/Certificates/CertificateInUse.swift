@@ -12,7 +12,6 @@ public struct CertificateInUse: Hashable, Sendable {
     case console
     case consoleIntermediate = "console_intermediate"
 
-    public var isConsole: Bool { self == .console || self == .consoleIntermediate }
   }
 
   public enum Urgency: Comparable, Sendable {

@@ -48,15 +48,6 @@ public struct BackupChecker: Sendable {
 
   public init() {}
 
-  /// Whether the header was read, or cannot be read at all.
-  public var isPastHeader: Bool { if case .header = stage { false } else { true } }
-
-  /// The next byte that the backup needs, as a file and an offset in it; nil outside of files.
-  public var nextByte: (file: Int, offset: UInt64)? {
-    guard case .file(let index, let left, _) = stage, let header else { return nil }
-    return (index, header.manifest.files[index].size - left)
-  }
-
   public mutating func update(_ bytes: Bytes) {
     var rest = bytes[...]
     while !rest.isEmpty {

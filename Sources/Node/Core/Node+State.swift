@@ -45,12 +45,6 @@ extension Node {
     replicaBox?.read { $0.machine.leases(of: session) } ?? []
   }
 
-  /// The number of sessions, and of executions that they hold.
-  public var workerTotals: (sessions: Int, busy: Int) {
-    guard let sessions = replicaBox?.read({ $0.machine.allSessions }) else { return (0, 0) }
-    return (sessions.count, sessions.reduce(0) { $0 + $1.leases.count })
-  }
-
   /// A live execution; nil once it has ended.
   public func liveExecution(_ id: RecordID) -> Execution? {
     replicaBox?.read { $0.machine.liveExecution(id) }

@@ -10,7 +10,6 @@ struct KeyLane: Hashable, Sendable {
   /// As stored: twice the place of its life, which is 0 for the cluster's setting, and 1 for a reserve.
   var number: UInt8 = 0
 
-  var isReserve: Bool { number & 1 != 0 }
   /// The lane with the same life for the keys that a full table has admitted.
   var reserve: KeyLane { KeyLane(number: number | 1) }
 

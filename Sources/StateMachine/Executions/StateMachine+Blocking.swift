@@ -26,10 +26,6 @@ extension StateMachine {
     }
   }
 
-  mutating func reschedule(_ slot: Int32, notBefore: Instant, _ output: inout ApplyOutput) {
-    changeWaiting(slot, &output) { $0.notBefore = notBefore }
-  }
-
   /// Changes the blocks, times, priority or options of a waiting execution, and stores it.
   mutating func changeWaiting(
     _ slot: Int32, _ output: inout ApplyOutput, _ change: (inout LiveExecution) -> Void

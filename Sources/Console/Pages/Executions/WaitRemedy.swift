@@ -3,8 +3,6 @@ import Units
 
 /// Why an execution waits, with what stands in its way and the button that ends the wait.
 enum WaitRemedy {
-  /// The reasons that last until a person acts.
-  static let needPerson: [Waiting.Reason] = [.noWorker, .queuePaused, .jobDisabled]
 
   static func callout(_ execution: Execution, _ visit: RequestContext) async throws -> HTML {
     guard let waiting = execution.waiting, waiting.reason != .notBefore else { return "" }
