@@ -4,22 +4,23 @@ internal import SwiftASN1
 internal import Units
 internal import X509
 
-/// Says what is wrong with settings, or nil. The sender checks again at each sending, because secrets
-/// and the allowed hosts change.
+/// Validates notification settings. Each function returns a description of the problem, or nil. The
+/// sender checks again before each delivery, because secrets and the allowed hosts can change.
 public enum DestinationCheck {
   static let webSchemes = ["https", "http"]
   static let mailSchemes = ["smtp", "smtps"]
-  /// What every server must take (RFC 5321, section 4.5.3.1).
+  /// The number of recipients that every server must accept (RFC 5321, section 4.5.3.1).
   static let maxRecipients = 100
   static let maxAddressBytes = 254
   private static let maxHeaderBytes = 8_192
-  /// These decide which host is addressed, where the request ends, and how it is verified.
+  /// The headers that cannot be overridden, because they determine which host is addressed, where
+  /// the request ends, and how it is verified.
   private static let ownHeaders: Set<String> = [
     "host", "content-length", "transfer-encoding", "connection", "expect", "upgrade", "webhook-id",
     "webhook-timestamp", "webhook-signature",
   ]
 
-  /// Without a policy, only the form is checked.
+  /// Validates a destination. If `policy` is nil, the allowed hosts are not checked.
   public static func problem(of destination: NoticeDestination, policy: SendPolicy?) -> String? {
     do {
       _ = try url(of: destination, policy: policy)
@@ -31,14 +32,19 @@ public enum DestinationCheck {
 
   public static func problem(of policy: SendPolicy) -> String? {
     if let entry = policy.allowedHosts.first(where: { HostPattern($0) == nil }) {
-      // A whole URL may be a secret.
-      return "\(entry.contains("/") ? "a URL or a network" : quoted(entry)) is not a host: write "
-        + "hooks.example.org, hooks.example.org:8443, *.example.org, 10.0.0.5 or [fd00::5]"
+      // A URL is not quoted, because it may contain a secret.
+      return """
+        \(entry.contains("/") ? "a URL or a network" : quoted(entry)) is not a valid host: use \
+        a form such as hooks.example.org, hooks.example.org:8443, *.example.org, 10.0.0.5 or \
+        [fd00::5]
+        """
     }
     if !policy.proxy.isEmpty {
       guard let url = try? ParsedURL(policy.proxy, schemes: ["http", "socks5h"]), !url.hasLogin,
         url.writtenPort != nil
-      else { return "the proxy must be http://HOST:PORT or socks5h://HOST:PORT, without a login" }
+      else {
+        return "the proxy must be http://HOST:PORT or socks5h://HOST:PORT, without credentials"
+      }
     }
     return policy.trustedCertificates.isEmpty ? nil : problem(ofPEM: policy.trustedCertificates)
   }
@@ -56,15 +62,18 @@ public enum DestinationCheck {
     {
       return nil
     }
-    return "\(quoted(address)) is not a mail address: write one like ops@example.org, in ASCII, "
-      + "without a name, spaces or line breaks"
+    return """
+      invalid email address \(quoted(address)): use a plain ASCII address such as \
+      ops@example.org, without a display name, spaces or line breaks
+      """
   }
 
-  /// The result never quotes the value, which may be a secret.
+  /// Validates a header. The result never quotes the value, which may be a secret.
   public static func problem(ofHeader header: Label) -> String? {
     let (name, value) = (header.key, header.value)
     guard !name.isEmpty, name.utf8.allSatisfy({ $0.isAlphanumeric(or: "-_.") }) else {
-      // The name of a mistyped `--header 'Authorization: Basic a2V5=='` contains the credential.
+      // The name is not quoted, because in a mistyped `--header 'Authorization: Basic a2V5=='` it
+      // contains the credential.
       return "a header name may contain only letters, digits, '-', '_' and '.': write NAME=VALUE"
     }
     guard !ownHeaders.contains(name.lowercased()) else {
@@ -91,11 +100,11 @@ public enum DestinationCheck {
       let isExposed = url.scheme == "http" && !url.isLoopback
       if url.hasLogin, isExposed {
         throw SendFailure(
-          message: "the login in the URL would cross the network in the clear: use https://")
+          message: "the credentials in the URL would be sent unencrypted: use https://")
       }
       if isExposed, !options.secretHeaders.isEmpty || !options.secrets.isEmpty {
         throw SendFailure(
-          message: "the channel's secrets would cross the network in the clear: use https://")
+          message: "the channel's secrets would be sent unencrypted: use https://")
       }
       for header in options.headers + options.secretHeaders {
         if let problem = problem(ofHeader: header) { throw SendFailure(message: problem) }
@@ -103,8 +112,10 @@ public enum DestinationCheck {
     }
     if let policy, !policy.allowedHosts.contains(where: { HostPattern($0)?.matches(url) == true }) {
       throw SendFailure(
-        message: "\(url.hostAndPort) is not among the allowed hosts; an admin can add it: "
-          + "clusterctl notice setup --allow \(url.hostAndPort)")
+        message: """
+          \(url.hostAndPort) is not an allowed host; an administrator can allow it with: \
+          clusterctl notice setup --allow \(url.hostAndPort)
+          """)
     }
     return url
   }
@@ -115,34 +126,41 @@ public enum DestinationCheck {
     let url = try ParsedURL.destination(relay.url, schemes: mailSchemes)
     guard !url.hasLogin else {
       throw SendFailure(
-        message: "the mail server's URL must have no login: name a user and a secret instead")
+        message: """
+          the mail server's URL must not contain credentials: set the user and the password \
+          secret separately
+          """)
     }
     guard url.path.utf8.dropFirst().allSatisfy({ $0.isAlphanumeric(or: "-.") }) else {
-      throw SendFailure(message: "only the domain for EHLO may follow the mail server's host")
+      throw SendFailure(
+        message: "the path of the mail server's URL may contain only a domain name for EHLO")
     }
     guard recipients.count <= maxRecipients else {
       throw SendFailure(
-        message: "\(recipients.count) recipients; a mail has at most \(maxRecipients)")
+        message:
+          "too many recipients (\(recipients.count)): an email can have at most \(maxRecipients)")
     }
     for address in [relay.from] + recipients {
       if let problem = problem(ofAddress: address) { throw SendFailure(message: problem) }
     }
     guard (relay.user + relay.password).utf8.allSatisfy({ $0 >= 0x20 }) else {
       throw SendFailure(
-        message: "the mail user and password must have no line breaks or control characters")
+        message:
+          "the SMTP user name and password must not contain line breaks or control characters")
     }
     if !relay.user.isEmpty, relay.allowsPlaintext, url.scheme == "smtp", !url.isLoopback {
       throw SendFailure(
-        message: "the mail password would cross the network in the clear: use TLS, or no login")
+        message: "the SMTP password would be sent unencrypted: use TLS, or send without logging in")
     }
-    // libcurl greets with the path. Without one, it would cut the host's name at the first dot.
+    // libcurl uses the path as the EHLO name. Without a path, it would truncate the host name at
+    // the first dot.
     guard url.path == "/", url.text.hasSuffix("/"), let name = GreetingName.current else {
       return url
     }
     return try ParsedURL.destination(url.text + name, schemes: mailSchemes)
   }
 
-  /// One broken certificate would make libcurl refuse all of them.
+  /// Validates every certificate, because one invalid certificate makes libcurl reject them all.
   private static func problem(ofPEM text: String) -> String? {
     let lines = text.split(whereSeparator: \.isNewline)
     let starts = lines.indices.filter { lines[$0].hasPrefix("-----BEGIN") }
@@ -153,7 +171,11 @@ public enum DestinationCheck {
       return (try? Certificate(pemEncoded: lines[start...end].joined(separator: "\n"))) != nil
     }
     return isValid && !starts.isEmpty
-      ? nil : "the trusted certificates must be whole certificates in PEM, without a key"
+      ? nil
+      : """
+      the trusted certificates must be complete certificates in PEM format, without a private \
+      key
+      """
   }
 
   private static func quoted(_ text: String) -> String {

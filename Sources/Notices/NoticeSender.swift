@@ -2,7 +2,7 @@ internal import Curl
 internal import Synchronization
 public import Units
 
-/// Composes messages and makes one try to deliver each. Trying again is the caller's task.
+/// Composes messages and makes one attempt to deliver each. The caller is responsible for retries.
 public final class NoticeSender: Sendable {
   private let slots = Mutex(
     TransferSlots<Transfer>(
@@ -10,8 +10,8 @@ public final class NoticeSender: Sendable {
 
   public init() {}
 
-  /// The policy's timeout bounds the wait for a slot, and then the transfer. Cancelling the task
-  /// ends both.
+  /// Sends one message. The policy's timeout applies first to the wait for a slot, and then to the
+  /// transfer. Cancelling the task aborts both.
   public func send(
     _ message: NoticeMessage, to destination: NoticeDestination, policy: SendPolicy, now: Instant
   ) async -> SendOutcome {
@@ -34,13 +34,14 @@ public final class NoticeSender: Sendable {
   private func perform(_ request: TransferRequest) async -> SendOutcome {
     guard !Task.isCancelled else { return .failed(.cancelled) }
     let receiver = request.url.hostAndPort
-    let busy = SendFailure(message: "\(receiver) was not tried: too many messages are under way")
+    let busy = SendFailure(
+      message: "delivery to \(receiver) was not attempted because too many messages are being sent")
     let transfer = Transfer(request) { self.slots.withLock { $0.release(receiver) }?.start() }
     switch slots.withLock({ $0.admit(transfer, to: receiver) }) {
     case .runs: transfer.start()
     case .refused: return .failed(busy)
     case .waits:
-      // The signature's time and the check of the host must not grow old in the queue.
+      // Limit the wait, so that the signature's timestamp and the host check do not become stale.
       transfer.after(request.policy.timeout) { transfer in
         if self.slots.withLock({ $0.withdraw(transfer) }) { transfer.interrupt(busy) }
       }

@@ -2,8 +2,8 @@ import Files
 import Glibc
 public import Units
 
-/// The file operations that a worker needs for bundles, payloads and directories. Each call waits
-/// for the disk, so it belongs on a thread that may block.
+/// The file operations that a worker needs for bundles, payloads and directories. Every call blocks
+/// on disk I/O, so it must run on a thread that may block.
 public enum HostFiles {
   /// The failed operation, its path, and the system's error.
   public struct Failure: Error, CustomStringConvertible, Sendable {
@@ -32,8 +32,8 @@ public enum HostFiles {
     guard result == 0 else { throw Failure("write", path, result) }
   }
 
-  /// Writes a file from the pieces that `next` returns, until one is empty. Replaces an existing
-  /// file.
+  /// Writes a file from the pieces that `next` returns, until a piece is empty. Replaces any
+  /// existing file.
   public static func write(
     to path: String, mode: UInt32, pieces next: () throws -> Bytes
   ) throws {
@@ -43,9 +43,9 @@ public enum HostFiles {
     guard result == 0 else { throw Failure("write", path, result) }
   }
 
-  /// Makes a file's bytes durable, or the names in a directory. Sync a file before it is renamed
-  /// into place, and its directory afterwards. Otherwise a power cut may leave the name without the
-  /// bytes.
+  /// Makes a file's contents or a directory's entries durable. Sync a file before renaming it into
+  /// place, and its directory afterwards. Otherwise a power failure may leave the name without the
+  /// contents.
   public static func sync(_ path: String) throws(Failure) {
     do { try Files.sync(path) } catch { throw Failure("sync", path, error.code) }
   }
@@ -70,15 +70,16 @@ public enum HostFiles {
     guard result == 0 else { throw Failure("change the permissions of", path, result) }
   }
 
-  /// The names in a directory, in no order; empty if it cannot be read.
+  /// Returns a directory's entries in no particular order, or none if it cannot be read.
   public static func names(in path: String) -> [String] { Kernel.names(in: path) }
 
-  /// When a file or directory was written last, without following links; nil if there is none.
+  /// Returns the modification time of a file or directory without following links, or nil if it
+  /// does not exist.
   public static func modificationTime(_ path: String) -> Instant? {
     Kernel.status(path).map { Instant(seconds: Int64($0.st_mtim.tv_sec)) }
   }
 
-  /// The space that a file or a tree takes on its disk, without following links. O(entries).
+  /// Returns the disk usage of a file or tree, without following links. O(entries).
   public static func diskSpace(_ path: String) -> ByteCount {
     var (blocks, open) = (UInt64(0), [path])
     while let next = open.popLast() {
@@ -93,17 +94,17 @@ public enum HostFiles {
     (Kernel.status(path)?.st_mode ?? 0) & S_IFMT == S_IFLNK
   }
 
-  /// The absolute path without links; nil if it leads nowhere.
+  /// Returns the absolute path with symbolic links resolved, or nil if it does not exist.
   public static func resolved(_ path: String) -> String? {
     Kernel.resolved(RawPath(path)).map { String(decoding: $0, as: UTF8.self) }
   }
 
-  /// Follows links.
+  /// Whether `path` is a directory, following symbolic links.
   public static func isDirectory(_ path: String) -> Bool { Kernel.kind(path) == S_IFDIR }
   public static func isFile(_ path: String) -> Bool { Kernel.kind(path) == S_IFREG }
   public static func isExecutable(_ path: String) -> Bool { Kernel.isExecutable(path) }
 
-  /// The value of a variable of this process's environment.
+  /// Returns the value of one of this process's environment variables.
   public static func variable(_ name: String) -> String? {
     Kernel.variable(name).map { String($0.dropFirst(name.utf8.count + 1)) }
   }

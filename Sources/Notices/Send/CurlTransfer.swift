@@ -11,7 +11,7 @@ enum CurlTransfer {
     guard
       let handle = CurlHandle(
         request.url, proxy: request.proxy, timeout: request.policy.timeout, sockets: sockets)
-    else { return report(.failed(SendFailure(message: "libcurl could not be started"))) }
+    else { return report(.failed(SendFailure(message: "cannot initialize libcurl"))) }
     // The status decides the outcome, so the rest of the body is not needed.
     handle.stopsAtBody = true
     if request.url.scheme != "http" {

@@ -1,10 +1,11 @@
 internal import Files
 internal import Glibc
 
-/// The name with which a node greets a mail server. RFC 5321, section 4.1.1.1, asks for a fully
-/// qualified one.
+/// Determines the name with which a node greets a mail server. RFC 5321, section 4.1.1.1, requires
+/// a fully qualified name.
 enum GreetingName {
-  /// Nil if the host has no fully qualified name. No name server is asked, because one may not answer.
+  /// The host's fully qualified name, or nil if it has none. No name server is queried, because it
+  /// might not respond.
   static let current: String? = {
     var buffer = [CChar](repeating: 0, count: 256)
     guard unsafe gethostname(&buffer, buffer.count - 1) == 0 else { return nil }
@@ -14,7 +15,8 @@ enum GreetingName {
     return qualified(host, hosts: String(decoding: hosts, as: UTF8.self))
   }()
 
-  /// Debian keeps the short name in the kernel, and the full one beside it in /etc/hosts.
+  /// Returns the fully qualified form of `host`. Debian keeps the short name in the kernel, and
+  /// lists the full name next to it in /etc/hosts.
   static func qualified(_ host: String, hosts: String) -> String? {
     let listed = hosts.split(whereSeparator: \.isNewline).lazy.flatMap { line in
       line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace).dropFirst()

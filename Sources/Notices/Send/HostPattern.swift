@@ -1,6 +1,6 @@
 internal import Curl
 
-/// An entry of the allowed hosts.
+/// An entry in the list of allowed hosts.
 enum HostPattern {
   case any
   case host(String, port: String?)

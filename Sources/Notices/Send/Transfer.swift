@@ -11,7 +11,7 @@ final class Transfer: Sendable {
     var waiter: CheckedContinuation<SendOutcome, Never>?
   }
 
-  /// How long a thread gets to end by itself.
+  /// How long the thread is given to exit on its own.
   private static let grace = TimeSpan.milliseconds(250)
 
   let request: TransferRequest
@@ -40,21 +40,22 @@ final class Transfer: Sendable {
   func start() {
     after(request.policy.timeout + Self.grace) { $0.interrupt($0.request.timedOut) }
     guard TransferThread.start({ self.run() }) else {
-      record(.failed(SendFailure(message: "the node cannot start a thread")))
+      record(.failed(SendFailure(message: "the node cannot create a thread to send the message")))
       finish()
       return DispatchQueue.global().async(execute: onEnd)
     }
   }
 
-  /// The caller waits briefly for the thread, so that a process does not exit while it is in OpenSSL.
-  /// Only a thread that waits for a name server stays behind.
+  /// Aborts the transfer. The caller waits briefly for the thread, so that the process does not
+  /// exit while the thread is inside OpenSSL. Only a thread that is waiting for a name server is
+  /// left behind.
   func interrupt(_ failure: SendFailure) {
     record(.failed(failure))
     sockets.interrupt()
     after(Self.grace) { $0.finish() }
   }
 
-  /// Lets the caller go on.
+  /// Resumes the caller that is waiting for the outcome.
   private func finish() {
     state.withLock { state in
       let outcome = state.outcome ?? .failed(.cancelled)
@@ -73,7 +74,8 @@ final class Transfer: Sendable {
     onEnd()
   }
 
-  /// The first failure is the cause of any later one, but a delivery always counts.
+  /// Records an outcome. The first failure is kept because it causes any later one, but a
+  /// successful delivery always takes precedence.
   private func record(_ outcome: SendOutcome) {
     state.withLock { state in
       if case .failed = outcome, state.outcome != nil { return }

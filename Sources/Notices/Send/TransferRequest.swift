@@ -22,7 +22,7 @@ struct TransferRequest: Sendable {
     url = try DestinationCheck.url(of: destination, policy: policy)
     switch destination {
     case .mail(let relay, let recipients):
-      guard !recipients.isEmpty else { throw SendFailure(message: "the mail has no recipient") }
+      guard !recipients.isEmpty else { throw SendFailure(message: "the email has no recipients") }
       body = MailForm.mail(message, from: relay.from, to: recipients, now: now)
       kind = .mail(relay, to: recipients)
     case .webhook(_, let secret, let options):
@@ -44,13 +44,14 @@ struct TransferRequest: Sendable {
     (kind, body) = (.get, [])
   }
 
-  /// Empty for a direct connection.
+  /// The proxy's URL, or empty for a direct connection.
   var proxy: String {
     if case .mail = kind { return "" }
     return url.isLoopback ? "" : policy.proxy
   }
 
-  /// Whether the request contains a text. A receiver that repeats such a text may be repeating a secret.
+  /// Whether the request contains `text`. A receiver that echoes such a text may be echoing a
+  /// secret.
   func contains(_ text: String) -> Bool {
     if case .post(let headers) = kind, headers.contains(where: { $0.contains(text) }) {
       return true
@@ -58,11 +59,11 @@ struct TransferRequest: Sendable {
     return url.text.contains(text) || body.contains(text.utf8)
   }
 
-  /// The receiver as errors name it.
+  /// The receiver's name in error messages.
   var receiver: String { url.hostAndPort + (proxy.isEmpty ? "" : " (through the proxy)") }
 
   var timedOut: SendFailure {
-    SendFailure(message: "\(receiver) did not answer within \(policy.timeout)")
+    SendFailure(message: "\(receiver) did not respond within \(policy.timeout)")
   }
 }
 

@@ -24,11 +24,12 @@ struct TransferResult {
   }
 
   private func statusFailure(of request: TransferRequest) -> SendFailure {
-    var message = "\(request.receiver) answered with status \(status)"
+    var message = "\(request.receiver) responded with status \(status)"
     if status < 400 {
       return SendFailure(message: message + "; redirects are not followed: use the final URL")
     }
-    // Slack names its reason in one word, like `channel_is_archived`. Other bodies may repeat the URL.
+    // Slack gives its reason as one word, such as `channel_is_archived`. Other bodies are not
+    // quoted, because they may echo the URL.
     let bodyStart = String(decoding: response.body, as: UTF8.self)
     let isWord = bodyStart.utf8.allSatisfy { (0x61...0x7A).contains($0) || $0 == UInt8(ascii: "_") }
     if isWord, (1...48).contains(bodyStart.utf8.count), !request.contains(bodyStart) {
@@ -40,7 +41,8 @@ struct TransferResult {
       retryAfter: seconds > 0 ? .seconds(Int64(min(seconds, 3_600))) : nil)
   }
 
-  /// RFC 9110, section 15.5. A firewall that objects to the content often answers with 403.
+  /// Classifies an HTTP status (RFC 9110, section 15.5). A firewall that blocks the content often
+  /// responds with 403.
   static func scope(ofStatus status: Int) -> SendFailure.Scope {
     switch status {
     case 400, 413, 422: .message
@@ -53,11 +55,14 @@ struct TransferResult {
     let receiver = request.receiver
     if response.proxyStatus >= 300 {
       return SendFailure(
-        message: "the proxy refused \(request.url.hostAndPort) with status \(response.proxyStatus)")
+        message: """
+          the proxy rejected the connection to \(request.url.hostAndPort) with status \
+          \(response.proxyStatus)
+          """)
     }
     if response.isTooLarge {
       let limit = ByteCount(CurlResponse.maxBytes)
-      return SendFailure(message: "\(receiver) answered with more than \(limit)")
+      return SendFailure(message: "the response from \(receiver) is larger than \(limit)")
     }
     switch response.code {
     case CURLE_OPERATION_TIMEDOUT: return request.timedOut
@@ -66,17 +71,23 @@ struct TransferResult {
     case CURLE_PEER_FAILED_VERIFICATION, CURLE_SSL_CACERT_BADFILE:
       return SendFailure(
         message:
-          "the certificate of \(receiver) has expired, is for another name, or is from an unknown "
-          + "authority; to trust one: clusterctl notice setup --trust FILE")
+          """
+          cannot verify the certificate of \(receiver): it has expired, is for another name, or \
+          was issued by an unknown CA; to trust a CA, run: clusterctl notice setup --trust FILE
+          """)
     case CURLE_USE_SSL_FAILED:
       return SendFailure(
-        message: "\(receiver) does not offer STARTTLS; to send in the clear, without a login: "
-          + "clusterctl notice setup --smtp-plaintext")
+        message: """
+          \(receiver) does not offer STARTTLS; to send unencrypted and without logging in, run: \
+          clusterctl notice setup --smtp-plaintext
+          """)
     case CURLE_SSL_CONNECT_ERROR:
-      let hint = request.url.scheme == "smtps" ? "; ports 25 and 587 take smtp://" : ""
+      let hint = request.url.scheme == "smtps" ? "; use smtp:// for ports 25 and 587" : ""
       return SendFailure(message: "the TLS handshake with \(receiver) failed\(hint)")
     case CURLE_LOGIN_DENIED:
-      return SendFailure(message: "\(receiver) offers no login by PLAIN, LOGIN or CRAM-MD5")
+      return SendFailure(
+        message:
+          "\(receiver) offers none of the supported login methods (PLAIN, LOGIN and CRAM-MD5)")
     default:
       return SendFailure(message: "sending to \(receiver) failed: \(response.reason)")
     }
