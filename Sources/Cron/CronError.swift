@@ -1,6 +1,6 @@
-/// An error in a schedule's expression: where it is, what was read, and what would be right.
+/// An error in a schedule's expression, with its position in the text and a hint on how to fix it.
 public struct CronError: Error, Hashable, Sendable {
-  /// The stable reasons of the public API.
+  /// The reason codes. They are part of the public API and must not change.
   public enum Reason: String, CaseIterable, Hashable, Sendable {
     case syntax = "CRON_SYNTAX"
     case outOfRange = "CRON_OUT_OF_RANGE"
@@ -8,25 +8,26 @@ public struct CronError: Error, Hashable, Sendable {
   }
 
   public let reason: Reason
-  /// One sentence without the expression: "minute 61 is out of range 0–59".
+  /// A description of the error that does not repeat the expression, such as "minute 61 is out of
+  /// range 0–59".
   public let message: String
-  /// The expression as it was read, at most `CronExpression.maxText` characters of it.
+  /// The expression that was parsed, truncated to `CronExpression.maxText` characters.
   public let expression: String
-  /// The characters of `expression` that the sentence is about.
+  /// The range of characters in `expression` that caused the error.
   public let columns: Range<Int>
-  /// The field that has the error, if it lies within one.
+  /// The field that contains the error, or nil if the error is not limited to one field.
   public let field: CronField?
-  /// What would be right, without a full stop; empty if there is no useful hint.
+  /// Advice on how to fix the error, without a full stop. Empty if there is no useful advice.
   public let hint: String
 
-  /// The characters that were read at `columns`.
+  /// The characters of the expression at `columns`.
   public var read: String {
     let characters = Array(expression)
     return String(characters[columns.clamped(to: 0..<characters.count)])
   }
 
-  /// The sentence, the expression with carets under the error, and the hint if there is one: up to
-  /// four lines.
+  /// The error as up to four lines: the message, the expression, carets under the error, and the
+  /// hint if there is one.
   public var rendered: String {
     let caret = String(repeating: "^", count: max(1, columns.count))
     var lines = [

@@ -1,17 +1,20 @@
 extension CronExpression {
-  /// A warning if the expression seems to be one of Quartz or AWS. Those have `?` and count the
-  /// days of the week from Sunday as 1, while cron counts from Sunday as 0.
+  /// A warning if the expression looks like Quartz or AWS syntax. Those dialects use `?` and number
+  /// Sunday as 1, whereas cron numbers Sunday as 0.
   public var dialectWarning: String? {
     let fields = text.split { $0 == " " || $0 == "\t" }
     guard fields.count > 4, fields.contains("?"), let field = fields.last,
       let named = CronExpression.named(field)
     else { return nil }
     return
-      "with ? this reads as an expression of Quartz or AWS, which count from Sunday as 1; here "
-      + "Sunday is 0, and '\(field)' is \(weekdays): write days by name, '\(named)' for what Quartz means"
+      """
+      the '?' suggests Quartz or AWS syntax, where Sunday is 1, but here Sunday is 0, so \
+      '\(field)' means \(weekdays): use '\(named)' to get the Quartz meaning
+      """
   }
 
-  /// A day-of-week field with Quartz's numbers replaced by names; nil if it has no numbers.
+  /// Returns the day-of-week field with Quartz's day numbers replaced by names, or nil if the field
+  /// has no day numbers.
   private static func named(_ field: Substring) -> String? {
     let names = CronField.weekday.shortNames
     var named = ""
@@ -24,7 +27,7 @@ extension CronExpression {
         hasNumber = true
         continue
       }
-      // The next digits are a step or the number of a week, not a day.
+      // The digits that follow are a step or a week number, not a day.
       if letter == "/" || letter == "#" { isDay = false }
       if letter == "," { isDay = true }
       named.append(letter)

@@ -1,31 +1,33 @@
 public import Units
 
-/// Due times: the instants at which a zone's clock shows the wall times that an expression names.
+/// Computes scheduled times: the instants at which a zone's clock shows a wall time that the
+/// expression matches. Clock changes are handled in one of two ways.
 ///
-/// *Cadence* (minute or hour field begins with `*`): the expression is due at every second at which
-/// the wall clock shows a named time. Nothing fires in an hour that does not exist, and an hour
-/// that occurs twice fires twice.
+/// *Cadence* (the minute or hour field begins with `*`): the expression fires at every second at
+/// which the wall clock shows a matching time. It does not fire in an hour that the clock skips,
+/// and it fires in both occurrences of a repeated hour.
 ///
-/// *List* (any other): each named wall time is due at the first second at which the clock has
-/// reached it. So a time that does not exist is due right after the gap, and several in one gap are
-/// due together, once. A time that occurs twice is due the first time.
+/// *List* (any other expression): each matching wall time fires at the first second at which the
+/// clock has reached it. A skipped time therefore fires right after the gap, and several times in
+/// the same gap fire together, once. A repeated time fires only at its first occurrence.
 ///
-/// Due times are whole seconds and strictly increasing. Searches end after 400 years.
+/// Scheduled times are whole seconds and strictly increasing. A search stops after 400 years.
 extension CronExpression {
-  /// The first due time after `instant`; nil if there is none within 400 years.
+  /// Returns the first scheduled time after `instant`, or nil if there is none within 400 years.
   public func next(after instant: Instant, in zone: Zone) -> Instant? {
     next(after: instant.seconds, in: zone).map { Instant(seconds: $0) }
   }
 
-  /// The last due time before `instant`; nil if there is none within 400 years.
+  /// Returns the last scheduled time before `instant`, or nil if there is none within 400 years.
   public func previous(before instant: Instant, in zone: Zone) -> Instant? {
     // The last whole second before `instant`.
     let last = (instant - .microseconds(1)).seconds
     return previous(through: last, in: zone).map { Instant(seconds: $0) }
   }
 
-  /// The number of due times after `lower`, up to and including `upper`. O(days between), so that
-  /// all due times missed in a long outage can be recorded as one range with a count.
+  /// Returns the number of scheduled times after `lower`, up to and including `upper`. The cost is
+  /// linear in the number of days, so all runs missed in a long outage can be recorded as one range
+  /// with a count.
   public func count(after lower: Instant, through upper: Instant, in zone: Zone) -> Int64 {
     guard lower < upper else { return 0 }
     return keepsCadence
@@ -80,7 +82,7 @@ extension CronExpression {
   private func countList(_ lower: Int64, _ upper: Int64, _ zone: Zone) -> Int64 {
     let start = zone.furthestWall(by: lower)
     var count = countWalls(from: start + 1, to: zone.furthestWall(by: upper) + 1)
-    // Times in one gap are due together, at its end, so they count once.
+    // All times in one gap fire together at the end of the gap, so they count as one.
     var current = zone.segment(at: lower)
     while current.end <= upper {
       let end = current.end

@@ -1,16 +1,17 @@
 import Units
 
-/// The wall times that an expression names, as seconds since 1970-01-01T00:00 of wall time. This
-/// part does not depend on a zone.
+/// Finds the wall times that an expression matches, in seconds since 1970-01-01T00:00 local time.
+/// Nothing in this file depends on a time zone.
 extension CronExpression {
-  /// The calendar repeats after 400 years: an expression that names no day in that time never does.
+  /// The number of days in 400 years, after which the calendar repeats. An expression that matches
+  /// no day in that period never matches.
   static let calendarDays: Int64 = 146_097
 
-  /// Whether the expression names any day of the calendar.
+  /// Whether the expression matches at least one calendar day.
   var matchesAnyDay: Bool { nextDay(from: 0) != nil }
 
-  /// The first named day at or after `day`, within 400 years. O(days between); it skips whole
-  /// months that are not named.
+  /// Returns the first matching day at or after `day`, within 400 years. The cost is linear in the
+  /// number of days, except that months that do not match are skipped in one step.
   func nextDay(from day: Int64) -> Int64? {
     var current = day
     while current < day + CronExpression.calendarDays {
@@ -26,7 +27,7 @@ extension CronExpression {
     return nil
   }
 
-  /// The last named day at or before `day`, within 400 years.
+  /// Returns the last matching day at or before `day`, within 400 years.
   func previousDay(from day: Int64) -> Int64? {
     var current = day
     while current > day - CronExpression.calendarDays {
@@ -42,7 +43,7 @@ extension CronExpression {
     return nil
   }
 
-  /// The first named wall time at or after `wall`, within 400 years.
+  /// Returns the first matching wall time at or after `wall`, within 400 years.
   func nextWall(from wall: Int64) -> Int64? {
     let day = wall.flooredQuotient(dividingBy: 86_400)
     guard let first = nextDay(from: day) else { return nil }
@@ -55,7 +56,7 @@ extension CronExpression {
     return later * 86_400 + second
   }
 
-  /// The last named wall time at or before `wall`, within 400 years.
+  /// Returns the last matching wall time at or before `wall`, within 400 years.
   func previousWall(from wall: Int64) -> Int64? {
     let day = wall.flooredQuotient(dividingBy: 86_400)
     guard let first = previousDay(from: day) else { return nil }
@@ -68,7 +69,8 @@ extension CronExpression {
     return earlier * 86_400 + second
   }
 
-  /// How many named wall times lie in `lower ..< upper`. O(days between).
+  /// Returns the number of matching wall times in `lower ..< upper`. The cost is linear in the
+  /// number of days.
   func countWalls(from lower: Int64, to upper: Int64) -> Int64 {
     guard lower < upper else { return 0 }
     let perDay = countOfDay(before: 86_400)
@@ -124,7 +126,7 @@ extension CronExpression {
     return Int64(earlier * 3_600 + last * 60 + found)
   }
 
-  /// How many named times of a day lie before `second` of it.
+  /// Returns the number of matching times of day before `second`, which counts from midnight.
   private func countOfDay(before second: Int64) -> Int64 {
     let hour = Int(second / 3_600)
     let minute = Int(second / 60 % 60)
@@ -144,7 +146,7 @@ extension CronExpression {
 extension UInt64 {
   fileprivate func has(_ value: Int) -> Bool { value < 64 && self & (1 << UInt64(value)) != 0 }
 
-  /// The values under `value`, which is at most 64.
+  /// Returns the subset of values below `value`, which must be at most 64.
   fileprivate func below(_ value: Int) -> UInt64 {
     value >= 64 ? self : self & ((1 << UInt64(value)) - 1)
   }

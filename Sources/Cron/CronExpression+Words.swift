@@ -1,13 +1,15 @@
-/// Describes an expression in plain words: when it fires, not how it was written.
+/// Describes an expression in plain English. The description says when the expression fires,
+/// regardless of how it was written.
 extension CronExpression {
-  /// "at 02:30 every day", "every 5 minutes on Monday to Friday".
+  /// The description, such as "at 02:30 every day" or "every 5 minutes on Monday to Friday".
   public var words: String {
     let time = timeWords
     let date = dateWords
     return time.hasPrefix("every") && date == "every day" ? time : "\(time) \(date)"
   }
 
-  /// "every day at 02:30", to follow "for".
+  /// The description in the word order that a hint needs after "to run", such as "every day at
+  /// 02:30".
   var wordsForHint: String {
     let time = timeWords
     return time.hasPrefix("every") ? words : "\(dateWords) \(time)"
@@ -54,18 +56,18 @@ extension CronExpression {
       let start = minutes == [0] ? "" : " at minute \(minute)"
       return ("every \(step) hours\(start)", false, [])
     }
-    if minutes.count == 1, let span = span(hours) {
+    if minutes.count == 1, let range = contiguousRange(hours) {
       return (
-        "every hour from \(padded(span.lowerBound)):\(padded(minutes[0])) to "
-          + "\(padded(span.upperBound)):\(padded(minutes[0]))", false, []
+        "every hour from \(padded(range.lowerBound)):\(padded(minutes[0])) to "
+          + "\(padded(range.upperBound)):\(padded(minutes[0]))", false, []
       )
     }
     return ("at minute \(minute) of hour \(numbers(.hour))", false, [])
   }
 
   private func within(_ hours: [Int], through minute: Int) -> String {
-    guard let span = span(hours) else { return "of hour \(numbers(.hour))" }
-    return "from \(padded(span.lowerBound)):00 to \(padded(span.upperBound)):\(padded(minute))"
+    guard let range = contiguousRange(hours) else { return "of hour \(numbers(.hour))" }
+    return "from \(padded(range.lowerBound)):00 to \(padded(range.upperBound)):\(padded(minute))"
   }
 
   // MARK: Days
@@ -81,7 +83,7 @@ extension CronExpression {
     case (false, true) where weekdayIsUnrestricted: return "on " + days + month
     case (true, _), (_, true): return "every day" + month
     case (false, false):
-      let joint = dayIsUnrestricted || weekdayIsUnrestricted ? "where that is" : "or on"
+      let joint = dayIsUnrestricted || weekdayIsUnrestricted ? "if that day is" : "or on"
       return "on \(days) \(joint) \(weekdays)\(month)"
     }
   }
@@ -89,9 +91,10 @@ extension CronExpression {
   private var days: String {
     let special = terms[CronField.day.rawValue].compactMap { term -> String? in
       switch term {
-      case .lastDay(0): "the month's last day"
-      case .lastDay(let before): "the day \(before) before the month's last"
-      case .lastWorkday: "the month's last weekday"
+      case .lastDay(0): "the last day of the month"
+      case .lastDay(let before):
+        "the day \(before == 1 ? "" : "\(before) days ")before the last day of the month"
+      case .lastWorkday: "the last weekday of the month"
       case .nearestWorkday(let day): "the weekday nearest to day \(day)"
       default: nil
       }
@@ -104,10 +107,10 @@ extension CronExpression {
     func name(_ weekday: Int) -> String { CronExpression.weekdayNames[weekday] }
     let special = terms[CronField.weekday.rawValue].compactMap { term -> String? in
       switch term {
-      case .lastOfMonth(let weekday): "the month's last \(name(weekday))"
+      case .lastOfMonth(let weekday): "the last \(name(weekday)) of the month"
       case .nth(let weekday, let number):
-        "the month's \(["first", "second", "third", "fourth", "fifth"][number - 1]) "
-          + name(weekday)
+        "the \(["first", "second", "third", "fourth", "fifth"][number - 1]) "
+          + "\(name(weekday)) of the month"
       default: nil
       }
     }
@@ -128,7 +131,8 @@ extension CronExpression {
     field.values.filter { set(field) & (1 << UInt64($0)) != 0 }
   }
 
-  /// The step of a field that is only `*` or `*/n` with an n that divides the field.
+  /// Returns the step of a field that consists only of `*`, or of `*/n` where n divides the field's
+  /// range evenly. Returns nil for any other field.
   private func plainStep(_ field: CronField) -> Int? {
     let list = terms[field.rawValue]
     guard list.count == 1, case .every(let step) = list[0],
@@ -137,7 +141,7 @@ extension CronExpression {
     return step
   }
 
-  private func span(_ values: [Int]) -> ClosedRange<Int>? {
+  private func contiguousRange(_ values: [Int]) -> ClosedRange<Int>? {
     guard let first = values.first, let last = values.last, last - first == values.count - 1,
       values.count > 2
     else { return nil }
@@ -146,7 +150,7 @@ extension CronExpression {
 
   private func numbers(_ field: CronField) -> String {
     let values = values(field)
-    if let span = span(values) { return "\(span.lowerBound) to \(span.upperBound)" }
+    if let range = contiguousRange(values) { return "\(range.lowerBound) to \(range.upperBound)" }
     return joined(values.map(String.init))
   }
 
@@ -154,8 +158,11 @@ extension CronExpression {
     let names = field == .month ? CronExpression.monthNames : CronExpression.weekdayNames
     let values = values(field)
     func name(_ value: Int) -> String { names[value - field.values.lowerBound] }
-    if let span = span(values) { return "\(name(span.lowerBound)) to \(name(span.upperBound))" }
-    // A range that wraps around the end of the field leaves out one run of values in the middle.
+    if let range = contiguousRange(values) {
+      return "\(name(range.lowerBound)) to \(name(range.upperBound))"
+    }
+    // A range that wraps around the end of the field omits one contiguous run of values in the
+    // middle.
     let others = field.values.filter { !values.contains($0) }
     if values.count > 2, let first = others.first, let last = others.last,
       first > field.values.lowerBound, last < field.values.upperBound,
@@ -163,7 +170,7 @@ extension CronExpression {
     {
       return "\(name(last + 1)) to \(name(first - 1))"
     }
-    // People begin the week on Monday when they list the weekend.
+    // People list the weekend as Saturday first, although Sunday has the lower number.
     if field == .weekday, values == [0, 6] { return "Saturday and Sunday" }
     return joined(values.map(name))
   }
@@ -175,6 +182,6 @@ extension CronExpression {
 }
 
 extension String {
-  /// Without the leading "on ".
+  /// The string without a leading "on ".
   var withoutLeadingOn: String { hasPrefix("on ") ? String(dropFirst(3)) : self }
 }

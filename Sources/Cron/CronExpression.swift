@@ -1,28 +1,31 @@
 import Units
 
-/// A cron expression: a set of wall times.
+/// A cron expression, which matches a set of wall times.
 ///
-/// Five fields (minute, hour, day of month, month, day of week), six with seconds in front, or a
-/// name such as `@hourly`. The grammar and the rule for days are those of vixie cron, with Quartz's
-/// `?`, `L`, `W` and `#` and Jenkins's `H`. `CronExpression+Due.swift` handles clock changes.
+/// An expression has five fields (minute, hour, day of month, month, day of week), or six with
+/// seconds first, or it is a shorthand such as `@hourly`. The grammar and the rule for matching
+/// days follow Vixie cron, extended with Quartz's `?`, `L`, `W` and `#` and Jenkins's `H`.
+/// `CronExpression+Due.swift` handles clock changes.
 public struct CronExpression: Hashable, Sendable, CustomStringConvertible {
-  /// The longest accepted text, in characters.
+  /// The maximum length of an expression, in characters.
   public static let maxText = 512
 
   /// The expression as it was written.
   public let text: String
-  /// Whether a field for seconds was written.
+  /// Whether the expression has a seconds field.
   public let hasSeconds: Bool
-  /// Whether the minute or the hour field begins with `*`. Such an expression keeps its rhythm in
-  /// real time when clocks change; any other is a list of wall times.
+  /// Whether the minute or the hour field begins with `*`. Such an expression keeps firing at
+  /// regular intervals of real time when the clocks change. Any other expression is treated as a
+  /// list of wall times.
   public let keepsCadence: Bool
 
   /// The terms of each field.
   let terms: [[CronTerm]]
-  /// For each field, the values that its plain terms name, one bit each.
+  /// For each field, a bit set of the values that its plain terms match.
   let sets: [UInt64]
-  /// Whether the day field begins with `*` or is `?`; the same for the day of week. As in vixie
-  /// cron, both fields must match if either is so, and otherwise a match of one is enough.
+  /// Whether the day-of-month field (and, below, the day-of-week field) begins with `*` or is `?`.
+  /// As in Vixie cron, a day must match both fields if either is unrestricted. Otherwise it only
+  /// has to match one of them.
   let dayIsUnrestricted: Bool
   let weekdayIsUnrestricted: Bool
 
@@ -30,9 +33,10 @@ public struct CronExpression: Hashable, Sendable, CustomStringConvertible {
 
   /// Parses an expression.
   ///
-  /// `spread` decides the value of `H`. It is a hash of the schedule's owner, so that a thousand
-  /// schedules with `H * * * *` do not all fire in one minute, but each always in the same.
-  /// `allowsWraparound` tells whether `FRI-MON` is accepted, which release 0.1.0 cannot read.
+  /// `spread` determines the value of `H`. It is a hash of the schedule's owner, so a thousand
+  /// schedules with `H * * * *` are spread over the hour, while each one always fires in the same
+  /// minute. `allowsWraparound` controls whether ranges such as `FRI-MON` are accepted, which
+  /// release 0.1.0 cannot parse.
   public init(
     parsing text: String, spread: UInt64 = 0, allowsWraparound: Bool = true
   ) throws(CronError) {
@@ -42,7 +46,8 @@ public struct CronExpression: Hashable, Sendable, CustomStringConvertible {
   }
 
   init(text: String, terms: [[CronTerm]], hasSeconds: Bool) {
-    precondition(terms.count == CronField.allCases.count, "one list of terms for each field")
+    precondition(
+      terms.count == CronField.allCases.count, "there must be one list of terms for each field")
     self.text = text
     self.hasSeconds = hasSeconds
     self.terms = terms
@@ -82,7 +87,7 @@ public struct CronExpression: Hashable, Sendable, CustomStringConvertible {
 
   // MARK: Days
 
-  /// Whether the expression names times on this day.
+  /// Whether the expression fires on `date`.
   func matches(_ date: CivilDate) -> Bool {
     guard set(.month) & (1 << UInt64(date.month)) != 0 else { return false }
     let byDay = matchesDay(date)
@@ -117,7 +122,7 @@ public struct CronExpression: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension CivilDate {
-  /// 28 to 31.
+  /// The number of days in this date's month, from 28 to 31.
   var daysInMonth: Int {
     switch month {
     case 2: (year % 4 == 0 && year % 100 != 0) || year % 400 == 0 ? 29 : 28
@@ -126,7 +131,7 @@ extension CivilDate {
     }
   }
 
-  /// The day from Monday to Friday nearest to `day` of this month, without leaving the month.
+  /// Returns the workday (Monday to Friday) in this month that is nearest to `day`.
   func nearestWorkday(to day: Int) -> Int {
     let last = daysInMonth
     switch CivilDate(year: year, month: month, day: day).weekday {

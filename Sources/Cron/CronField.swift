@@ -1,4 +1,4 @@
-/// One column of a cron expression, in the order in which they are written.
+/// A field of a cron expression. The cases are in the order in which the fields are written.
 public enum CronField: Int, CaseIterable, Hashable, Sendable {
   case second, minute, hour, day, month, weekday
 
@@ -14,7 +14,7 @@ public enum CronField: Int, CaseIterable, Hashable, Sendable {
     }
   }
 
-  /// The numbers that are allowed. Sunday is 0 and 7.
+  /// The numbers that the field accepts. Both 0 and 7 mean Sunday.
   public var range: ClosedRange<Int> {
     switch self {
     case .second, .minute: 0...59
@@ -25,10 +25,10 @@ public enum CronField: Int, CaseIterable, Hashable, Sendable {
     }
   }
 
-  /// The distinct values of the field: like `range`, but with Sunday only once.
+  /// The distinct values of the field. This equals `range`, except that Sunday appears only once.
   var values: ClosedRange<Int> { self == .weekday ? 0...6 : range }
 
-  /// Names in order of value, beginning with the lowest; case is ignored.
+  /// The names of the field's values, in ascending order of value. The parser ignores case.
   var shortNames: [String] {
     switch self {
     case .month:
@@ -38,14 +38,18 @@ public enum CronField: Int, CaseIterable, Hashable, Sendable {
     }
   }
 
-  /// One line saying what the field accepts.
+  /// A summary of what the field accepts, for hints.
   var allowed: String {
     switch self {
     case .second, .minute, .hour:
-      "\(rangeText), lists (1,2), ranges (1-5), steps (*/5)"
-    case .day: "\(rangeText), lists, ranges, steps, ?, L, L-3, LW, 15W"
-    case .month: "\(rangeText) or JAN–DEC, lists, ranges, steps"
-    case .weekday: "\(rangeText) (0 and 7 are Sunday) or SUN–SAT, lists, ranges, steps, ?, 5L, 1#2"
+      "\(rangeText), lists (1,2), ranges (1-5) and steps (*/5)"
+    case .day: "\(rangeText), lists, ranges, steps, and the forms ?, L, L-3, LW and 15W"
+    case .month: "\(rangeText) or JAN–DEC, lists, ranges and steps"
+    case .weekday:
+      """
+      \(rangeText) (0 and 7 are Sunday) or SUN–SAT, lists, ranges, steps, and the forms ?, 5L \
+      and 1#2
+      """
     }
   }
 
@@ -54,20 +58,20 @@ public enum CronField: Int, CaseIterable, Hashable, Sendable {
 
 /// One item of a field's comma-separated list.
 enum CronTerm: Hashable, Sendable {
-  /// `*` and, with a step over 1, `*/n`.
+  /// `*`, or `*/n` if the step is greater than 1.
   case every(step: Int)
-  /// `?`, in the day fields.
+  /// `?`, which only the two day fields accept.
   case unspecified
-  /// `5`, `1-5`, `1-30/2`; `through` is at least `from`, both are values of the field.
+  /// `5`, `1-5` or `1-30/2`. Both ends are values of the field, and `through` is at least `from`.
   case range(from: Int, through: Int, step: Int)
-  /// `L` and `L-n`: that many days before the month's last.
+  /// `L` or `L-n`: the last day of the month, or n days before it.
   case lastDay(before: Int)
-  /// `LW`: the month's last day from Monday to Friday.
+  /// `LW`: the last workday (Monday to Friday) of the month.
   case lastWorkday
-  /// `15W`: the day from Monday to Friday that is nearest, within the month.
+  /// `15W`: the workday (Monday to Friday) in the same month that is nearest to the given day.
   case nearestWorkday(Int)
-  /// `5L`: the month's last Friday.
+  /// `5L`: the last Friday of the month.
   case lastOfMonth(weekday: Int)
-  /// `1#2`: the month's second Monday.
+  /// `1#2`: the second Monday of the month.
   case nth(weekday: Int, Int)
 }

@@ -1,12 +1,13 @@
 /// Parses the items that are not plain numbers, and creates the error messages.
 extension CronParser {
-  /// Parses `?`, `L`, `L-3`, `LW`, `15W`, `5L`, `FRIL` and `1#2`; nil for any other item.
+  /// Parses `?`, `L`, `L-3`, `LW`, `15W`, `5L`, `FRIL` and `1#2`. Returns nil for any other item.
   func special(_ base: Range<Int>, _ field: CronField) throws(CronError) -> CronTerm? {
     guard field == .day || field == .weekday else {
       if text(base) == "?" {
         throw error(
-          .syntax, "? is for the day fields only, not for \(field.name)", base, field,
-          hint: "for any \(field.name) write *")
+          .syntax, "'?' is only allowed in the day fields, not in the \(field.name) field", base,
+          field,
+          hint: "use * to match any \(field.name)")
       }
       return nil
     }
@@ -24,7 +25,7 @@ extension CronParser {
       guard (1...30).contains(before) else {
         throw error(
           .outOfRange, "L-\(before) is out of range L-1 to L-30", base, .day,
-          hint: "L-3 is the third day before the last")
+          hint: "L-3 means three days before the last day of the month")
       }
       return .lastDay(before: before)
     }
@@ -37,8 +38,8 @@ extension CronParser {
   private func specialWeekday(_ read: String, _ base: Range<Int>) throws(CronError) -> CronTerm? {
     if read == "L" {
       throw error(
-        .syntax, "L alone is no day of week", base, .weekday,
-        hint: "for the month's last Friday write 5L")
+        .syntax, "'L' in the day of week field must follow a day", base, .weekday,
+        hint: "for example, use 5L for the last Friday of the month")
     }
     let parts = split(base, "#")
     if parts.count == 2 {
@@ -46,8 +47,9 @@ extension CronParser {
       guard let number = number(parts[1]) else { throw notUnderstood(base, .weekday) }
       guard (1...5).contains(number) else {
         throw error(
-          .outOfRange, "the week \(number) of \(text(base)) is out of range 1–5",
-          caret(parts[1]), .weekday, hint: "1#2 is the month's second Monday, 1L its last")
+          .outOfRange, "week \(number) in '\(text(base))' is out of range 1–5",
+          caret(parts[1]), .weekday,
+          hint: "1#2 means the second Monday of the month, and 1L the last Monday")
       }
       return .nth(weekday: weekday, number)
     }
@@ -57,17 +59,18 @@ extension CronParser {
     return nil
   }
 
-  // MARK: Refusals
+  // MARK: Errors
 
   func notUnderstood(_ columns: Range<Int>, _ field: CronField) -> CronError {
     if let index = columns.first(where: { characters[$0].isInvisible }) {
       return error(
-        .syntax, "an invisible character stands in \(field.name)", index..<(index + 1), field,
-        hint: "delete it: \(characters[index].codes)")
+        .syntax, "the \(field.name) field contains an invisible character", index..<(index + 1),
+        field,
+        hint: "delete the character \(characters[index].codes)")
     }
     return error(
-      .syntax, "\(field.name) '\(text(columns))' is not understood", caret(columns), field,
-      hint: "allowed are \(field.allowed)")
+      .syntax, "invalid \(field.name) '\(text(columns))'", caret(columns), field,
+      hint: "this field accepts \(field.allowed)")
   }
 
   func outOfRange(_ value: Int, _ columns: Range<Int>, _ field: CronField) -> CronError {
@@ -83,14 +86,15 @@ extension CronParser {
     let hint = suggests ? suggestion(for: fixed) : nil
     return error(
       .outOfRange, "\(field.name) \(text(columns)) is out of range \(field.rangeText)", columns,
-      field, hint: hint ?? "allowed are \(field.allowed)")
+      field, hint: hint ?? "this field accepts \(field.allowed)")
   }
 
-  /// "for every day at 02:01 write '1 2 * * *'"; nil if `candidate` is not valid.
+  /// Returns a hint such as "to run every day at 02:01, use '1 2 * * *'", or nil if `candidate` is
+  /// not a valid expression.
   func suggestion(for candidate: String) -> String? {
     let parser = CronParser(text: candidate, spread: spread, suggests: false)
     guard let expression = try? parser.expression() else { return nil }
-    return "for \(expression.wordsForHint) write '\(candidate)'"
+    return "to run \(expression.wordsForHint), use '\(candidate)'"
   }
 
   func error(
@@ -107,12 +111,12 @@ extension CronParser {
 
   func text(_ columns: Range<Int>) -> String { String(characters[columns]) }
 
-  /// The same columns, but at least one, so that there is a place for a caret.
+  /// Widens an empty range to one column, so that a caret can be drawn under it.
   func caret(_ columns: Range<Int>) -> Range<Int> {
     columns.isEmpty ? columns.lowerBound..<(columns.lowerBound + 1) : columns
   }
 
-  /// A number, saturating at nine digits; nil for anything else.
+  /// Parses a decimal number, which saturates at nine digits. Returns nil for any other text.
   func number(_ columns: Range<Int>) -> Int? {
     guard !columns.isEmpty else { return nil }
     var value = 0
@@ -123,7 +127,7 @@ extension CronParser {
     return value
   }
 
-  /// The pieces between separators, empty ones included.
+  /// Returns the ranges between separators, including empty ones.
   func split(_ columns: Range<Int>, _ separator: Character) -> [Range<Int>] {
     var pieces: [Range<Int>] = []
     var start = columns.lowerBound
@@ -137,7 +141,8 @@ extension CronParser {
 }
 
 extension Character {
-  /// Line ends, wide and zero-width spaces: characters that slip in when text is copied.
+  /// Whether this is a line break, an unusual or zero-width space, or a control character. Such
+  /// characters often slip in when text is copied.
   var isInvisible: Bool {
     isWhitespace
       || unicodeScalars.allSatisfy {
@@ -145,7 +150,7 @@ extension Character {
       }
   }
 
-  /// `U+000D`.
+  /// The character's code points, such as `U+000D`.
   var codes: String {
     unicodeScalars.map { scalar in
       let code = String(scalar.value, radix: 16, uppercase: true)

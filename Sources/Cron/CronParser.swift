@@ -1,13 +1,14 @@
 import Units
 
-/// Parses a cron expression, in one pass over at most `CronExpression.maxText` characters.
-/// Every error names the characters that it is about.
+/// Parses a cron expression in one pass over at most `CronExpression.maxText` characters. Every
+/// error identifies the characters that caused it.
 struct CronParser {
   let characters: [Character]
   let spread: UInt64
-  /// Whether to suggest a correction; off while a suggestion itself is parsed.
+  /// Whether errors suggest a corrected expression. This is false while a suggestion itself is
+  /// parsed.
   let suggests: Bool
-  /// Whether a range of weekdays or months may wrap around the end.
+  /// Whether a range of weekdays or months may wrap around the end of the week or year.
   let allowsWraparound: Bool
 
   init(text: String, spread: UInt64, suggests: Bool, allowsWraparound: Bool = true) {
@@ -32,7 +33,9 @@ struct CronParser {
     }
     let words = self.words()
     guard let first = words.first else {
-      throw error(.syntax, "the expression is empty", 0..<1, hint: "for every hour write '@hourly'")
+      throw error(
+        .syntax, "the expression is empty", 0..<1,
+        hint: "for example, use '@hourly' to run every hour")
     }
     if characters[first.lowerBound] == "@" { return try macro(words) }
     try rejectZone(first)
@@ -45,10 +48,16 @@ struct CronParser {
     guard expression.matchesAnyDay else {
       let day = words[words.count - 3].lowerBound
       throw error(
-        .neverFires, "no day of any year is \(expression.dateWords.withoutLeadingOn)",
+        .neverFires,
+        """
+        the expression never matches, because \(expression.dateWords.withoutLeadingOn) does \
+        not exist
+        """,
         day..<words[words.count - 1].upperBound,
-        hint: "February has 28 or 29 days, April, June, September and November 30; "
-          + "for a month's last day write 'L'")
+        hint: """
+          February has at most 29 days, and April, June, September and November have 30; use \
+          'L' for the last day of the month
+          """)
     }
     return expression
   }
@@ -74,8 +83,8 @@ struct CronParser {
     if let found = CronParser.macros.first(where: { $0.name == name }) {
       guard words.count == 1 else {
         throw error(
-          .syntax, "nothing may follow \(name)", words[1].lowerBound..<characters.count,
-          hint: "it stands for '\(found.text)'")
+          .syntax, "unexpected text after \(name)", words[1].lowerBound..<characters.count,
+          hint: "\(name) is a complete expression, short for '\(found.text)'")
       }
       let parser = CronParser(text: found.text, spread: spread, suggests: false)
       let meant = try parser.expression()
@@ -83,11 +92,16 @@ struct CronParser {
     }
     let hint =
       switch name {
-      case "@reboot": "it has no due times, so give it as the job's own schedule, or set at_boot"
-      case "@every": "an interval is not a cron expression: give it as the schedule's interval"
-      default: "known are " + CronParser.macros.map(\.name).joined(separator: " ")
+      case "@reboot":
+        """
+        @reboot has no scheduled times: use it as the job's own schedule, or set at_boot on the \
+        job
+        """
+      case "@every":
+        "@every is an interval, not a cron expression: set it as the schedule's interval"
+      default: "use one of " + CronParser.macros.map(\.name).joined(separator: ", ")
       }
-    throw error(.syntax, "\(name) is not known", word, hint: hint)
+    throw error(.syntax, "unsupported shorthand '\(name)'", word, hint: hint)
   }
 
   private func rejectZone(_ word: Range<Int>) throws(CronError) {
@@ -95,24 +109,26 @@ struct CronParser {
     let key = text(word.lowerBound..<equals)
     guard key == "TZ" || key == "CRON_TZ" else { return }
     throw error(
-      .syntax, "a time zone cannot stand in the expression", word,
-      hint: "give \(text((equals + 1)..<word.upperBound)) as the schedule's zone")
+      .syntax, "a time zone is not allowed inside the expression", word,
+      hint: "set the schedule's zone to \(text((equals + 1)..<word.upperBound)) instead")
   }
 
   private func wrongCount(_ words: [Range<Int>]) -> CronError {
     let names = "minute, hour, day of month, month, day of week"
     let columns = words.count > 6 ? words[6].lowerBound..<characters.count : 0..<characters.count
-    var hint = "for every day at 02:30 write '30 2 * * *'"
+    var hint = "for example, use '30 2 * * *' to run every day at 02:30"
     if let index = words.joined().first(where: { characters[$0].isInvisible }) {
-      // Only spaces and tabs separate fields, and a no-break space looks like one.
-      hint = "write a space instead of the invisible character \(characters[index].codes)"
+      // Only spaces and tabs separate fields, but a no-break space looks like a space.
+      hint = "replace the invisible character \(characters[index].codes) with a space"
     } else if suggests, words.count == 4, let fixed = suggestion(for: String(characters) + " *") {
       hint = fixed
     }
     return error(
       .syntax,
-      "a cron expression has 5 fields (\(names)), or 6 with seconds in front; this has "
-        + "\(words.count)", columns, hint: hint)
+      """
+      a cron expression needs 5 fields (\(names)), or 6 with seconds first, but this one has \
+      \(words.count)
+      """, columns, hint: hint)
   }
 
   // MARK: Fields
@@ -123,8 +139,9 @@ struct CronParser {
       guard !item.isEmpty else {
         let column = min(item.lowerBound, characters.count - 1)
         throw error(
-          .syntax, "an item of \(field.name) is missing beside ','", column..<(column + 1), field,
-          hint: "allowed are \(field.allowed)")
+          .syntax, "the list in the \(field.name) field has an empty item next to ','",
+          column..<(column + 1), field,
+          hint: "this field accepts \(field.allowed)")
       }
       if let wrapped = try wrapRange(item, field) {
         terms += wrapped
@@ -133,10 +150,11 @@ struct CronParser {
       }
     }
     if terms.count > 1, terms.contains(.unspecified) {
-      // The item is found by its text, since a range that wraps around has two terms.
+      // Look the item up by its text, because a range that wraps around produces two terms.
       let odd = split(word, ",").first { text($0) == "?" } ?? word
       throw error(
-        .syntax, "? cannot be one of several", odd, field, hint: "write ? alone, or leave it out")
+        .syntax, "'?' cannot be part of a list", odd, field, hint: "use '?' by itself, or remove it"
+      )
     }
     return terms
   }
@@ -144,15 +162,17 @@ struct CronParser {
   private func term(_ item: Range<Int>, _ field: CronField) throws(CronError) -> CronTerm {
     let parts = split(item, "/")
     guard parts.count <= 2 else {
-      throw error(.syntax, "\(field.name) has two steps", item, field, hint: "write one, as in */5")
+      throw error(
+        .syntax, "the \(field.name) field has more than one step", item, field,
+        hint: "use a single step, such as */5")
     }
     let base = parts[0]
     let step = parts.count == 2 ? try self.step(parts[1], field) : nil
     if let special = try special(base, field) {
       guard step == nil else {
         throw error(
-          .syntax, "\(text(base)) takes no step", item, field,
-          hint: "steps go with *, a value or a range")
+          .syntax, "'\(text(base))' cannot have a step", item, field,
+          hint: "a step can only follow *, a value or a range")
       }
       return special
     }
@@ -170,8 +190,8 @@ struct CronParser {
   }
 
   /// Parses ranges such as `FRI-MON` and `NOV-FEB`, which wrap around the end of the week or the
-  /// year. Their meaning is clear. A backward range of clock times may as well be a mistake, and is
-  /// refused.
+  /// year. These have an obvious meaning, whereas a backward range of clock times could be a
+  /// mistake and is rejected.
   private func wrapRange(_ item: Range<Int>, _ field: CronField) throws(CronError) -> [CronTerm]? {
     guard allowsWraparound, field == .weekday || field == .month else { return nil }
     let parts = split(item, "/")
@@ -198,43 +218,51 @@ struct CronParser {
   private func step(_ columns: Range<Int>, _ field: CronField) throws(CronError) -> Int {
     guard let step = number(columns) else {
       throw error(
-        .syntax, "the step '\(text(columns))' of \(field.name) is not a number",
-        caret(columns), field, hint: "write a whole number, as in */5")
+        .syntax, "the step '\(text(columns))' in the \(field.name) field is not a number",
+        caret(columns), field, hint: "use a whole number, such as */5")
     }
     guard (1...field.values.count).contains(step) else {
       let hint: String
       switch field {
       case .second, .minute, .hour:
         hint =
-          "steps begin anew with each \(field == .hour ? "day" : "larger unit"); "
-          + "for a longer rhythm use an interval"
-      default: hint = "a step counts within the field"
+          """
+          a step restarts every \
+          \(field == .hour ? "day" : field == .minute ? "hour" : "minute"); for a longer \
+          period, use an interval instead of a cron expression
+          """
+      default: hint = "a step cannot exceed the number of values in the field"
       }
       throw error(
         .outOfRange,
-        "the step \(text(columns)) of \(field.name) is out of range "
-          + "1–\(field.values.count)", columns, field, hint: hint)
+        """
+        the step \(text(columns)) in the \(field.name) field is out of range \
+        1–\(field.values.count)
+        """, columns, field, hint: hint)
     }
     return step
   }
 
-  /// Parses `a` or `a-b`; the second value is nil for `a`.
+  /// Parses `a` or `a-b`. The second value of the result is nil for `a`.
   private func range(_ base: Range<Int>, _ field: CronField) throws(CronError) -> (Int, Int?) {
     let ends = split(base, "-")
     guard ends.count <= 2, ends.allSatisfy({ !$0.isEmpty }) else {
       throw notUnderstood(base, field)
     }
     let from = try value(ends[0], field)
-    // A single 7 is Sunday, which is 0.
+    // A single 7 means Sunday, which is stored as 0.
     guard ends.count == 2 else { return (field == .weekday && from == 7 ? 0 : from, nil) }
     var through = try value(ends[1], field)
-    // FRI-SUN and 5-0 end on the Sunday that follows.
+    // FRI-SUN and 5-0 end on the following Sunday.
     if field == .weekday, through == 0, from > 0 { through = 7 }
     guard from <= through else {
       throw error(
-        .outOfRange, "the range \(text(base)) of \(field.name) runs backwards", base, field,
-        hint: "write \(text(ends[0]))-\(field.values.upperBound),"
-          + "\(field.values.lowerBound)-\(text(ends[1])) to go round the end")
+        .outOfRange, "the range \(text(base)) in the \(field.name) field ends before it starts",
+        base, field,
+        hint: """
+          to wrap around, use \
+          \(text(ends[0]))-\(field.values.upperBound),\(field.values.lowerBound)-\(text(ends[1]))
+          """)
     }
     return (from, through)
   }
@@ -249,11 +277,11 @@ struct CronParser {
     throw notUnderstood(columns, field)
   }
 
-  /// Parses `H` and `H(a-b)`. `spread` decides the value, or the first value if there is a step.
+  /// Parses `H` and `H(a-b)`. `spread` determines the value, or the first value if there is a step.
   private func hashed(
     _ base: Range<Int>, _ field: CronField, step: Int?
   ) throws(CronError) -> CronTerm {
-    // As in Jenkins, only days that every month has are chosen.
+    // As in Jenkins, choose only among the days that exist in every month.
     var window = field == .day ? 1...28 : field.values
     if base.count > 1 {
       let open = base.lowerBound + 1

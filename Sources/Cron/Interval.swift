@@ -1,11 +1,11 @@
 public import Units
 
-/// The time between the due times of a schedule without a calendar: `90m`, `36h`, `1mo`.
+/// The period of an interval schedule, such as `90m`, `36h` or `1mo`.
 ///
-/// Seconds, minutes and hours are real time. Days, weeks, months and years are counted on the wall
-/// clock of the schedule's zone, from the anchor: a month after January 31 is the last day of
-/// February, two months after it is March 31. As in a cron list, a wall time that does not exist is
-/// due right after the gap, and one that occurs twice is due the first time.
+/// Seconds, minutes and hours are elapsed real time. Days, weeks, months and years are counted from
+/// the anchor on the wall clock of the schedule's zone: one month after January 31 is the last day
+/// of February, and two months after it is March 31. As with a cron list, a wall time that the
+/// clock skips fires right after the gap, and a repeated wall time fires at its first occurrence.
 public struct Interval: Hashable, Sendable, CustomStringConvertible {
   enum Step: Hashable, Sendable {
     case seconds(Int64)
@@ -14,12 +14,12 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
   }
 
   let step: Step
-  /// As it was written.
+  /// The interval as it was written.
   public let text: String
 
   public var description: String { text }
 
-  /// The longest accepted interval: a hundred years, in seconds.
+  /// The maximum interval in seconds, which is 100 years.
   static let maxSeconds: Int64 = 100 * 366 * 86_400
 
   private static let units: [(names: [String], step: Step, word: String)] = [
@@ -31,7 +31,8 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
     (["y", "year", "years"], .months(12), "year"),
   ]
 
-  /// A fixed span of whole seconds, at least one; nil for any other span.
+  /// Creates a fixed interval. Returns nil unless `duration` is a whole number of seconds from 1 to
+  /// `maxSeconds`.
   public init?(every duration: TimeSpan) {
     guard duration.microseconds > 0, duration.microseconds % 1_000_000 == 0,
       duration.microseconds / 1_000_000 <= Interval.maxSeconds
@@ -40,8 +41,8 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
     text = "\(duration.microseconds / 1_000_000)s"
   }
 
-  /// Like `init(parsing:)`, but refuses `1M`. Here, where case is ignored, it is a minute;
-  /// elsewhere it may be a month.
+  /// Like `init(parsing:)`, but rejects `1M`. The parser ignores case and would read it as a
+  /// minute, whereas other tools read it as a month.
   public init(checking text: String) throws(CronError) {
     try self.init(parsing: text)
     let characters = Array(text)
@@ -51,12 +52,13 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
         && !(index + 1 < characters.count && characters[index + 1].isLetter)
       guard isAlone else { continue }
       throw CronError(
-        reason: .syntax, message: "'M' could be minutes or months", expression: text,
-        columns: index..<(index + 1), field: nil, hint: "write m for minutes, mo for months")
+        reason: .syntax, message: "the unit 'M' is ambiguous", expression: text,
+        columns: index..<(index + 1), field: nil, hint: "use m for minutes or mo for months")
     }
   }
 
-  /// Parses `90m`, `1h30m`, `36 hours`, `2w`, `1mo`, with or without `@every` in front.
+  /// Parses text such as `90m`, `1h30m`, `36 hours`, `2w` or `1mo`, optionally preceded by
+  /// `@every`.
   public init(parsing text: String) throws(CronError) {
     let characters = Array(text.prefix(CronExpression.maxText))
     func refuse(
@@ -67,7 +69,7 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
         columns: columns.isEmpty ? columns.lowerBound..<(columns.lowerBound + 1) : columns,
         field: nil, hint: hint)
     }
-    let hint = "write a number and s, m, h, d, w, mo or y, as in 90m or 1mo"
+    let hint = "use a number and a unit (s, m, h, d, w, mo or y), such as 90m or 1mo"
     var position = String(characters.prefix(6)) == "@every" ? 6 : 0
     var total: Step?
     while true {
@@ -81,7 +83,7 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
         let number = Int64(String(characters[start..<position])), number > 0
       else {
         throw refuse(
-          .syntax, "an interval needs a positive number here", start..<max(position, start + 1),
+          .syntax, "expected a positive number in the interval", start..<max(position, start + 1),
           hint)
       }
       while position < characters.count, characters[position] == " " { position += 1 }
@@ -90,12 +92,13 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
       let name = String(characters[unitStart..<position]).lowercased()
       guard let unit = Interval.units.first(where: { $0.names.contains(name) }) else {
         throw refuse(
-          .syntax, "'\(name)' is no unit of time", unitStart..<max(position, unitStart), hint)
+          .syntax, "invalid time unit '\(name)'", unitStart..<max(position, unitStart), hint)
       }
       guard let sum = Interval.add(total, number, unit.step) else {
         throw refuse(
-          .syntax, "clock units and calendar units cannot be added", start..<position,
-          "a day may have 23 or 25 hours: write 36h, or 1d")
+          .syntax, "an interval cannot mix units from different groups (s, m, h; d, w; mo, y)",
+          start..<position,
+          "days and months vary in length, so use one group, such as 36h instead of 1d12h")
       }
       total = sum
     }
@@ -129,7 +132,7 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// "every 90 minutes".
+  /// The interval in plain English, such as "every 90 minutes".
   public var words: String {
     let (count, unit): (Int64, String) =
       switch step {
@@ -142,10 +145,10 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
     return count == 1 ? "every \(unit)" : "every \(count) \(unit)s"
   }
 
-  // MARK: Due times
+  // MARK: Scheduled times
 
-  /// The due time number `number` (the anchor is number 0), in seconds. It never decreases as
-  /// `number` grows.
+  /// Returns the scheduled time with the given number, in seconds. The anchor has number 0. The
+  /// result never decreases as `number` grows.
   private func second(_ number: Int64, from anchor: Int64, _ zone: Zone) -> Int64 {
     switch step {
     case .seconds(let count): return anchor + number * count
@@ -165,19 +168,21 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// The number of the last due time at or before `second`; -1 before the anchor.
+  /// Returns the number of the last scheduled time at or before `second`, or -1 if `second` is
+  /// before the anchor.
   private func number(through second: Int64, from anchor: Int64, _ zone: Zone) -> Int64 {
     guard second >= anchor else { return -1 }
     if case .seconds(let count) = step { return (second - anchor) / count }
-    // Months have at most 31 days and zones move by at most two days, so `low` is not too high.
+    // A month has at most 31 days and a zone shifts by at most two days, so `low` cannot be too
+    // high.
     let duration: Int64 =
       if case .months(let count) = step { count * 31 * 86_400 } else {
         Interval.approximateSeconds(step)
       }
     var low = max(0, (second - anchor) / duration - 3)
     var high = low + (second - anchor) / (duration * 8) + 8
-    // The first number whose due time is after `second` is in low+1...high: at most log(years)
-    // steps.
+    // The first number that is scheduled after `second` lies in low+1...high. The search takes at
+    // most log(years) steps.
     while self.second(high, from: anchor, zone) <= second { high += high - low }
     while low + 1 < high {
       let middle = (low + high) / 2
@@ -186,25 +191,26 @@ public struct Interval: Hashable, Sendable, CustomStringConvertible {
     return low
   }
 
-  /// The first due time after `instant`. The anchor itself, rounded down to a whole second, is the
-  /// very first one.
+  /// Returns the first scheduled time after `instant`. The earliest scheduled time is the anchor
+  /// itself, rounded down to a whole second.
   public func next(after instant: Instant, anchor: Instant, in zone: Zone) -> Instant {
     let start = anchor.seconds
     var number = number(through: instant.seconds, from: start, zone) + 1
-    // If a zone skips a day, two due times are the same.
+    // If a zone skips a whole day, two consecutive scheduled times coincide.
     while second(number, from: start, zone) <= instant.seconds { number += 1 }
     return Instant(seconds: second(number, from: start, zone))
   }
 
-  /// The last due time before `instant`; nil if the anchor is not before it.
+  /// Returns the last scheduled time before `instant`, or nil if the anchor is not before
+  /// `instant`.
   public func previous(before instant: Instant, anchor: Instant, in zone: Zone) -> Instant? {
     let last = (instant - .microseconds(1)).seconds
     let number = number(through: last, from: anchor.seconds, zone)
     return number < 0 ? nil : Instant(seconds: second(number, from: anchor.seconds, zone))
   }
 
-  /// The number of due times after `lower`, up to and including `upper`. Two that are the same
-  /// because of a skipped day count as two.
+  /// Returns the number of scheduled times after `lower`, up to and including `upper`. Two times
+  /// that coincide because the zone skipped a day count as two.
   public func count(
     after lower: Instant, through upper: Instant, anchor: Instant, in zone: Zone
   ) -> Int64 {

@@ -1,29 +1,31 @@
 import Units
 
-/// The rule of a TZif footer: a POSIX TZ string, with RFC 8536's hours from -167 to 167.
+/// The rule in the footer of a TZif file. It is a POSIX TZ string, with the extension of RFC 8536
+/// that allows hours from -167 to 167.
 struct PosixRule: Hashable, Sendable {
-  /// A day of the year and a time of that day.
+  /// The day of the year and the time of day at which the clocks change.
   struct Change: Hashable, Sendable {
     enum Day: Hashable, Sendable {
-      /// `Jn`: 1 to 365, February 29 never counted.
+      /// `Jn`: a day from 1 to 365, where February 29 is never counted.
       case julian(Int)
-      /// `n`: 0 to 365, February 29 counted.
+      /// `n`: a day from 0 to 365, where February 29 is counted.
       case ordinal(Int)
-      /// `Mm.w.d`: week 5 is the last.
+      /// `Mm.w.d`: a weekday in a week of a month. Week 5 means the last week.
       case weekday(month: Int, week: Int, weekday: Int)
     }
     var day: Day
-    /// Seconds after midnight, on the clock that applies before the change; may lie on another day.
+    /// Seconds after midnight, on the clock that applies before the change. The time may fall on
+    /// another day.
     var time: Int64
   }
 
   var standard: Zone.LocalType
   var daylight: Zone.LocalType?
-  /// When daylight time begins and ends; nil together with `daylight`.
+  /// The start and the end of daylight saving time. Both are nil if `daylight` is nil.
   var begins: Change?
   var ends: Change?
 
-  /// The segment that contains `second`, beginning no earlier than `earliest`.
+  /// Returns the segment that contains `second`. The segment begins no earlier than `earliest`.
   func segment(at second: Int64, from earliest: Int64) -> Zone.Segment {
     guard let daylight, let begins, let ends else {
       return segment(standard, earliest, .max)
@@ -32,16 +34,17 @@ struct PosixRule: Hashable, Sendable {
       daysSinceEpoch: (second + standard.offset).flooredQuotient(
         dividingBy: 86_400)
     ).year
-    // Includes adjacent years, since a change may lie up to a week outside its year.
+    // Include the adjacent years, because a change may fall up to a week outside its own year.
     var changes: [(at: Int64, toDaylight: Bool)] = []
     for candidate in (year - 2)...(year + 2) {
       changes.append((begins.second(in: candidate) - standard.offset, true))
       changes.append((ends.second(in: candidate) - daylight.offset, false))
     }
-    // If both changes fall on the same second, daylight time continues ("all year").
+    // If both changes fall on the same second, daylight saving time applies all year.
     changes.sort { ($0.at, $0.toDaylight ? 1 : 0) < ($1.at, $1.toDaylight ? 1 : 0) }
     let after = changes.firstIndex { $0.at > second } ?? changes.count
-    precondition(after > 0 && after < changes.count, "two years on either side hold the second")
+    precondition(
+      after > 0 && after < changes.count, "the changes of five years must enclose the second")
     return segment(
       changes[after - 1].toDaylight ? daylight : standard,
       max(earliest, changes[after - 1].at), changes[after].at)
@@ -55,7 +58,7 @@ struct PosixRule: Hashable, Sendable {
 }
 
 extension PosixRule.Change {
-  /// The wall time of the change in `year`, in seconds since 1970-01-01T00:00 of wall time.
+  /// Returns the wall time of the change in `year`, in seconds since 1970-01-01T00:00 local time.
   func second(in year: Int64) -> Int64 {
     let newYear = CivilDate(year: year, month: 1, day: 1).daysSinceEpoch
     let days: Int64
@@ -77,17 +80,17 @@ extension PosixRule.Change {
 // MARK: Reading
 
 extension PosixRule {
-  /// Parses the footer between its two line ends.
+  /// Parses the text between the two line breaks of the footer.
   init(_ footer: ArraySlice<UInt8>) throws(ZoneError) {
     var scanner = Scanner(rest: footer)
     let text = String(decoding: footer, as: UTF8.self)
     func malformed() -> ZoneError {
-      ZoneError(.malformed, "the zone rule '\(text)' cannot be read")
+      ZoneError(.malformed, "cannot parse the time zone rule '\(text)'")
     }
 
     guard let name = scanner.name(), let west = scanner.time() else { throw malformed() }
     standard = Zone.LocalType(offset: -west, isDaylight: false, abbreviation: name)
-    guard abs(standard.offset) <= Zone.widestOffset else { throw malformed() }
+    guard abs(standard.offset) <= Zone.maxOffset else { throw malformed() }
     if scanner.rest.isEmpty { return }
 
     guard let daylightName = scanner.name() else { throw malformed() }
@@ -96,7 +99,7 @@ extension PosixRule {
       guard let west = scanner.time() else { throw malformed() }
       offset = -west
     }
-    guard abs(offset) <= Zone.widestOffset else { throw malformed() }
+    guard abs(offset) <= Zone.maxOffset else { throw malformed() }
     daylight = Zone.LocalType(offset: offset, isDaylight: true, abbreviation: daylightName)
     guard scanner.skip(","), let begins = scanner.change(), scanner.skip(","),
       let ends = scanner.change(), scanner.rest.isEmpty
@@ -114,7 +117,7 @@ extension PosixRule {
       return true
     }
 
-    /// `CET` or `<+0330>`.
+    /// Parses a zone abbreviation, such as `CET` or `<+0330>`.
     mutating func name() -> String? {
       let quoted = skip("<")
       let name = rest.prefix { byte in
@@ -135,7 +138,7 @@ extension PosixRule {
       return range.contains(value) ? value : nil
     }
 
-    /// `[+-]hh[:mm[:ss]]` in seconds.
+    /// Parses `[+-]hh[:mm[:ss]]` and returns it in seconds.
     mutating func time() -> Int64? {
       let negative = skip("-")
       if !negative { _ = skip("+") }

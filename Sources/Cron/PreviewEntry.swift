@@ -1,26 +1,27 @@
 public import Units
 
-/// One due time as it is shown to people.
+/// A scheduled time, with the details needed to show it to a user.
 public struct PreviewEntry: Hashable, Sendable {
-  /// How a clock change affects this due time.
+  /// How a clock change affects the scheduled time.
   public enum ClockChange: Hashable, Sendable {
     case none
-    /// The named wall times lie in a gap and do not exist, so the schedule is due right after it.
-    /// `wall` is the first of them, in seconds since 1970-01-01T00:00 of wall time, and `count` is
-    /// how many there are.
+    /// The matching wall times fall in a gap that the clock skips, so the schedule fires right
+    /// after the gap. `wall` is the first skipped time, in seconds since 1970-01-01T00:00 local
+    /// time, and `count` is the number of skipped times.
     case gap(wall: Int64, count: Int64)
-    /// The wall time occurs twice that day; this is the first or the second occurrence.
+    /// The wall time occurs twice that day. `second` is true for the second occurrence.
     case repeated(second: Bool)
-    /// Wall times of the cadence before this one do not exist and were left out.
+    /// The expression keeps a cadence, and the clock skipped `count` of its wall times before this
+    /// entry, starting at `wall`. They do not fire.
     case leftOut(wall: Int64, count: Int64)
   }
 
   public let due: Instant
-  /// The wall time at `due`, in seconds since 1970-01-01T00:00 of wall time.
+  /// The wall time at `due`, in seconds since 1970-01-01T00:00 local time.
   public let wall: Int64
-  /// Seconds to add to UTC for the wall time.
+  /// The number of seconds to add to UTC to get the wall time.
   public let offset: Int64
-  /// `CEST`.
+  /// The zone's abbreviation at this time, such as `CEST`.
   public let abbreviation: String
   public let clockChange: ClockChange
 
@@ -73,31 +74,39 @@ public struct PreviewEntry: Hashable, Sendable {
 
   /// Whether the same wall time occurs again in the next segment.
   private static func occursAgain(_ due: Int64, _ segment: Zone.Segment, _ zone: Zone) -> Bool {
-    guard segment.end < due + 2 * Zone.widestOffset else { return false }
+    guard segment.end < due + 2 * Zone.maxOffset else { return false }
     let following = zone.segment(at: segment.end)
     return due + segment.offset - following.offset >= segment.end
   }
 
-  /// `Sun 2027-03-28 03:00 CEST`.
+  /// The local date and time, such as `Sun 2027-03-28 03:00 CEST`.
   public var wallText: String {
     "\(PreviewEntry.date(wall)) \(PreviewEntry.clock(wall)) \(abbreviation)"
   }
 
-  /// "02:30 does not exist that day; fires right after the gap", or empty.
+  /// Explains to the user how a clock change affects this entry. Empty if there is no effect.
   public var note: String {
     switch clockChange {
     case .none: ""
     case .gap(let wall, let count):
       count == 1
-        ? "\(PreviewEntry.clock(wall)) does not exist that day; fires right after the gap"
-        : "\(count) times from \(PreviewEntry.clock(wall)) do not exist that day; "
-          + "fires once, right after the gap"
+        ? "\(PreviewEntry.clock(wall)) does not exist that day; runs right after the clock change"
+        : """
+        \(count) scheduled times starting at \(PreviewEntry.clock(wall)) do not exist that \
+        day; runs once, right after the clock change
+        """
     case .repeated(let second):
-      "\(PreviewEntry.clock(wall)) comes twice that day; this is the \(second ? "second" : "first")"
+      """
+      \(PreviewEntry.clock(wall)) occurs twice that day; this is the \
+      \(second ? "second" : "first") occurrence
+      """
     case .leftOut(let wall, let count):
       count == 1
-        ? "\(PreviewEntry.clock(wall)) before it does not exist and is left out"
-        : "\(count) times from \(PreviewEntry.clock(wall)) before it do not exist and are left out"
+        ? "the preceding run at \(PreviewEntry.clock(wall)) is skipped because of the clock change"
+        : """
+        the \(count) preceding runs starting at \(PreviewEntry.clock(wall)) are skipped \
+        because of the clock change
+        """
     }
   }
 
@@ -114,7 +123,7 @@ public struct PreviewEntry: Hashable, Sendable {
   }
 }
 
-/// At least `width` digits.
+/// Formats `value` with leading zeros, to at least `width` digits.
 func padded(_ value: Int, _ width: Int = 2) -> String {
   let digits = String(value)
   return String(repeating: "0", count: max(0, width - digits.count)) + digits

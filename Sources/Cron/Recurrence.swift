@@ -1,13 +1,13 @@
 public import Units
 
-/// When a schedule is due. The scheduler treats all three kinds alike.
+/// The rule that determines when a schedule fires. The scheduler treats all three kinds alike.
 public enum Recurrence: Hashable, Sendable {
   case cron(CronExpression)
-  /// The anchor is the first due time.
+  /// The anchor is the first scheduled time.
   case interval(Interval, anchor: Instant)
   case once(Instant)
 
-  /// Parses a cron expression, or an interval written `@every 90m`.
+  /// Parses a cron expression, or an interval such as `@every 90m`.
   public init(parsing text: String, spread: UInt64 = 0, anchor: Instant) throws(CronError) {
     if text.hasPrefix("@every") {
       self = .interval(try Interval(parsing: text), anchor: anchor)
@@ -16,10 +16,10 @@ public enum Recurrence: Hashable, Sendable {
     }
   }
 
-  /// Parses the expression of a new or changed schedule. Refuses text that is ambiguous, although
-  /// `init(parsing:)` still accepts it, since stored schedules may have it.
+  /// Parses the expression of a new or changed schedule. Rejects ambiguous text, which
+  /// `init(parsing:)` must still accept because stored schedules may contain it.
   ///
-  /// - Parameter allowsWraparound: whether every node can read ranges such as `FRI-MON`.
+  /// - Parameter allowsWraparound: Whether every node can parse ranges such as `FRI-MON`.
   public init(checking text: String, anchor: Instant, allowsWraparound: Bool) throws(CronError) {
     if text.hasPrefix("@every") {
       self = .interval(try Interval(checking: text), anchor: anchor)
@@ -28,13 +28,14 @@ public enum Recurrence: Hashable, Sendable {
     }
   }
 
-  /// A warning if the expression seems to be from another dialect, in which it means something
-  /// else.
+  /// A warning if the expression seems to come from another cron dialect, in which it has a
+  /// different meaning.
   public var warning: String? {
     if case .cron(let expression) = self { expression.dialectWarning } else { nil }
   }
 
-  /// The first due time after `instant`, or nil if there is none (for cron: within 400 years).
+  /// Returns the first scheduled time after `instant`, or nil if there is none. A cron expression
+  /// is searched for 400 years.
   public func next(after instant: Instant, in zone: Zone) -> Instant? {
     switch self {
     case .cron(let expression): expression.next(after: instant, in: zone)
@@ -44,7 +45,7 @@ public enum Recurrence: Hashable, Sendable {
     }
   }
 
-  /// The last due time before `instant`, or nil.
+  /// Returns the last scheduled time before `instant`, or nil if there is none.
   public func previous(before instant: Instant, in zone: Zone) -> Instant? {
     switch self {
     case .cron(let expression): expression.previous(before: instant, in: zone)
@@ -54,8 +55,8 @@ public enum Recurrence: Hashable, Sendable {
     }
   }
 
-  /// The number of due times after `lower`, up to and including `upper`, calculated without listing
-  /// them.
+  /// Returns the number of scheduled times after `lower`, up to and including `upper`, without
+  /// enumerating them.
   public func count(after lower: Instant, through upper: Instant, in zone: Zone) -> Int64 {
     switch self {
     case .cron(let expression): expression.count(after: lower, through: upper, in: zone)
@@ -65,7 +66,7 @@ public enum Recurrence: Hashable, Sendable {
     }
   }
 
-  /// In plain words: "at 02:30 every day".
+  /// The rule in plain English, such as "at 02:30 every day".
   public var words: String {
     switch self {
     case .cron(let expression): expression.words
@@ -74,7 +75,7 @@ public enum Recurrence: Hashable, Sendable {
     }
   }
 
-  /// The next due times after `instant`, at most `count` of them, each with its wall time.
+  /// Returns up to `count` scheduled times after `instant`, each with its wall time.
   public func preview(after instant: Instant, count: Int, in zone: Zone) -> [PreviewEntry] {
     var entries: [PreviewEntry] = []
     var last = instant

@@ -1,20 +1,23 @@
 public import Units
 
 extension Zone {
-  /// The largest accepted file, in bytes; tzdata's largest has some 3,500.
+  /// The maximum size of a TZif file, in bytes. The largest file in tzdata has about 3,500.
   public static let maxFile = 65_536
 
-  /// Parses a TZif file of version 1 to 4 (RFC 8536). Refuses leap seconds ("right/" zones), since
-  /// stamped time has none.
+  /// Parses a TZif file of version 1 to 4 (RFC 8536). Rejects files with leap seconds (the "right/"
+  /// zones), because the cluster's timestamps do not count them.
   public init(tzif bytes: Bytes) throws(ZoneError) {
     guard bytes.count <= Zone.maxFile else {
-      throw ZoneError(.malformed, "zone data of \(bytes.count) bytes is over \(Zone.maxFile)")
+      throw ZoneError(
+        .malformed,
+        "the zone data has \(bytes.count) bytes, which exceeds the limit of \(Zone.maxFile)")
     }
     var reader = ByteReader(bytes)
     var header = try TZifHeader(&reader)
     var wide = false
     if header.version >= 2 {
-      // The first block is for readers of 1987 and has 32-bit times; the second has 64-bit times.
+      // Skip the first block, which has 32-bit times for legacy readers. The second block has
+      // 64-bit times.
       guard reader.take(header.blockSize(timeWidth: 4)) != nil else { throw Zone.short }
       header = try TZifHeader(&reader)
       wide = true
@@ -24,7 +27,7 @@ extension Zone {
     if wide {
       guard reader.littleEndian(UInt8.self) == 0x0A,
         let rest = reader.take(reader.remaining), let end = rest.firstIndex(of: 0x0A)
-      else { throw ZoneError(.malformed, "zone data has no footer line") }
+      else { throw ZoneError(.malformed, "the zone data has no footer line") }
       let footer = rest[rest.startIndex..<end]
       if !footer.isEmpty { rule = try PosixRule(footer) }
     }
@@ -33,10 +36,10 @@ extension Zone {
       firstType: 0, rule: rule)
   }
 
-  static var short: ZoneError { ZoneError(.malformed, "zone data ends too early") }
+  static var short: ZoneError { ZoneError(.malformed, "the zone data is truncated") }
 }
 
-/// RFC 8536, 3.1.
+/// The header of a TZif file (RFC 8536, section 3.1).
 private struct TZifHeader {
   var version: Int
   var isUTCount: Int
@@ -48,20 +51,21 @@ private struct TZifHeader {
 
   init(_ reader: inout ByteReader) throws(ZoneError) {
     guard let magic = reader.take(4), magic.elementsEqual([0x54, 0x5A, 0x69, 0x66]) else {
-      throw ZoneError(.malformed, "zone data does not begin with TZif")
+      throw ZoneError(.malformed, "the zone data is not in TZif format")
     }
     guard let version = reader.littleEndian(UInt8.self), reader.take(15) != nil else {
       throw Zone.short
     }
-    // 0, '2', '3', '4'
+    // The version byte is 0, '2', '3' or '4'.
     self.version = version == 0 ? 1 : Int(version) - 0x30
     guard (1...4).contains(self.version) else {
-      throw ZoneError(.malformed, "zone data has the unknown version byte \(version)")
+      throw ZoneError(.malformed, "the zone data has an unknown version byte (\(version))")
     }
     func count(_ reader: inout ByteReader) throws(ZoneError) -> Int {
       guard let value = reader.bigEndian(UInt32.self) else { throw Zone.short }
       guard value <= UInt32(Zone.maxFile) else {
-        throw ZoneError(.malformed, "zone data claims \(value) of something")
+        throw ZoneError(
+          .malformed, "the header of the zone data has an implausibly large count (\(value))")
       }
       return Int(value)
     }
@@ -79,7 +83,7 @@ private struct TZifHeader {
   }
 }
 
-/// RFC 8536, 3.2.
+/// The data block of a TZif file (RFC 8536, section 3.2).
 private struct TZifBlock {
   var transitions: [Int64] = []
   var typeIndices: [UInt8] = []
@@ -88,11 +92,14 @@ private struct TZifBlock {
   init(_ reader: inout ByteReader, _ header: TZifHeader, wide: Bool) throws(ZoneError) {
     guard reader.remaining >= header.blockSize(timeWidth: wide ? 8 : 4) else { throw Zone.short }
     guard (1...256).contains(header.typeCount) else {
-      throw ZoneError(.malformed, "zone data has \(header.typeCount) local time types")
+      throw ZoneError(
+        .malformed, "the zone data has \(header.typeCount) local time types, but must have 1 to 256"
+      )
     }
     guard header.leapCount == 0 else {
       throw ZoneError(
-        .malformed, "zone data counts leap seconds", hint: "use the zones outside right/")
+        .malformed, "the zone data includes leap seconds, which are not supported",
+        hint: "use the zone files outside the right/ directory")
     }
     for _ in 0..<header.timeCount {
       let time =
@@ -100,18 +107,20 @@ private struct TZifBlock {
         ? reader.bigEndian(Int64.self) : reader.bigEndian(Int32.self).map { Int64($0) }
       guard let time else { throw Zone.short }
       guard transitions.last.map({ $0 < time }) ?? true else {
-        throw ZoneError(.malformed, "zone data has transitions out of order")
+        throw ZoneError(.malformed, "the transitions in the zone data are out of order")
       }
-      // -2^59 is the oldest time that RFC 8536 recommends. Much larger values could overflow in
-      // additions.
+      // The earliest time that RFC 8536 recommends is -2^59. Much larger magnitudes could overflow
+      // in additions.
       guard abs(time) <= 1 << 60 else {
-        throw ZoneError(.malformed, "zone data has a transition at \(time)")
+        throw ZoneError(
+          .malformed, "the zone data has a transition time that is out of range (\(time))")
       }
       transitions.append(time)
     }
     guard let indices = reader.take(header.timeCount) else { throw Zone.short }
     guard indices.allSatisfy({ Int($0) < header.typeCount }) else {
-      throw ZoneError(.malformed, "zone data names a local time type that it does not have")
+      throw ZoneError(
+        .malformed, "the zone data refers to a local time type that it does not define")
     }
     typeIndices = Array(indices)
 
@@ -121,15 +130,17 @@ private struct TZifBlock {
         let daylight = reader.littleEndian(UInt8.self),
         let name = reader.littleEndian(UInt8.self)
       else { throw Zone.short }
-      guard abs(Int64(offset)) <= Zone.widestOffset else {
-        throw ZoneError(.malformed, "zone data has an offset of \(offset) seconds")
+      guard abs(Int64(offset)) <= Zone.maxOffset else {
+        throw ZoneError(
+          .malformed, "the zone data has a UTC offset that is out of range (\(offset) seconds)")
       }
       raw.append((Int64(offset), daylight != 0, Int(name)))
     }
     guard let names = reader.take(header.characterCount) else { throw Zone.short }
     for type in raw {
       guard type.name < names.count else {
-        throw ZoneError(.malformed, "zone data names an abbreviation that it does not have")
+        throw ZoneError(
+          .malformed, "the zone data refers to an abbreviation that it does not define")
       }
       let name = names.dropFirst(type.name).prefix { $0 != 0 }
       types.append(

@@ -1,18 +1,18 @@
 public import Units
 
-/// A time zone: its offsets from UTC over time, from the bytes of a TZif file (RFC 8536).
+/// A time zone: its offsets from UTC over time, parsed from a TZif file (RFC 8536).
 ///
-/// The explicit transitions apply first; after the last of them, the footer's rule applies for
-/// ever.
+/// The file's explicit transitions apply first. After the last one, the rule in the footer applies
+/// indefinitely.
 public struct Zone: Hashable, Sendable {
-  /// A run of instants with one offset, in seconds since the epoch: `start ..< end`.
+  /// A period `start ..< end` with a constant UTC offset, in seconds since the epoch.
   public struct Segment: Hashable, Sendable {
     public let start: Int64
     public let end: Int64
-    /// Seconds to add to UTC for the wall time.
+    /// The number of seconds to add to UTC to get the wall time.
     public let offset: Int64
     public let isDaylight: Bool
-    /// `CEST`, `+0530`.
+    /// The zone's abbreviation in this period, such as `CEST` or `+0530`.
     public let abbreviation: String
   }
 
@@ -22,17 +22,18 @@ public struct Zone: Hashable, Sendable {
     var abbreviation: String
   }
 
-  /// Offsets beyond this are refused: RFC 8536, 3.2 allows -25 to +26 hours.
-  static let widestOffset: Int64 = 26 * 3_600
+  /// The maximum magnitude of a UTC offset. RFC 8536, section 3.2, allows -25 to +26 hours.
+  static let maxOffset: Int64 = 26 * 3_600
 
-  /// Strictly increasing.
+  /// The transition times in seconds since the epoch, strictly increasing.
   let transitions: [Int64]
-  /// For each transition, the index in `types` that applies from there on.
+  /// For each transition, the index in `types` of the type that applies from then on.
   let typeIndices: [UInt8]
   let types: [LocalType]
-  /// The index in `types` that applies before the first transition.
+  /// The index in `types` of the type that applies before the first transition.
   let firstType: Int
-  /// The rule after the last transition; if nil, the type of that transition stays in force.
+  /// The rule that applies after the last transition. If nil, the type of that transition continues
+  /// to apply.
   let rule: PosixRule?
 
   public static let utc = Zone(
@@ -42,7 +43,8 @@ public struct Zone: Hashable, Sendable {
   init(
     transitions: [Int64], typeIndices: [UInt8], types: [LocalType], firstType: Int, rule: PosixRule?
   ) {
-    precondition(transitions.count == typeIndices.count, "each transition has one type")
+    precondition(
+      transitions.count == typeIndices.count, "there must be one type for each transition")
     self.transitions = transitions
     self.typeIndices = typeIndices
     self.types = types
@@ -50,7 +52,7 @@ public struct Zone: Hashable, Sendable {
     self.rule = rule
   }
 
-  /// The segment that contains `second`. O(log transitions).
+  /// Returns the segment that contains `second`, in O(log transitions).
   public func segment(at second: Int64) -> Segment {
     var low = 0
     var high = transitions.count
@@ -58,7 +60,7 @@ public struct Zone: Hashable, Sendable {
       let middle = (low + high) / 2
       if transitions[middle] <= second { low = middle + 1 } else { high = middle }
     }
-    // `low` transitions lie at or before `second`.
+    // `low` is now the number of transitions at or before `second`.
     if low == transitions.count, let rule {
       let earliest = transitions.last ?? .min
       return rule.segment(at: second, from: earliest)
@@ -70,19 +72,19 @@ public struct Zone: Hashable, Sendable {
       isDaylight: type.isDaylight, abbreviation: type.abbreviation)
   }
 
-  /// The segment that contains `instant`.
+  /// Returns the segment that contains `instant`.
   public func segment(at instant: Instant) -> Segment { segment(at: instant.seconds) }
 
-  /// The wall time at `second`, in seconds since 1970-01-01T00:00 of wall time.
+  /// Returns the wall time at `second`, in seconds since 1970-01-01T00:00 local time.
   public func wall(at second: Int64) -> Int64 { second + segment(at: second).offset }
 
-  /// The latest wall time that clocks have shown up to `second`. It is later than the current one
-  /// if clocks were set back within the last two days.
+  /// Returns the latest wall time that the clocks have shown up to `second`. This can be later than
+  /// the current wall time if the clocks were set back within the last two days.
   func furthestWall(by second: Int64) -> Int64 {
     var current = segment(at: second)
     var furthest = second + current.offset
-    // A time shown before a transition can lie at most twice the widest offset ahead.
-    let horizon = second - 2 * Zone.widestOffset
+    // A wall time shown before a transition can be ahead by at most twice the maximum offset.
+    let horizon = second - 2 * Zone.maxOffset
     while current.start > horizon {
       let before = segment(at: current.start - 1)
       furthest = max(furthest, current.start - 1 + before.offset)
@@ -91,12 +93,12 @@ public struct Zone: Hashable, Sendable {
     return furthest
   }
 
-  /// The first second at which the wall clock has reached `wall` or skipped it.
+  /// Returns the first second at which the wall clock has reached or passed `wall`.
   ///
-  /// For a wall time that exists this is its first occurrence, and for one in a gap it is the gap's
-  /// end. The result never decreases as `wall` grows.
+  /// For a wall time that exists, this is its first occurrence. For a wall time in a gap, it is the
+  /// end of the gap. The result never decreases as `wall` grows.
   func firstSecond(reaching wall: Int64) -> Int64 {
-    var current = segment(at: wall - Zone.widestOffset)
+    var current = segment(at: wall - Zone.maxOffset)
     while true {
       let second = max(current.start, wall - current.offset)
       if second < current.end { return second }
@@ -105,7 +107,7 @@ public struct Zone: Hashable, Sendable {
   }
 }
 
-/// Why a zone, or a bundle of zones, cannot be used.
+/// The reason why a zone or a zone bundle cannot be used.
 public struct ZoneError: Error, Hashable, Sendable, CustomStringConvertible {
   public enum Reason: String, Hashable, Sendable {
     /// The bundle has no zone of that name.
@@ -116,7 +118,7 @@ public struct ZoneError: Error, Hashable, Sendable, CustomStringConvertible {
 
   public let reason: Reason
   public let message: String
-  /// What would be right; empty if there is no useful hint.
+  /// Advice on how to fix the error. Empty if there is no useful advice.
   public let hint: String
 
   init(_ reason: Reason, _ message: String, hint: String = "") {

@@ -1,56 +1,63 @@
 public import Units
 
-/// The zones that a cluster uses: names and TZif bytes, identified by the hash of their encoding.
+/// The time zones that a cluster uses, as names with their TZif bytes. A bundle is identified by
+/// the hash of its encoding.
 ///
-/// A bundle is replicated as one value, so that every node computes the same due times. Equal sets
-/// of zones have equal encodings, in whatever order they were given.
+/// The bundle is replicated as one value, so that every node computes the same scheduled times.
+/// Equal sets of zones have equal encodings, regardless of the order in which they were given.
 ///
 /// ```
 /// "CZB1" | release: u8 length, bytes | contents: u32 count, each u32 length, bytes
 ///        | names: u32 count, each u8 length, bytes, u32 number of its contents
 /// ```
-/// Little-endian. The contents are in the order in which the sorted names first use them. Each is
-/// stored once, since most names are links to others.
+/// Integers are little-endian. The contents appear in the order in which the sorted names first use
+/// them. Identical contents are stored once, because most names are links to other zones.
 public struct ZoneBundle: Hashable, Sendable {
-  /// The largest accepted encoding, in bytes. All of tzdata 2025b has 0.4 MB.
+  /// The maximum size of the encoding, in bytes. All of tzdata 2025b takes 0.4 MB.
   public static let maxEncoding = 4 << 20
-  /// The most names that a bundle may have.
+  /// The maximum number of zone names in a bundle.
   public static let nameLimit = 4_096
 
-  /// For example `2025b`; empty if the source did not name it.
+  /// The tzdata release, such as `2025b`. Empty if the source did not name one.
   public let release: String
-  /// Sorted.
+  /// The zone names, sorted.
   public let names: [String]
   /// The hash of the encoding.
   public let hash: Hash128
 
   private let contents: [Bytes]
-  /// For each index in `names`, the index in `contents`.
-  private let places: [Int]
+  /// Maps each index in `names` to an index in `contents`.
+  private let contentIndices: [Int]
 
-  /// Creates a bundle. Every zone is parsed once, so that the bundle has no zone that cannot be
-  /// used.
+  /// Creates a bundle. Parses every zone once, so that a bundle never contains an unusable zone.
   public init(release: String, zones: [(name: String, tzif: Bytes)]) throws(ZoneError) {
     guard release.utf8.count <= 255 else {
-      throw ZoneError(.malformed, "the release name of the zone data is over 255 bytes long")
+      throw ZoneError(.malformed, "the release name of the zone data is longer than 255 bytes")
     }
     guard zones.count <= ZoneBundle.nameLimit else {
-      throw ZoneError(.malformed, "\(zones.count) zones are more than \(ZoneBundle.nameLimit)")
+      throw ZoneError(
+        .malformed,
+        """
+        the zone data has \(zones.count) zones, which exceeds the limit of \
+        \(ZoneBundle.nameLimit)
+        """)
     }
     let sorted = zones.sorted { $0.name < $1.name }
     var contents: [Bytes] = []
     var known: [Hash128: Int] = [:]
-    var places: [Int] = []
+    var contentIndices: [Int] = []
     for (index, zone) in sorted.enumerated() {
       guard (1...255).contains(zone.name.utf8.count) else {
-        throw ZoneError(.malformed, "'\(zone.name.prefix(40))' is no name for a zone")
+        throw ZoneError(
+          .malformed, "invalid zone name '\(zone.name.prefix(40))': a name must have 1 to 255 bytes"
+        )
       }
       guard index == 0 || sorted[index - 1].name != zone.name else {
-        throw ZoneError(.malformed, "the zone \(zone.name) is given twice")
+        throw ZoneError(.malformed, "the zone \(zone.name) appears twice in the zone data")
       }
       let hash = Hash128(of: zone.tzif)
       if let same = known[hash], contents[same] == zone.tzif {
-        places.append(same)
+        contentIndices.append(same)
         continue
       }
       do {
@@ -59,34 +66,38 @@ public struct ZoneBundle: Hashable, Sendable {
         throw ZoneError(.malformed, "\(zone.name): \(error.message)", hint: error.hint)
       }
       known[hash] = contents.count
-      places.append(contents.count)
+      contentIndices.append(contents.count)
       contents.append(zone.tzif)
     }
     self.release = release
     self.names = sorted.map(\.name)
     self.contents = contents
-    self.places = places
-    let encoded = ZoneBundle.encode(release, names, contents, places)
+    self.contentIndices = contentIndices
+    let encoded = ZoneBundle.encode(release, names, contents, contentIndices)
     guard encoded.count <= ZoneBundle.maxEncoding else {
       throw ZoneError(
-        .malformed, "\(encoded.count) bytes of zones are over \(ZoneBundle.maxEncoding)")
+        .malformed,
+        """
+        the zone data has \(encoded.count) bytes, which exceeds the limit of \
+        \(ZoneBundle.maxEncoding)
+        """)
     }
     self.hash = Hash128(of: encoded)
   }
 
-  /// Decodes a bundle. Accepts only exactly the bytes that `encoded` returns, and parses every zone
-  /// once: some 80 ms for all of tzdata.
+  /// Decodes a bundle. Accepts only the exact bytes that `encoded` would return, and parses every
+  /// zone once, which takes about 80 ms for all of tzdata.
   public init(decoding bytes: Bytes) throws(ZoneError) {
     let index = try ZoneBundle(verified: bytes)
     try self.init(
       release: index.release,
-      zones: zip(index.names, index.places).map { ($0, index.contents[$1]) })
+      zones: zip(index.names, index.contentIndices).map { ($0, index.contents[$1]) })
     guard encoded == bytes else { throw ZoneBundle.damaged }
   }
 
-  /// Decodes bytes that `init(decoding:)` or `init(release:zones:)` has accepted before, such as
-  /// those in the log. Reads only names and positions and parses no zone, since a new leader has no
-  /// time for more.
+  /// Decodes bytes that `init(decoding:)` or `init(release:zones:)` has already accepted, such as a
+  /// bundle in the log. Reads only the names and positions and parses no zone, so that a new leader
+  /// is not delayed.
   public init(verified bytes: Bytes) throws(ZoneError) {
     guard bytes.count <= ZoneBundle.maxEncoding else { throw ZoneBundle.damaged }
     var reader = ByteReader(bytes)
@@ -108,7 +119,7 @@ public struct ZoneBundle: Hashable, Sendable {
       throw ZoneBundle.damaged
     }
     var names: [String] = []
-    var places: [Int] = []
+    var contentIndices: [Int] = []
     names.reserveCapacity(Int(nameCount))
     for _ in 0..<nameCount {
       let name = try ZoneBundle.text(&reader)
@@ -116,12 +127,12 @@ public struct ZoneBundle: Hashable, Sendable {
         names.last.map({ $0 < name }) ?? true
       else { throw ZoneBundle.damaged }
       names.append(name)
-      places.append(Int(index))
+      contentIndices.append(Int(index))
     }
     guard reader.remaining == 0 else { throw ZoneBundle.damaged }
     self.names = names
     self.contents = contents
-    self.places = places
+    self.contentIndices = contentIndices
     hash = Hash128(of: bytes)
   }
 
@@ -134,9 +145,9 @@ public struct ZoneBundle: Hashable, Sendable {
     return text
   }
 
-  public var encoded: Bytes { ZoneBundle.encode(release, names, contents, places) }
+  public var encoded: Bytes { ZoneBundle.encode(release, names, contents, contentIndices) }
 
-  /// The TZif bytes of a zone, or nil. O(log names).
+  /// Returns the TZif bytes of a zone, or nil if the bundle lacks it. O(log names).
   public func tzif(_ name: String) -> Bytes? {
     var low = 0
     var high = names.count
@@ -144,45 +155,49 @@ public struct ZoneBundle: Hashable, Sendable {
       let middle = (low + high) / 2
       if names[middle] < name { low = middle + 1 } else { high = middle }
     }
-    return low < names.count && names[low] == name ? contents[places[low]] : nil
+    return low < names.count && names[low] == name ? contents[contentIndices[low]] : nil
   }
 
-  /// Parses a zone; callers that need it often should keep it. Every bundle knows "UTC".
+  /// Parses the zone with the given name. Callers that need a zone often should cache it. "UTC" is
+  /// available in every bundle.
   public func zone(named name: String) throws(ZoneError) -> Zone {
     if let bytes = tzif(name) { return try Zone(tzif: bytes) }
     if name == "UTC" { return .utc }
     throw ZoneError(
-      .unknown, "the time zone '\(name.prefix(64))' is not known",
+      .unknown, "unknown time zone '\(name.prefix(64))'",
       hint: ZoneHint.of(name, among: names))
   }
 
-  /// This bundle, with the names added that only `old` has.
+  /// Returns this bundle, extended with the names that only `old` has.
   ///
-  /// Some systems leave out obsolete names (`US/Pacific`, `Asia/Calcutta`) that schedules still
-  /// use. They were links, so such a name gets the new data of the zones that had the same data in
-  /// `old`. If there are no such zones, or their data differs by now, the name keeps its old data.
+  /// Some systems omit obsolete names (`US/Pacific`, `Asia/Calcutta`) that schedules still use.
+  /// These names were links, so each gets the new data of the zones that had the same data in
+  /// `old`. If there are no such zones, or their new data differs, the name keeps its old data.
   public func keepingNames(of old: ZoneBundle) throws(ZoneError) -> ZoneBundle {
     let own = Set(names)
     let lost = old.names.indices.filter { !own.contains(old.names[$0]) }
     if lost.isEmpty { return self }
-    var zones = zip(names, places).map { (name: $0, tzif: contents[$1]) }
+    var zones = zip(names, contentIndices).map { (name: $0, tzif: contents[$1]) }
     for index in lost {
-      let same = old.names.indices.filter { old.places[$0] == old.places[index] }
+      let same = old.names.indices.filter { old.contentIndices[$0] == old.contentIndices[index] }
       let successors = Set(same.compactMap { tzif(old.names[$0]) })
       let data = successors.count == 1 ? successors.first : nil
-      zones.append((old.names[index], data ?? old.contents[old.places[index]]))
+      zones.append((old.names[index], data ?? old.contents[old.contentIndices[index]]))
     }
     do { return try ZoneBundle(release: release, zones: zones) } catch {
       throw ZoneError(
         .malformed,
-        "with the \(lost.count) zones that are kept from the data in force: \(error.message)")
+        """
+        cannot keep the \(lost.count) zones that only the current zone data has: \
+        \(error.message)
+        """)
     }
   }
 
   private static let magic = Bytes("CZB1".utf8)
 
   private static func encode(
-    _ release: String, _ names: [String], _ contents: [Bytes], _ places: [Int]
+    _ release: String, _ names: [String], _ contents: [Bytes], _ contentIndices: [Int]
   ) -> Bytes {
     var bytes = magic
     func append(_ text: String) {
@@ -196,7 +211,7 @@ public struct ZoneBundle: Hashable, Sendable {
       bytes.append(contentsOf: content)
     }
     bytes.append(littleEndian: UInt32(names.count))
-    for (name, index) in zip(names, places) {
+    for (name, index) in zip(names, contentIndices) {
       append(name)
       bytes.append(littleEndian: UInt32(index))
     }

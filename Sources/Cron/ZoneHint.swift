@@ -1,18 +1,19 @@
 import Units
 
-/// Suggests a zone for a name that is not known. A guess that is hours off is worse than none.
+/// Suggests a zone for an unknown name. The guesses are conservative, because a suggestion that is
+/// hours off is worse than none.
 enum ZoneHint {
-  static let general = "write an IANA name such as Europe/Berlin, or UTC"
+  static let general = "use an IANA name such as Europe/Berlin, or UTC"
 
   static func of(_ name: String, among names: [String]) -> String {
     guard (1...64).contains(name.utf8.count) else { return general }
     let wanted = name.lowercased()
-    if ["z", "zulu", "utc", "gmt"].contains(wanted) { return "write UTC" }
+    if ["z", "zulu", "utc", "gmt"].contains(wanted) { return "use UTC" }
     if let offset = offset(wanted) { return fixed(offset) }
-    if let places = abbreviations[wanted] {
-      return places.count == 1
-        ? "did you mean \(places[0])?"
-        : "it is short for the time of several places: write " + list(places)
+    if let zones = abbreviations[wanted] {
+      return zones.count == 1
+        ? "did you mean \(zones[0])?"
+        : "this abbreviation is ambiguous: use " + list(zones)
     }
     let city = wanted.split(separator: "/").last.map(String.init) ?? wanted
     if let known = cities[city] { return "did you mean \(known)?" }
@@ -21,7 +22,8 @@ enum ZoneHint {
 
   // MARK: Offsets
 
-  /// Parses `gmt+2`, `utc-03:30`, `+0530` and `etc/utc+2`; in minutes east of Greenwich.
+  /// Parses an offset such as `gmt+2`, `utc-03:30`, `+0530` or `etc/utc+2`, and returns it in
+  /// minutes east of Greenwich.
   private static func offset(_ text: String) -> Int? {
     var rest = Substring(text)
     if rest.hasPrefix("etc/") { rest = rest.dropFirst(4) }
@@ -39,20 +41,22 @@ enum ZoneHint {
   }
 
   private static func fixed(_ minutes: Int) -> String {
-    let place = "a place such as Europe/Berlin, which also knows summer time"
-    guard minutes % 60 == 0, (-12...14).contains(minutes / 60) else { return "write \(place)" }
+    let location = "a location such as Europe/Berlin, which also follows daylight saving time"
+    guard minutes % 60 == 0, (-12...14).contains(minutes / 60) else { return "use \(location)" }
     let hours = minutes / 60
-    if hours == 0 { return "write UTC" }
+    if hours == 0 { return "use UTC" }
     let (name, side) = hours > 0 ? ("Etc/GMT-\(hours)", "east") : ("Etc/GMT+\(-hours)", "west")
     return
-      "write \(place); \(abs(hours)) h \(side) of Greenwich all year is \(name), whose sign is the "
-      + "other way round"
+      """
+      use \(location); for a fixed offset of \(abs(hours)) h \(side) of Greenwich, use \(name) \
+      (the sign is inverted in these names)
+      """
   }
 
   // MARK: Names
 
-  /// Abbreviations of a time that do not name a place. If several places use one, the hint lists
-  /// them.
+  /// Maps common time zone abbreviations, which are not zone names, to the zones that use them. If
+  /// there are several, the hint lists them all.
   private static let abbreviations: [String: [String]] = [
     "pst": ["America/Los_Angeles"], "pdt": ["America/Los_Angeles"], "pt": ["America/Los_Angeles"],
     "mdt": ["America/Denver"], "mt": ["America/Denver"], "cdt": ["America/Chicago"],
@@ -72,7 +76,7 @@ enum ZoneHint {
     "sast": ["Africa/Johannesburg"],
   ]
 
-  /// Large cities without a zone of their own name.
+  /// Maps large cities that have no zone named after them to their zone.
   private static let cities: [String: String] = [
     "beijing": "Asia/Shanghai", "peking": "Asia/Shanghai", "shenzhen": "Asia/Shanghai",
     "guangzhou": "Asia/Shanghai", "mumbai": "Asia/Kolkata", "bombay": "Asia/Kolkata",
@@ -89,8 +93,8 @@ enum ZoneHint {
     "rio_de_janeiro": "America/Sao_Paulo", "cape_town": "Africa/Johannesburg",
   ]
 
-  /// Finds the name that was probably mistyped: at most one letter in five may differ, so that the
-  /// hint does not name another place.
+  /// Finds the name that the user probably mistyped. At most one letter in five may differ, so that
+  /// the hint does not suggest a different location.
   private static func nearest(to wanted: String, _ city: String, among names: [String]) -> String? {
     let whole = Bytes(wanted.utf8)
     let ownCity = Bytes(city.utf8)
@@ -99,7 +103,7 @@ enum ZoneHint {
       let other = Bytes(candidate.lowercased().utf8)
       if other == whole { return (0, candidate) }
       let otherCity = other.split(separator: UInt8(ascii: "/")).last.map { Bytes($0) } ?? other
-      // Names of up to three letters are too similar: places that differ in one letter may be hours
+      // Ignore names of up to three letters, because two that differ in one letter may be hours
       // apart.
       guard min(ownCity.count, otherCity.count) > 3 else { return nil }
       let far = editDistance(ownCity, otherCity)
@@ -111,20 +115,20 @@ enum ZoneHint {
     return scored.min { $0 < $1 }?.1
   }
 
-  /// Whether the two differ only by two adjacent letters that are swapped.
+  /// Whether the two names differ only by a swap of two adjacent letters.
   private static func isSwap(_ left: Bytes, _ right: Bytes) -> Bool {
     guard left.count == right.count else { return false }
-    let places = left.indices.filter { left[$0] != right[$0] }
-    return places.count == 2 && places[1] == places[0] + 1
-      && left[places[0]] == right[places[1]] && left[places[1]] == right[places[0]]
+    let differing = left.indices.filter { left[$0] != right[$0] }
+    return differing.count == 2 && differing[1] == differing[0] + 1
+      && left[differing[0]] == right[differing[1]] && left[differing[1]] == right[differing[0]]
   }
 
-  private static func list(_ places: [String]) -> String {
-    places.dropLast().joined(separator: ", ") + " or " + (places.last ?? "")
+  private static func list(_ zones: [String]) -> String {
+    zones.dropLast().joined(separator: ", ") + " or " + (zones.last ?? "")
   }
 }
 
-/// The Levenshtein distance. O(left × right).
+/// Returns the Levenshtein distance, in O(left × right).
 private func editDistance(_ left: Bytes, _ right: Bytes) -> Int {
   var row = Array(0...right.count)
   for (i, a) in left.enumerated() {

@@ -45,7 +45,7 @@ import Units
         minute 61 is out of range 0–59
           61 2 * * *
           ^^
-        hint: for every day at 02:01 write '1 2 * * *'
+        hint: to run every day at 02:01, use '1 2 * * *'
         """)
     #expect(error.read == "61")
   }
@@ -77,7 +77,7 @@ import Units
     let error = try #require(throws: CronError.self) {
       try Recurrence(checking: "@every 1M", anchor: .epoch, allowsWraparound: true)
     }
-    #expect(error.hint == "write m for minutes, mo for months")
+    #expect(error.hint == "use m for minutes or mo for months")
     #expect(error.read == "M")
     for text in ["@every 1m", "@every 1MO", "@every 5Min", "@every 2H", "@every 1 MONTH"] {
       #expect(throws: Never.self) {
@@ -95,7 +95,7 @@ import Units
   func quartzExpressionsGetAWarning(_ text: String, _ named: String?) throws {
     let warning = try Recurrence(parsing: text, anchor: .epoch).warning
     if let named {
-      #expect(warning?.contains("'\(named)' for what Quartz means") == true, "\(warning ?? "")")
+      #expect(warning?.contains("'\(named)' to get the Quartz meaning") == true, "\(warning ?? "")")
     } else {
       #expect(warning == nil)
     }

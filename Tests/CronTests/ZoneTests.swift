@@ -69,9 +69,9 @@ import Units
     let near = try #require(throws: ZoneError.self) { try bundle.zone(named: "Europe/Belrin") }
     #expect(near.reason == .unknown)
     #expect(
-      near.description == "the time zone 'Europe/Belrin' is not known; did you mean Europe/Berlin?")
+      near.description == "unknown time zone 'Europe/Belrin'; did you mean Europe/Berlin?")
     let far = try #require(throws: ZoneError.self) { try bundle.zone(named: "Mars/Olympus") }
-    #expect(far.hint == "write an IANA name such as Europe/Berlin, or UTC")
+    #expect(far.hint == "use an IANA name such as Europe/Berlin, or UTC")
 
     for count in stride(from: 0, to: bundle.encoded.count, by: 97) {
       #expect(throws: ZoneError.self) {
@@ -86,7 +86,7 @@ import Units
 
   @Test(
     arguments: [
-      ("GMT+2", "Etc/GMT-2"), ("UTC-5", "Etc/GMT+5"), ("+05:30", "a place such as"),
+      ("GMT+2", "Etc/GMT-2"), ("UTC-5", "Etc/GMT+5"), ("+05:30", "a location such as"),
       ("PST", "America/Los_Angeles"), ("Z", "UTC"), ("Asia/Beijing", "Asia/Shanghai"),
       ("IST", "Asia/Kolkata, Asia/Jerusalem or Europe/Dublin"), ("europe/berlin", "Europe/Berlin"),
       ("Berlin", "Europe/Berlin"), ("Europe/Dubln", "Europe/Dublin"), ("XYZ", "an IANA name"),
