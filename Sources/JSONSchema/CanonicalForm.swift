@@ -2,8 +2,8 @@ import Messages
 import Units
 
 extension JSON {
-  /// Bytes that are the same for two values exactly if JSON Schema takes them as equal: numbers by
-  /// their value, texts by their code points, and objects whatever the order of their members.
+  /// An encoding that is identical for two values exactly when JSON Schema considers them equal.
+  /// Numbers are compared by value, strings by code points, and objects regardless of member order.
   var canonicalForm: Bytes {
     var bytes = Bytes()
     appendCanonicalForm(to: &bytes)
@@ -11,7 +11,7 @@ extension JSON {
   }
 
   private func appendCanonicalForm(to bytes: inout Bytes) {
-    // No byte of UTF-8 and no digit has this value.
+    // This terminator cannot occur in UTF-8 or as a digit.
     let end: UInt8 = 0xFF
     switch self {
     case .null: bytes.append(0)

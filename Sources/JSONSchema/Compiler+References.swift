@@ -1,22 +1,24 @@
 import Units
 
-/// `$ref`. Only pointers into the same schema are followed: a check never fetches anything.
+/// Resolves `$ref`. Only pointers into the same schema are followed, so validation never fetches
+/// anything.
 extension Compiler {
   mutating func resolveReferences() throws(SchemaError) {
     for (schema, target) in references {
       let site = Site(parent: schema, keyword: "$ref")
       guard target == "#" || target.utf8.starts(with: "#/".utf8) else {
-        throw error(site, "only a place in this schema can be referred to, as '#/$defs/address'")
+        throw error(site, "$ref must point into this schema, such as '#/$defs/address'")
       }
       guard let index = find(target) else {
-        throw error(site, "there is no schema at '\(target.shortened())'")
+        throw error(
+          site, "$ref points to '\(target.shortened())', but there is no schema at that location")
       }
       rules[schema].allOf.append(index)
     }
     try refuseCircles()
   }
 
-  /// The schema at a JSON pointer in a URI fragment (RFC 6901, section 6).
+  /// Returns the index of the schema at a JSON pointer in a URI fragment (RFC 6901, section 6).
   private func find(_ fragment: String) -> Int? {
     guard let pointer = Compiler.percentDecoded(Bytes(fragment.utf8.dropFirst())) else {
       return nil
@@ -65,8 +67,9 @@ extension Compiler {
     return bytes
   }
 
-  /// Refuses references that lead back to a schema without going into a member or an item, whose
-  /// check would never end. The search has a stack of its own, because a chain may be long.
+  /// Rejects references that lead back to a schema without descending into a property or an item,
+  /// because validation would never end. The search uses an explicit stack, because a chain of
+  /// references may be long.
   private func refuseCircles() throws(SchemaError) {
     enum Mark { case new, open, done }
     var marks = [Mark](repeating: .new, count: rules.count)
@@ -82,7 +85,11 @@ extension Compiler {
         case .done: break
         case .open:
           throw error(
-            sites[next], "$ref leads back here without going into a member or an item of the value")
+            sites[next],
+            """
+            circular $ref: it leads back to this schema without descending into a property or \
+            an item
+            """)
         case .new:
           marks[next] = .open
           stack.append((next, rules[next].inPlace))

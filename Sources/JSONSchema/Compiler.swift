@@ -1,13 +1,13 @@
 import Messages
 import Units
 
-/// Turns the tree of a schema into `Rules`, and refuses what would not be enforced.
+/// Compiles the JSON of a schema into `Rules`, and rejects anything that would not be enforced.
 struct Compiler {
   var rules: [Rules] = []
-  /// Where each schema stands. Pointers are only put together for errors: long names would
-  /// otherwise be copied for every schema below them.
+  /// The location of each subschema. JSON pointers are built only for errors, because long names
+  /// would otherwise be copied for every subschema below them.
   var sites: [Site] = []
-  /// The schemas inside each schema, by the rest of their pointers.
+  /// Maps a parent schema and a relative pointer to the index of the subschema there.
   var children: [Child: Int] = [:]
   var references: [(schema: Int, target: String)] = []
   private var patterns: [Bytes: Pattern] = [:]
@@ -16,7 +16,8 @@ struct Compiler {
   private(set) var firstNewFeature: SchemaError?
   private(set) var dialectConflict: SchemaError?
 
-  /// A place in the schema: a keyword of the schema `parent`, and perhaps a name or an index in it.
+  /// A location in the schema: a keyword of the schema `parent`, and optionally a name or an index
+  /// within that keyword.
   struct Site {
     var parent: Int?
     var keyword = ""
@@ -31,19 +32,19 @@ struct Compiler {
     var name: Bytes?
   }
 
-  /// Keywords that say nothing about which values are valid.
+  /// Keywords that do not affect validation.
   private static let annotations: Set<String> = [
     "title", "description", "default", "examples", "format", "deprecated", "readOnly", "writeOnly",
     "$comment", "contentEncoding", "contentMediaType", "contentSchema",
   ]
 
-  /// Keywords that do nothing without another.
+  /// Maps each keyword that has no effect by itself to the keyword that it needs.
   private static let companions = [
     "then": "if", "else": "if", "minContains": "contains", "maxContains": "contains",
     "additionalItems": "items",
   ]
 
-  /// Keywords that may stand beside `$ref` in every draft, because they are no rules.
+  /// Keywords that may appear next to `$ref` in every draft, because they impose no constraint.
   private static let containers: Set<String> = ["$defs", "definitions"]
 
   mutating func compile(_ json: JSON) throws(SchemaError) -> [Rules] {
@@ -66,7 +67,7 @@ struct Compiler {
 
   private mutating func schema(_ json: JSON, _ site: Site) throws(SchemaError) -> Int {
     guard rules.count < Schema.maxSubschemas else {
-      throw error(site, "a schema holds at most \(Schema.maxSubschemas) schemas")
+      throw error(site, "too many subschemas: the limit is \(Schema.maxSubschemas)")
     }
     let index = rules.count
     rules.append(Rules())
@@ -83,7 +84,7 @@ struct Compiler {
       for member in members {
         let site = Site(parent: index, keyword: member.key)
         if let needed = Compiler.companions[member.key], json[needed] == nil {
-          throw error(site, "it does nothing without \(needed) beside it")
+          throw error(site, "this keyword has no effect without '\(needed)' in the same schema")
         }
         guard try readRule(member.value, site, in: json, into: &own) else {
           try readOther(member.value, site, of: index)
@@ -92,19 +93,21 @@ struct Compiler {
         if isReference, !Compiler.containers.contains(member.key), dialectConflict == nil {
           dialectConflict = error(
             site,
-            "the draft that $schema names ignores it beside $ref: put both into allOf, or name "
-              + "draft 2020-12")
+            """
+            the draft named in $schema ignores this keyword next to $ref: put both in allOf, or \
+            use draft 2020-12
+            """)
         }
       }
       rules[index] = own
-    default: throw error(site, "a schema is an object, true or false")
+    default: throw error(site, "a schema must be an object, true or false")
     }
     return index
   }
 
   // MARK: Keywords
 
-  /// Returns whether the keyword is one that is enforced.
+  /// Reads a keyword that is enforced. Returns false for any other keyword.
   private mutating func readRule(
     _ value: JSON, _ site: Site, in parent: JSON, into own: inout Rules
   ) throws(SchemaError) -> Bool {
@@ -116,7 +119,8 @@ struct Compiler {
     return try readAssertion(value, site, into: &own)
   }
 
-  /// Returns whether the keyword has a form of draft 7 that later drafts write differently.
+  /// Reads a keyword in a form of draft 7 that later drafts write differently. Returns false for
+  /// any other keyword.
   private mutating func readDraft7(
     _ value: JSON, _ site: Site, in parent: JSON, into own: inout Rules
   ) throws(SchemaError) -> Bool {
@@ -125,12 +129,13 @@ struct Compiler {
     case ("prefixItems", .array([])): break
     case ("items", .array(let items)):
       guard parent["prefixItems"] == nil else {
-        throw error(site, "beside prefixItems it is one schema for all further items")
+        throw error(
+          site, "must be a single schema for the remaining items when prefixItems is present")
       }
       if !items.isEmpty { own.prefixItems = try schemas(value, site) }
     case ("additionalItems", _):
       guard case .array = parent["items"] else {
-        throw error(site, "it does nothing unless items is a list of schemas")
+        throw error(site, "this keyword has no effect unless 'items' is an array of schemas")
       }
       own.items = try schema(value, site)
     case ("dependencies", _):
@@ -151,7 +156,7 @@ struct Compiler {
     if firstNewFeature == nil { firstNewFeature = error(site, what()) }
   }
 
-  /// Returns whether the keyword is one that holds schemas.
+  /// Reads a keyword that contains subschemas. Returns false for any other keyword.
   private mutating func readSubschemas(
     _ value: JSON, _ site: Site, into own: inout Rules
   ) throws(SchemaError) -> Bool {
@@ -184,7 +189,7 @@ struct Compiler {
     return true
   }
 
-  /// Returns whether the keyword is one that says something about the value itself.
+  /// Reads a keyword that constrains the value itself. Returns false for any other keyword.
   private mutating func readAssertion(
     _ value: JSON, _ site: Site, into own: inout Rules
   ) throws(SchemaError) -> Bool {
@@ -193,7 +198,7 @@ struct Compiler {
     case "const": own.choices.append(choice([value]))
     case "enum":
       guard case .array(let values) = value, !values.isEmpty else {
-        throw error(site, "it is a list of one or more values")
+        throw error(site, "must be an array of one or more values")
       }
       own.choices.append(choice(values))
     case "minimum": own.bounds.append(try bound(.minimum, value, site))
@@ -209,7 +214,7 @@ struct Compiler {
     case "minContains": own.containsCount.minimum = try count(value, site)
     case "maxContains": own.containsCount.maximum = try count(value, site)
     case "uniqueItems":
-      guard case .bool(let flag) = value else { throw error(site, "it is true or false") }
+      guard case .bool(let flag) = value else { throw error(site, "must be true or false") }
       own.hasUniqueItems = flag
     case "minProperties": own.propertyCount.minimum = try count(value, site)
     case "maxProperties": own.propertyCount.maximum = try count(value, site)
@@ -229,19 +234,26 @@ struct Compiler {
     switch keyword {
     case "$ref": references.append((index, try text(value, site)))
     case "$schema", "$id":
-      // Further down, they would change what keywords and references mean.
-      guard index == 0 else { throw error(site, "it may only stand at the top of the schema") }
+      // In a subschema, these keywords would change the meaning of other keywords and of
+      // references.
+      guard index == 0 else {
+        throw error(site, "this keyword is only allowed at the top level of the schema")
+      }
       _ = try text(value, site)
       if keyword == "$schema", dialect == .unknown {
         dialectConflict = error(
-          site, "other metaschemas are not read: name https://json-schema.org/draft/2020-12/schema")
+          site,
+          """
+          custom metaschemas are not supported: use \
+          https://json-schema.org/draft/2020-12/schema
+          """)
       }
     default:
       if Compiler.annotations.contains(keyword) || keyword.hasPrefix("x-") { return }
       if let remedy = UnknownKeyword.remedy(for: keyword, value) {
-        throw error(site, "'\(keyword.shortened())' is no keyword that is enforced: \(remedy)")
+        throw error(site, "unsupported keyword '\(keyword.shortened())': \(remedy)")
       }
-      noteNewFeature("a note that does not begin with 'x-'", site)
+      noteNewFeature("an annotation that does not begin with 'x-'", site)
     }
   }
 
@@ -249,11 +261,13 @@ struct Compiler {
 
   private mutating func schemas(_ value: JSON, _ site: Site) throws(SchemaError) -> [Int] {
     guard case .array(let items) = value, !items.isEmpty else {
-      throw error(site, "it is a list of one or more schemas")
+      throw error(site, "must be an array of one or more schemas")
     }
-    var places: [Int] = []
-    for (index, item) in items.enumerated() { places.append(try schema(item, site.at("\(index)"))) }
-    return places
+    var indices: [Int] = []
+    for (index, item) in items.enumerated() {
+      indices.append(try schema(item, site.at("\(index)")))
+    }
+    return indices
   }
 
   private mutating func namedSchemas(
@@ -267,18 +281,18 @@ struct Compiler {
   }
 
   private func members(_ value: JSON, _ site: Site) throws(SchemaError) -> [JSON.Member] {
-    guard case .object(let members) = value else { throw error(site, "it is an object") }
+    guard case .object(let members) = value else { throw error(site, "must be an object") }
     return members
   }
 
   private func text(_ value: JSON, _ site: Site) throws(SchemaError) -> String {
-    guard let text = value.text else { throw error(site, "it is a string") }
+    guard let text = value.text else { throw error(site, "must be a string") }
     return text
   }
 
   private func names(_ value: JSON, _ site: Site) throws(SchemaError) -> [Bytes] {
     guard case .array(let items) = value, items.allSatisfy({ $0.text != nil }) else {
-      throw error(site, "it is a list of the names of members")
+      throw error(site, "must be an array of property names")
     }
     var seen: Set<Bytes> = []
     return items.compactMap(\.text).map { Bytes($0.utf8) }.filter { seen.insert($0).inserted }
@@ -286,7 +300,7 @@ struct Compiler {
 
   private func count(_ value: JSON, _ site: Site) throws(SchemaError) -> Int {
     guard case .number(let text) = value, let count = DecimalNumber(text).count else {
-      throw error(site, "it is a whole number from 0 up")
+      throw error(site, "must be a non-negative integer")
     }
     return count
   }
@@ -298,7 +312,7 @@ struct Compiler {
     for name in names {
       guard let known = Types.table.first(where: { $0.name == name.text }) else {
         let all = Types.table.map(\.name).joined(separator: ", ")
-        throw error(site, "it is one of \(all), or a list of these")
+        throw error(site, "must be one of \(all), or an array of these types")
       }
       types.insert(known.type)
     }
@@ -315,14 +329,15 @@ struct Compiler {
   private func bound(
     _ kind: Rules.Bound.Kind, _ value: JSON, _ site: Site
   ) throws(SchemaError) -> Rules.Bound {
-    guard case .number(let text) = value else { throw error(site, "it is a number") }
+    guard case .number(let text) = value else { throw error(site, "must be a number") }
     let number = DecimalNumber(text)
     guard number.digits.count <= 400, abs(number.exponent) <= 10_000 else {
-      throw error(site, "it has at most 400 digits, and an exponent of at most 10000")
+      throw error(site, "must have at most 400 digits and an exponent of at most 10000")
     }
-    let longest = DecimalNumber.maxDivisor
-    guard kind != .multipleOf || number.isPositive && number.digits.count <= longest else {
-      throw error(site, "it is a number above 0 with at most \(longest) significant digits")
+    let maxDigits = DecimalNumber.maxDivisor
+    guard kind != .multipleOf || number.isPositive && number.digits.count <= maxDigits else {
+      throw error(
+        site, "must be a number greater than 0 with at most \(maxDigits) significant digits")
     }
     return Rules.Bound(kind: kind, number: number, text: text.shortened())
   }
@@ -331,7 +346,9 @@ struct Compiler {
     if let known = patterns[Bytes(source.utf8)] { return known }
     do throws(PatternError) {
       let pattern = try Pattern(source, maxStates: Pattern.maxStates - patternStates)
-      if pattern.usesNewSyntax { noteNewFeature("a lookaround or this name in \\p{…}", site) }
+      if pattern.usesNewSyntax {
+        noteNewFeature("a pattern with a lookaround or with this property name in \\p{…}", site)
+      }
       patternStates += pattern.size
       patterns[Bytes(source.utf8)] = pattern
       return pattern

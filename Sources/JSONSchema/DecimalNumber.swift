@@ -1,19 +1,21 @@
 import Units
 
-/// A JSON number, exactly: `digits` × 10^`exponent`. In binary floating point 0.3 would be no
-/// multiple of 0.1.
+/// The exact value of a JSON number: `digits` × 10^`exponent`. Binary floating point would not do,
+/// because there 0.3 is not a multiple of 0.1.
 struct DecimalNumber: Hashable, Comparable, Sendable {
   private(set) var isNegative = false
-  /// Values from 0 to 9, without zeros at either end. Zero has none.
+  /// The significant digits, each from 0 to 9, without leading or trailing zeros. Empty for zero.
   private(set) var digits: Bytes = []
   private(set) var exponent = 0
 
-  /// Larger exponents count as this one. It is far beyond every number that a schema may hold.
+  /// Larger exponents are clamped to this value, which is far beyond any number that a schema may
+  /// contain.
   private static let maxExponent = 1 << 50
-  /// Ten times the remainder of a division by such a number fits into 64 bits.
+  /// The maximum number of digits in a divisor, chosen so that ten times a remainder fits in 64
+  /// bits.
   static let maxDivisor = 18
 
-  /// - Precondition: the text is a number by the grammar of JSON.
+  /// - Precondition: `text` is a valid JSON number.
   init(_ text: String) {
     var isFraction = false
     var isExponent = false
@@ -46,7 +48,8 @@ struct DecimalNumber: Hashable, Comparable, Sendable {
   var isInteger: Bool { exponent >= 0 }
   var isPositive: Bool { !isNegative && !digits.isEmpty }
 
-  /// The value if it is a whole number from 0 up; `Int.max` for a very large one.
+  /// The value as a non-negative integer, clamped to `Int.max` if it is very large. Nil for a
+  /// negative number or a fraction.
   var count: Int? {
     guard isInteger, !isNegative else { return nil }
     guard digits.count + exponent <= 18 else { return .max }
@@ -67,11 +70,12 @@ struct DecimalNumber: Hashable, Comparable, Sendable {
   /// - Precondition: the divisor is positive and has at most `maxDivisor` digits.
   func isMultiple(of divisor: DecimalNumber) -> Bool {
     if digits.isEmpty { return true }
-    // The last digit is not 0, so no division by ten leaves a whole number.
+    // The last digit is not 0, so dividing by a power of ten would leave a fraction.
     guard exponent >= divisor.exponent else { return false }
     let modulus = divisor.digits.reduce(UInt64(0)) { $0 * 10 + UInt64($1) }
     var rest = digits.reduce(UInt64(0)) { ($0 * 10 + UInt64($1)) % modulus }
-    // The modulus has fewer than 64 factors 2 or 5, so more zeros change nothing.
+    // The modulus contains the factors 2 and 5 fewer than 64 times, so further zeros do not change
+    // the result.
     for _ in 0..<min(exponent - divisor.exponent, 64) where rest != 0 { rest = rest * 10 % modulus }
     return rest == 0
   }

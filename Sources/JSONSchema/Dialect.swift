@@ -1,10 +1,10 @@
-/// What a schema's `$schema` names.
+/// The dialect that a schema declares in `$schema`.
 enum Dialect {
   /// Draft 2019-09 and later, or no particular draft.
   case current
-  /// Draft 7 and earlier, which ignore whatever stands beside `$ref`.
+  /// Draft 7 and earlier, which ignore all keywords next to `$ref`.
   case draft7
-  /// A metaschema of somebody else, which may switch keywords off.
+  /// A third-party metaschema, which may disable keywords.
   case unknown
 
   init(_ uri: String) {

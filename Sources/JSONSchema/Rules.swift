@@ -1,26 +1,29 @@
 import Messages
 import Units
 
-/// The keywords of one schema object. Other schemas are named by their place in `Schema.rules`.
+/// The compiled keywords of one schema object. Subschemas are referenced by their index in
+/// `Schema.rules`.
 ///
-/// Names of members are bytes, because Swift takes differently composed texts as equal.
+/// Property names are stored as bytes, because Swift treats strings with different Unicode
+/// composition as equal.
 struct Rules: Sendable {
   struct Bound: Sendable {
     enum Kind: Sendable { case minimum, exclusiveMinimum, maximum, exclusiveMaximum, multipleOf }
 
     var kind: Kind
     var number: DecimalNumber
-    /// As the schema writes it.
+    /// The number as it is written in the schema.
     var text: String
   }
 
-  /// `enum` or `const`.
+  /// The values that an `enum` or a `const` allows.
   struct Choice: Sendable {
     var canonicalForms: Set<Bytes>
     var message: String
   }
 
-  /// Inclusive. A schema may ask for more than it allows, so this is no range.
+  /// Inclusive bounds. This is not a `ClosedRange`, because a schema's minimum may exceed its
+  /// maximum.
   struct Size: Sendable {
     var minimum = 0
     var maximum = Int.max
@@ -28,7 +31,7 @@ struct Rules: Sendable {
     var isLimited: Bool { minimum > 0 || maximum < .max }
   }
 
-  /// The schema `false`.
+  /// Whether this is the schema `false`.
   var allowsNothing = false
   var types = Types.all
   var choices: [Choice] = []
@@ -46,7 +49,7 @@ struct Rules: Sendable {
   var containsCount = Size(minimum: 1)
 
   var properties: [Bytes: Int] = [:]
-  /// The names in `properties`, for a message.
+  /// The names in `properties`, formatted for an error message.
   var propertyList = ""
   var patternProperties: [(pattern: Pattern, schema: Int)] = []
   var additionalProperties: Int?
@@ -56,7 +59,7 @@ struct Rules: Sendable {
   var dependentRequired: [(name: Bytes, required: [Bytes])] = []
   var dependentSchemas: [(name: Bytes, schema: Int)] = []
 
-  /// With the target of `$ref`, which means the same.
+  /// The schemas of `allOf`, plus the target of `$ref`, which has the same meaning.
   var allOf: [Int] = []
   var anyOf: [Int] = []
   var oneOf: [Int] = []
@@ -92,7 +95,7 @@ struct Types: OptionSet, Sendable {
     (.number, "number", "a number"), (.boolean, "boolean", "a boolean"), (.null, "null", "null"),
   ]
 
-  /// Every number is `number` here.
+  /// Returns the type of a value. Every number is reported as `number`, never as `integer`.
   static func of(_ value: JSON) -> Types {
     switch value {
     case .null: .null

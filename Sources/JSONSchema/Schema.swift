@@ -1,18 +1,20 @@
 public import Messages
 public import Units
 
-/// A JSON Schema of the draft 2020-12, compiled to check values. docs/guides/jobs.md#payload-schemas lists its keywords.
-/// A schema with another keyword that looks like a rule is refused, so that none is silently ignored.
+/// A compiled JSON Schema (draft 2020-12) that validates values. The supported keywords are listed
+/// in docs/guides/jobs.md#payload-schemas. Any other keyword that looks like a constraint is
+/// rejected, so that no constraint is silently ignored.
 public struct Schema: Sendable {
-  /// The root comes first.
+  /// The rules of all subschemas, with the root schema first.
   let rules: [Rules]
-  /// The first thing in it that release 0.2.0 refuses. The message names it.
+  /// The first feature of this schema that release 0.2.0 rejects. The error's message names the
+  /// feature.
   public let firstNewFeature: SchemaError?
-  /// Where `$schema` asks for another meaning than the one that is enforced. Release 0.2.0 stored such
-  /// schemas, so they still compile.
+  /// The location at which `$schema` calls for a different meaning than the one that is enforced.
+  /// Such schemas still compile, because release 0.2.0 stored them.
   public let dialectConflict: SchemaError?
 
-  /// The most schemas inside one, itself included.
+  /// The maximum number of subschemas in a schema, including the root.
   public static let maxSubschemas = 10_000
 
   public init(parsing bytes: Bytes) throws(SchemaError) {
@@ -32,7 +34,8 @@ public struct Schema: Sendable {
     dialectConflict = compiler.dialectConflict
   }
 
-  /// What is wrong with a value, at most `maximum` things; empty if it satisfies the schema.
+  /// Validates a value and returns at most `maximum` mismatches. The result is empty if the value
+  /// is valid.
   public func mismatches(
     of value: JSON, maximum: Int = 10, budget: inout WorkBudget
   ) throws(WorkBudget.Exceeded) -> [Mismatch] {
@@ -43,23 +46,23 @@ public struct Schema: Sendable {
   }
 }
 
-/// Why a text is no schema that can be enforced.
+/// The reason why a schema is invalid or cannot be enforced.
 public struct SchemaError: Error, Hashable, Sendable {
-  /// The place in the schema, as a JSON pointer.
+  /// The location in the schema, as a JSON pointer.
   public var pointer: String
   public var message: String
 }
 
-/// A place at which a value does not satisfy its schema.
+/// A location at which a value violates its schema.
 public struct Mismatch: Hashable, Sendable {
-  /// The place in the value, as a JSON pointer. Long names are shortened.
+  /// The location in the value, as a JSON pointer. Long names are shortened.
   public var pointer: String
-  /// Quotes only the schema, because the value may be a secret.
+  /// A description that quotes only the schema, because the value may be a secret.
   public var message: String
 }
 
 extension String {
-  /// As a token of a JSON pointer (RFC 6901).
+  /// The string escaped as a JSON pointer token (RFC 6901).
   var pointerToken: String {
     var bytes = Bytes()
     for byte in utf8 {
@@ -72,7 +75,7 @@ extension String {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Fit to stand in a message.
+  /// Returns the string shortened and without NUL characters, so that it can appear in a message.
   func shortened(to maximum: Int = 80) -> String {
     (utf8.count > maximum ? prefix(bytes: maximum) + "…" : self).withoutNUL
   }

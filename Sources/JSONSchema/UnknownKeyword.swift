@@ -1,8 +1,9 @@
 import Messages
 import Units
 
-/// JSON Schema takes a keyword that it does not know for a note. That would hide a rule which the
-/// author expects to be enforced, so those that look like one are refused.
+/// Detects unknown keywords that were probably meant as constraints. JSON Schema treats every
+/// unknown keyword as an annotation, which would silently drop a constraint that the author expects
+/// to be enforced.
 enum UnknownKeyword {
   private static let enforced = [
     "type", "enum", "const", "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum",
@@ -13,10 +14,11 @@ enum UnknownKeyword {
     "not", "if", "then", "else", "$ref", "$defs",
   ].map { (name: $0, letters: letters(of: $0)) }
 
-  /// What to write instead of rules from other drafts and dialects.
+  /// The supported replacements for keywords of other drafts and dialects.
   private static let replacements = [
     "unevaluatedProperties": "additionalProperties", "unevaluatedItems": "items",
-    "nullable": "\"null\" in the list of type", "$dynamicRef": "$ref", "$recursiveRef": "$ref",
+    "nullable": "\"null\" as one of the values of type", "$dynamicRef": "$ref",
+    "$recursiveRef": "$ref",
     "divisibleBy": "multipleOf", "extends": "allOf", "disallow": "not", "regex": "pattern",
     "regexp": "pattern", "min": "minimum, minLength or minItems",
     "max": "maximum, maxLength or maxItems", "length": "minLength and maxLength",
@@ -25,33 +27,36 @@ enum UnknownKeyword {
     $0.replacement < $1.replacement
   }
 
-  /// What to do about a keyword that is probably meant as a rule; nil for a note.
+  /// Returns advice for a keyword that was probably meant as a constraint, or nil if it looks like
+  /// an annotation.
   static func remedy(for keyword: String, _ value: JSON) -> String? {
-    let orNote = ", or begin it with 'x-' if it is a note"
+    let orNote = ", or prefix it with 'x-' if it is an annotation"
     let given = letters(of: keyword)
     let meant =
       enforced.first { $0.letters == given } ?? enforced.first { isTypo(given, of: $0.letters) }
-    if let meant { return "write \(meant.name)\(orNote)" }
+    if let meant { return "use \(meant.name)\(orNote)" }
     if let other = replacements.first(where: { isTypo(given, of: $0.letters) }) {
       return "use \(other.replacement)\(orNote)"
     }
     let isSchema = value["$ref"] != nil || Types.table.contains { $0.name == value["type"]?.text }
-    return isSchema ? "the schema of a member belongs into properties\(orNote)" : nil
+    return isSchema ? "move it into 'properties' if it describes a property\(orNote)" : nil
   }
 
-  /// `min_length` and `MinLength` both become `minlength`.
+  /// Normalizes a keyword, so that `min_length` and `MinLength` both become `minlength`.
   private static func letters(of keyword: String) -> Bytes {
     keyword.prefix(bytes: 64).lowercased().utf8.filter { !"$_- ".utf8.contains($0) }
   }
 
-  /// Short keywords allow fewer mistakes, because ordinary words are close to them.
+  /// Whether `given` looks like a misspelling of `known`. Short keywords allow fewer edits, because
+  /// ordinary words resemble them.
   private static func isTypo(_ given: Bytes, of known: Bytes) -> Bool {
     differ(
       given[...], known[...],
       byAtMost: known.count < 4 ? 0 : known.count < 8 ? 1 : known.count < 16 ? 2 : 3)
   }
 
-  /// An edit adds, drops or replaces a letter, or swaps two neighbours.
+  /// Whether the edit distance is at most `edits`. An edit inserts, deletes or replaces a letter,
+  /// or swaps two adjacent letters.
   private static func differ(
     _ left: ArraySlice<UInt8>, _ right: ArraySlice<UInt8>, byAtMost edits: Int
   ) -> Bool {

@@ -1,10 +1,10 @@
 import Messages
 import Units
 
-/// The keywords for arrays and objects.
+/// Validates the keywords for arrays and objects.
 extension Validator {
   mutating func check(items: [JSON], _ schema: Int) throws(Exceeded) -> Bool {
-    var isValid = check(count: items.count, rules[schema].itemCount, "item")
+    var isValid = check(count: items.count, rules[schema].itemCount, "item", "items")
     let (prefix, rest) = (rules[schema].prefixItems, rules[schema].items)
     for (index, item) in items.enumerated() {
       if !isValid && isDone { return false }
@@ -29,7 +29,7 @@ extension Validator {
     }
     if count >= size.minimum && count <= size.maximum { return true }
     let bound = count < size.minimum ? "at least \(size.minimum)" : "at most \(size.maximum)"
-    return refuse("\(bound) of its items must satisfy the schema of contains")
+    return refuse("must have \(bound) of its items match the 'contains' schema")
   }
 
   private mutating func checkUnique(_ items: [JSON]) throws(Exceeded) -> Bool {
@@ -43,7 +43,7 @@ extension Validator {
   }
 
   mutating func check(members: [JSON.Member], _ schema: Int) throws(Exceeded) -> Bool {
-    var isValid = check(count: members.count, rules[schema].propertyCount, "member")
+    var isValid = check(count: members.count, rules[schema].propertyCount, "property", "properties")
     let needsNames =
       !rules[schema].required.isEmpty || !rules[schema].dependentRequired.isEmpty
       || !rules[schema].dependentSchemas.isEmpty
@@ -59,7 +59,8 @@ extension Validator {
     if try !check(rules[schema].required, among: names, "is required") { isValid = false }
     for (name, required) in rules[schema].dependentRequired {
       guard try has(name, names) else { continue }
-      let message = "is required beside \(String(decoding: name, as: UTF8.self).shortened())"
+      let message =
+        "is required when \(String(decoding: name, as: UTF8.self).shortened()) is present"
       if try !check(required, among: names, message) { isValid = false }
     }
     for (name, other) in rules[schema].dependentSchemas {
@@ -90,7 +91,8 @@ extension Validator {
   ) throws(Exceeded) -> Bool {
     var isValid = true
     if let other = rules[schema].propertyNames, try !satisfies(.string(member.key), other) {
-      isValid = refuse("its name must satisfy the schema of propertyNames", member: member.key)
+      isValid = refuse(
+        "has a name that does not match the 'propertyNames' schema", member: member.key)
     }
     var isKnown = false
     if let other = rules[schema].properties[name] {
@@ -105,7 +107,7 @@ extension Validator {
     guard !isKnown, let other = rules[schema].additionalProperties else { return isValid }
     let list = rules[schema].propertyList
     if rules[other].allowsNothing, !list.isEmpty, rules[schema].patternProperties.isEmpty {
-      return refuse("is not allowed: the members are \(list)", member: member.key)
+      return refuse("is not allowed (the allowed properties are \(list))", member: member.key)
     }
     return try check(member.value, other, at: .member(member.key)) && isValid
   }

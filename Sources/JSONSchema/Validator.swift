@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// One check of a value. Each function returns whether the value satisfies its keywords.
+/// The state of one validation of a value. Each check function returns whether the value satisfies
+/// its keywords.
 struct Validator {
   typealias Exceeded = WorkBudget.Exceeded
 
@@ -15,17 +16,18 @@ struct Validator {
   var budget: WorkBudget
   var mismatches: [Mismatch] = []
   var path: [Token] = []
-  /// Set while only the answer matters, as for the schema of `not`.
+  /// True while only the result matters and mismatches are not recorded, as for the schema of
+  /// `not`.
   var isQuiet = false
   var depth = 0
 
-  /// Four schemas for each level of the deepest JSON text.
+  /// The maximum nesting of schemas, which allows four for each level of the deepest JSON value.
   static let maxDepth = 4 * JSON.depthLimit
 
-  /// Whether nothing more is to be learnt after a mismatch.
+  /// Whether validation can stop after a mismatch, because no further mismatches would be recorded.
   var isDone: Bool { isQuiet || mismatches.count >= maximum }
 
-  /// Records a mismatch at the current place, or at its member `name`. Returns false.
+  /// Records a mismatch at the current location, or at its property `name`. Always returns false.
   mutating func refuse(_ message: @autoclosure () -> String, member name: String? = nil) -> Bool {
     guard !isDone else { return false }
     let pointer = (path + (name.map { [.member($0)] } ?? [])).map { token in
@@ -89,13 +91,13 @@ struct Validator {
     return form
   }
 
-  mutating func check(count: Int, _ size: Rules.Size, _ noun: String) -> Bool {
-    func words(_ count: Int) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }
+  mutating func check(count: Int, _ size: Rules.Size, _ noun: String, _ plural: String) -> Bool {
+    func words(_ count: Int) -> String { "\(count) \(count == 1 ? noun : plural)" }
     if count < size.minimum { return refuse("must have at least \(words(size.minimum))") }
     return count <= size.maximum || refuse("must have at most \(words(size.maximum))")
   }
 
-  // MARK: Numbers and texts
+  // MARK: Numbers and strings
 
   private mutating func hasType(_ value: JSON, _ schema: Int) throws(Exceeded) -> Bool {
     let types = rules[schema].types
@@ -114,9 +116,9 @@ struct Validator {
       let (holds, words) =
         switch bound.kind {
         case .minimum: (number >= bound.number, "at least")
-        case .exclusiveMinimum: (number > bound.number, "above")
+        case .exclusiveMinimum: (number > bound.number, "greater than")
         case .maximum: (number <= bound.number, "at most")
-        case .exclusiveMaximum: (number < bound.number, "below")
+        case .exclusiveMaximum: (number < bound.number, "less than")
         case .multipleOf: (number.isMultiple(of: bound.number), "a multiple of")
         }
       if !holds { isValid = refuse("must be \(words) \(bound.text)") }
@@ -128,7 +130,8 @@ struct Validator {
     var isValid = true
     if rules[schema].length.isLimited {
       try budget.spend(text.utf8.count / 2)
-      isValid = check(count: text.unicodeScalars.count, rules[schema].length, "character")
+      isValid = check(
+        count: text.unicodeScalars.count, rules[schema].length, "character", "characters")
     }
     if let pattern = rules[schema].pattern, try !pattern.occurs(in: text, &budget) {
       isValid = refuse("must match the pattern \(pattern.source.shortened())")
@@ -151,11 +154,12 @@ struct Validator {
       switch try matches(value, rules[schema].oneOf, maximum: 2) {
       case 0: isValid = try refuse(value, matchingNoneOf: rules[schema].oneOf, "oneOf")
       case 1: break
-      default: isValid = refuse("must satisfy only one of the schemas of oneOf")
+      default:
+        isValid = refuse("must match exactly one of the 'oneOf' schemas, but matches several")
       }
     }
     if let other = rules[schema].not, try satisfies(value, other) {
-      isValid = refuse("must not satisfy the schema of not")
+      isValid = refuse("must not match the 'not' schema")
     }
     if !isValid && isDone { return false }
     guard let condition = rules[schema].condition,
@@ -174,8 +178,9 @@ struct Validator {
     return count
   }
 
-  /// If only one alternative is for the value's type, as in "an address or null", its mismatches
-  /// say more than that none fits.
+  /// Reports that a value matches none of the alternatives. If only one alternative accepts the
+  /// value's type, as in "an address or null", this reports that alternative's mismatches, which
+  /// are more informative.
   private mutating func refuse(
     _ value: JSON, matchingNoneOf schemas: [Int], _ keyword: String
   ) throws(Exceeded) -> Bool {
@@ -188,6 +193,6 @@ struct Validator {
       if fits { fitting.append(schema) }
     }
     if fitting.count == 1 { return try check(value, fitting[0]) }
-    return refuse("must satisfy one of the schemas of \(keyword)")
+    return refuse("must match one of the '\(keyword)' schemas")
   }
 }

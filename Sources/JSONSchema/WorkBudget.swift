@@ -1,18 +1,18 @@
-/// The work that checks may still do. A unit is one state of a pattern at one character, about ten
-/// nanoseconds; everything else is counted in multiples of that.
+/// The amount of work that validation may still do. One unit is one pattern state at one character,
+/// which takes about ten nanoseconds. All other work is counted in multiples of that unit.
 public struct WorkBudget: Hashable, Sendable {
   public private(set) var units: Int
 
-  /// A check has stopped without a result.
+  /// The reason why validation stopped without a result.
   public enum Exceeded: Error, Hashable, Sendable {
     case work
-    /// Too many schemas inside each other apply to one value.
+    /// The schemas that apply to a value are nested too deeply.
     case depth
   }
 
   public init(units: Int) { self.units = units }
 
-  /// The cost of one schema at one value, and of one look at a member or an item.
+  /// The cost of applying one schema to one value, or of visiting one property or item.
   static let step = 16
 
   @inline(__always)

@@ -19,21 +19,21 @@ import Units
   }
 
   @Test(arguments: [
-    ("requierd", "write required"), ("require", "write required"),
-    ("min_length", "write minLength"),
-    ("MaxItems", "write maxItems"), ("tpye", "write type"), ("ref", "write $ref"),
-    ("oneof", "write oneOf"),
-    ("aditionalPropertys", nil), ("additionalProperty", nil), ("propertes", "write properties"),
+    ("requierd", "use required"), ("require", "use required"),
+    ("min_length", "use minLength"),
+    ("MaxItems", "use maxItems"), ("tpye", "use type"), ("ref", "use $ref"),
+    ("oneof", "use oneOf"),
+    ("aditionalPropertys", nil), ("additionalProperty", nil), ("propertes", "use properties"),
     ("max", "use maximum"), ("unevaluatedPropertis", "use additionalProperties"),
   ])
   func misspeltKeywordIsRefused(_ keyword: String, _ remedy: String?) {
     let error = #expect(throws: SchemaError.self) { try schema(#"{"\#(keyword)":1}"#) }
-    #expect(error?.message.contains(remedy ?? "write additionalProperties") == true)
+    #expect(error?.message.contains(remedy ?? "use additionalProperties") == true)
   }
 
   @Test func memberOutsideOfPropertiesIsRefused() {
     let error = #expect(throws: SchemaError.self) { try schema(#"{"vm":{"type":"string"}}"#) }
-    #expect(error?.message.contains("belongs into properties") == true)
+    #expect(error?.message.contains("move it into 'properties'") == true)
   }
 
   @Test(arguments: [

@@ -93,7 +93,8 @@ func mismatches(_ schema: String, _ value: String, units: Int = 10_000_000) thro
     #expect(
       found == [
         "/key must match the pattern ^k-", "/a~1b/1 must be an integer, not a fraction",
-        "/owner/name is required", "/mv is not allowed: the members are vm, key, a/b, owner",
+        "/owner/name is required",
+        "/mv is not allowed (the allowed properties are vm, key, a/b, owner)",
         "/vm is required",
       ])
     let many = "[" + Array(repeating: "0", count: 1_000).joined(separator: ",") + "]"

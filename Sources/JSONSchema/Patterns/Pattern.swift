@@ -1,32 +1,33 @@
-/// A regular expression as a nondeterministic automaton. A search follows all its states at once
-/// (Thompson's method), so it reads each character once and never backtracks.
+/// A regular expression compiled to a nondeterministic automaton. A search follows all states at
+/// once (Thompson's method), so it reads each character once and never backtracks.
 ///
-/// Each lookaround is an automaton of its own. Before the search it reads the text once, and notes the
-/// positions at which it holds: a lookbehind reads forwards, and a lookahead is built in reverse and
-/// reads backwards.
+/// Each lookaround is a separate automaton. Before the main search, it reads the text once and
+/// records the positions at which it matches. A lookbehind reads forwards. A lookahead is built in
+/// reverse and reads backwards.
 struct Pattern: Sendable {
   private enum State: Sendable {
-    /// Takes a character out of a set, and goes on to the next state.
+    /// Consumes a character of the given set and continues with the next state.
     case character(set: Int32)
     case assertion(PatternNode.Assertion)
     case lookaround(Int32, isNegated: Bool)
-    /// Goes on to the next state and to this one.
+    /// Continues with both the next state and the given state.
     case fork(Int32)
     case jump(Int32)
     case match
   }
 
   let source: String
-  /// Whether release 0.2.0 refuses the pattern.
+  /// Whether the pattern uses syntax that release 0.2.0 rejects.
   let usesNewSyntax: Bool
   /// The main automaton begins at state 0.
   private var states: [State] = []
   private var lookarounds: [(start: Int32, isAhead: Bool)] = []
   private let sets: [ScalarSet]
-  /// The nodes that were written out, which bounds both the states and the work to make them.
+  /// The number of nodes after repetitions are expanded. It bounds both the number of states and
+  /// the work of building them.
   private(set) var size = 0
 
-  /// For all patterns of a schema together.
+  /// The maximum `size` of all patterns of a schema together.
   static let maxStates = 50_000
 
   init(_ source: String, maxStates: Int = Pattern.maxStates) throws(PatternError) {
@@ -48,7 +49,7 @@ struct Pattern: Sendable {
 
   private var end: Int32 { Int32(states.count) }
 
-  /// Adds a state whose target is set later, and returns its place.
+  /// Adds a placeholder state whose target is set later, and returns its index.
   private mutating func reserve() -> Int {
     states.append(.match)
     return states.count - 1
@@ -58,8 +59,11 @@ struct Pattern: Sendable {
     size += 1
     guard size <= limit else {
       throw PatternError(
-        message: "with their repetitions written out, the patterns of a schema have at most "
-          + "\(Pattern.maxStates) parts: limit lengths by minLength and maxLength")
+        message: """
+          the schema's patterns are too large (more than \(Pattern.maxStates) elements once \
+          repetitions are expanded): use minLength and maxLength instead of large repetition \
+          counts
+          """)
     }
     switch node {
     case .character(let set): states.append(.character(set: Int32(set)))
@@ -91,11 +95,11 @@ struct Pattern: Sendable {
 
   // MARK: Searching
 
-  /// What the automata of one search share.
+  /// The state that all automata of one search share.
   private struct Search {
     /// For each state, the last position at which it was reached.
     var reached: [Int]
-    /// For each lookaround so far, one bit for each position: whether its body matches there.
+    /// For each lookaround evaluated so far, a bit set of the positions at which its body matches.
     var matches: [[UInt64]] = []
 
     func holds(_ lookaround: Int32, at position: Int) -> Bool {
@@ -109,7 +113,7 @@ struct Pattern: Sendable {
     return try scan(text.unicodeScalars, backwardsFrom: nil, 0, &search, &budget) { _ in true }
   }
 
-  /// Runs the lookarounds.
+  /// Evaluates the lookarounds over the whole text.
   private func prepare(
     _ scalars: some BidirectionalCollection<Unicode.Scalar>, _ budget: inout WorkBudget
   ) throws(WorkBudget.Exceeded) -> Search {
@@ -133,7 +137,7 @@ struct Pattern: Sendable {
     return search
   }
 
-  /// For each ASCII character, whether a match may begin with it.
+  /// Returns, for each ASCII character, whether a match can begin with it.
   func beginnings() -> [Bool] {
     var (open, seen, first) = ([Int32(0)], Set<Int32>(), Set<Int32>())
     while let index = open.popLast() {
@@ -151,15 +155,15 @@ struct Pattern: Sendable {
     }
   }
 
-  /// The union of all matches, in order. Of the paths that reach a state, the one that began first goes
-  /// on, since its match covers those of the others.
+  /// Returns the union of all matches, in order. When several paths reach the same state, the path
+  /// that began first continues, because its match covers the matches of the others.
   func ranges(in text: [Unicode.Scalar], beginnings: [Bool], _ budget: inout WorkBudget)
     throws(WorkBudget.Exceeded)
     -> [Range<Int>]
   {
     var search = try prepare(text, &budget)
     var found: [Range<Int>] = []
-    var open: [(place: Int32, start: Int)] = []
+    var open: [(offset: Int32, start: Int)] = []
     var advanced = open
     for position in 0...text.count {
       let scalar = position < text.count ? text[position] : nil
@@ -197,8 +201,8 @@ struct Pattern: Sendable {
     return found
   }
 
-  /// Starts an automaton at every position. Returns true as soon as `isDone` does, which gets each
-  /// position at which a match ends.
+  /// Starts an automaton at every position. Calls `isDone` with each position at which a match
+  /// ends, and returns true as soon as `isDone` does.
   private func scan(
     _ text: some Sequence<Unicode.Scalar>, backwardsFrom length: Int?, _ start: Int32,
     _ search: inout Search, _ budget: inout WorkBudget, _ isDone: (Int) -> Bool
@@ -231,7 +235,7 @@ struct Pattern: Sendable {
         case .lookaround(let index, let isNegated):
           if search.holds(index, at: position) != isNegated { open.append(offset + 1) }
         case .character(let set):
-          // Unicode's tables are slow.
+          // Lookups in the Unicode tables are slow.
           if !sets[Int(set)].categories.isEmpty { work += 8 }
           if let scalar, sets[Int(set)].contains(scalar) { advanced.append(offset + 1) }
         }

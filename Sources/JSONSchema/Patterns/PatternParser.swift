@@ -1,23 +1,23 @@
-/// Why a pattern cannot be used.
+/// The reason why a pattern cannot be used.
 struct PatternError: Error, Hashable {
   var message: String
 }
 
-/// The tree of a regular expression.
+/// A node in the syntax tree of a regular expression.
 indirect enum PatternNode {
   enum Assertion: Sendable { case start, end, wordBoundary, noWordBoundary }
 
-  /// One character out of the set at this place of `PatternParser.sets`.
+  /// One character of the set at this index in `PatternParser.sets`.
   case character(Int)
   case assertion(Assertion)
-  /// With its index in `PatternParser.lookarounds`.
+  /// The lookaround at this index in `PatternParser.lookarounds`.
   case lookaround(Int, isNegated: Bool)
   case sequence([PatternNode])
   case alternatives([PatternNode])
-  /// Without `maximum`, any number of times.
+  /// A nil `maximum` allows any number of repetitions.
   case repeated(PatternNode, minimum: Int, maximum: Int?)
 
-  /// Matches the same texts when they are read backwards.
+  /// The pattern that matches the same strings when they are read backwards.
   var reversed: PatternNode {
     switch self {
     case .character, .assertion, .lookaround: self
@@ -29,16 +29,16 @@ indirect enum PatternNode {
   }
 }
 
-/// Reads the regular expressions of ECMA-262 by code points, without backreferences, which no
-/// automaton can match.
+/// Parses ECMA-262 regular expressions by code point. Backreferences are not supported, because a
+/// finite automaton cannot match them.
 struct PatternParser {
   private let text: [Unicode.Scalar]
   private var position = 0
   private var depth = 0
   private(set) var sets: [ScalarSet] = []
-  /// A lookaround comes after those inside it.
+  /// The lookarounds of the pattern. Each one comes after the lookarounds nested in it.
   private(set) var lookarounds: [(body: PatternNode, isAhead: Bool)] = []
-  /// Whether release 0.2.0 refuses the pattern.
+  /// Whether the pattern uses syntax that release 0.2.0 rejects.
   private(set) var usesNewSyntax = false
 
   static let maxDepth = 32
@@ -47,7 +47,7 @@ struct PatternParser {
 
   mutating func parse() throws(PatternError) -> PatternNode {
     let node = try alternatives()
-    guard peek == nil else { throw fault("this ')' closes no group") }
+    guard peek == nil else { throw fault("unmatched ')'") }
     return node
   }
 
@@ -76,7 +76,8 @@ struct PatternParser {
   }
 
   private func fault(_ what: String) -> PatternError {
-    PatternError(message: "near character \(min(position + 1, text.count)) of the pattern: \(what)")
+    PatternError(
+      message: "invalid pattern near character \(min(position + 1, text.count)): \(what)")
   }
 
   // MARK: Structure
@@ -102,7 +103,7 @@ struct PatternParser {
     if consume("(?<!") { return try lookaround(isAhead: false, isNegated: true) }
     let node = try atom()
     guard let (minimum, maximum) = try quantifier() else { return node }
-    // A lazy repetition matches the same texts.
+    // A lazy repetition matches the same strings as a greedy one.
     _ = consume("?")
     return .repeated(node, minimum: minimum, maximum: maximum)
   }
@@ -116,7 +117,7 @@ struct PatternParser {
     let maximum = consume(",") ? take(while: ScalarSet.digit.contains) : minimum
     guard consume("}"), let from = Int(minimum), maximum.isEmpty || Int(maximum) ?? -1 >= from
     else {
-      throw fault("a repetition is {3}, {3,} or {3,5}; the character itself is \\{")
+      throw fault("expected a repetition such as {3}, {3,} or {3,5}; use \\{ for a literal brace")
     }
     return (from, Int(maximum))
   }
@@ -136,7 +137,7 @@ struct PatternParser {
       }
     case "*", "+", "?", "{", nil:
       position -= 1
-      throw fault("there is nothing to repeat; put \\ before the character to mean itself")
+      throw fault("there is nothing to repeat; escape the character with \\ to match it literally")
     case let scalar?: set = ScalarSet([scalar.value...scalar.value])
     }
     sets.append(set)
@@ -155,10 +156,10 @@ struct PatternParser {
   private mutating func group() throws(PatternError) -> PatternNode {
     if consume("?<") {
       guard !take(while: ScalarSet.word.contains).isEmpty, consume(">") else {
-        throw fault("a named group begins with (?<name>")
+        throw fault("a named group must begin with (?<name>")
       }
     } else if consume("?"), !consume(":") {
-      throw fault("flags are not supported: a group begins with (, (?: or (?<name>")
+      throw fault("flags are not supported; a group must begin with (, (?: or (?<name>")
     }
     return try groupBody()
   }
@@ -167,10 +168,10 @@ struct PatternParser {
     depth += 1
     defer { depth -= 1 }
     guard depth <= PatternParser.maxDepth else {
-      throw fault("groups are nested deeper than \(PatternParser.maxDepth)")
+      throw fault("groups are nested more than \(PatternParser.maxDepth) levels deep")
     }
     let node = try alternatives()
-    guard consume(")") else { throw fault("a group is not closed") }
+    guard consume(")") else { throw fault("missing ')' at the end of a group") }
     return node
   }
 
@@ -181,7 +182,9 @@ struct PatternParser {
     var ranges: [ClosedRange<UInt32>] = []
     var categories: Set<Unicode.GeneralCategory> = []
     while !consume("]") {
-      if consume("[:") { throw fault("classes such as [:alpha:] are not supported: write a-zA-Z") }
+      if consume("[:") {
+        throw fault("POSIX classes such as [:alpha:] are not supported; use a range such as a-zA-Z")
+      }
       if consume("\\") {
         if let named = try namedSet() {
           ranges += named.ranges
@@ -195,19 +198,20 @@ struct PatternParser {
       if position + 1 < text.count, text[position + 1] != "]", consume("-") {
         last = try classCharacter()
       }
-      guard first <= last else { throw fault("a range ends before it begins") }
+      guard first <= last else { throw fault("a character range ends before it starts") }
       ranges.append(first...last)
     }
     return ScalarSet(ranges, categories: categories, isInverted: isInverted)
   }
 
   private mutating func classCharacter() throws(PatternError) -> UInt32 {
-    guard let scalar = next() else { throw fault("a class is not closed") }
+    guard let scalar = next() else { throw fault("missing ']' at the end of a character class") }
     guard scalar == "\\" else { return scalar.value }
     return consume("b") ? 0x08 : try escaped()
   }
 
-  /// After a backslash: a set such as `\d`; nil if one character follows.
+  /// Parses a set such as `\d` after its backslash. Returns nil if the escape denotes a single
+  /// character.
   private mutating func namedSet() throws(PatternError) -> ScalarSet? {
     let letter = next()
     switch letter {
@@ -229,15 +233,16 @@ struct PatternParser {
     let category = ScalarSet.category(name, isInverted: isInverted)
     guard let set = category ?? ScalarSet.property(name, isInverted: isInverted), consume("}")
     else {
-      throw fault("\\p takes the short name of a general category, as \\p{L} or \\p{Lu}")
+      throw fault(
+        "\\p needs the short name of a Unicode general category, such as \\p{L} or \\p{Lu}")
     }
     if category == nil { usesNewSyntax = true }
     return set
   }
 
-  /// After a backslash: one character.
+  /// Parses a single escaped character after its backslash.
   private mutating func escaped() throws(PatternError) -> UInt32 {
-    guard let scalar = next() else { throw fault("nothing follows the backslash") }
+    guard let scalar = next() else { throw fault("the pattern ends with a backslash") }
     switch scalar {
     case "t": return 0x09
     case "n": return 0x0A
@@ -248,7 +253,7 @@ struct PatternParser {
     case "x": return try hex(digits: 2)
     case "u": return try codePoint()
     case "1"..."9", "k": throw fault("backreferences are not supported")
-    case "0", "a"..."z", "A"..."Z": throw fault("\\\(scalar) is not supported here")
+    case "0", "a"..."z", "A"..."Z": throw fault("the escape \\\(scalar) is not supported here")
     default: return scalar.value
     }
   }
@@ -257,7 +262,7 @@ struct PatternParser {
     if consume("{") {
       guard let value = UInt32(take { $0.properties.isASCIIHexDigit }, radix: 16),
         value <= 0x10FFFF, consume("}")
-      else { throw fault("a code point is written \\u{1F514}") }
+      else { throw fault("expected a code point such as \\u{1F514}") }
       return value
     }
     let first = try hex(digits: 4)
@@ -275,7 +280,7 @@ struct PatternParser {
     var value: UInt32 = 0
     for _ in 0..<digits {
       guard let scalar = next(), scalar.isASCII, let digit = Character(scalar).hexDigitValue else {
-        throw fault("\(digits) hexadecimal digits are expected")
+        throw fault("expected \(digits) hexadecimal digits")
       }
       value = value << 4 | UInt32(digit)
     }

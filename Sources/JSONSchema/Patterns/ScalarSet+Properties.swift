@@ -1,6 +1,6 @@
-/// The names that `\p{…}` takes besides the short names of general categories.
+/// The property names that `\p{…}` accepts in addition to the short names of general categories.
 extension ScalarSet {
-  /// Nil if the name is not known.
+  /// Returns the set for a property name, or nil if the name is unknown.
   static func property(_ name: String, isInverted: Bool) -> ScalarSet? {
     if let short = longCategoryNames[name] { return category(short, isInverted: isInverted) }
     return binaryProperties[name].map { isInverted ? $0.outsideOfRanges : $0 }
@@ -12,7 +12,8 @@ extension ScalarSet {
     "Control": "Cc",
   ]
 
-  /// Of Unicode 17.0. The standard library lacks those for emoji.
+  /// Binary properties as of Unicode 17.0. They are listed here because the standard library lacks
+  /// the emoji properties.
   private static let binaryProperties: [String: ScalarSet] = [
     "Any": ScalarSet([0...0x10FFFF]), "ASCII": ScalarSet([0...0x7F]),
     "Regional_Indicator": ScalarSet([0x1F1E6...0x1F1FF]),

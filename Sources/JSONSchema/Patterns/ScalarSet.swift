@@ -1,8 +1,8 @@
 /// A set of code points: a class such as `[a-z\d]`, or a single character.
 struct ScalarSet: Sendable {
-  /// Sorted and disjoint.
+  /// The code point ranges, sorted and disjoint.
   private(set) var ranges: [ClosedRange<UInt32>] = []
-  /// General categories of Unicode, as in `\p{Lu}`.
+  /// Unicode general categories, as in `\p{Lu}`.
   private(set) var categories: Set<Unicode.GeneralCategory> = []
   private(set) var isInverted = false
 
@@ -34,7 +34,8 @@ struct ScalarSet: Sendable {
     return isListed != isInverted
   }
 
-  /// The code points outside of `ranges`, as ranges, so that they can be part of a class.
+  /// The complement of `ranges`. It is expressed as ranges so that it can be merged into a
+  /// character class.
   var outsideOfRanges: ScalarSet {
     var gaps: [ClosedRange<UInt32>] = []
     var next: UInt32 = 0
@@ -45,7 +46,7 @@ struct ScalarSet: Sendable {
     return ScalarSet(next <= 0x10FFFF ? gaps + [next...0x10FFFF] : gaps)
   }
 
-  // The classes of ECMA-262, in which digits and the characters of words are ASCII.
+  // The classes of ECMA-262, in which digits and word characters are ASCII only.
   static let digit = ScalarSet([0x30...0x39])
   static let word = ScalarSet([0x30...0x39, 0x41...0x5A, 0x5F...0x5F, 0x61...0x7A])
   static let lineEnd = ScalarSet([0x0A...0x0A, 0x0D...0x0D, 0x2028...0x2029])
@@ -54,7 +55,8 @@ struct ScalarSet: Sendable {
     0x202F...0x202F, 0x205F...0x205F, 0x3000...0x3000, 0xFEFF...0xFEFF,
   ])
 
-  /// `\p{L}` or `\p{Lu}`; with `isInverted`, `\P`. Nil if no general category has this short name.
+  /// Returns the set for `\p{L}` or `\p{Lu}`, or for `\P` if `isInverted` is true. Returns nil if
+  /// no general category has this short name.
   static func category(_ name: String, isInverted: Bool) -> ScalarSet? {
     func isNamed(_ short: String) -> Bool { !name.isEmpty && short.hasPrefix(name) }
     guard categoryNames.keys.contains(where: isNamed) else { return nil }

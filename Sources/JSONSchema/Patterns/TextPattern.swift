@@ -1,4 +1,5 @@
-/// A regular expression that says where it matches in bytes, in time linear in their number.
+/// A regular expression that reports the byte ranges of its matches, in time linear in the input
+/// size.
 public struct TextPattern: Sendable {
   public struct Problem: Error {
     public let message: String
@@ -6,7 +7,8 @@ public struct TextPattern: Sendable {
 
   private let pattern: Pattern
   private let beginnings: [Bool]
-  /// Every text with a match has these bytes, which are much cheaper to look for.
+  /// Bytes that every match contains. Searching for them first is much cheaper than running the
+  /// automaton.
   private let literal: [UInt8]
 
   public init(_ source: String, maxStates: Int) throws(Problem) {
@@ -19,8 +21,10 @@ public struct TextPattern: Sendable {
     }
     guard let pattern = try? Pattern(source, maxStates: maxStates) else {
       throw Problem(
-        message: "with its repetitions written out, the pattern has more than \(maxStates) parts: "
-          + "write + in place of a large count")
+        message: """
+          the pattern is too large (more than \(maxStates) elements once repetitions are \
+          expanded): use + instead of a large repetition count
+          """)
     }
     self.pattern = pattern
     beginnings = pattern.beginnings()
@@ -31,7 +35,7 @@ public struct TextPattern: Sendable {
     return (try? pattern.occurs(in: "", &budget)) == true
   }
 
-  /// The indices of all bytes that are part of some match. Invalid UTF-8 is read as U+FFFD.
+  /// Returns the ranges of all bytes that are part of a match. Invalid UTF-8 is read as U+FFFD.
   public func ranges(in bytes: ArraySlice<UInt8>, _ budget: inout WorkBudget) throws(WorkBudget
     .Exceeded) -> [Range<Int>]
   {
@@ -62,7 +66,7 @@ public struct TextPattern: Sendable {
     return bytes.indices.contains { bytes[$0] == first && bytes[$0...].starts(with: literal) }
   }
 
-  /// The longest run of fixed ASCII characters, up to 8.
+  /// Returns the longest run of literal ASCII characters that a match must contain, truncated to 8.
   private static func literal(in node: PatternNode, _ parser: PatternParser) -> [UInt8] {
     switch node {
     case .character(let index):
