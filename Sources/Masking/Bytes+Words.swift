@@ -20,7 +20,7 @@ extension UInt8 {
   var isDigit: Bool { self >= 0x30 && self <= 0x39 }
   var isAlphanumeric: Bool { isDigit || lowercased >= 0x61 && lowercased <= 0x7A }
   var isInName: Bool { isAlphanumeric || self == .dash || self == .underscore }
-  /// In either alphabet of RFC 4648.
+  /// Whether the byte belongs to either base64 alphabet of RFC 4648.
   var isBase64: Bool { isInName || self == .slash || self == UInt8(ascii: "+") }
   var lowercased: UInt8 { self >= 0x41 && self <= 0x5A ? self | 0x20 : self }
 
@@ -28,7 +28,7 @@ extension UInt8 {
 }
 
 extension Bytes {
-  /// Whether `word`, which is in lower case, ends at `end` in any case.
+  /// Whether `word` ends at the index `end`, ignoring case. `word` must be lower case.
   @inline(__always)
   func has(_ word: Bytes, before end: Int) -> Bool {
     var rest = word.count
@@ -38,7 +38,8 @@ extension Bytes {
     return rest == 0
   }
 
-  /// Where the bytes before `end` begin that belong, at most `limit` of them.
+  /// Returns the start of the run of bytes before `end` that satisfy `belongs`. The run has at most
+  /// `limit` bytes.
   func start(before end: Int, limit: Int, while belongs: (UInt8) -> Bool) -> Int {
     var start = end
     while start > 0, end - start < limit, belongs(self[start - 1]) { start -= 1 }

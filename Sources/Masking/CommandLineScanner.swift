@@ -1,11 +1,13 @@
 import Units
 
-/// Finds passwords in command lines, such as `mysqldump -pPASSWORD`, as a shell's trace or a list of
-/// arguments in an exception prints them. At each option it looks back for the name of a program.
+/// Finds passwords in command lines such as `mysqldump -pPASSWORD`, as they appear in a shell trace
+/// or in the argument list of an exception. At each option, the scanner looks back for the name of
+/// a program.
 struct CommandLineScanner: Sendable {
   private typealias Undecided = MarkedText.Undecided
 
-  /// Between a program and its first option. It must not exceed the context of `MaskedStream`.
+  /// The maximum number of bytes between a program and its first option. It must not exceed
+  /// `MaskedStream.context`.
   private static let maxDistance = 250
   private static let maxValueBytes = 4_096
   private static let maxProgramBytes = 16
@@ -13,7 +15,8 @@ struct CommandLineScanner: Sendable {
   private static let bin = Bytes("bin/".utf8)
 
   var position = 0
-  /// The options that count in the current command, as in `PasswordOption.byProgram`.
+  /// The password options that apply to the current command, as a bit set like those in
+  /// `PasswordOption.byProgram`.
   private var active: UInt32 = 0
 
   mutating func scan(_ text: inout MarkedText) {
@@ -38,7 +41,8 @@ struct CommandLineScanner: Sendable {
 
   private static func endsWord(_ byte: UInt8) -> Bool { byte.isBlank || byte.isQuote }
 
-  /// Returns the position at which the scan goes on.
+  /// Hides the password of the option at `dash`, if it has one. Returns the position at which the
+  /// scan continues.
   private mutating func readOption(at dash: Int, _ text: inout MarkedText) throws(Undecided) -> Int
   {
     var options = activeOptions(before: dash, text.bytes)
@@ -59,7 +63,8 @@ struct CommandLineScanner: Sendable {
     return next
   }
 
-  /// Reads the words back to the previous option, which has accounted for those before it.
+  /// Returns the password options that apply at `dash`. Reads back only to the previous option,
+  /// because `active` already accounts for the words before that.
   private func activeOptions(before dash: Int, _ bytes: Bytes) -> UInt32 {
     var (found, end) = (UInt32(0), dash)
     while end > 0, dash - end < Self.maxDistance, bytes[end - 1] != .newline {
@@ -118,7 +123,7 @@ struct CommandLineScanner: Sendable {
     return start..<end
   }
 
-  /// Returns nil if another option is at `dash`.
+  /// Returns the position after the option's name, or nil if a different option is at `dash`.
   private func endOfName(of option: PasswordOption, at dash: Int, _ text: MarkedText)
     throws(Undecided) -> Int?
   {
@@ -130,7 +135,7 @@ struct CommandLineScanner: Sendable {
       let next = try text.byte(at: dash + length)
       if !next.isInName { return dash + length + (next == .equals ? 1 : 0) }
     }
-    // The last of several letters, as in `curl -fsSu USER:PASSWORD`.
+    // The option may be the last of several combined letters, as in `curl -fsSu USER:PASSWORD`.
     guard case .after = option.form else { return nil }
     var end = dash + 1
     while end - dash < 8, try text.byte(at: end).isAlphanumeric { end += 1 }
@@ -138,8 +143,8 @@ struct CommandLineScanner: Sendable {
     return isLast && option.names.contains([.dash, text.bytes[end - 1]]) ? end : nil
   }
 
-  /// Whether a word ends at `index`. A quote ends it only before a delimiter, because some shells trace
-  /// their commands without quoting them.
+  /// Whether a word ends at `index`. A quote ends a word only before a delimiter, because some
+  /// shells trace commands without quoting them.
   private func isEnd(at index: Int, quote: UInt8?, _ text: MarkedText) throws(Undecided) -> Bool {
     let byte = try text.byte(at: index)
     if byte.isLineEnd || quote == nil && byte.isBlank { return true }
@@ -148,7 +153,8 @@ struct CommandLineScanner: Sendable {
     return next.isWhitespace || next.isOne(of: ",;)]}")
   }
 
-  /// `$NAME`, `${name}` and `$(command)` only say where the password comes from.
+  /// Whether the value is `$NAME`, `${name}` or `$(command)`, which only reveal where the password
+  /// comes from.
   private static func isVariable(_ value: ArraySlice<UInt8>) -> Bool {
     guard value.first == UInt8(ascii: "$"), let second = value.dropFirst().first else {
       return false

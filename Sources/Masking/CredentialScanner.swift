@@ -1,32 +1,34 @@
 import Units
 
-/// Finds `password=…` and its kin, bearer tokens, and passwords in URLs. It looks a bounded distance back
-/// and ahead from each `=`, `:` and space; a value may have any length.
+/// Finds `password=…` and similar assignments, bearer tokens, and passwords in URLs. The scanner
+/// looks a bounded distance back and ahead from each `=`, `:` and space, but a value may have any
+/// length.
 struct CredentialScanner: Sendable {
   private typealias Undecided = MarkedText.Undecided
 
   private enum Value {
-    /// Ends at white space, a double quote, or one of these characters.
+    /// An unquoted value, which ends at white space, a double quote, or one of the given
+    /// characters.
     case bare(endsAt: String)
     case quoted(UInt8)
-    /// Between `\"` and `\"`, as in JSON inside of a JSON string.
+    /// A value between `\"` and `\"`, as in JSON that is embedded in a JSON string.
     case nested
   }
 
   private static let maxAuthorityBytes = 4_096
   private static let minTokenBytes = 8
-  /// Of a fencing token.
+  /// The maximum number of digits in a fencing token.
   private static let maxDigits = 20
   private static let bearer = Bytes("bearer".utf8)
   private static let basic = Bytes("basic".utf8)
   private static let token = Bytes("token".utf8)
   private static let authorization = Bytes("authorization".utf8)
   private static let flag = Bytes("--password".utf8)
-  /// Of the words that a value may follow after a space.
+  /// For each byte, whether it is the last letter of a word that introduces a value after a space.
   private static let lastLetters = (UInt8.min...UInt8.max).map { $0.lowercased.isOne(of: "rcnd") }
 
   var position = 0
-  /// The value that `position` is in.
+  /// The kind of value that contains `position`, or nil outside a value.
   private var value: Value?
 
   mutating func scan(_ text: inout MarkedText) {
@@ -35,7 +37,7 @@ struct CredentialScanner: Sendable {
         if let value { try hide(value, &text) } else { try search(&text) }
       }
     } catch {
-      // The next call goes on at `position`.
+      // More input is needed. The next call continues at `position`.
     }
   }
 
@@ -78,7 +80,7 @@ struct CredentialScanner: Sendable {
     return start..<end
   }
 
-  /// `Bearer VALUE`, `Authorization: Basic VALUE`, `--password VALUE`.
+  /// Recognizes `Bearer VALUE`, `Authorization: Basic VALUE` and `--password VALUE`.
   private func argument(at space: Int, _ text: MarkedText) throws(Undecided) -> (
     start: Int, value: Value
   )? {
@@ -112,7 +114,8 @@ struct CredentialScanner: Sendable {
     let start = bytes.start(before: end, limit: 64, while: \.isInName)
     let (before, after) = (start > 0 ? bytes[start - 1] : .newline, try text.byte(at: sign + 1))
     let (isColon, isQuoted) = (bytes[sign] == .colon, end < gap)
-    // `/etc/passwd: Permission denied`, `token::parse`, and the empty value of `password= user=me`.
+    // Ignore `/etc/passwd: Permission denied`, `token::parse`, and the empty value in `password=
+    // user=me`.
     if isColon ? before == .slash || after == .colon : gap == sign && after.isBlank { return nil }
     let found = try opening(
       from: sign + (after == UInt8(ascii: ">") ? 2 : 1),
@@ -143,7 +146,8 @@ struct CredentialScanner: Sendable {
     return try MessageWords.beginMessage(at: found.start, after: name, text)
   }
 
-  /// Short words and plain numbers are no credentials.
+  /// Whether the text at `start` can be a token. Short words and plain numbers are not treated as
+  /// credentials.
   private func isToken(at start: Int, _ text: MarkedText) throws(Undecided) -> Bool {
     var isNumber = true
     for length in 1...Self.maxDigits + 1 {
@@ -164,7 +168,8 @@ struct CredentialScanner: Sendable {
     self.value = nil
   }
 
-  /// The length of the character or escape at `position`; nil at the end of the value.
+  /// Returns the length of the character or escape sequence at `position`, or nil at the end of the
+  /// value.
   private func nextLength(in value: Value, _ text: MarkedText) throws(Undecided) -> Int? {
     let byte = try text.byte(at: position)
     if byte.isLineEnd { return nil }

@@ -1,12 +1,13 @@
 import Units
 
-/// The part of a stream that scanners read, with the ranges that they want hidden.
+/// The part of a stream that the scanners read, together with the ranges that they have marked to
+/// be hidden.
 struct MarkedText: Sendable {
   enum Ending { case open, complete, cut }
 
   var bytes: Bytes = []
   var ending = Ending.open
-  /// In any order; they may overlap.
+  /// The ranges to hide. They are unordered and may overlap.
   var hidden: [Range<Int>] = []
 
   mutating func hide(_ range: Range<Int>) {
@@ -18,10 +19,10 @@ struct MarkedText: Sendable {
     }
   }
 
-  /// More input is needed to decide.
+  /// Thrown when a scanner needs more input to decide.
   struct Undecided: Error {}
 
-  /// A line end stands for what lies behind the end of the stream.
+  /// Returns the byte at `index`. Beyond the end of a closed stream, returns a newline.
   func byte(at index: Int) throws(Undecided) -> UInt8 {
     if index < bytes.count { return bytes[index] }
     if ending == .open { throw Undecided() }

@@ -1,14 +1,14 @@
 public import Units
 
-/// Masks a stream. The output does not depend on how the input is cut into chunks, and is never longer
-/// than the input. Line ends stay.
+/// Masks secrets in a stream. The output does not depend on how the input is split into chunks, and
+/// is never longer than the input. Line breaks are preserved.
 ///
-/// Each scanner reads the original bytes and marks ranges, so that one match cannot spoil another. A byte
-/// is released when all scanners have passed it.
+/// Each scanner reads the original bytes and only marks ranges, so that one match cannot prevent
+/// another. A byte is released once all scanners have passed it.
 public struct MaskedStream: Sendable {
-  /// The most input that waits for what follows it.
+  /// The maximum number of bytes that are held back while waiting for more input.
   public static let maxHeldBytes = RuleScanner.window
-  /// How far a scanner may look back.
+  /// The number of bytes that a scanner may look back.
   private static let context = 512
 
   private let masker: Masker
@@ -19,23 +19,24 @@ public struct MaskedStream: Sendable {
   private var commands = CommandLineScanner()
   private var keys = PrivateKeyScanner()
   private var rules = RuleScanner()
-  /// Of the marker that the output ends with.
+  /// The number of asterisks in the marker at the end of the output so far.
   private var stars = 0
-  /// By how much the output is shorter than the input that it stands for.
+  /// The number of bytes by which the output is shorter than the corresponding input.
   public private(set) var removedBytes: UInt64 = 0
 
-  /// Lines that are hidden whole, because the rules could not be applied to them.
+  /// The number of lines that were hidden entirely because the rules could not be applied to them.
   public var uncheckedLines: Int { rules.uncheckedLines }
 
   public init(_ masker: Masker) { self.masker = masker }
 
-  /// Returns what can be shown, whatever follows.
+  /// Appends input, and returns the masked output that no later input can change.
   public mutating func append(_ bytes: ArraySlice<UInt8>) -> Bytes {
     text.bytes += bytes
     return advance()
   }
 
-  /// - Parameter isCut: output was lost, so the beginning of a secret at the end is hidden too.
+  /// Ends the stream and returns the remaining output.
+  /// - Parameter isCut: Whether output was lost. If so, a partial secret at the end is hidden too.
   public mutating func close(isCut: Bool = false) -> Bytes {
     text.ending = isCut ? .cut : .complete
     return advance()

@@ -1,10 +1,11 @@
 public import Units
 
-/// What is hidden in the output of one attempt.
+/// Defines what is masked in the output of one attempt.
 public struct Masker: Hashable, Sendable {
-  /// Stands for what is hidden.
+  /// The text that replaces a hidden value.
   public static let marker = "***"
-  /// A shorter value would match everywhere, and could be read from the words around it.
+  /// The minimum length of a secret that is masked. A shorter value would match everywhere, and
+  /// could be inferred from the surrounding words.
   public static let minSecretBytes = 4
 
   public let secrets: SecretValues
@@ -21,7 +22,8 @@ public struct Masker: Hashable, Sendable {
     (self.secrets, usesDefaults, rules) = (secrets, false, MaskingRules([]))
   }
 
-  /// - Parameter isCut: the text may end in the middle of a secret.
+  /// Returns the text with its secrets masked.
+  /// - Parameter isCut: Whether the text may end in the middle of a secret.
   public func mask(_ text: String, isCut: Bool = false) -> String {
     var stream = MaskedStream(self)
     let shown = stream.append(Bytes(text.utf8)[...]) + stream.close(isCut: isCut)

@@ -4,11 +4,12 @@ import Units
 /// Regular expressions whose matches are hidden.
 public struct MaskingRules: Hashable, Sendable {
   private static let maxStates = 1_000
-  /// For all rules together, so that they cannot keep a worker from renewing its leases.
+  /// The work limit for all rules together, so that masking cannot keep a worker from renewing its
+  /// leases.
   private static let maxWorkPerByte = 256
 
   private let rules: [String]
-  /// Nil for a rule that this build cannot read.
+  /// The compiled rules. An element is nil if this build cannot parse the rule.
   private let patterns: [TextPattern?]
 
   init(_ rules: [String]) {
@@ -22,18 +23,22 @@ public struct MaskingRules: Hashable, Sendable {
 
   var isEmpty: Bool { patterns.isEmpty }
 
-  /// What is wrong with a rule; nil if nothing is.
+  /// Returns the reason why a rule is invalid, or nil if it is valid.
   public static func problem(of rule: String) -> String? {
     do {
       return try TextPattern(rule, maxStates: maxStates).matchesEmptyText
-        ? "the rule matches the empty text: it has to take a character, as with + in place of *"
+        ? """
+        the rule matches the empty string: make it match at least one character, for example \
+        with + instead of *
+        """
         : nil
     } catch {
       return error.message
     }
   }
 
-  /// Nil if a rule cannot be read, or the line takes too much work.
+  /// Returns the ranges that the rules match, or nil if a rule cannot be parsed or the line exceeds
+  /// the work limit.
   func ranges(in line: ArraySlice<UInt8>) -> [Range<Int>]? {
     var budget = WorkBudget(units: Self.maxWorkPerByte * (line.count + 32))
     var all: [Range<Int>] = []

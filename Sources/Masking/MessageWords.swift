@@ -1,16 +1,16 @@
 import Units
 
-/// Recognizes an error message after `password:` and similar names. It goes by a fixed vocabulary,
-/// because the shape of a word cannot tell `swordfish` from `rejected`.
+/// Recognizes an error message that follows `password:` or a similar name. It uses a fixed
+/// vocabulary, because the shape of a word does not distinguish `swordfish` from `rejected`.
 enum MessageWords {
   private static let maxWordBytes = 24
-  /// Words that are a whole message, as in MySQL's `(using password: NO)`.
+  /// Words that form a complete message, as in MySQL's `(using password: NO)`.
   private static let answers = set(
     """
     yes no true false null nil none ok empty unset undefined missing required invalid incorrect wrong
     expired revoked denied rejected failed unauthorized forbidden unchanged changed updated
     """)
-  /// Words that begin a message. By itself, such a word may well be a password.
+  /// Words that begin a message. If nothing follows such a word, it may well be a password.
   private static let openers = set(
     """
     a an the is was has must may can cannot can't could couldn't does not too at for to in of and or
@@ -27,11 +27,11 @@ enum MessageWords {
     Set(text.utf8.split(whereSeparator: \.isWhitespace).map { Bytes($0) })
   }
 
-  /// Whether the text at `start` is a message, and not the value of the word at `name`.
+  /// Whether the text at `start` is a message rather than the value of the name at `name`.
   static func beginMessage(at start: Int, after name: Range<Int>, _ text: MarkedText)
     throws(MarkedText.Undecided) -> Bool
   {
-    // `passwd`, `chpasswd` and `htpasswd` are programs, which put their name before each message.
+    // `passwd`, `chpasswd` and `htpasswd` are programs that prefix each message with their name.
     let isProgram =
       text.bytes.has(passwd, before: name.upperBound)
       && text.bytes[name].allSatisfy { $0.isAlphanumeric && $0 == $0.lowercased }
@@ -51,7 +51,8 @@ enum MessageWords {
     guard next.isWhitespace else { return false }
     if answers.contains(word) { return true }
     guard next == .space, try !text.byte(at: end + 1).isWhitespace else { return false }
-    // A prompt has no line end, so the next message follows it: `Password: su: Authentication failure`.
+    // A prompt has no line break, so the next message follows on the same line: `Password: su:
+    // Authentication failure`.
     let isPrompt =
       text.bytes.has(prompt, before: name.upperBound) || text.bytes[name].elementsEqual(shortPrompt)
     return openers.contains(word) || isProgram && !word.contains(.underscore)

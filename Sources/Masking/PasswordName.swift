@@ -1,14 +1,14 @@
 import Units
 
-/// Tells by the end of a name that its value is a credential: `DB_PASSWORD`, `apiKey`.
+/// The kind of credential that the suffix of a name indicates, as in `DB_PASSWORD` or `apiKey`.
 public enum PasswordName: Sendable {
   case password
-  /// Also an ordinary word before a colon.
+  /// A name that ends in "secret", which is also an ordinary word before a colon.
   case secret
-  /// Also what parsers and fencing have.
+  /// A name that ends in "token", which parsers and fencing tokens also use.
   case token
 
-  /// By their last byte.
+  /// The known suffixes, indexed by their last byte.
   private static let endings: [[(word: Bytes, name: PasswordName)]] = {
     let keys = ["api", "access", "secret", "private", "account"].flatMap {
       ["\($0)key", "\($0)_key", "\($0)-key"]

@@ -1,10 +1,10 @@
 import Units
 
-/// An option by which well-known programs take a password. Other programs use the same letters for
-/// ports and users, so an option counts only after the name of its program.
+/// An option through which well-known programs accept a password. Other programs use the same
+/// letters for ports and users, so an option applies only after the name of one of its programs.
 struct PasswordOption: Sendable {
   enum Form {
-    /// `-pVALUE` only. With a space, the program asks for the password.
+    /// Only `-pVALUE`. If a space follows the option, the program prompts for the password.
     case attached
     /// `-pVALUE`, `-p VALUE` or `--pass=VALUE`.
     case any
@@ -38,7 +38,7 @@ struct PasswordOption: Sendable {
     Self("openssl", "-k", .any),
   ]
 
-  /// For each program, the indexes of its options in `all`, as bits.
+  /// Maps each program to a bit set of the indexes of its options in `all`.
   static let byProgram = Dictionary(
     all.enumerated().flatMap { index, option in option.programs.map { ($0, UInt32(1) << index) } },
     uniquingKeysWith: |)

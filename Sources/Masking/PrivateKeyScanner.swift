@@ -1,12 +1,12 @@
 import Units
 
-/// Hides what stands between the first and the last line of a private key (RFC 7468, OpenSSH, OpenPGP).
+/// Hides everything between the BEGIN and END lines of a private key (RFC 7468, OpenSSH, OpenPGP).
 struct PrivateKeyScanner: Sendable {
   private static let labels = ["private key-----", "private key block-----"].map { Bytes($0.utf8) }
   private static let begin = Bytes("-----begin".utf8)
   private static let end = Bytes("-----END".utf8)
-  /// A key without a last line ends after this many lines without data, so that it does not take the rest
-  /// of the log with it.
+  /// A key without an END line is considered finished after this many lines without key data, so
+  /// that it does not hide the rest of the log.
   private static let maxPlainLines = 8
   private static let minDataBytes = 40
 
@@ -21,7 +21,7 @@ struct PrivateKeyScanner: Sendable {
         if isInKey { try hideKey(&text) } else { search(text.bytes) }
       }
     } catch {
-      // The next call goes on at `position`.
+      // More input is needed. The next call continues at `position`.
     }
   }
 

@@ -1,14 +1,14 @@
 import Units
 
-/// Applies rules to each line when it has ended. A longer line than `window` is read in windows that
-/// overlap by half.
+/// Applies the masking rules to each complete line. A line longer than `window` is scanned in
+/// windows that overlap by half.
 struct RuleScanner: Sendable {
   static let window = 8 << 10
 
   var position = 0
-  /// How many bytes from `position` are known to have no line end.
+  /// The number of bytes after `position` that are known to contain no line break.
   private var length = 0
-  /// A match has reached the end of a window, and may go on.
+  /// Whether a match reached the end of a window and may continue beyond it.
   private var hidesRestOfLine = false
   private(set) var uncheckedLines = 0
 
@@ -22,7 +22,7 @@ struct RuleScanner: Sendable {
       let isFull = length == Self.window
       guard isFull || end < bytes.count || text.ending != .open else { return }
       if !isFull, end == bytes.count, text.ending == .cut {
-        // No rule can tell what the last word would have become.
+        // The last word is incomplete, so hide it: a rule might have matched the complete word.
         text.hide(bytes.start(before: end, limit: length) { !$0.isBlank }..<end)
       }
       let found =

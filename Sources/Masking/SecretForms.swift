@@ -1,18 +1,20 @@
 import Messages
 import Units
 
-/// The ways in which programs print a value.
+/// Generates the forms in which programs may print a secret value.
 enum SecretForms {
-  /// What common URL encoders leave as it is, beside letters, digits and `-_.`.
+  /// The characters that common URL encoders leave unescaped, in addition to letters, digits and
+  /// `-_.`.
   private static let keptInURLs = ["~", "~/", "~!*'()", "*", "", "~$&+,;=", "~!*'();/?:@&=+$,#"]
-  /// What common JSON encoders escape without need.
+  /// The characters that common JSON encoders escape although they need not.
   private static let escapedInJSON = ["", "/", "<>&"]
 
   static func all(of value: Bytes) -> Set<Bytes> {
     let core = trimmed(value[...])
     guard core.count >= Masker.minSecretBytes else { return [] }
     var forms = escaped(core).union(base64(core, whole: value))
-    // Lines get prefixes, indentation and other line ends.
+    // Match each line separately, because output may add prefixes or indentation, or change the
+    // line breaks.
     let lines = core.split(omittingEmptySubsequences: false) { $0 == .newline }
     forms.formUnion(lines.map(trimmed))
     forms.insert(Bytes(lines.joined(separator: [.carriageReturn, .newline])))
@@ -59,8 +61,9 @@ enum SecretForms {
     return forms.union(ShellForms.all(of: value))
   }
 
-  /// At each of the three offsets in a longer text, without the digits that depend on its neighbours, and
-  /// as the end of a text.
+  /// Returns the base64 forms of a value at each of the three possible offsets in a longer text.
+  /// Each offset yields a form without the digits that depend on neighbouring bytes, and the forms
+  /// for a value at the end of the text.
   private static func base64(_ value: Bytes, whole: Bytes) -> [Bytes] {
     var forms = [Base64.encode(whole)]
     for offset in 0..<3 {

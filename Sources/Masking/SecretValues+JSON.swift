@@ -2,7 +2,7 @@ import Messages
 public import Units
 
 extension SecretValues {
-  /// Masks valid JSON, which stays valid. Tokens without a secret keep their bytes.
+  /// Masks valid JSON so that it stays valid. Tokens that contain no secret are copied unchanged.
   public func mask(json bytes: Bytes) -> Bytes {
     guard !isEmpty else { return bytes }
     var found = ranges(in: bytes)[...]
@@ -17,14 +17,14 @@ extension SecretValues {
       found = found.drop { $0.upperBound <= start }
       let touching = found.prefix { $0.lowerBound < end }
       let isKey = bytes[end...].first { !$0.isWhitespace } == .colon
-      // A secret that is JSON itself covers several tokens. It keeps its keys.
+      // A secret that is itself JSON covers several tokens. Its keys stay visible.
       let isCovered = !isKey && touching.contains { $0.lowerBound <= start || $0.upperBound >= end }
       var text = isCovered ? Masker.marker : nil
       if text == nil, !touching.isEmpty || bytes[start..<end].contains(.backslash) {
         text = mask(string: Bytes(bytes[start..<end]))
       }
       if isKey, text != nil {
-        // Keys have to differ.
+        // Number the masked keys, because keys must be unique.
         maskedKeys += 1
         if maskedKeys > 1 { text? += "\(maskedKeys)" }
       }
@@ -34,12 +34,12 @@ extension SecretValues {
     return shown
   }
 
-  /// The masked text of a string token; nil if it has no secret.
+  /// Returns the masked text of a string token, or nil if the token contains no secret.
   private func mask(string token: Bytes) -> String? {
     let text = (try? JSON(parsing: token))?.text ?? ""
     let masked = mask(text)
     let isChanged = masked != text
-    // A value that was pasted in without escaping is found only as it is written.
+    // A secret that was inserted without escaping can only be found in the raw token.
     let written = isChanged ? Bytes(JSON.string(masked).encoded.utf8) : token
     guard ranges(in: written).isEmpty else { return Masker.marker }
     return isChanged ? masked : nil
@@ -51,7 +51,8 @@ extension SecretValues {
     return text.hidden.sorted { $0.lowerBound < $1.lowerBound }
   }
 
-  /// Nil unless a string, a number or a literal begins at `start`.
+  /// Returns the end of the string, number or literal that begins at `start`, or nil if none begins
+  /// there.
   private static func endOfScalar(at start: Int, _ bytes: Bytes) -> Int? {
     guard bytes[start] == .quote else {
       let end = bytes[start...].prefix { $0.isInName || $0.isOne(of: "+.") }.endIndex

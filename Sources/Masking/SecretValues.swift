@@ -1,15 +1,17 @@
 import Units
 
-/// Finds the values of secrets in all their forms. Long forms are looked for in pieces, which bounds both
-/// the work for a byte and what a stream holds back.
+/// Finds secret values in all their forms. Long forms are searched for in pieces, which bounds both
+/// the work per byte and the amount of input that a stream holds back.
 public struct SecretValues: Hashable, Sendable {
   private static let maxPieceBytes = 96
-  /// Base64 is wrapped at 60, 64 or 76 characters.
+  /// The minimum length of a full line of wrapped base64, which is wrapped at 60, 64 or 76
+  /// characters.
   private static let minWrappedBytes = 60
 
-  /// Sorted, so that those with the same beginning are neighbours.
+  /// The pieces to search for, sorted so that pieces with a common prefix are adjacent.
   private let pieces: [Bytes]
-  /// By a hash of four bytes: whether a piece may begin with them.
+  /// A filter indexed by a hash of four bytes, which says whether any piece may begin with those
+  /// bytes.
   private var beginnings: [Bool] = []
 
   init(_ values: [Bytes]) {
@@ -35,7 +37,8 @@ public struct SecretValues: Hashable, Sendable {
 
   private static func slot(_ word: UInt32) -> Int { Int((word &* 0x9E37_79B1) &>> 16) }
 
-  /// Marks the values that begin at `first` or later. Returns the first position that is undecided.
+  /// Marks the secrets that begin at or after `first`. Returns the first position that needs more
+  /// input.
   func scan(_ text: inout MarkedText, from first: Int) -> Int {
     let (bytes, count) = (text.bytes, text.bytes.count)
     guard !isEmpty else { return count }
@@ -44,7 +47,7 @@ public struct SecretValues: Hashable, Sendable {
       let byte = bytes[end]
       word = word &<< 8 | UInt32(byte)
       if beginnings[Self.slot(word)], end - 3 >= first, !mark(at: end - 3, &text) { return end - 3 }
-      // The first four bytes of a value may lie on both sides of a wrap.
+      // The first four bytes of a value may straddle a line wrap.
       if byte.isLineEnd, Self.isWrap(at: end, bytes) {
         for start in max(first, end - 3)..<end where !mark(at: start, &text) { return start }
       }
@@ -53,7 +56,7 @@ public struct SecretValues: Hashable, Sendable {
     return (max(first, count - 3)..<count).first { !mark(at: $0, &text) } ?? count
   }
 
-  /// Returns false if that needs more input.
+  /// Marks the secret at `start`, if there is one. Returns false if more input is needed to decide.
   private func mark(at start: Int, _ text: inout MarkedText) -> Bool {
     for skipsWraps in [true, false] {
       let match = match(at: start, text.bytes, skipsWraps: skipsWraps)
@@ -64,7 +67,8 @@ public struct SecretValues: Hashable, Sendable {
     return true
   }
 
-  /// The end of the longest piece at `start`, and whether the bytes end within a longer one.
+  /// Returns the end of the longest piece that matches at `start`, and whether the input ends in
+  /// the middle of a longer piece.
   private func match(at start: Int, _ bytes: Bytes, skipsWraps: Bool) -> (
     end: Int, isOpen: Bool, hasSkipped: Bool
   ) {
@@ -95,7 +99,8 @@ public struct SecretValues: Hashable, Sendable {
     return low
   }
 
-  /// Whether a full line of base64 ends here. A line that ends in a hash must not wait for the next one.
+  /// Whether a full line of base64 ends at `end`. Hexadecimal text does not count, so that a line
+  /// that ends in a hash is not held back until the next line.
   private static func isWrap(at end: Int, _ bytes: Bytes) -> Bool {
     let start = bytes.start(before: end, limit: minWrappedBytes, while: \.isBase64)
     return end - start == minWrappedBytes

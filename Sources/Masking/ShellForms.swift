@@ -1,6 +1,7 @@
 import Units
 
-/// The ways in which shells quote a value in traces, in lists of variables, and for `printf %q`.
+/// Generates the forms in which shells quote a value in traces, in variable listings, and for
+/// `printf %q`.
 enum ShellForms {
   /// The characters that bash's `printf %q` escapes wherever they occur.
   private static let special = Set(#" !"$&'()*,;<>?[\]^`{|}"#.utf8)
@@ -8,7 +9,7 @@ enum ShellForms {
   private static let controlLetters = Dictionary(
     uniqueKeysWithValues: zip([7, 8, 9, 10, 11, 12, 13, 27] as Bytes, "abtnvfrE".utf8))
 
-  /// The forms lack the quotes around them.
+  /// Returns all quoted forms of a value, without the enclosing quotes.
   static func all(of value: Bytes) -> [Bytes] {
     let parts = value.split(separator: .apostrophe, omittingEmptySubsequences: false)
     return [

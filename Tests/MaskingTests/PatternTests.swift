@@ -70,8 +70,8 @@ import Units
   }
 
   @Test(arguments: [
-    ("", "empty"), ("a*", "empty"), ("(a", "not closed"), (#"(a)\1"#, "backreferences"),
-    ("(a{99}){99}", "1000 parts"),
+    ("", "empty"), ("a*", "empty"), ("(a", "missing ')'"), (#"(a)\1"#, "backreferences"),
+    ("(a{99}){99}", "1000 elements"),
   ])
   func badRules(rule: String, words: String) {
     #expect(MaskingRules.problem(of: rule)?.contains(words) == true)
