@@ -1,19 +1,21 @@
 import StateMachine
 import Units
 
-/// Tells runs from excluded due times. Each walk takes a step for a stretch, however many due times
-/// that has, and has a bound: windows may cover all time.
+/// Separates runs from excluded scheduled times. A walk takes one step per stretch, regardless of
+/// how many scheduled times the stretch contains. Every walk is bounded, because exclusion windows
+/// may cover all time.
 extension DueCalendar {
-  /// The bounds of `work` for one walk: on the event loop, and on other threads.
+  /// The maximum `work` for one walk on the event loop, and (below) on other threads.
   static let maxWork = 10_000
   static let maxWorkElsewhere = 1_000_000
-  /// How far a run is looked for. Steps alone are no bound: each may search through years.
+  /// How far ahead to search for a run. A limit on steps is not enough, because a single step may
+  /// search through years.
   static let horizon = TimeSpan.hours(50 * 366 * 24)
 
-  /// The due times of a range.
+  /// A summary of the scheduled times in a range.
   struct Survey {
     struct Part {
-      /// From the first to the last.
+      /// The range from the first to the last scheduled time.
       private(set) var times: ClosedRange<Instant>?
       private(set) var count: UInt64 = 0
 
@@ -25,15 +27,16 @@ extension DueCalendar {
 
     var runs = Part()
     var excluded = Part()
-    /// Of the first excluded one.
+    /// The reason why the first excluded time is excluded.
     var cause: Exclusions.Cause?
-    /// The last due time that is counted, and the one after it. That is still inside the range if the
-    /// walk has reached its bound.
+    /// The last scheduled time that was counted, and the one after it. `next` is still inside the
+    /// range if the walk stopped at its work limit.
     var last: Instant
     var next: Instant
   }
 
-  /// - Parameter first: a due time.
+  /// Counts the runs and the excluded times from `first` up to but not including `bound`.
+  /// - Parameter first: A scheduled time.
   mutating func survey(
     _ schedule: ScheduleState, from first: Instant, before bound: Instant, maxWork: Int
   ) -> Survey {
@@ -55,7 +58,8 @@ extension DueCalendar {
     return survey
   }
 
-  /// The number of runs from the due time `first` up to and including `last`. Not for the event loop.
+  /// Returns the number of runs from the scheduled time `first` up to and including `last`. This is
+  /// too slow for the event loop.
   mutating func countRuns(of schedule: ScheduleState, from first: Instant, through last: Instant)
     -> UInt64
   {
@@ -63,7 +67,8 @@ extension DueCalendar {
       .runs.count
   }
 
-  /// The first due time after `time` that is not excluded; `distantFuture` if the walk finds none.
+  /// Returns the first scheduled time after `time` that is not excluded, or `distantFuture` if the
+  /// walk finds none.
   mutating func nextRun(
     of schedule: ScheduleState, after time: Instant, maxWork: Int = DueCalendar.maxWork
   ) -> Instant {
@@ -77,7 +82,8 @@ extension DueCalendar {
     return .distantFuture
   }
 
-  /// The last due time in `runs` that is neither excluded nor in `skipped`; the epoch if there is none.
+  /// Returns the last scheduled time in `runs` that is neither excluded nor in `skipped`, or the
+  /// epoch if there is none.
   mutating func lastRun(
     of schedule: ScheduleState, in runs: ClosedRange<Instant>, without skipped: Set<Instant>
   ) -> Instant {
@@ -94,12 +100,12 @@ extension DueCalendar {
     return newest
   }
 
-  /// `NextDue.excludedUntil` for the due time `next`.
+  /// Computes `NextDue.excludedUntil` for the scheduled time `next`.
   mutating func excludedUntil(_ schedule: ScheduleState, from next: Instant) -> Instant {
     guard next != .distantFuture, stretch(of: schedule, from: next).cause != nil else {
       return .epoch
     }
-    // One walk serves all due times that it has passed.
+    // Reuse the result of an earlier walk, which holds for all scheduled times that it passed.
     if let known = schedule.nextRun, known > next { return known }
     return nextRun(of: schedule, after: next)
   }

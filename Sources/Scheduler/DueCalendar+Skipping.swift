@@ -2,14 +2,14 @@ public import StateMachine
 public import Units
 
 extension DueCalendar {
-  /// The due times in `range` that are left out on request, oldest first: those that are named, and
-  /// the first `skipNext` of the others. The range begins with the first undecided due time. Excluded
-  /// ones use up no request.
+  /// Returns the scheduled times in `range` that a user asked to skip, oldest first: the explicitly
+  /// named times, and the first `skipNext` of the others. The range must begin with the first
+  /// undecided time. Excluded times do not use up a skip request.
   mutating func requestedSkips(
     of schedule: ScheduleState, in range: ClosedRange<Instant>
   ) -> [Instant] {
     guard schedule.skipNext > 0 || !schedule.skipTimes.isEmpty else { return [] }
-    // After an edit or with new zone data, a named time may be no due time any more.
+    // After an edit or a zone data update, a named time may no longer be a scheduled time.
     var skipped = Set(
       schedule.skipTimes.filter {
         range.contains($0) && isDue(schedule, at: $0)
@@ -33,15 +33,15 @@ extension DueCalendar {
   }
 }
 
-/// A time that somebody wants to skip, and at which the schedule is not due.
+/// A time that a user asked to skip, but at which the schedule does not fire.
 public struct StrayTime: Hashable, Sendable {
-  /// Its index among the times that were given.
+  /// The index of this time among the requested times.
   public var place: Int
-  /// The nearest due times that are not decided yet: the one before it and the one after it, where
-  /// they exist.
+  /// The nearest undecided scheduled times before and after this time, where they exist.
   public var nearest: [Instant]
 
-  /// Finds the first one. Times that are decided are left to apply, which refuses them.
+  /// Finds the first stray time among `times`. Times that are already decided are ignored here,
+  /// because apply rejects them.
   public init?(among times: [Instant], of schedule: ScheduleState, zones: ZoneState) {
     var calendar = DueCalendar()
     calendar.setZones(zones)

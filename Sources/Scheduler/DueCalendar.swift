@@ -2,53 +2,55 @@ import Cron
 import StateMachine
 import Units
 
-/// Computes when schedules are due under one zone bundle. It caches parsed expressions, which
-/// depend only on the schedule's version and the bundle.
+/// Computes the scheduled times of schedules for one zone bundle. It caches parsed expressions,
+/// which depend only on the schedule's version and the bundle.
 struct DueCalendar: Sendable {
   private struct Parsed: Sendable {
     var number: UInt64
     var recurrence: Recurrence
     var zone: Zone
-    /// How much later than its expression the schedule is due, within its `spread`.
+    /// The delay after the expression's times at which the schedule fires, within its `spread`.
     var shift: TimeSpan
-    /// Times of the expression up to this one are not due. An interval that counts from its creation
-    /// is first due one interval later, and the shift must not move the creation into the future.
+    /// The expression's times up to and including this one do not fire. An interval that counts
+    /// from the schedule's creation first fires one interval later, and `shift` must not turn the
+    /// creation time into a future run.
     var excludedThrough: Instant?
     var exclusions: Exclusions?
 
-    /// The time of the expression after which those lie that are due after `time`.
+    /// Maps `time` to an unshifted bound: the expression's times after the result are those that
+    /// fire after `time`.
     func lowerBound(for time: Instant) -> Instant {
       excludedThrough.map { max($0, time - shift) } ?? time - shift
     }
   }
 
   private var hash: Hash128?
-  /// The bundle's bytes until the first zone is needed. A leader whose schedules all use UTC never
-  /// decodes them, and a new leader loses no time with them.
+  /// The encoded bundle, kept until the first zone is needed. A leader whose schedules all use UTC
+  /// never decodes it, and a new leader is not delayed by it.
   private var undecodedBundle: Bytes?
   private var bundle: ZoneBundle?
   private var zones: [String: Zone] = [:]
-  /// This is only used for lookups, so its order does not matter.
+  /// The parsed schedules. The dictionary is only used for lookups, so its order does not matter.
   private var parsed: [RecordID: Parsed] = [:]
 
-  /// Expressions that mean the same for every schedule, and that many schedules have.
+  /// Parsed expressions that many schedules use and that mean the same for each of them.
   private var shared: [String: Recurrence] = [:]
 
-  /// The cache is emptied at this size, which also removes deleted schedules.
+  /// The cache is cleared when it reaches this size, which also evicts deleted schedules.
   private static let maxParsed = 200_000
 
-  /// What all calls of `stretch` have cost.
+  /// The total cost of all calls to `stretch`.
   private(set) var work = 0
 
   init() {}
 
-  /// A calendar for the schedules of one zone. Only their exclusions may need the bundle.
+  /// Creates a calendar for schedules in one zone. The bundle is needed only for their exclusions.
   init(zone: Zone, named name: String, bundle: ZoneBundle?) {
     zones[name] = zone
     self.bundle = bundle
   }
 
-  /// Switches to the zone data in `state`, if it is different.
+  /// Switches to the zone data in `state` if it has changed.
   mutating func setZones(_ state: ZoneState) {
     if hash == state.hash { return }
     hash = state.hash
@@ -59,11 +61,11 @@ struct DueCalendar: Sendable {
     undecodedBundle = state.bundle.isEmpty ? nil : state.bundle
   }
 
-  /// The first due time after `time`, within the schedule's start and end; `distantFuture` if there
-  /// is none.
+  /// Returns the first scheduled time after `time` between the schedule's start and end, or
+  /// `distantFuture` if there is none.
   mutating func next(of schedule: ScheduleState, after time: Instant) -> Instant {
     guard let known = read(schedule) else { return .distantFuture }
-    // A due time exactly at the start counts.
+    // A scheduled time that equals the start is included.
     let from =
       schedule.start == .epoch ? time : max(time, schedule.start - .microseconds(1))
     guard
@@ -73,7 +75,7 @@ struct DueCalendar: Sendable {
     return schedule.end != .epoch && next > schedule.end ? .distantFuture : next
   }
 
-  /// The first due time that is not decided yet, or the reason why there is none.
+  /// Returns the first undecided scheduled time, or the reason why there is none.
   mutating func nextDue(of schedule: ScheduleState) -> NextDue {
     var due = NextDue(
       schedule: schedule.id, number: schedule.number, decided: schedule.decided,
@@ -90,7 +92,7 @@ struct DueCalendar: Sendable {
     return exclusions.stretch(from: time)
   }
 
-  /// The last due time before `time`, and not after the schedule's end.
+  /// Returns the last scheduled time that is before `time` and not after the schedule's end.
   mutating func last(of schedule: ScheduleState, before time: Instant) -> Instant? {
     guard let known = read(schedule) else { return nil }
     let bound =
@@ -99,7 +101,7 @@ struct DueCalendar: Sendable {
       .flatMap { $0 == known.excludedThrough ? nil : $0 + known.shift }
   }
 
-  /// The number of due times after `lower`, up to and including `upper`.
+  /// Returns the number of scheduled times after `lower`, up to and including `upper`.
   mutating func count(
     of schedule: ScheduleState, after lower: Instant, through upper: Instant
   ) -> UInt64 {
@@ -109,22 +111,23 @@ struct DueCalendar: Sendable {
     return UInt64(clamping: known.recurrence.count(after: from, through: through, in: known.zone))
   }
 
-  /// Why no due time can be computed for the schedule; empty if it can.
+  /// Returns the reason why the schedule's times cannot be computed, or an empty string if they
+  /// can.
   mutating func problem(of schedule: ScheduleState) -> String {
     if read(schedule) != nil { return "" }
     if zone(schedule.zone) == nil {
-      return "the zone '\(schedule.zone)' is not in the zone data in force: change it"
+      return "the cluster's zone data has no time zone '\(schedule.zone)': choose another zone"
     }
     do throws(CronError) {
       _ = try Recurrence(parsing: schedule.expression, spread: 0, anchor: .epoch)
-      return "its due times cannot be computed"
+      return "the scheduled times cannot be computed"
     } catch {
-      return "'\(schedule.expression)' cannot be read: \(error.message)"
+      return "cannot parse '\(schedule.expression)': \(error.message)"
     }
   }
 
-  /// The delay of a schedule within its `spread`. It is derived from the id, so it never changes
-  /// and differs between schedules.
+  /// Returns the delay of a schedule within its `spread`. The delay is derived from the id, so it
+  /// is stable and differs between schedules.
   static func shift(of schedule: ScheduleState) -> TimeSpan {
     guard schedule.spread >= .seconds(1) else { return .zero }
     var generator = SeededGenerator(seed: schedule.id.rawValue)
@@ -132,8 +135,9 @@ struct DueCalendar: Sendable {
     return .seconds(Int64(generator.below(seconds)))
   }
 
-  /// Nil if the expression or the zone cannot be read. An accepted schedule can always be read,
-  /// unless a new bundle lacks its zone. Then it has no due time until it is changed.
+  /// Returns the parsed schedule, or nil if its expression or zone is unusable. An accepted
+  /// schedule is always usable unless a new bundle lacks its zone. In that case it does not fire
+  /// until it is changed.
   private mutating func read(_ schedule: ScheduleState) -> Parsed? {
     if let known = parsed[schedule.id], known.number == schedule.number { return known }
     guard let zone = zone(schedule.zone) else { return nil }
@@ -172,7 +176,7 @@ struct DueCalendar: Sendable {
     let text = schedule.expression
     if let known = shared[text] { return known }
     let recurrence = try Recurrence(parsing: text, spread: schedule.id.rawValue, anchor: anchor)
-    // `H` stands for a value that depends on the schedule.
+    // An expression with `H` cannot be shared, because the value of `H` depends on the schedule.
     if case .cron = recurrence, shared.count < 1_024,
       !text.utf8.contains(where: { $0 == UInt8(ascii: "H") || $0 == UInt8(ascii: "h") })
     {
@@ -181,10 +185,11 @@ struct DueCalendar: Sendable {
     return recurrence
   }
 
-  /// Drops what is cached for single schedules.
+  /// Clears the per-schedule cache.
   mutating func forgetSchedules() { parsed.removeAll(keepingCapacity: true) }
 
-  /// What a transition of the zone did to a due time; empty if nothing.
+  /// Returns a note on how a clock change affects a scheduled time, or an empty string if it has no
+  /// effect.
   mutating func transitionNote(of schedule: ScheduleState, at due: Instant) -> String {
     guard let known = read(schedule), schedule.zone != "UTC" else { return "" }
     let plain = due - known.shift
@@ -195,7 +200,7 @@ struct DueCalendar: Sendable {
   mutating func zone(_ name: String) -> Zone? {
     if name == "UTC" { return .utc }
     if let known = zones[name] { return known }
-    // The node that proposed the founding entry has checked every zone in it.
+    // The node that proposed the founding entry has already verified every zone in the bundle.
     if let bytes = undecodedBundle {
       undecodedBundle = nil
       bundle = try? ZoneBundle(verified: bytes)

@@ -3,10 +3,11 @@ public import Messages
 import StateMachine
 public import Units
 
-/// The times that days and windows exclude.
+/// The times at which a schedule or a queue is excluded by calendar days and windows.
 public struct Exclusions: Sendable {
   public struct Cause: Hashable, Sendable, CustomStringConvertible {
-    /// `none` and empty for a window of a schedule or a queue.
+    /// The id and the name of the excluding calendar. They are `none` and empty for a window that
+    /// belongs directly to a schedule or a queue.
     var calendar = RecordID.none
     var name = ""
     var note = ""
@@ -16,23 +17,25 @@ public struct Exclusions: Sendable {
     }
   }
 
-  /// Times that are all excluded, or of which none is. The next stretch may be of the same kind.
+  /// A period that is either entirely excluded or entirely allowed. The next stretch may be of the
+  /// same kind.
   public struct Stretch: Sendable {
-    /// Nil if they are not excluded.
+    /// The reason for the exclusion, or nil if the period is not excluded.
     public var cause: Cause?
-    /// Exclusive.
+    /// The end of the period (exclusive).
     public var end: Instant
   }
 
-  /// Joins the 48 hours of a weekend even in a queue with 16 windows.
+  /// The work limit for one plan. It is enough to merge the 48 hourly windows of a weekend, even in
+  /// a queue with 16 windows.
   private static let maxPlanWork = 1_000
 
-  private var windows: [(start: CronExpression, span: TimeSpan, zone: Zone, cause: Cause)] = []
+  private var windows: [(start: CronExpression, duration: TimeSpan, zone: Zone, cause: Cause)] = []
   private var days: [(days: CalendarDays, zone: Zone, cause: Cause)] = []
 
   /// - Parameters:
-  ///   - home: stands for an empty zone, and for one that new zone data lacks.
-  ///   - zone: finds a zone by its name.
+  ///   - home: The fallback for an empty zone name, or one that new zone data lacks.
+  ///   - zone: Looks up a zone by name.
   public init(_ windows: [ExclusionWindow], home: Zone = .utc, zone: (String) -> Zone?) {
     add(windows, of: Cause(), home: home, zone: zone)
   }
@@ -51,7 +54,7 @@ public struct Exclusions: Sendable {
     _ given: [ExclusionWindow], of owner: Cause, home: Zone, zone: (String) -> Zone?
   ) {
     for window in given {
-      // `Services` has checked the expression.
+      // `Services` has already validated the expression.
       guard let start = try? CronExpression(parsing: window.cron) else { continue }
       var cause = owner
       cause.note = window.note
@@ -60,14 +63,14 @@ public struct Exclusions: Sendable {
     }
   }
 
-  /// What a call of `stretch` costs, in searches for a due time.
+  /// The cost of one call to `stretch`, counted in searches for a scheduled time.
   var cost: Int { 1 + windows.count + days.count }
 
   public func stretch(from time: Instant) -> Stretch {
     var excluded = Stretch(cause: nil, end: time)
     var nextStart = Instant.distantFuture
     for (days, zone, owner) in days {
-      // A day is excluded while the clock shows it, and a transition may move midnight.
+      // A day is excluded while the wall clock shows it, and a clock change may move midnight.
       let segment = zone.segment(at: time)
       let day = (time.seconds + segment.offset).flooredQuotient(dividingBy: 86_400)
       let end = Instant(seconds: min(segment.end, (day + 1) * 86_400 - segment.offset))
@@ -87,7 +90,8 @@ public struct Exclusions: Sendable {
     return excluded.cause == nil ? Stretch(cause: nil, end: nextStart) : excluded
   }
 
-  /// The present or next window of a queue. Those that touch count as one, within `maxPlanWork`.
+  /// Returns the current or next window of a queue. Adjacent windows are merged, up to
+  /// `maxPlanWork`.
   func plan(at now: Instant) -> WindowPlan {
     var plan = WindowPlan()
     plan.computed = now

@@ -2,10 +2,10 @@ import HeapModule
 public import StateMachine
 public import Units
 
-/// The soonest due times of many schedules. It takes the schedules in parts and keeps only one
-/// page, so that it needs no copy of them all.
+/// The upcoming scheduled times of many schedules. A forecast receives the schedules in batches and
+/// keeps only one page of results, so it never needs a copy of all schedules.
 public struct Forecast: Sendable {
-  /// The order of a forecast: by time, and then by schedule.
+  /// A position in a forecast, which is ordered by time and then by schedule.
   public struct Position: Hashable, Comparable, Sendable {
     public var due: Instant
     public var schedule: RecordID
@@ -23,22 +23,22 @@ public struct Forecast: Sendable {
   public struct Item: Sendable {
     public var due: Instant
     public var schedule: ScheduleState
-    /// Whether it is left out on request.
+    /// Whether a user asked to skip this run.
     public var isSkipped: Bool
     public var exclusion: Exclusions.Cause?
-    /// What a transition of the zone did to it. Set by `page`.
+    /// A note on how a clock change affects this run. Set by `page`.
     public var transition = ""
 
     public var position: Position { Position(due: due, schedule: schedule.id) }
   }
 
-  /// Where the due times of one schedule continue.
+  /// The position of the next scheduled time of one schedule.
   private struct Cursor: Comparable {
     var position: Position
-    /// Of the schedule in its part.
-    var place: Int
+    /// The index of the schedule in its batch.
+    var index: Int
     var skipped: Set<Instant>
-    /// How often it may still run; nil if there is no limit.
+    /// The number of runs that the schedule has left, or nil if there is no limit.
     var runsLeft: UInt64?
 
     static func < (left: Cursor, right: Cursor) -> Bool { left.position < right.position }
@@ -49,13 +49,13 @@ public struct Forecast: Sendable {
   private let end: Instant
   private let size: Int
   private let now: Instant
-  /// Sorted. One more than a page tells whether another page follows.
+  /// The items in order. One item more than a page is kept, to tell whether another page follows.
   private var items: [Item] = []
 
   /// - Parameters:
-  ///   - after: the last position before the page.
-  ///   - end: exclusive.
-  ///   - now: from when a paused or disabled schedule would be due, were it resumed.
+  ///   - after: The last position before the page.
+  ///   - end: The end of the forecast (exclusive).
+  ///   - now: The time at which paused or disabled schedules are assumed to resume.
   public init(after: Position, end: Instant, size: Int, now: Instant, zones: ZoneState) {
     self.after = after
     self.end = end
@@ -64,14 +64,15 @@ public struct Forecast: Sendable {
     calendar.setZones(zones)
   }
 
-  /// A schedule whose next due time is later than this adds nothing to the page.
+  /// The latest relevant time. A schedule that next fires after it adds nothing to the page.
   public var horizon: Instant { items.count > size ? items[size].due : end }
 
   private func admits(_ position: Position) -> Bool {
     position.due < end && (items.count <= size || position < items[size].position)
   }
 
-  /// Computes the first due time of each schedule, and then at most one page of them in all.
+  /// Adds a batch of schedules. Computes the first scheduled time of each, and then at most one
+  /// page of times in total.
   public mutating func add(_ schedules: [ScheduleState]) {
     defer { calendar.forgetSchedules() }
     var cursors = Heap<Cursor>()
@@ -80,7 +81,7 @@ public struct Forecast: Sendable {
     }
     var found: [Item] = []
     while found.count <= size, var cursor = cursors.popMin() {
-      let (schedule, due) = (schedules[cursor.place], cursor.position.due)
+      let (schedule, due) = (schedules[cursor.index], cursor.position.due)
       let isSkipped = cursor.skipped.contains(due)
       let exclusion = calendar.stretch(of: schedule, from: due).cause
       found.append(Item(due: due, schedule: schedule, isSkipped: isSkipped, exclusion: exclusion))
@@ -103,7 +104,7 @@ public struct Forecast: Sendable {
     let position = Position(due: due, schedule: schedule.id)
     guard admits(position) else { return nil }
     let skipped = calendar.requestedSkips(of: schedule, in: first...horizon)
-    var cursor = Cursor(position: position, place: index, skipped: Set(skipped))
+    var cursor = Cursor(position: position, index: index, skipped: Set(skipped))
     guard schedule.runs > 0 else { return cursor }
     var used = schedule.fired + UInt64(schedule.buffered.count { $0.standsFor > 0 })
     if first <= passed {
@@ -115,7 +116,7 @@ public struct Forecast: Sendable {
     return cursor
   }
 
-  /// The result, once all schedules are added.
+  /// Returns the page. Call this after all schedules have been added.
   public mutating func page() -> (items: [Item], hasMore: Bool) {
     var page = Array(items.prefix(size))
     for index in page.indices {
@@ -127,7 +128,8 @@ public struct Forecast: Sendable {
 }
 
 extension ScheduleState {
-  /// What `decided` will be at the end of its pause, or would be if it became active now.
+  /// Returns the value that `decided` will have when the schedule's pause ends, or would have if
+  /// the schedule became active now.
   func decidedOnceActive(now: Instant) -> Instant {
     isActive ? decided : max(decided, resumption.map { $0 - .microseconds(1) } ?? now)
   }

@@ -2,30 +2,31 @@ public import Cron
 public import StateMachine
 public import Units
 
-/// The times at which one schedule will run, from the calendar that fires it.
+/// The upcoming runs of one schedule, computed by the same calendar that fires them.
 public struct SchedulePreview: Sendable {
   public struct Run: Sendable {
-    /// Its due time, with the wall time.
+    /// The scheduled time, with its wall time.
     public var time: PreviewEntry
-    /// What a transition of the zone did to it.
+    /// A note on how a clock change affects this run.
     public var note: String
   }
 
   public private(set) var runs: [Run] = []
-  /// Due times up to the last run that are left out on request.
+  /// The scheduled times up to the last run that a user asked to skip.
   public private(set) var skipped: [Instant] = []
-  /// Of due times that are excluded in a row, the first, up to the last run.
+  /// The first time of each series of consecutive excluded times, up to the last run.
   public private(set) var excluded: [(due: Instant, cause: Exclusions.Cause)] = []
-  /// Whether the search for the next run was given up.
+  /// Whether the search for the next run stopped at its limit.
   public private(set) var isCutShort = false
-  /// Whether no run follows the last one.
+  /// Whether the schedule has no runs after the last one listed.
   public private(set) var ends = false
-  /// How much later than its expression the schedule is due.
+  /// The delay after the expression's times at which the schedule fires.
   public let shift: TimeSpan
 
   /// - Parameters:
-  ///   - after: exclusive. Times that are decided are shown as they were due, and use up no run.
-  ///   - frozenUntil: due times from `now` until then are left out by a freeze.
+  ///   - after: The start of the preview (exclusive). Times that are already decided are listed as
+  ///     scheduled, and do not count against the limit of runs.
+  ///   - frozenUntil: The end of a freeze, which omits the scheduled times from `now` until then.
   public init(
     of schedule: ScheduleState, in zone: Zone, after: Instant, count: Int, now: Instant,
     frozenUntil: Instant = .epoch, bundle: ZoneBundle? = nil
@@ -59,7 +60,8 @@ public struct SchedulePreview: Sendable {
         continue
       } else if let cause = calendar.stretch(of: schedule, from: due).cause {
         excluded.append((due, cause))
-        // No further than the leader looks: a calendar of all days would be walked for centuries.
+        // Search no further than the leader does. A calendar that excludes every day would
+        // otherwise be walked for centuries.
         let bound = min(limit, calendar.work + DueCalendar.maxWork)
         let run = calendar.nextRun(of: schedule, after: due, maxWork: bound - calendar.work)
         guard run != .distantFuture else {

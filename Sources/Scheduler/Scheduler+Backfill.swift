@@ -2,8 +2,9 @@ public import StateMachine
 public import Units
 
 extension Scheduler {
-  /// The next due times of a backfill, by the schedule as it is defined at present.
-  /// - Parameter schedule: nil if it is gone. Apply then ends the operation.
+  /// Returns the next step of a backfill, with scheduled times from the schedule's current
+  /// definition.
+  /// - Parameter schedule: Nil if the schedule was deleted. Apply then ends the operation.
   public mutating func step(
     of operation: OperationRecord, _ schedule: ScheduleState?, maximum: Int, zones: ZoneState
   ) -> OperationStepCommand {
@@ -29,9 +30,10 @@ extension Scheduler {
     return step
   }
 
-  /// The number of due times from `start` up to but without `end`. It costs about as much as the range
-  /// has days, and may decode the zone data, so it is not for the event loop.
-  /// - Returns: nil if the range has too many windows.
+  /// Counts the scheduled times from `start` up to but not including `end`. The cost is roughly
+  /// linear in the number of days, and the zone data may have to be decoded, so do not call this on
+  /// the event loop.
+  /// - Returns: Nil if the range contains too many exclusion windows.
   public static func countDueTimes(
     of schedule: ScheduleState, from start: Instant, before end: Instant, zones: ZoneState
   ) -> (runs: UInt64, excluded: UInt64)? {
@@ -43,7 +45,8 @@ extension Scheduler {
     return survey.next < end ? nil : (survey.runs.count, survey.excluded.count)
   }
 
-  /// The due times up to `now` that are neither decided nor excluded. Not for the event loop.
+  /// Counts the scheduled times up to `now` that are neither decided nor excluded. This is too slow
+  /// for the event loop.
   public mutating func countUndecided(of schedules: [ScheduleState], now: Instant, zones: ZoneState)
     -> UInt64
   {

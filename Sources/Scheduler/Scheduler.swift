@@ -2,37 +2,38 @@ import Cron
 public import StateMachine
 public import Units
 
-/// Decides which commands the leader proposes because of the time that has passed.
+/// Decides which commands the leader proposes as time passes.
 ///
-/// The result depends only on the state and the time. The scheduler stores nothing but parsed
-/// expressions and zones, which a new leader parses again. Every command names the inputs of its
-/// computation, so that a late or repeated one is void.
+/// The result depends only on the state and the time. The scheduler stores nothing except parsed
+/// expressions and zones, which a new leader parses again. Every command includes the inputs from
+/// which it was computed, so that a late or repeated command has no effect.
 public struct Scheduler: Sendable {
   var calendar = DueCalendar()
 
-  /// The most due times that one call decides, so that an entry stays small.
+  /// The maximum number of scheduled times that one call decides, which keeps log entries small.
   static let maxDecisions = 1_024
-  /// The most due times of one schedule that one call fires if they are late but not yet missed.
+  /// The maximum number of late, but not yet missed, times of one schedule that one call fires.
   static let maxLate = 64
-  /// The most queues whose next window one call computes.
+  /// The maximum number of queues for which one call computes the next window.
   private static let maxPlans = 64
 
   public init() {}
 
   /// The commands to propose, and the time of the next call.
   public struct Decisions: Sendable {
-    /// In the order in which they have to be in the log.
+    /// The commands, in the order in which they must appear in the log.
     public var commands: [Command] = []
-    /// The stamped time at which something becomes due by itself. If it is not after `now`, the
-    /// next call follows as soon as these commands are applied. Nil if nothing waits for time.
+    /// The stamped time at which something next becomes due, or nil if nothing is waiting for a
+    /// time. If it is not after `now`, the next call should follow as soon as these commands are
+    /// applied.
     public var wakeUp: Instant?
   }
 
   /// - Parameters:
-  ///   - now: the time that the next entry will be stamped with, or earlier.
-  ///   - fires: false while the leader's clock is wrong. Then no due time is decided, while delays
-  ///     and deadlines continue by the median of the other clocks. A machine that is held decides
-  ///     no due time either.
+  ///   - now: A time no later than the stamp that the next entry will get.
+  ///   - fires: False while the leader's clock is wrong. No scheduled time is decided then, but
+  ///     delays and deadlines continue, based on the median of the other nodes' clocks. No
+  ///     scheduled time is decided while the state machine is held, either.
   public mutating func decide(
     about machine: StateMachine, now: Instant, fires: Bool
   ) -> Decisions {
@@ -61,7 +62,7 @@ public struct Scheduler: Sendable {
     }
   }
 
-  /// Computes the next due times of schedules that have none.
+  /// Computes the next scheduled time for schedules that do not have one yet.
   private mutating func compute(_ machine: StateMachine, _ decisions: inout Decisions) {
     guard machine.hasUncomputedSchedules else { return }
     let limit = calendar.work + DueCalendar.maxWork
@@ -73,7 +74,7 @@ public struct Scheduler: Sendable {
     decisions.commands.append(Command(CommandHeader(.setNextDue), body: command.encoded()))
   }
 
-  /// Decides the due times that have come, oldest first over all schedules.
+  /// Decides the scheduled times that have arrived, oldest first across all schedules.
   private mutating func decideDueTimes(
     _ machine: StateMachine, _ now: Instant, _ decisions: inout Decisions
   ) {
@@ -89,15 +90,17 @@ public struct Scheduler: Sendable {
       }
       for fire in fires[first...] { dueTimes += max(1, fire.madeUp.count) }
     }
-    // The fires of one schedule are already in order and stay so, because due times strictly grow.
+    // Sorting preserves the order of each schedule's commands, because its scheduled times strictly
+    // increase.
     fires.sort { $0.due != $1.due ? $0.due < $1.due : $0.schedule < $1.schedule }
     for fire in fires {
       decisions.commands.append(Command(CommandHeader(.fire), body: fire.encoded()))
     }
   }
 
-  /// The decisions for one schedule: all missed due times as one range, then each late one on its
-  /// own. A range ends where a freeze begins or ends, and the next call continues from there.
+  /// Decides the times of one schedule: first all missed times as one range, then each late time
+  /// individually. A range ends where a freeze begins or ends, and the next call continues from
+  /// there.
   private mutating func decideDueTimes(
     of schedule: ScheduleState, in machine: StateMachine, _ now: Instant,
     _ fires: inout [FireCommand]
@@ -105,7 +108,8 @@ public struct Scheduler: Sendable {
     guard var due = schedule.next, due <= now else { return }
     let zones = machine.zones.hash
     let oldest = max(now - schedule.lateness, machine.restore.choiceEnd)
-    // Each fire may count as one run. Apply ignores fires above the limit of runs.
+    // Each command may count as one run. Apply ignores commands beyond the schedule's limit of
+    // runs.
     var left =
       schedule.runs == 0
       ? Scheduler.maxLate : Int(clamping: schedule.runs - min(schedule.runs, schedule.fired))
@@ -127,7 +131,7 @@ public struct Scheduler: Sendable {
         FireCommand(
           schedule: schedule.id, number: schedule.number, zones: zones, due: due, through: due,
           count: 1,
-          // The stamped time may be late enough for this due time to count as missed.
+          // The entry may be stamped late enough for this time to count as missed.
           madeUp: schedule.catchUp == .all ? [due] : [], next: next))
       if let cause = calendar.stretch(of: schedule, from: due).cause {
         fires[fires.count - 1].excluded = .init(due...due, count: 1, calendar: cause.calendar)
@@ -139,7 +143,8 @@ public struct Scheduler: Sendable {
     }
   }
 
-  /// Combines all due times before `bound` into one range with a count, without listing them.
+  /// Combines all scheduled times before `bound` into one range with a count, without enumerating
+  /// them.
   private mutating func missed(
     _ schedule: ScheduleState, _ catchUp: CatchUpPolicy, _ zones: Hash128, from due: Instant,
     before bound: Instant, _ now: Instant
@@ -147,7 +152,8 @@ public struct Scheduler: Sendable {
     var survey = calendar.survey(schedule, from: due, before: bound, maxWork: DueCalendar.maxWork)
     let windowStart = now - schedule.catchUpWindow
     if survey.next < bound, due < windowStart, windowStart <= survey.last {
-      // Too many stretches for one range. It ends before the window, or both parts would catch up.
+      // There are too many stretches for one range. End the range before the catch-up window,
+      // because otherwise both parts would run missed times.
       survey = calendar.survey(
         schedule, from: due, before: windowStart, maxWork: DueCalendar.maxWork)
     }
@@ -166,7 +172,7 @@ public struct Scheduler: Sendable {
         times: skipped, newestOther: calendar.lastRun(of: schedule, in: runs, without: isSkipped))
     }
     guard catchUp == .all else { return command }
-    // The stamped time may be a little later than `now`, and apply refuses times older than the
+    // The entry may be stamped a little later than `now`, and apply rejects times older than the
     // window.
     let window = schedule.catchUpWindow - .milliseconds(100)
     var limit = min(Int(schedule.catchUpLimit), Scheduler.maxDecisions)
@@ -184,9 +190,10 @@ public struct Scheduler: Sendable {
     return command
   }
 
-  /// The next due times that change with another zone bundle, for a `ZonesCommand`; nil if the
-  /// bytes are not a bundle. The bundle has to be verified already. O(schedules), so it is not for
-  /// every turn of the event loop.
+  /// Returns the next scheduled times that would change with another zone bundle, for a
+  /// `ZonesCommand`. Returns nil if the bytes are not a bundle. The bundle must already be
+  /// verified. The cost is linear in the number of schedules, so do not call this on every turn of
+  /// the event loop.
   public static func moves(
     of machine: StateMachine, to bundle: Bytes
   ) -> [NextDue]? {

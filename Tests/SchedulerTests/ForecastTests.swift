@@ -91,7 +91,9 @@ extension SchedulingLeader {
     let items = try leader.forecast(from: leader.machine.time, until: time("2026-03-10T00:00:00Z"))
     #expect(items.map(\.due) == [time("2026-03-08T07:00:00Z"), time("2026-03-09T06:30:00Z")])
     #expect(
-      items.map(\.transition) == ["02:30 does not exist that day; fires right after the gap", ""])
+      items.map(\.transition) == [
+        "02:30 does not exist that day; runs right after the clock change", "",
+      ])
   }
 
   @Test func scanIsInBoundedPartsAndOutlivesChanges() throws {
