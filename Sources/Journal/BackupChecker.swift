@@ -2,7 +2,7 @@ public import Units
 
 /// A damaged part of a backup.
 public struct BackupDamage: Hashable, Sendable, CustomStringConvertible {
-  /// `header`, `file 000012.sst`, `trailer` or `whole`.
+  /// The damaged part: `header`, `trailer`, `whole`, or a file such as `file 000012.sst`.
   public var part: String
   /// The byte range in the backup.
   public var range: Range<UInt64>
@@ -22,24 +22,24 @@ public struct BackupDamage: Hashable, Sendable, CustomStringConvertible {
   }
 }
 
-/// Checks a backup while it is read or written, in pieces of any size: the header, every file's
-/// checksum, the trailer, and the checksum over everything. Keeps only the header and one block in
-/// memory.
+/// Verifies a backup while it is read or written, in pieces of any size. It checks the header, the
+/// checksum of each file, the trailer, and the overall checksum. Only the header and one block are
+/// kept in memory.
 public struct BackupChecker: Sendable {
   public private(set) var header: BackupHeader?
   public private(set) var damages: [BackupDamage] = []
-  /// Bytes checked so far.
+  /// The number of bytes checked so far.
   public private(set) var count: UInt64 = 0
-  /// Files whose checksum is right.
+  /// The number of files whose checksum matched.
   public private(set) var intactFiles = 0
 
   private enum Stage: Sendable {
     case header(Bytes)
     case file(Int, left: UInt64, CRC32C)
     case trailer(Bytes)
-    /// Nothing may follow.
+    /// The trailer has been read, so no more bytes may follow.
     case end
-    /// The header cannot be read, so the bytes after it cannot be interpreted.
+    /// The header is unreadable, so the bytes after it cannot be interpreted.
     case unreadable
   }
 
@@ -72,7 +72,7 @@ public struct BackupChecker: Sendable {
         stage = .trailer(had + piece)
         if had.count + piece.count == BackupTrailer.size { readTrailer(had + piece) }
       case .end:
-        damage("trailer", count, UInt64(rest.count), "bytes follow the trailer")
+        damage("trailer", count, UInt64(rest.count), "unexpected data after the trailer")
         count += UInt64(rest.count)
         stage = .unreadable
         return
@@ -83,21 +83,27 @@ public struct BackupChecker: Sendable {
     }
   }
 
-  /// Ends the check and returns all damage; empty for a whole backup.
+  /// Ends the check and returns all damage found. The result is empty for an intact backup.
   public mutating func finish() -> [BackupDamage] {
     switch stage {
     case .header(let had):
-      damage("header", 0, count, "the file ends within it, after \(had.count) bytes")
+      damage(
+        "header", 0, count, "the backup is truncated inside the header, after \(had.count) bytes")
     case .file(let index, let left, _):
       guard let file = header?.manifest.files[index] else { break }
       damage(
         BackupDamage.part(file: file.name), count - (file.size - left), file.size - left,
-        "the backup ends within it: \(left) of its \(file.size) bytes are missing, and "
-          + "\((header?.manifest.files.count ?? 0) - index - 1) files after it")
+        """
+        the backup is truncated inside this file: \(left) of its \(file.size) bytes and \
+        \((header?.manifest.files.count ?? 0) - index - 1) later files are missing
+        """)
     case .trailer(let had):
       damage(
         "trailer", count - UInt64(had.count), UInt64(had.count),
-        "the backup ends within it, after \(had.count) of \(BackupTrailer.size) bytes")
+        """
+        the backup is truncated inside the trailer, after \(had.count) of \(BackupTrailer.size) \
+        bytes
+        """)
     case .end, .unreadable: break
     }
     stage = .unreadable
@@ -148,7 +154,7 @@ public struct BackupChecker: Sendable {
     return piece
   }
 
-  /// Begins the file at `place`, or the trailer after the last file.
+  /// Begins the file at `index`, or the trailer if no file is left.
   private mutating func beginFile(_ index: Int) {
     let files = header?.manifest.files ?? []
     var index = index
@@ -166,7 +172,7 @@ public struct BackupChecker: Sendable {
       } else {
         damage(
           BackupDamage.part(file: file.name), count - file.size, file.size,
-          "it does not match its checksum")
+          "the contents do not match the file's checksum")
       }
     }
   }
@@ -179,16 +185,16 @@ public struct BackupChecker: Sendable {
       if trailer.length != start {
         damage(
           "trailer", start, UInt64(BackupTrailer.size),
-          "it stands after \(start) bytes and says \(trailer.length)")
+          "the trailer follows \(start) bytes, but records a length of \(trailer.length)")
       } else if trailer.hash != hash.value && damages.isEmpty {
-        damage("whole", 0, start, "it does not match the trailer's checksum")
+        damage("whole", 0, start, "the contents do not match the checksum in the trailer")
       }
     } catch {
       damage("trailer", start, UInt64(BackupTrailer.size), error.reason)
     }
   }
 
-  /// The trailer that belongs after the bytes so far; nil unless the last file has just ended.
+  /// The trailer for the bytes so far. Nil unless the last file has just ended.
   public var trailer: BackupTrailer? {
     guard case .trailer(let had) = stage, had.isEmpty else { return nil }
     return BackupTrailer(length: count, hash: hash.value)

@@ -1,23 +1,23 @@
 public import Units
 
-/// The header of a backup: its origin, its time and its contents. A backup is one file,
+/// The header of a backup, which describes its origin, time and contents. A backup is one file,
 /// `*.carillon`, in a format that should still be readable in ten years:
 ///
 ///     0     magic "CARILBAK"                                        8
 ///     8     format version                                        u32
-///    12     N, the bytes of the fields                            u32
+///    12     N, the size of the fields                             u32
 ///    16     fields, each: tag u16, length u32, bytes; tags ascend
-///    16+N   CRC32C of all before                                  u32
-///    20+N   the files of the snapshot, in the order of its manifest, nothing between them
+///    16+N   CRC32C of all preceding bytes                         u32
+///    20+N   the files of the snapshot, in the order of its manifest, without padding
 ///    end-36 `BackupTrailer`
 ///
-/// Little-endian. A reader skips a field whose tag it does not know. If the tag's highest bit is
-/// set, it must refuse the backup instead.
+/// Integers are little-endian. A reader skips a field with an unknown tag, unless the tag's highest
+/// bit is set, in which case it must reject the backup.
 ///
 /// | tag | field |
 /// | --- | --- |
 /// | 1 | cluster: high u64, low u64 |
-/// | 2 | node that it was taken at u64, its name |
+/// | 2 | id of the node that took the backup u64, then its name |
 /// | 3 | wall clock of that node i64 µs, stamped time of the state i64 µs |
 /// | 4 | version of the software |
 /// | 5 | machine version u32 |
@@ -26,7 +26,7 @@ public import Units
 public struct BackupHeader: Hashable, Sendable {
   /// The number of objects of one type in the state.
   public struct Total: Hashable, Sendable {
-    /// `jobs`; at most 255 bytes.
+    /// The name of the type, such as `jobs`. At most 255 bytes.
     public var name: String
     public var count: UInt64
 
@@ -38,23 +38,24 @@ public struct BackupHeader: Hashable, Sendable {
 
   public var cluster: ClusterID
   public var node: NodeID
-  /// At most 1,024 bytes.
+  /// The name of the node that took the backup. At most 1,024 bytes.
   public var nodeName: String
   /// The time on the node's clock when the backup was taken.
   public var taken: Instant
-  /// The time stamp of the last entry in the state.
+  /// The timestamp of the last entry in the state.
   public var stateTime: Instant
-  /// At most 1,024 bytes.
+  /// The release that wrote the backup. At most 1,024 bytes.
   public var software: String
-  /// The version of the state's records. A program that knows only lower versions cannot use them.
+  /// The version of the state's records. A program that supports only lower versions cannot use
+  /// them.
   public var machineVersion: UInt32
   public var totals: [Total]
-  /// With the id of a key, it names the total of the secrets that this key seals.
+  /// This prefix plus a key id names the total that counts the secrets sealed with that key.
   public static let secretKeyPrefix = "secrets."
   public var manifest: SnapshotManifest
 
   public static let formatVersion: UInt32 = 1
-  /// The most bytes that the fields may have.
+  /// The maximum size of all fields together, in bytes.
   public static let fieldLimit = 64 << 20
   /// The number of bytes that `length(of:)` needs.
   public static let prefixSize = 16
@@ -76,7 +77,7 @@ public struct BackupHeader: Hashable, Sendable {
     self.manifest = manifest
   }
 
-  /// The size of the whole backup, given the size of its header.
+  /// Returns the size of the whole backup, given the size of its header.
   public func archiveSize(headerSize: Int) -> UInt64 {
     UInt64(headerSize) + manifest.totalSize + UInt64(BackupTrailer.size)
   }
@@ -121,30 +122,32 @@ public struct BackupHeader: Hashable, Sendable {
 
   // MARK: Decoding
 
-  /// The size of the header that begins with these `prefixSize` bytes.
+  /// Returns the size of the header that begins with these `prefixSize` bytes.
   public static func length(of prefix: ArraySlice<UInt8>) throws(DecodingFailure) -> Int {
     var reader = ByteReader(prefix)
     guard let magic = reader.take(8), magic.elementsEqual(BackupHeader.magic),
       let version = reader.littleEndian(UInt32.self),
       let length = reader.littleEndian(UInt32.self)
-    else { throw DecodingFailure("this is no backup: it does not begin as one") }
+    else { throw DecodingFailure("the file does not begin with a Carillon backup header") }
     guard version == formatVersion else {
       throw DecodingFailure(
-        "the backup is of format \(version), and this program knows format \(formatVersion): "
-          + "take a newer program")
+        """
+        the backup has format \(version), but this release only supports format \
+        \(formatVersion): use a newer release
+        """)
     }
     guard Int(length) <= fieldLimit else {
       throw DecodingFailure(
-        "the header says that it has \(length) bytes, \(fieldLimit) are allowed")
+        "the header declares \(length) bytes, which exceeds the limit of \(fieldLimit)")
     }
     return prefixSize + Int(length) + 4
   }
 
-  /// - Parameter bytes: the header and nothing else.
+  /// - Parameter bytes: Exactly the bytes of the header.
   public init(decoding bytes: Bytes) throws(DecodingFailure) {
     let length = try BackupHeader.length(of: bytes.prefix(BackupHeader.prefixSize))
     guard bytes.count == length else {
-      throw DecodingFailure("the header has \(bytes.count) bytes and says that it has \(length)")
+      throw DecodingFailure("the header has \(bytes.count) bytes, but declares \(length)")
     }
     var checksum = CRC32C()
     checksum.update(bytes[..<(length - 4)])
@@ -161,8 +164,10 @@ public struct BackupHeader: Hashable, Sendable {
       else { throw DecodingFailure("the header's fields are malformed after field \(last)") }
       guard tag <= 7 || tag & BackupHeader.requiredTagBit == 0 else {
         throw DecodingFailure(
-          "the header has field \(tag), which must be understood and is not known here: "
-            + "take a newer program")
+          """
+          the header has a mandatory field (\(tag)) that this release does not support: use a \
+          newer release
+          """)
       }
       fields[tag] = body
       last = tag
@@ -172,7 +177,9 @@ public struct BackupHeader: Hashable, Sendable {
 
   private init(_ fields: [UInt16: ArraySlice<UInt8>]) throws(DecodingFailure) {
     func reader(_ tag: UInt16) throws(DecodingFailure) -> ByteReader {
-      guard let body = fields[tag] else { throw DecodingFailure("the header lacks field \(tag)") }
+      guard let body = fields[tag] else {
+        throw DecodingFailure("field \(tag) is missing from the header")
+      }
       return ByteReader(body)
     }
     func malformed(_ tag: UInt16) -> DecodingFailure {
@@ -214,14 +221,14 @@ public struct BackupHeader: Hashable, Sendable {
   }
 }
 
-/// The end of a backup; without it the backup is incomplete.
+/// The last bytes of a backup. A backup without a trailer is incomplete.
 ///
 ///     0  magic "CARILEND"              8
-///     8  bytes of all before         u64
-///    16  `BackupHash` of them        u64 u64
+///     8  size of all before it       u64
+///    16  `BackupHash` of those bytes  u64 u64
 ///    32  CRC32C of 0..<32            u32
 ///
-/// Little-endian.
+/// Integers are little-endian.
 public struct BackupTrailer: Hashable, Sendable {
   public var length: UInt64
   public var hash: Hash128
@@ -287,7 +294,7 @@ public struct BackupHash: Sendable {
     rest.append(contentsOf: bytes)
   }
 
-  /// Adds `block` to the chain. `left` of the counted bytes come after it.
+  /// Adds `block` to the chain. `left` is the number of bytes in `count` that come after the block.
   private mutating func link(_ block: ArraySlice<UInt8>, before left: Int) {
     let own = Hash128(of: block, seed: count - UInt64(left))
     var link: Bytes = []
@@ -295,7 +302,7 @@ public struct BackupHash: Sendable {
     chain = Hash128(of: link)
   }
 
-  /// The checksum of the bytes so far; more may follow.
+  /// The checksum of the bytes so far. More bytes may still be added.
   public var value: Hash128 {
     guard !rest.isEmpty else { return chain }
     var copy = self

@@ -9,14 +9,14 @@ public import Units
 ///     80  zero                12
 ///     92  CRC32C of log id and bytes 0..<92
 ///
-/// A slot is written only after its record's sync has returned, so every record in the ring was
-/// durable once. If such a record, or an earlier one, is unreadable in the log, it is damaged and
-/// not a torn tail. If only its header is damaged, the copy says where the next record begins. The
-/// ring is used for nothing else; a lost one is created again.
+/// A slot is written only after the sync of its record has returned, so every record in the ring
+/// was once durable. If such a record, or an earlier one, is unreadable in the log, that is damage
+/// and not a torn tail. If only the record's header is damaged, the copy shows where the next
+/// record begins. The ring has no other purpose, and is recreated if it is lost.
 public enum HeaderRing {
   public static let slotSize = 96
 
-  /// One slot.
+  /// A copy of one record header, with the record's location.
   public struct Slot: Hashable, Sendable {
     public var header: RecordHeader
     public var segment: SegmentName
@@ -28,7 +28,7 @@ public enum HeaderRing {
       self.offset = offset
     }
 
-    /// Appends the 96 bytes.
+    /// Appends the slot's 96-byte encoding.
     public func append(to bytes: inout Bytes, log: UInt64) {
       let start = bytes.count
       header.append(to: &bytes, segment: segment, offset: offset)
@@ -47,8 +47,8 @@ public enum HeaderRing {
     return CRC32C(bytes)
   }
 
-  /// Decodes every whole slot of a log, by sequence. `salts` are those of the existing segments;
-  /// slots of other segments count only for the highest sequence.
+  /// Decodes all intact slots of a log, keyed by sequence. `salts` holds the salts of the existing
+  /// segments. Slots of other segments contribute only to the highest sequence.
   static func decode(
     _ bytes: Bytes, log: UInt64, salts: [UInt64: UInt64]
   ) -> (slots: [UInt64: Slot], highest: UInt64) {
@@ -58,7 +58,7 @@ public enum HeaderRing {
     var start = 0
     while start + slotSize <= bytes.count {
       defer { start += slotSize }
-      // Never written, like most slots of a new ring.
+      // This slot was never written, like most slots of a new ring.
       if bytes.word32(at: start) == 0 { continue }
       var checksum = seed
       checksum.update(bytes[start..<start + 92])

@@ -1,13 +1,13 @@
 public import Units
 
-/// An entry as it is stored, without its payload. `Raft.EntryHeader` differs in `kind`: a log may
-/// hold kinds of a newer build, with which this build refuses to start.
+/// A stored log entry without its payload. Unlike `Raft.EntryHeader`, it keeps `kind` as a raw
+/// number, because a log may contain kinds from a newer build. This build then refuses to start.
 public struct JournalEntryHeader: Hashable, Sendable, CustomStringConvertible {
   public var term: Term
   public var index: LogIndex
-  /// The number of a `Raft.EntryKind`.
+  /// The raw value of a `Raft.EntryKind`.
   public var kind: UInt8
-  /// Payload bytes.
+  /// The size of the payload in bytes.
   public var size: UInt32
 
   public init(term: Term, index: LogIndex, kind: UInt8, size: UInt32) {
@@ -19,7 +19,7 @@ public struct JournalEntryHeader: Hashable, Sendable, CustomStringConvertible {
 
   public var position: LogPosition { LogPosition(term: term, index: index) }
 
-  public var description: String { "\(index)/\(term) kind \(kind), \(size) bytes" }
+  public var description: String { "\(index)/\(term) (kind \(kind), \(size) bytes)" }
 }
 
 /// An entry with its payload.
@@ -41,22 +41,22 @@ public struct JournalEntry: Hashable, Sendable {
   }
 }
 
-/// Changes to the log that become durable together: one `Raft.Persist`, or changes of the node's
-/// own.
+/// Changes to the log that become durable together. They come from one `Raft.Persist`, or from the
+/// node itself.
 ///
-/// The parts take effect in the order of the fields. After a crash the log has a batch whole or not
-/// at all.
+/// The parts take effect in the order of the fields. After a crash, the log contains either all of
+/// a batch or none of it.
 public struct LogBatch: Hashable, Sendable {
-  /// Removes every entry; the log continues after this position, because a snapshot replaced the
-  /// entries. The hard state stays.
+  /// Removes every entry because a snapshot has replaced them. The log continues after this
+  /// position, and the hard state is kept.
   public var reset: LogPosition?
   /// The new term and vote.
   public var hardState: HardState?
   /// Removes every entry from this index on.
   public var truncateFrom: LogIndex?
-  /// Consecutive entries; the first follows the last one in the log.
+  /// Consecutive entries to append. The first must directly follow the last entry in the log.
   public var entries: [JournalEntry]
-  /// Payloads fetched again for entries that were damaged at the start. Each must match the
+  /// Refetched payloads for entries that were found damaged at startup. Each must match the
   /// checksum in the entry's header.
   public var repaired: [JournalEntry]
   /// Compacts the log up to and including this position, which must be in the log.
@@ -80,7 +80,8 @@ public struct LogBatch: Hashable, Sendable {
       && repaired.isEmpty && compactUpTo == nil
   }
 
-  /// Payload bytes plus 64 for each record; queues limit this number. O(entries).
+  /// The size that counts against queue limits: the payload bytes plus 64 for each record.
+  /// O(entries).
   public var byteCount: Int {
     var count = 64 * (4 + entries.count + repaired.count)
     for entry in entries { count += entry.payload.count }

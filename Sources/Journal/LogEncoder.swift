@@ -1,7 +1,7 @@
 public import Units
 
-/// Encodes batches into the bytes of one write to one segment. It keeps what links the records: the
-/// sequence, the chain and the last synced sequence.
+/// Encodes batches into the bytes of one write to one segment. It tracks the values that link
+/// records together: the sequence, the chain and the last synced sequence.
 public struct LogEncoder: Sendable {
   /// The segment that is being written.
   public private(set) var segment: SegmentName
@@ -31,21 +31,23 @@ public struct LogEncoder: Sendable {
     self.syncedUpTo = syncedUpTo
   }
 
-  /// Continues in another segment; `buffer` must be empty.
+  /// Continues in another segment. `buffer` must be empty.
   public mutating func begin(_ segment: SegmentName) {
-    precondition(buffer.isEmpty, "\(buffer.count) bytes for segment \(self.segment.number) remain")
+    precondition(
+      buffer.isEmpty,
+      "\(buffer.count) bytes for segment \(self.segment.number) have not been written")
     self.segment = segment
     offset = SegmentHeader.span
   }
 
-  /// Empties `buffer`, which was written and synced.
+  /// Empties `buffer` after it has been written and synced.
   public mutating func synced() {
     syncedUpTo = sequence - 1
     buffer.removeAll(keepingCapacity: true)
     slots.removeAll(keepingCapacity: true)
   }
 
-  /// The bytes that `batch` takes in a segment.
+  /// Returns the number of bytes that `batch` occupies in a segment.
   public static func span(of batch: LogBatch) -> Int {
     var count = 0
     if batch.reset != nil { count += RecordHeader.size }
@@ -57,7 +59,7 @@ public struct LogEncoder: Sendable {
     return count
   }
 
-  /// Appends the records of `batch`. The last one is marked as its end.
+  /// Appends the records of `batch`, and flags the last one as the end of the batch.
   public mutating func append(_ batch: LogBatch) {
     var left =
       (batch.reset == nil ? 0 : 1) + (batch.hardState == nil ? 0 : 1)
@@ -98,10 +100,11 @@ public struct LogEncoder: Sendable {
     append(header, payload[...])
   }
 
-  /// Appends a record from an older segment and keeps its sequence, to write the tail again after a
-  /// start.
+  /// Appends a record from an older segment with its original sequence. This is used to rewrite the
+  /// tail after a restart.
   public mutating func appendAgain(_ record: RecordHeader, payload: ArraySlice<UInt8>) {
-    precondition(record.sequence == sequence, "record \(record.sequence) in place of \(sequence)")
+    precondition(
+      record.sequence == sequence, "expected record \(sequence), but got \(record.sequence)")
     append(record, payload)
   }
 

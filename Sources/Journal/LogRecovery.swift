@@ -1,16 +1,18 @@
 public import Units
 
-/// Decides after a start what of a log is valid: a pure function of the bytes of its files, which
-/// are passed in pieces.
+/// Decides at startup which part of a log is valid. The decision is a pure function of the bytes of
+/// the log's files, which are passed in pieces.
 ///
-/// Pass the headers of all segments and the ring, then each `wanted` segment whole, then call
-/// `finish`. The rule: let M be the highest sequence that any whole record header, segment header
-/// or ring slot reports as synced. A bad record above M is a torn tail, and the log is truncated at
-/// the start of its batch. A bad record at or below M is damage. If only its payload is bad, the
-/// entry is fetched again; if its header is bad and the ring has no copy, or if anything else is
-/// missing, the log is unreadable.
+/// Pass the headers of all segments and the ring, then the full contents of each `wanted` segment,
+/// and then call `finish`.
+///
+/// Let M be the highest sequence that any intact record header, segment header or ring slot reports
+/// as synced. A bad record above M is a torn tail, and the log is truncated at the start of that
+/// record's batch. A bad record at or below M is damage. If only its payload is bad, the entry is
+/// fetched again. If its header is bad and the ring has no copy, or if anything else is missing,
+/// the log is unreadable.
 public struct LogRecovery: Sendable {
-  /// A segment file: the number from its name, and its first 8,192 bytes.
+  /// A segment file, given as the number in its name and its first 8,192 bytes.
   public struct File: Sendable {
     public var number: UInt64
     public var header: Bytes
@@ -22,7 +24,7 @@ public struct LogRecovery: Sendable {
   }
 
   public enum Outcome: Sendable {
-    /// There is no segment: the log is to be created.
+    /// There are no segments, so a new log must be created.
     case empty
     case readable(Restored)
     case unreadable(RecoveryDecision.Damage)
@@ -34,25 +36,26 @@ public struct LogRecovery: Sendable {
     /// The state of the log before `end.tail`.
     public var replay: LogReplay
     public var segments: [SegmentHeader]
-    /// Numbers of files that are no longer part of the log, because a crash interrupted a
-    /// compaction.
+    /// The numbers of leftover segment files from a compaction that a crash interrupted. They are
+    /// no longer part of the log.
     public var stale: [UInt64]
     public var end: End
   }
 
-  /// How writing continues.
+  /// Where and how to continue writing.
   public struct End: Sendable {
-    /// Encodes the next record in the last segment, if `needsNewSegment` is false.
+    /// The encoder for the next record in the last segment. Valid only if `needsNewSegment` is
+    /// false.
     public var encoder: LogEncoder
-    /// Whether writing must continue in a new segment, which gets `header` and then `tail`. That is
-    /// so if the rest of the last segment holds discarded records, or records whose sync is not
-    /// proven and which may be only in the page cache.
+    /// Whether writing must continue in a new segment, which receives `header` and then `tail`.
+    /// This is the case if the rest of the last segment holds discarded records, or records that
+    /// are not proven to be synced and may exist only in the page cache.
     public var needsNewSegment: Bool
-    /// The header of that segment, with the state before `tail`; the caller fills in number and
-    /// salt.
+    /// The header of the new segment, with the state before `tail`. The caller fills in the number
+    /// and the salt.
     public var header: SegmentHeader
-    /// Whole records above M, with their positions in the last segment, which must be written
-    /// again.
+    /// The intact records above M, which must be rewritten, with their positions in the last
+    /// segment.
     public var tail: [Found]
   }
 
@@ -80,10 +83,11 @@ public struct LogRecovery: Sendable {
   public init(segments files: [File], ring: Bytes) {
     let sorted = files.sorted { $0.number < $1.number }
     guard let newest = sorted.last else {
-      // The first segment gets its name before the ring is created.
+      // The first segment gets its name before the ring is created, so a ring without a segment
+      // means lost data.
       if ring.contains(where: { $0 != 0 }) {
         damage = RecoveryDecision.Damage(
-          segment: 0, offset: 0, reason: "there is a header ring and no segment")
+          segment: 0, offset: 0, reason: "the header ring exists, but all segments are missing")
       }
       return
     }
@@ -102,7 +106,8 @@ public struct LogRecovery: Sendable {
       } else {
         damage = RecoveryDecision.Damage(
           segment: file.number, offset: 0,
-          reason: "neither copy of the segment's header is whole, or it is another log's")
+          reason:
+            "both copies of the segment header are damaged, or the segment belongs to another log")
         return
       }
     }
@@ -121,23 +126,30 @@ public struct LogRecovery: Sendable {
     chain = first.chain
   }
 
-  /// The number of the segment to pass next; nil if there is none, or if no further one matters.
+  /// The number of the segment to pass next, or nil if no more segments are needed.
   public var wanted: UInt64? {
     damage == nil && next < headers.count ? headers[next].name.number : nil
   }
 
-  /// Reads the whole segment that is `wanted`.
+  /// Reads the full contents of the `wanted` segment.
   public mutating func read(_ bytes: Bytes) {
     precondition(wanted != nil, "no segment is wanted")
     let header = headers[next]
     let successor = next + 1 < headers.count ? headers[next + 1] : nil
     next += 1
     guard header.sequence == sequence, header.chain == chain else {
-      return fail(header, 0, "begins at record \(header.sequence), and \(sequence) is next")
+      return fail(
+        header, 0,
+        """
+        the segment begins at record \(header.sequence), but does not continue the previous \
+        segment, after which record \(sequence) is expected
+        """)
     }
-    // A segment has its full length before it gets its name, so no crash makes it shorter.
+    // A segment has its full length before it gets its name, so a crash cannot leave it shorter.
     guard successor != nil || UInt64(bytes.count) >= header.size else {
-      return fail(header, bytes.count, "ends there, and had \(header.size) bytes once")
+      return fail(
+        header, bytes.count,
+        "the segment is truncated here, but its header declares \(header.size) bytes")
     }
     let end = successor.map { Int(truncatingIfNeeded: $0.previousEnd) }
     var offset = SegmentHeader.span
@@ -158,7 +170,8 @@ public struct LogRecovery: Sendable {
       }
     }
     if let end, end != offset {
-      return fail(header, offset, "its records end past byte \(end), where they should")
+      return fail(
+        header, offset, "the segment's records extend past their recorded end at byte \(end)")
     }
     endOffset = offset
     if end == nil { scan(bytes, of: header.name, from: offset) }
@@ -168,7 +181,7 @@ public struct LogRecovery: Sendable {
     damage = RecoveryDecision.Damage(segment: header.name.number, offset: offset, reason: reason)
   }
 
-  /// The next record's header, from its position in the segment or else from the ring.
+  /// Returns the header of the next record, from the segment or, failing that, from the ring.
   private func record(in bytes: Bytes, of segment: SegmentName, at offset: Int) -> RecordHeader? {
     if let record = RecordHeader(in: bytes, at: offset, segment: segment, offset: offset),
       record.sequence == sequence, record.chained(after: chain) == record.chain
@@ -194,8 +207,9 @@ public struct LogRecovery: Sendable {
     replay?.apply(item.record, isWhole: item.isWhole, segment: segment, offset: item.offset)
   }
 
-  /// Looks for whole headers after the last record that belongs to the log. Their synced sequence
-  /// counts, and they mean that the rest of the segment must not be written.
+  /// Looks for intact headers after the last record that belongs to the log. The synced sequences
+  /// that they report count towards M, and their presence means that the rest of the segment must
+  /// not be written to.
   private mutating func scan(_ bytes: Bytes, of segment: SegmentName, from start: Int) {
     let generation = segment.generation
     let low = UInt8(truncatingIfNeeded: generation)
@@ -211,13 +225,13 @@ public struct LogRecovery: Sendable {
     }
   }
 
-  /// Returns the decision.
+  /// Returns the outcome. Call this after all wanted segments have been read.
   public consuming func finish() -> Outcome {
     if let damage { return .unreadable(damage) }
     guard var replay, let last = headers.last else { return .empty }
-    precondition(next == headers.count, "\(headers.count - next) segments were not shown")
+    precondition(next == headers.count, "\(headers.count - next) segments have not been read")
     if synced >= sequence {
-      fail(last, endOffset, "record \(sequence) was synced once, and cannot be read")
+      fail(last, endOffset, "record \(sequence) was synced to disk, but is now unreadable")
       if let damage { return .unreadable(damage) }
     }
     let kept = keptCount()
@@ -225,7 +239,7 @@ public struct LogRecovery: Sendable {
       return .unreadable(
         RecoveryDecision.Damage(
           segment: last.name.number, offset: endOffset,
-          reason: "the end of a batch that was synced once cannot be read"))
+          reason: "a batch was synced to disk, but its end is now unreadable"))
     }
     let isTorn = hasDiscardedRecords || kept < found.count
     var before: LogReplay?
@@ -272,9 +286,9 @@ public struct LogRecovery: Sendable {
           needsNewSegment: isTorn || !tail.isEmpty, header: header, tail: tail)))
   }
 
-  /// How many records of the last segment are valid: all whole batches before the first bad payload
-  /// above M. A batch with any record at or below M was synced completely. Nil if such a batch
-  /// lacks its end.
+  /// Returns the number of valid records in the last segment: all complete batches before the first
+  /// bad payload above M. A batch with any record at or below M was synced completely, so the
+  /// result is nil if such a batch lacks its end.
   private mutating func keptCount() -> Int? {
     var start = 0
     for (index, item) in found.enumerated() where item.record.closesBatch {

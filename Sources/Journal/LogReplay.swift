@@ -3,13 +3,13 @@ public import Units
 /// The location of an entry on disk.
 public struct EntryLocation: Hashable, Sendable {
   public var header: JournalEntryHeader
-  /// CRC32C of the payload, from the entry's header.
+  /// The CRC32C of the payload, from the entry's header.
   public var checksum: UInt32
   /// Whether the payload on disk does not match `checksum`.
   public var isDamaged: Bool
-  /// The segment with the entry's own record, which must be kept as long as the entry.
+  /// The segment that holds the entry's original record. It must be kept as long as the entry.
   public var home: UInt64
-  /// The segment with the payload; differs from `home` after a repair.
+  /// The segment that holds the payload. It differs from `home` after a repair.
   public var segment: UInt64
   /// The offset of the payload in `segment`.
   public var offset: Int
@@ -27,25 +27,26 @@ public struct EntryLocation: Hashable, Sendable {
   }
 }
 
-/// The state of the log after a sequence of records. Only this type defines what each kind of
-/// record means. The writer keeps one to know what the log holds; recovery builds a new one.
+/// The state of the log after a sequence of records. This type is the only place that defines what
+/// each kind of record means. The writer keeps an instance to track the log's contents, and
+/// recovery builds a new one.
 ///
 /// Invariant: `entries` are consecutive and end at `last`.
 public struct LogReplay: Sendable {
   public private(set) var hardState: HardState
   public private(set) var base: LogPosition
   public private(set) var last: LogPosition
-  /// May begin before `base.index + 1` only within `apply`.
+  /// The entries of the log. They may begin before `base.index + 1` only during `apply`.
   public private(set) var entries: [EntryLocation] = []
 
-  /// The state before the first record of a segment.
+  /// Creates the state before the first record of a segment.
   public init(_ header: SegmentHeader) {
     hardState = header.hardState
     base = header.base
     last = header.last
   }
 
-  /// The entry at `index`, if the log has it. O(1).
+  /// Returns the location of the entry at `index`, or nil if the log does not have it. O(1).
   public func location(of index: LogIndex) -> EntryLocation? {
     guard let slot = slot(of: index) else { return nil }
     return entries[slot]
@@ -57,9 +58,9 @@ public struct LogReplay: Sendable {
     return slot >= 0 && slot < entries.count ? slot : nil
   }
 
-  /// Applies a record whose header is at `offset` of `segment`; `isWhole` says whether its payload
-  /// matches its checksum. Returns the reason if the record cannot follow the earlier ones. O(1),
-  /// but O(entries) for a compaction.
+  /// Applies a record whose header is at `offset` in `segment`. `isWhole` says whether its payload
+  /// matches its checksum. Returns an error message if the record cannot follow the earlier ones,
+  /// and nil otherwise. O(1), or O(entries) for a compaction.
   @discardableResult
   public mutating func apply(
     _ record: RecordHeader, isWhole: Bool, segment: UInt64, offset: Int
@@ -70,7 +71,7 @@ public struct LogReplay: Sendable {
         term: record.term, vote: record.hasVote ? NodeID(record.index.rawValue) : nil)
     case .entry:
       guard record.index == last.index.next() else {
-        return "entry \(record.position) follows entry \(last)"
+        return "entry \(record.position) is out of order after entry \(last)"
       }
       last = record.position
       entries.append(
@@ -91,7 +92,7 @@ public struct LogReplay: Sendable {
     case .compact: return compact(upTo: record.position)
     case .reset:
       guard record.index.rawValue <= SegmentHeader.maxCounter else {
-        return "a reset to \(record.position), which no log reaches"
+        return "a reset record has the impossible position \(record.position)"
       }
       entries.removeAll()
       base = record.position
@@ -102,13 +103,14 @@ public struct LogReplay: Sendable {
 
   private mutating func truncate(from index: LogIndex) -> String? {
     guard index > base.index else {
-      return "truncation from \(index), and the log begins at \(base)"
+      return "a truncation from index \(index) reaches back before the start of the log at \(base)"
     }
     guard index <= last.index else { return nil }
     if let slot = slot(of: index) {
       entries.removeLast(entries.count - slot)
     } else {
-      // These entries were in segments that are gone, which a later compaction record allows.
+      // These entries were in segments that have been removed, which a later compaction record
+      // permits.
       entries.removeAll()
     }
     if let entry = entries.last {
@@ -123,12 +125,14 @@ public struct LogReplay: Sendable {
   private mutating func compact(upTo position: LogPosition) -> String? {
     guard position.index >= base.index else { return nil }
     guard position.index <= last.index else {
-      return "compaction up to \(position), and \(last) is last"
+      return "a compaction up to \(position) reaches past the last entry \(last)"
     }
     if let slot = slot(of: position.index) {
       guard entries[slot].header.term == position.term else {
-        return "compaction up to \(position), where the entry is of term "
-          + "\(entries[slot].header.term)"
+        return """
+          a compaction up to \(position) does not match that entry's term \
+          \(entries[slot].header.term)
+          """
       }
       entries.removeFirst(slot + 1)
     }
@@ -137,10 +141,14 @@ public struct LogReplay: Sendable {
     return nil
   }
 
-  /// Describes a gap between `base` and the first entry; nil if there is none.
+  /// A description of the gap between `base` and the first entry, or nil if there is no gap.
   public var gap: String? {
     let next = entries.first?.header.index ?? last.index.next()
     return next == base.index.next()
-      ? nil : "the log begins after \(base), and its first entry is \(next)"
+      ? nil
+      : """
+      entries are missing: the log should continue after \(base), but its first entry is \
+      \(next)
+      """
   }
 }

@@ -6,28 +6,29 @@ public import Units
 ///     8  format version           u32
 ///    12  1 if wiped, else zero    u32
 ///    16  cluster id, high, low    u64 u64   (both zero: not yet in a cluster)
-///    32  node id                  u64       (zero: not yet given)
+///    32  node id                  u64       (zero: not yet assigned)
 ///    40  incarnation              u64
 ///    48  CRC32C of bytes 0..<48   u32
 ///    52  zero                     u32
 ///
-/// All little-endian. The file holds two copies, the second at byte 4096; the first whole one
-/// counts.
+/// Integers are little-endian. The file holds two copies, the second at byte 4096. The first intact
+/// copy is used.
 public struct NodeIdentity: Hashable, Sendable {
-  /// `ClusterID.none` until the node has founded or joined.
+  /// The cluster's id, or `ClusterID.none` until the node has founded or joined a cluster.
   public var cluster: ClusterID
-  /// Zero until the node has founded or joined.
+  /// The node's id, or zero until the node has founded or joined a cluster.
   public var node: NodeID
-  /// Drawn at random when the directory was created.
+  /// A random number that was chosen when the directory was created.
   public var incarnation: Incarnation
-  /// Whether the data of an earlier incarnation was set aside and no cluster has admitted this one
-  /// yet. Anything else in the directory is then worthless. Such a node never founds a cluster; if
-  /// `cluster` is known, it may join only that one.
+  /// Whether the data of an earlier incarnation was set aside and no cluster has admitted this
+  /// incarnation yet. Any other data in the directory is then obsolete. A wiped node never founds a
+  /// cluster, and if `cluster` is known, it may join only that cluster.
   public var isWiped: Bool
 
-  /// The version of the whole data directory's layout; any other one is refused.
+  /// The version of the data directory's layout. Any other version is rejected.
   ///
-  /// 2: the log's id is its node's incarnation, and the pointer to the state contains it.
+  /// In version 2, the log's id is the incarnation of its node, and the state pointer contains that
+  /// incarnation too.
   public static let formatVersion: UInt32 = 2
   static let magic = Array("CARILLID".utf8)
   static let copySize = 56
@@ -42,7 +43,7 @@ public struct NodeIdentity: Hashable, Sendable {
     self.isWiped = isWiped
   }
 
-  /// The whole file.
+  /// Returns the contents of the file.
   public func encoded() -> Bytes {
     var copy = NodeIdentity.magic
     copy.append(littleEndian: NodeIdentity.formatVersion)
@@ -57,14 +58,14 @@ public struct NodeIdentity: Hashable, Sendable {
     return copy + gap + copy
   }
 
-  /// - Throws: `DecodingFailure` if neither copy is whole, or if another version wrote them.
+  /// - Throws: `DecodingFailure` if both copies are damaged, or if they have an unsupported format.
   public init(decoding bytes: Bytes) throws(DecodingFailure) {
     if let identity = try NodeIdentity.copy(in: bytes, at: 0) {
       self = identity
     } else if let identity = try NodeIdentity.copy(in: bytes, at: NodeIdentity.secondCopy) {
       self = identity
     } else {
-      throw DecodingFailure("neither copy of the identity matches its checksum")
+      throw DecodingFailure("both copies of the identity are damaged")
     }
   }
 
@@ -84,7 +85,10 @@ public struct NodeIdentity: Hashable, Sendable {
     else { return nil }
     guard version == formatVersion, flags <= 1 else {
       throw DecodingFailure(
-        "written in format \(version).\(flags), and this program knows format \(formatVersion)",
+        """
+        the identity has format \(version).\(flags), but this release only supports format \
+        \(formatVersion)
+        """,
         isForeignFormat: true)
     }
     return NodeIdentity(
@@ -93,10 +97,10 @@ public struct NodeIdentity: Hashable, Sendable {
   }
 }
 
-/// Why bytes could not be decoded.
+/// The reason why bytes could not be decoded.
 public struct DecodingFailure: Error, Hashable, Sendable, CustomStringConvertible {
   public var reason: String
-  /// The bytes are not damaged, but another version of the program wrote them.
+  /// Whether the bytes are intact, but were written by a release with another format.
   public var isForeignFormat: Bool
 
   public init(_ reason: String, isForeignFormat: Bool = false) {

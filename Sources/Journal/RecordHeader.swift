@@ -1,42 +1,42 @@
 public import Units
 
-/// The 64-byte header of every record in a segment. Little-endian; the payload follows, padded with
-/// zeros to a multiple of 8.
+/// The 64-byte header of every record in a segment. Integers are little-endian. The payload follows
+/// the header, padded with zeros to a multiple of 8.
 ///
 ///      0  generation       u32   low half of the segment's salt, never 0
 ///      4  type             u8    `Kind`
-///      5  flags            u8    bit 0: last record of its batch; bit 1: a vote is given
+///      5  flags            u8    bit 0: last record of its batch; bit 1: has a vote
 ///      6  entry kind       u8
 ///      7  zero             u8
 ///      8  group            u32
 ///     12  length           u32   payload bytes
-///     16  sequence         u64   1, 2, 3 ... over the life of the log; no gaps
+///     16  sequence         u64   1, 2, 3 ... across the whole log, without gaps
 ///     24  syncedUpTo       u64   highest sequence whose sync had returned when this was written
 ///     32  term             u64
 ///     40  index            u64   for a hard state: the vote
 ///     48  payload CRC32C   u32
-///     52  chain            u32   CRC32C of bytes 4..<52, continued from the record before
-///     56  place            u32   offset of this header in its segment, in units of 8 bytes
+///     52  chain            u32   CRC32C of bytes 4..<52, continued from the previous record
+///     56  position         u32   offset of this header in its segment, in units of 8 bytes
 ///     60  header CRC32C    u32   of salt, segment number and bytes 0..<60
 ///
-/// Flag bit 0 of its last record commits a batch: without that record the batch does not count. The
-/// salt is drawn at random for each use of a segment file. Records from an earlier use of the file,
-/// or payload bytes that look like a record, therefore fail the check. `syncedUpTo` counts records,
-/// not entries, so that it covers hard states and truncations too.
+/// A batch is committed by flag bit 0 of its last record, and is ignored without that record. The
+/// salt is chosen at random for each use of a segment file, so the check fails for records from an
+/// earlier use of the file and for payload bytes that look like a record. `syncedUpTo` counts
+/// records, not entries, so that it also covers hard states and truncations.
 public struct RecordHeader: Hashable, Sendable {
   public enum Kind: UInt8, Sendable, Hashable {
-    /// `term`, and the vote as `index` if flag bit 1 is set. Only `entry` and `repair` have a
-    /// payload.
+    /// The hard state: the term in `term`, and the vote in `index` if flag bit 1 is set. Only
+    /// `entry` and `repair` records have a payload.
     case hardState = 1
     /// An entry with its payload.
     case entry = 2
     /// Removes every entry from `index` on.
     case truncate = 3
-    /// The payload of entry `index`/`term`, fetched again.
+    /// The refetched payload of the entry `index`/`term`.
     case repair = 4
     /// Compacts the log up to and including `index`/`term`.
     case compact = 5
-    /// Removes every entry; the log continues after `index`/`term`.
+    /// Removes every entry. The log continues after `index`/`term`.
     case reset = 6
   }
 
@@ -63,10 +63,10 @@ public struct RecordHeader: Hashable, Sendable {
 
   public var position: LogPosition { LogPosition(term: term, index: index) }
 
-  /// Header, payload and padding.
+  /// The size of the record on disk: header, payload and padding.
   public var span: Int { RecordHeader.size + (Int(length) + 7) & ~7 }
 
-  /// The chain value after this record, given the previous one.
+  /// Returns the chain value after this record, given the previous value.
   func chained(after previous: UInt32) -> UInt32 {
     var bytes = Bytes(repeating: 0, count: RecordHeader.size)
     store(in: &bytes, at: 0)
@@ -91,7 +91,7 @@ public struct RecordHeader: Hashable, Sendable {
     span.store(payloadChecksum, at: start + 48)
   }
 
-  /// Appends the 64 bytes for position `offset` of `segment`, with the current `chain`.
+  /// Appends the 64-byte encoding for position `offset` of `segment`, with the current `chain`.
   func append(to bytes: inout Bytes, segment: SegmentName, offset: Int) {
     let start = bytes.count
     bytes.append(contentsOf: repeatElement(0, count: RecordHeader.size))
@@ -99,7 +99,7 @@ public struct RecordHeader: Hashable, Sendable {
     finish(&bytes, at: start, segment: segment, offset: offset)
   }
 
-  /// As `append`, but first computes `chain` from the previous value.
+  /// Like `append(to:segment:offset:)`, but first computes `chain` from the previous value.
   mutating func append(
     to bytes: inout Bytes, segment: SegmentName, offset: Int, after previous: UInt32
   ) {
@@ -121,8 +121,8 @@ public struct RecordHeader: Hashable, Sendable {
     bytes.store(checksum.value, at: start + 60)
   }
 
-  /// Reads the header at `start` of `bytes`; nil unless it was written for position `offset` of
-  /// `segment`.
+  /// Decodes the header at `start` in `bytes`. Returns nil unless it was written for position
+  /// `offset` of `segment`.
   init?(in bytes: borrowing Bytes, at start: Int, segment: SegmentName, offset: Int) {
     guard start >= 0, start + RecordHeader.size <= bytes.count,
       bytes.word32(at: start) == segment.generation,
@@ -150,9 +150,9 @@ public struct RecordHeader: Hashable, Sendable {
 /// Identifies one use of a segment file.
 public struct SegmentName: Hashable, Sendable {
   public let number: UInt64
-  /// Drawn at random for each use of the file; its low half is never 0.
+  /// A random number that is chosen for each use of the file. Its low half is never 0.
   public let salt: UInt64
-  /// The checksum of salt and number, with which every header checksum of the segment begins.
+  /// The checksum of the salt and the number, which seeds every header checksum in the segment.
   let seed: CRC32C
 
   public init(number: UInt64, salt: UInt64) {
@@ -168,7 +168,7 @@ public struct SegmentName: Hashable, Sendable {
 }
 
 extension MutableSpan where Element == UInt8 {
-  /// Stores `value` at `place` in little-endian order.
+  /// Stores `value` at `index` in little-endian order.
   @inline(__always)
   mutating func store<Value: FixedWidthInteger>(_ value: Value, at index: Int) {
     for byte in 0..<Value.bitWidth / 8 {
@@ -184,7 +184,7 @@ extension Array where Element == UInt8 {
     span.store(value, at: index)
   }
 
-  /// The little-endian word at `place`, which must lie within.
+  /// Returns the little-endian word at `index`, which must be within bounds.
   @inline(__always)
   func word32(at index: Int) -> UInt32 {
     UInt32(self[index]) | UInt32(self[index + 1]) << 8 | UInt32(self[index + 2]) << 16

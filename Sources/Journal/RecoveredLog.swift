@@ -1,25 +1,26 @@
 public import Units
 
-/// What recovery found out about a log.
+/// The result of checking a log at startup.
 public enum RecoveryDecision: Hashable, Sendable {
-  /// Every record is whole.
+  /// Every record is intact.
   case keep
-  /// The end of the last write, whose sync never returned, was discarded; nothing of it was
+  /// The tail of the last write was discarded. Its sync never returned, so none of it was
   /// acknowledged.
   case truncatedTornTail(TruncationPoint)
-  /// Every header and the hard state are whole, but the payloads of these entries are not
-  /// (ascending, never empty). The node keeps its identity and may vote. It does not campaign,
-  /// acknowledges nothing at or after the first of them, and fetches them again
+  /// All headers and the hard state are intact, but the payloads of these entries are damaged. The
+  /// list is ascending and never empty. The node keeps its identity and may vote. It does not
+  /// campaign, acknowledges nothing from the first damaged entry on, and refetches the payloads
   /// (`LogBatch.repaired`).
   case bodiesDamaged([LogIndex])
-  /// Anything else: the node counts as wiped and can return only under a new incarnation.
+  /// The log has any other kind of damage. The node counts as wiped and can return only under a new
+  /// incarnation.
   case unreadable(Damage)
 
-  /// Where the log was truncated.
+  /// The position at which the log was truncated.
   public struct TruncationPoint: Hashable, Sendable {
     /// The segment's number.
     public var segment: UInt64
-    /// Byte offset in the segment.
+    /// The byte offset in the segment.
     public var offset: Int
 
     public init(segment: UInt64, offset: Int) {
@@ -28,11 +29,11 @@ public enum RecoveryDecision: Hashable, Sendable {
     }
   }
 
-  /// What could not be read, for the operator.
+  /// A description of unreadable data, for the operator.
   public struct Damage: Hashable, Sendable, CustomStringConvertible {
-    /// The segment's number; 0 if the damage is in no segment.
+    /// The segment's number, or 0 if the damage is not in a segment.
     public var segment: UInt64
-    /// Byte offset in the segment.
+    /// The byte offset in the segment.
     public var offset: Int
     public var reason: String
 
@@ -46,14 +47,14 @@ public enum RecoveryDecision: Hashable, Sendable {
   }
 }
 
-/// The contents of a readable log after a start.
+/// The contents of a readable log at startup.
 public struct RecoveredLog: Hashable, Sendable {
-  /// `keep`, `truncatedTornTail` or `bodiesDamaged`.
+  /// One of `keep`, `truncatedTornTail` and `bodiesDamaged`.
   public var decision: RecoveryDecision
   public var hardState: HardState
-  /// The position right before the first of `entries`; zero for a log that was never compacted.
+  /// The position just before the first of `entries`. Zero for a log that was never compacted.
   public var base: LogPosition
-  /// Consecutive from `base.index + 1`, all durable.
+  /// The entries, consecutive from `base.index + 1`. All of them are durable.
   public var entries: [JournalEntryHeader]
 
   public init(
@@ -66,10 +67,10 @@ public struct RecoveredLog: Hashable, Sendable {
     self.entries = entries
   }
 
-  /// The last entry, or the base where there is none.
+  /// The position of the last entry, or the base if there are no entries.
   public var last: LogPosition { entries.last?.position ?? base }
 
-  /// Whether the log confirms `position`: it is the base or one of the entries. O(1).
+  /// Whether `position` is the base or one of the entries. O(1).
   public func contains(_ position: LogPosition) -> Bool {
     if position == base { return true }
     let index = position.index.distance(from: base.index) - 1
@@ -77,24 +78,25 @@ public struct RecoveredLog: Hashable, Sendable {
     return entries[index].term == position.term
   }
 
-  /// How log and state fit together. A crash can leave them at different steps of an installation.
+  /// How the log relates to the state. A crash can leave the two at different steps of a snapshot
+  /// installation.
   public enum Fit: Hashable, Sendable {
-    /// The log contains the state's applied position: continue.
+    /// The log contains the state's applied position, so the node can continue.
     case fits
-    /// A snapshot was put in force, but the log was not reset: reset the log to the state's
-    /// position before anything else.
+    /// A snapshot was installed, but the log was not reset. The log must first be reset to the
+    /// state's position.
     case resetLog
-    /// The entries between the state and the log's base are gone: the node counts as wiped.
+    /// The entries between the state and the log's base are lost, so the node counts as wiped.
     case gap
   }
 
-  /// The log after `resetLog`: it has no entries, and so no damaged ones.
+  /// Returns the log as it is after `resetLog`. It has no entries, and therefore no damaged ones.
   public func reset(to applied: LogPosition) -> RecoveredLog {
     RecoveredLog(decision: .keep, hardState: hardState, base: applied, entries: [])
   }
 
-  /// Compares the log with the applied position of the state. State is flushed only up to what the
-  /// log holds durably, so a state ahead of the log is a snapshot that was just installed.
+  /// Compares the log with the applied position of the state. The state is flushed only up to the
+  /// log's durable entries, so a state that is ahead of the log must be a newly installed snapshot.
   public func fit(applied: LogPosition) -> Fit {
     if contains(applied) { return .fits }
     return applied.index < base.index ? .gap : .resetLog

@@ -1,6 +1,7 @@
 public import Units
 
-/// The members of the cluster as this node last knew them: the file `members` beside the identity.
+/// The members of the cluster as this node last knew them, stored in the file `members` next to the
+/// identity.
 ///
 ///     0  magic "CARILMEM"          8
 ///     8  format version         u32
@@ -10,10 +11,10 @@ public import Units
 ///    40  incarnation            u64
 ///    48  configuration's index  u64
 ///    56  configuration              (as the core encodes it)
-///     …  CRC32C of all before   u32
+///     …  CRC32C of the above    u32
 ///
-/// Consensus never uses it. For a node whose own data is unreadable it answers two questions: does
-/// another node have the data (a sole voter must not start again empty), and which nodes to ask.
+/// Consensus never uses this file. It tells a node whose other data is unreadable whether another
+/// node has the data (a sole voter must not restart empty), and which nodes to contact.
 public struct SavedMembership: Hashable, Sendable {
   public var cluster: ClusterID
   public var node: NodeID
@@ -35,7 +36,7 @@ public struct SavedMembership: Hashable, Sendable {
     self.configuration = configuration
   }
 
-  /// The whole file.
+  /// Returns the contents of the file.
   public func encoded() -> Bytes {
     var bytes = SavedMembership.magic
     bytes.append(littleEndian: SavedMembership.formatVersion)
@@ -63,11 +64,13 @@ public struct SavedMembership: Hashable, Sendable {
       let index = reader.littleEndian(UInt64.self),
       let configuration = reader.take(Int(length)),
       reader.littleEndian(UInt32.self) == checksum.value
-    else { throw DecodingFailure("not a note of the members, or not a whole one") }
+    else { throw DecodingFailure("the members file is damaged or is not a members file") }
     guard version == SavedMembership.formatVersion else {
       throw DecodingFailure(
-        "a note of format \(version), and this program knows format "
-          + "\(SavedMembership.formatVersion)",
+        """
+        the members file has format \(version), but this release only supports format \
+        \(SavedMembership.formatVersion)
+        """,
         isForeignFormat: true)
     }
     self.init(

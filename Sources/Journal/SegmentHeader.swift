@@ -1,25 +1,26 @@
 public import Units
 
-/// The first 8 KiB of a segment: two copies of the log's state when the segment began, at bytes 0
-/// and 4096. Records begin at byte 8192.
+/// The first 8 KiB of a segment. It holds two copies, at bytes 0 and 4096, of the log's state at
+/// the start of the segment. Records begin at byte 8192.
 ///
 ///       0  magic "CARILSEG"              8
 ///       8  format version             u32
-///      12  flags                      u32   bit 0: a vote is given
+///      12  flags                      u32   bit 0: has a vote
 ///      16  segment size               u64
-///      24  log id                     u64   the incarnation of the node whose log it is
+///      24  log id                     u64   the incarnation of the node that owns the log
 ///      32  salt                       u64
 ///      40  number                     u64   1, 2, 3 ...
 ///      48  first record's sequence    u64
-///      56  end of the segment before  u64   byte offset at which its records end; 0 for the first
+///      56  end of previous segment    u64   byte offset at which its records end; 0 for the first
 ///      64  hard state: term, vote     u64 u64
 ///      80  base: term, index          u64 u64
 ///      96  last entry: term, index    u64 u64
-///     112  chain of the record before u32
+///     112  chain of previous record   u32
 ///     116  CRC32C of bytes 0..<116    u32
 ///
-/// Little-endian. A segment gets its name only after its header is synced, so a named segment
-/// without a header is damaged. Anything in the previous segment after its `end` is ignored.
+/// Integers are little-endian. A segment gets its name only after its header is synced, so a named
+/// segment without a header is damaged. Anything in the previous segment after its `end` is
+/// ignored.
 public struct SegmentHeader: Hashable, Sendable {
   public var name: SegmentName
   public var size: UInt64
@@ -34,12 +35,13 @@ public struct SegmentHeader: Hashable, Sendable {
   public var chain: UInt32
 
   public static let formatVersion: UInt32 = 1
-  /// Where records begin.
+  /// The size of the header, which is also the offset of the first record.
   public static let span = 8_192
   static let secondCopy = 4_096
   static let magic = Array("CARILSEG".utf8)
   static let encodedSize = 120
-  /// No log reaches this sequence or index, and counting on from it cannot overflow.
+  /// An upper bound for sequences and indexes. No real log reaches it, and counting on from it
+  /// cannot overflow.
   static let maxCounter = UInt64(Int64.max)
 
   public init(
@@ -58,7 +60,7 @@ public struct SegmentHeader: Hashable, Sendable {
     self.chain = chain
   }
 
-  /// All 8,192 bytes.
+  /// Returns all 8,192 bytes of the header.
   public func encoded() -> Bytes {
     var copy = SegmentHeader.magic
     copy.append(littleEndian: SegmentHeader.formatVersion)
@@ -82,7 +84,7 @@ public struct SegmentHeader: Hashable, Sendable {
     return copy + copy
   }
 
-  /// Decodes the first 8,192 bytes of a file; nil if neither copy is whole.
+  /// Decodes the first 8,192 bytes of a file. Returns nil if both copies are damaged.
   public init?(decoding bytes: Bytes) {
     for start in [0, SegmentHeader.secondCopy] {
       if let header = SegmentHeader(copyIn: bytes, at: start) {

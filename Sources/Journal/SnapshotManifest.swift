@@ -1,7 +1,7 @@
 public import Units
 
-/// The description of a snapshot and its files. It is sent first, and stored beside the files as
-/// `snapshot`.
+/// The description of a snapshot and its files. It is sent before the files, and stored next to
+/// them under the name `snapshot`.
 ///
 ///     0  magic "CARILSNP"                       8
 ///     8  format version                      u32
@@ -12,15 +12,16 @@ public import Units
 ///    56  configuration: count                u32, bytes
 ///        files: count                        u32
 ///        each: name count u16, name, size u64, CRC32C u32
-///        CRC32C of all before                u32
+///        CRC32C of all preceding bytes       u32
 ///
-/// Little-endian.
+/// Integers are little-endian.
 public struct SnapshotManifest: Hashable, Sendable {
   /// One file of the snapshot.
   public struct File: Hashable, Sendable {
-    /// A plain name within the snapshot's directory: letters, digits, `.`, `-`, `_`.
+    /// A plain file name within the snapshot's directory, made of letters, digits, `.`, `-` and
+    /// `_`.
     public var name: String
-    /// Bytes.
+    /// The size in bytes.
     public var size: UInt64
     public var checksum: UInt32
 
@@ -35,15 +36,15 @@ public struct SnapshotManifest: Hashable, Sendable {
   public var position: LogPosition
   /// The index of the configuration's entry in the log.
   public var configurationIndex: LogIndex
-  /// `Raft.Configuration.encoded()`.
+  /// The configuration, as returned by `Raft.Configuration.encoded()`.
   public var configuration: Bytes
-  /// Digest of the applied state at `position`.
+  /// The digest of the applied state at `position`.
   public var digest: Hash128
-  /// In ascending order of their names.
+  /// The files, in ascending order of their names.
   public var files: [File]
 
   public static let formatVersion: UInt32 = 1
-  /// A manifest with more is refused.
+  /// The maximum number of files in a manifest.
   public static let fileLimit = 65_536
   static let magic = Array("CARILSNP".utf8)
 
@@ -58,7 +59,7 @@ public struct SnapshotManifest: Hashable, Sendable {
     self.files = files
   }
 
-  /// Bytes of all files together.
+  /// The total size of all files in bytes.
   public var totalSize: UInt64 { files.reduce(0) { $0 + $1.size } }
 
   public func encoded() -> Bytes {
@@ -86,36 +87,43 @@ public struct SnapshotManifest: Hashable, Sendable {
     return bytes
   }
 
-  /// The bytes may come from a peer, so every count is checked, and a name that could leave the
-  /// directory is refused.
+  /// Decodes a manifest. The bytes may come from a peer, so every count is checked, and a name that
+  /// could escape the directory is rejected.
   public init(decoding bytes: Bytes) throws(DecodingFailure) {
     var reader = ByteReader(bytes)
     guard let magic = reader.take(8), magic.elementsEqual(SnapshotManifest.magic),
       let version = reader.littleEndian(UInt32.self),
       let length = reader.littleEndian(UInt32.self)
-    else { throw DecodingFailure("not a snapshot manifest") }
+    else { throw DecodingFailure("the data is not a snapshot manifest") }
     guard version == SnapshotManifest.formatVersion else {
       throw DecodingFailure(
-        "manifest of format \(version), and this program knows "
-          + "format \(SnapshotManifest.formatVersion)")
+        """
+        the snapshot manifest has format \(version), but this release only supports format \
+        \(SnapshotManifest.formatVersion)
+        """)
     }
     guard reader.remaining == Int(length) + 4 else {
-      throw DecodingFailure("manifest of \(bytes.count) bytes says it has \(Int(length) + 20)")
+      throw DecodingFailure(
+        "the snapshot manifest has \(bytes.count) bytes, but declares \(Int(length) + 20)")
     }
     var checksum = CRC32C()
     checksum.update(bytes[0..<16 + Int(length)])
     var tail = ByteReader(bytes[(16 + Int(length))...])
     guard tail.littleEndian(UInt32.self) == checksum.value else {
-      throw DecodingFailure("the manifest does not match its checksum")
+      throw DecodingFailure("the snapshot manifest does not match its checksum")
     }
     var body = ByteReader(bytes[16..<16 + Int(length)])
     guard let term = body.littleEndian(UInt64.self), let index = body.littleEndian(UInt64.self),
       let placed = body.littleEndian(UInt64.self), let high = body.littleEndian(UInt64.self),
       let low = body.littleEndian(UInt64.self), let size = body.littleEndian(UInt32.self),
       let configuration = body.take(Int(size)), let count = body.littleEndian(UInt32.self)
-    else { throw DecodingFailure("the manifest ends early") }
+    else { throw DecodingFailure("the snapshot manifest is truncated") }
     guard count <= SnapshotManifest.fileLimit else {
-      throw DecodingFailure("\(count) files, and \(SnapshotManifest.fileLimit) are allowed")
+      throw DecodingFailure(
+        """
+        the snapshot manifest lists \(count) files, which exceeds the limit of \
+        \(SnapshotManifest.fileLimit)
+        """)
     }
     self.init(
       position: LogPosition(term: Term(term), index: LogIndex(index)),
@@ -132,21 +140,25 @@ public struct SnapshotManifest: Hashable, Sendable {
     for _ in 0..<count {
       guard let size = body.littleEndian(UInt16.self), let name = body.take(Int(size)),
         let length = body.littleEndian(UInt64.self), let checksum = body.littleEndian(UInt32.self)
-      else { throw DecodingFailure("the manifest ends within its files") }
+      else { throw DecodingFailure("the file list of the snapshot manifest is truncated") }
       guard isPlain(name) else {
-        throw DecodingFailure("file \(files.count + 1) has a name that is none")
+        throw DecodingFailure(
+          "file \(files.count + 1) in the snapshot manifest has an invalid name")
       }
       let text = String(decoding: name, as: UTF8.self)
       if let last = files.last, last.name >= text {
-        throw DecodingFailure("the files are not in the order of their names")
+        throw DecodingFailure("the files in the snapshot manifest are not sorted by name")
       }
       guard length <= room else {
-        throw DecodingFailure("file \(text) has \(length) bytes, more than any disk holds")
+        throw DecodingFailure(
+          "file \(text) in the snapshot manifest has an impossible size of \(length) bytes")
       }
       room -= length
       files.append(File(name: text, size: length, checksum: checksum))
     }
-    guard body.remaining == 0 else { throw DecodingFailure("bytes follow the last file") }
+    guard body.remaining == 0 else {
+      throw DecodingFailure("the snapshot manifest has unexpected data after the last file")
+    }
     return files
   }
 
@@ -166,19 +178,20 @@ public struct SnapshotManifest: Hashable, Sendable {
   }
 }
 
-/// Names the state directory in force: the file `current`, which is replaced by a rename.
+/// The contents of the file `current`, which names the active state directory. The file is replaced
+/// atomically by a rename.
 ///
 ///     0  magic "CARILCUR"     8
 ///     8  number             u64    the directory is `db-<number>`
-///    16  incarnation        u64    whose state it is
+///    16  incarnation        u64    the owner of the state
 ///    24  CRC32C of 0..<24   u32
 ///
-/// Little-endian.
+/// Integers are little-endian.
 public struct CurrentPointer: Hashable, Sendable {
-  /// Grows by one with every snapshot put into force.
+  /// The number of the state directory. It increases by one with every installed snapshot.
   public var number: UInt64
-  /// The incarnation of the node that the state belongs to. State copied from another node is
-  /// refused.
+  /// The incarnation of the node that owns the state. State that was copied from another node is
+  /// rejected.
   public var incarnation: Incarnation
 
   static let magic = Array("CARILCUR".utf8)
@@ -204,7 +217,7 @@ public struct CurrentPointer: Hashable, Sendable {
       magic.elementsEqual(CurrentPointer.magic), let number = reader.littleEndian(UInt64.self),
       let incarnation = reader.littleEndian(UInt64.self),
       reader.littleEndian(UInt32.self) == checksum.value
-    else { throw DecodingFailure("not a pointer to a state directory") }
+    else { throw DecodingFailure("the file is damaged or is not a state pointer") }
     self.init(number: number, incarnation: Incarnation(incarnation))
   }
 }

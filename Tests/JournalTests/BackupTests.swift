@@ -65,7 +65,7 @@ import Units
       #expect(damages.first.map { $0.range.upperBound <= UInt64(count) } == true)
     }
     let (_, damages) = BackupTests.check(BackupTests.whole + [0])
-    #expect(damages.map(\.reason) == ["bytes follow the trailer"])
+    #expect(damages.map(\.reason) == ["unexpected data after the trailer"])
   }
 
   @Test func everyFlippedBitIsReportedWithItsPart() throws {
@@ -105,11 +105,11 @@ import Units
     bytes[8] = 2
     #expect(
       BackupTests.check(bytes).1.map(\.reason) == [
-        "the backup is of format 2, and this program knows format 1: take a newer program"
+        "the backup has format 2, but this release only supports format 1: use a newer release"
       ])
     let (_, damages) = BackupTests.check(
       Bytes("PK\u{3}\u{4}".utf8) + Bytes(repeating: 0, count: 99))
-    #expect(damages.map(\.reason) == ["this is no backup: it does not begin as one"])
+    #expect(damages.map(\.reason) == ["the file does not begin with a Carillon backup header"])
   }
 
   /// A field that a later version writes is skipped, unless its tag says that the reader must know

@@ -56,7 +56,7 @@ import Units
   func unsafeFileNameIsRejected(name: String) {
     var manifest = FormatTests.manifest
     manifest.files = [.init(name: name, size: 1, checksum: 2)]
-    #expect(throws: DecodingFailure("file 1 has a name that is none")) {
+    #expect(throws: DecodingFailure("file 1 in the snapshot manifest has an invalid name")) {
       try SnapshotManifest(decoding: manifest.encoded())
     }
   }
@@ -64,7 +64,7 @@ import Units
   @Test func filesMustBeInOrder() {
     var manifest = FormatTests.manifest
     manifest.files.swapAt(0, 1)
-    #expect(throws: DecodingFailure("the files are not in the order of their names")) {
+    #expect(throws: DecodingFailure("the files in the snapshot manifest are not sorted by name")) {
       try SnapshotManifest(decoding: manifest.encoded())
     }
   }

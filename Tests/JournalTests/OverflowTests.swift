@@ -31,7 +31,7 @@ import Units
     for index in header.manifest.files.indices { header.manifest.files[index].size = size }
     let (checker, damages) = BackupTests.check(header.encoded())
     #expect(checker.header == nil)
-    #expect(damages.first?.reason.hasSuffix("more than any disk holds") == true)
+    #expect(damages.first?.reason.contains("has an impossible size") == true)
   }
 
   @Test func emptyFilesTakeNoStack() {
