@@ -5,19 +5,19 @@ public import Units
 public struct BackupFile: Sendable {
   public let path: String
   public let header: BackupHeader
-  /// Bytes of the header.
+  /// The size of the header in bytes.
   public let headerSize: Int
   private let file: OpenFile
-  /// Bytes read at a time.
+  /// The maximum number of bytes per read.
   public static let chunkLimit = 1 << 20
 
-  /// Reads and checks the header only.
+  /// Reads and verifies only the header.
   ///
-  /// - Throws: `missing` if there is no such file, `damaged` if it does not begin like a backup
-  ///   that this program can read.
+  /// - Throws: `missing` if there is no such file, or `damaged` if the file does not begin with a
+  ///   backup header that this program can read.
   public init(path: String) throws(StorageError) {
     guard System.exists(path) else {
-      throw StorageError(code: .missing, what: "there is no file", path: path)
+      throw StorageError(code: .missing, what: "cannot find the backup file", path: path)
     }
     let file = try OpenFile(path, .read)
     do throws(DecodingFailure) {
@@ -27,8 +27,8 @@ public struct BackupFile: Sendable {
       headerSize = length
     } catch {
       throw StorageError(
-        code: .damaged, what: "\(error.reason):", path: path,
-        advice: "nothing was changed; take another backup")
+        code: .damaged, what: "cannot read the backup", path: path, cause: error.reason,
+        advice: "use a different backup; nothing was changed")
     }
     self.path = path
     self.file = file
@@ -40,21 +40,21 @@ public struct BackupFile: Sendable {
     } catch { throw DecodingFailure(error.description) }
   }
 
-  /// Reads the part after the header from `offset` on, at most `chunkLimit` bytes; empty at the end
-  /// of the file.
+  /// Reads at most `chunkLimit` bytes, starting `offset` bytes after the header. Returns no bytes
+  /// at the end of the file.
   public func bytes(at offset: UInt64) throws(StorageError) -> Bytes {
     try file.read(count: BackupFile.chunkLimit, at: headerSize + Int(offset))
   }
 
-  /// Reads the whole file at `path` and checks everything in it. Calls `progress` after each chunk
-  /// with the bytes read and the total.
+  /// Reads and verifies the whole file at `path`. After each chunk, calls `progress` with the
+  /// number of bytes read and the total.
   ///
-  /// - Throws: only if the file cannot be read; damage in its bytes is part of the result.
+  /// - Throws: Only if the file cannot be read. Damage in its contents is part of the result.
   public static func check(
     path: String, fromDisk: Bool = false, progress: (UInt64, UInt64) -> Void
   ) throws(StorageError) -> (checker: BackupChecker, damages: [BackupDamage]) {
     guard System.exists(path) else {
-      throw StorageError(code: .missing, what: "there is no file", path: path)
+      throw StorageError(code: .missing, what: "cannot find the backup file", path: path)
     }
     let file = try OpenFile(path, .read)
     if fromDisk { file.dropCache() }
@@ -73,12 +73,13 @@ public struct BackupFile: Sendable {
   }
 }
 
-/// Writes a backup so that a file with its name is always complete. The data goes to a temporary
-/// file, is checked while it is written, synced, read back and checked again; then the file is
-/// renamed. Only one thread may use it.
+/// Writes a backup so that a file under the final name is always complete. The data is verified
+/// while it is written to a temporary file, which is then synced, read back, verified again and
+/// renamed. Not thread-safe.
 public final class BackupWriter {
   public let path: String
-  /// `path` with `.part` appended. An unfinished file is removed when this object is released.
+  /// The temporary file, which is `path` plus `.part`. An unfinished file is removed when the
+  /// writer is released.
   public let temporary: String
   private let file: OpenFile
   private var checker = BackupChecker()
@@ -88,15 +89,15 @@ public final class BackupWriter {
   public init(path: String, replaces: Bool) throws(StorageError) {
     if !replaces && System.exists(path) {
       throw StorageError(
-        code: .foreign, what: "there is a file already:", path: path,
-        advice: "name another one, or say that it may be replaced")
+        code: .foreign, what: "refusing to overwrite the existing file", path: path,
+        advice: "choose another file name, or use --force to replace it")
     }
     // A rename would replace a device, and would fail on a directory only after the whole backup
     // was written.
     if System.exists(path) && !System.isRegularFile(path) {
       throw StorageError(
-        code: .foreign, what: "what is there is no file, and is not replaced:", path: path,
-        advice: "name another one")
+        code: .foreign, what: "refusing to replace a directory or special file at", path: path,
+        advice: "choose another file name")
     }
     self.path = path
     temporary = path + ".part"
@@ -105,11 +106,11 @@ public final class BackupWriter {
 
   deinit {
     guard !isDone else { return }
-    // If this fails, the name `.part` still shows that the file is worthless.
+    // If the removal fails, the suffix `.part` still shows that the file is incomplete.
     try? System.remove(temporary)
   }
 
-  /// Bytes written so far.
+  /// The number of bytes written so far.
   public var count: UInt64 { checker.count }
   public var header: BackupHeader? { checker.header }
 
@@ -126,18 +127,19 @@ public final class BackupWriter {
     checker.update(bytes)
     if let damage = checker.damages.first {
       throw StorageError(
-        code: .damaged, what: "what came is damaged (\(damage)), for", path: path,
+        code: .damaged, what: "received damaged data for the backup", path: path,
+        cause: damage.description,
         advice: "take the backup again")
     }
   }
 
-  /// Completes the backup and gives the file its name. Returns its header and size.
+  /// Completes the backup and renames the file to `path`. Returns the backup's header and size.
   public func finish(
     progress: (UInt64, UInt64) -> Void
   ) throws(StorageError) -> (header: BackupHeader, size: UInt64) {
     guard let trailer = checker.trailer, let header = checker.header else {
       throw StorageError(
-        code: .missing, what: "only \(checker.count) bytes came of", path: path,
+        code: .missing, what: "received only \(checker.count) bytes of the backup", path: path,
         advice: "take the backup again")
     }
     try append(trailer.encoded())
@@ -146,8 +148,9 @@ public final class BackupWriter {
     let damages = try BackupFile.check(path: temporary, fromDisk: true, progress: progress).damages
     if let damage = damages.first {
       throw StorageError(
-        code: .damaged, what: "what was written reads back damaged (\(damage)), from",
-        path: temporary, advice: "the disk may be failing: write the backup to another one")
+        code: .damaged, what: "verification failed after writing the backup to",
+        path: temporary, cause: damage.description,
+        advice: "the disk may be failing: write the backup to another disk")
     }
     try System.rename(temporary, to: path)
     isDone = true
@@ -158,7 +161,7 @@ public final class BackupWriter {
 }
 
 extension OpenFile {
-  /// Makes the next read of synced data come from the disk. This is a hint to the kernel, whose
+  /// Makes the next read of synced data come from the disk. This is only a hint to the kernel, so a
   /// failure is harmless.
   func dropCache() { _ = System.dropCache(descriptor) }
 }

@@ -1,23 +1,25 @@
 internal import Units
 
-/// How much of its time a background compaction pauses. Replicas compact at the same moment, for
-/// several seconds, and every call would wait for a processor meanwhile. The pauses end long before
-/// RocksDB would slow writes down.
+/// Decides how long a background compaction pauses. All replicas compact at the same moment and for
+/// several seconds, so without pauses every call would have to wait for a CPU. The pauses stop long
+/// before RocksDB would slow down writes.
 struct CompactionPace {
-  /// The files in level 0 at which a compaction begins, and at which RocksDB delays writes.
+  /// The number of level-0 files at which a compaction begins, and (below) at which RocksDB delays
+  /// writes.
   static let beginsAtFiles = 16
   static let delaysWritesAtFiles = 32
 
-  /// The work between two pauses.
+  /// The working time between two pauses.
   static let slice = TimeSpan.microseconds(250)
 
-  /// The most files that level 0 has had since no compaction was due. Emptying that level only moves
-  /// the backlog down, and its next compaction has to wait for the deeper ones.
+  /// The peak number of level-0 files since the last time that no compaction was pending. Emptying
+  /// level 0 only moves the backlog down, and the level's next compaction has to wait for the
+  /// deeper ones.
   private var peakFiles = 0
 
-  /// The pause after each slice, which shrinks as files pile up.
+  /// Returns the pause after each slice, which shrinks as files pile up.
   ///
-  /// - Parameter debt: RocksDB's estimate of the bytes that compactions have to rewrite.
+  /// - Parameter debt: RocksDB's estimate of the bytes that compactions still have to rewrite.
   mutating func pause(levelZeroFiles: Int, debt: ByteCount) -> TimeSpan {
     peakFiles = debt == ByteCount(0) ? levelZeroFiles : max(peakFiles, levelZeroFiles)
     guard debt < .gibibytes(1) else { return .zero }

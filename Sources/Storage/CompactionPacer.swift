@@ -3,19 +3,20 @@ internal import Glibc
 internal import Synchronization
 internal import Units
 
-/// Makes background compactions pause as `CompactionPace` says. It is a compaction filter that keeps
-/// every row: RocksDB's own rate limiter counts bytes written, which say little about processor time.
+/// Pauses background compactions as `CompactionPace` dictates. It is implemented as a compaction
+/// filter that keeps every row, because RocksDB's own rate limiter counts bytes written, which say
+/// little about CPU time.
 final class CompactionPacer: Sendable {
   private let pace = Mutex(CompactionPace())
   private let pauseMicroseconds = Atomic<Int64>(0)
   private let isHurried = Atomic(false)
   private let isOff = Atomic(false)
   private let nextReview = Atomic<Int>(0)
-  /// How often compactions have paused.
+  /// The number of times that compactions have paused.
   let pauses = Atomic<Int>(0)
 
-  /// Sets the pause from RocksDB's backlog, ten times a second at most. Called after writes, since
-  /// nothing else adds to the backlog.
+  /// Updates the pause from RocksDB's backlog, at most ten times a second. It is called after
+  /// writes, because nothing else adds to the backlog.
   func review(_ database: OpaquePointer) {
     let now = Condition.monotonicMilliseconds
     guard !isOff.load(ordering: .relaxed), now >= nextReview.load(ordering: .relaxed) else {
@@ -30,7 +31,8 @@ final class CompactionPacer: Sendable {
     pauseMicroseconds.store(pause?.microseconds ?? 0, ordering: .relaxed)
   }
 
-  /// For a disk that is filling up: a compaction frees its input only when it ends.
+  /// Suspends or resumes the pauses. They are suspended while the disk is filling up, because a
+  /// compaction frees its input only when it ends.
   func setHurried(_ isHurried: Bool) { self.isHurried.store(isHurried, ordering: .relaxed) }
 
   fileprivate func turnOff() {
@@ -38,14 +40,15 @@ final class CompactionPacer: Sendable {
     pauseMicroseconds.store(0, ordering: .relaxed)
   }
 
-  /// Stores that are opened with these options keep the pacer alive.
+  /// Installs the pacer in `options`. Stores that are opened with these options keep the pacer
+  /// alive.
   func install(in options: OpaquePointer?) {
     let factory = unsafe rocksdb_compactionfilterfactory_create(
       Unmanaged.passRetained(self).toOpaque(), release,
       { pacer, context in
-        // This is called on the thread that compacts.
+        // This closure runs on the compaction thread.
         StateStore.stopCounting()
-        // Somebody waits for a compaction that was asked for.
+        // Do not pace a manual compaction, because a caller is waiting for it.
         guard let pacer = unsafe pacer,
           unsafe rocksdb_compactionfiltercontext_is_manual_compaction(context) == 0
         else { return nil }
@@ -55,7 +58,7 @@ final class CompactionPacer: Sendable {
     unsafe rocksdb_options_set_compaction_filter_factory(options, factory)
   }
 
-  /// The compaction owns its filter.
+  /// Creates the filter for one compaction, which takes ownership of it.
   private func makeFilter() -> OpaquePointer? {
     unsafe rocksdb_compactionfilter_create(
       Unmanaged.passRetained(Run(self)).toOpaque(), release,
@@ -67,7 +70,8 @@ final class CompactionPacer: Sendable {
       }, name)
   }
 
-  /// One compaction. RocksDB shows it live rows only, so it does not pause among deleted ones.
+  /// The state of one compaction. RocksDB passes only live rows to the filter, so a compaction does
+  /// not pause while it processes deleted rows.
   private final class Run {
     private let pacer: CompactionPacer
     private var rows = 0
@@ -90,7 +94,7 @@ final class CompactionPacer: Sendable {
 }
 
 extension StateStore {
-  /// Compactions never pause. Call it before other threads write to the store.
+  /// Disables compaction pauses. Call this before other threads write to the store.
   public func turnPacingOff() { pacer.turnOff() }
 }
 

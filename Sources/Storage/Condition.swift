@@ -4,8 +4,8 @@ import Glibc
 /// A mutex and a condition variable, for a queue between the event loop and a thread. A signal that
 /// no thread waits for costs no system call.
 ///
-/// `@safe`, `@unchecked`: both allocations live as long as the object, and only the pthread calls
-/// use them.
+/// `@safe` and `@unchecked` are justified because both allocations live as long as the object, and
+/// only the pthread calls use them.
 @safe final class Condition: @unchecked Sendable {
   private let mutex: UnsafeMutablePointer<pthread_mutex_t>
   private let condition: UnsafeMutablePointer<pthread_cond_t>
@@ -15,7 +15,7 @@ import Glibc
     unsafe condition = .allocate(capacity: 1)
     unsafe mutex.initialize(to: pthread_mutex_t())
     unsafe condition.initialize(to: pthread_cond_t())
-    // With default attributes these return 0 (glibc).
+    // With default attributes, these calls always return 0 in glibc.
     _ = unsafe pthread_mutex_init(mutex, nil)
     var attributes = pthread_condattr_t()
     _ = unsafe pthread_condattr_init(&attributes)
@@ -31,14 +31,14 @@ import Glibc
     unsafe mutex.deallocate()
   }
 
-  // A default mutex that is used correctly does not fail: only error-checking ones return EDEADLK
-  // and EPERM.
+  // A default mutex cannot fail when it is used correctly. Only error-checking mutexes return
+  // EDEADLK and EPERM.
   func lock() { _ = unsafe pthread_mutex_lock(mutex) }
   func unlock() { _ = unsafe pthread_mutex_unlock(mutex) }
   func signal() { _ = unsafe pthread_cond_signal(condition) }
   func broadcast() { _ = unsafe pthread_cond_broadcast(condition) }
 
-  /// Must be called with the lock held; may wake without a signal.
+  /// Waits for a signal. The lock must be held, and the thread may wake up spuriously.
   func wait() { _ = unsafe pthread_cond_wait(condition, mutex) }
 
   /// Monotonic time, accurate to a few milliseconds.
@@ -48,23 +48,23 @@ import Glibc
     return time.tv_sec * 1_000 + time.tv_nsec / 1_000_000
   }
 
-  /// As `wait`; returns false when the time has run out.
+  /// Like `wait()`, but returns false if the timeout expires.
   func wait(milliseconds: Int) -> Bool {
     var time = timespec()
     _ = unsafe clock_gettime(CLOCK_MONOTONIC, &time)
     let nanoseconds = time.tv_nsec + (milliseconds % 1_000) * 1_000_000
     time.tv_sec += milliseconds / 1_000 + nanoseconds / 1_000_000_000
     time.tv_nsec = nanoseconds % 1_000_000_000
-    // 0, or ETIMEDOUT.
+    // The result is either 0 or ETIMEDOUT.
     return unsafe pthread_cond_timedwait(condition, mutex, &time) == 0
   }
 }
 
-/// A thread of this process, joined once.
+/// An operating system thread, which must be joined exactly once.
 struct SystemThread: Sendable {
   private let handle: pthread_t
 
-  /// What the new thread receives.
+  /// The argument that is passed to the new thread.
   private final class Start {
     let name: String
     let body: @Sendable () -> Void
@@ -74,7 +74,7 @@ struct SystemThread: Sendable {
     }
   }
 
-  /// `top -H` shows up to 15 bytes of `name`.
+  /// Starts a thread. `top -H` shows up to 15 bytes of `name`.
   init(name: String, _ body: @escaping @Sendable () -> Void) throws(StorageError) {
     let start = Start(name: String(name.prefix(15)), body: body)
     let box = unsafe Unmanaged.passRetained(start)
@@ -90,7 +90,7 @@ struct SystemThread: Sendable {
       }, unsafe box.toOpaque())
     guard result == 0 else {
       unsafe box.release()
-      // EAGAIN: too many threads.
+      // EAGAIN means that there are too many threads.
       throw System.failure("cannot start the thread \(name)", "", result)
     }
     handle = thread

@@ -1,22 +1,22 @@
 public import Journal
 public import Units
 
-/// Unreadable data is moved away whole, for the operator, and the node starts again empty.
-/// `damaged-N/` holds the old identity, log, state and snapshots. Two of these directories are
-/// kept.
+/// Moves unreadable data out of the way, so that the node can start empty while the operator can
+/// still inspect the data. `damaged-N/` holds the old identity, log, state and snapshots. The two
+/// newest of these directories are kept.
 extension DataDirectory {
-  /// The number of `damaged-N` directories that are kept; a new one replaces the oldest.
+  /// The number of `damaged-N` directories to keep. A new one replaces the oldest.
   public static let damagedDirectoryLimit = 2
 
   private static let moved = ["log", "state", "snapshots"]
 
-  /// Starts again as `incarnation` of the same cluster, without a node number, and moves log, state
-  /// and snapshots into `damaged-N/`, whose path is returned. The new identity is written first, so
-  /// that the old incarnation never has an empty log; the next start moves what a crash left
-  /// behind. The log and the store must be closed.
+  /// Moves the log, state and snapshots into `damaged-N/` and returns that path. The node restarts
+  /// as `incarnation` in the same cluster, without a node number. The new identity is written
+  /// first, so that the old incarnation never has an empty log. After a crash, the next start
+  /// finishes the move. The log and the store must be closed.
   @discardableResult
   public mutating func setAside(incarnation: Incarnation) throws(StorageError) -> String {
-    precondition(incarnation != identity.incarnation, "a wiped node needs another incarnation")
+    precondition(incarnation != identity.incarnation, "a wiped node must get a new incarnation")
     let next = NodeIdentity(
       cluster: identity.cluster, node: NodeID(0), incarnation: incarnation, isWiped: true)
     let target = try DataDirectory.moveToDamaged(path, next)
@@ -24,8 +24,8 @@ extension DataDirectory {
     return target
   }
 
-  /// As `setAside(incarnation:)`, for a directory whose identity is unreadable. The node may only
-  /// join `cluster`.
+  /// Like `setAside(incarnation:)`, but for a directory whose identity is unreadable. The node may
+  /// then join only `cluster`.
   @discardableResult
   public static func setAside(
     path: String, cluster: ClusterID, incarnation: Incarnation
@@ -38,8 +38,9 @@ extension DataDirectory {
         cluster: cluster, node: NodeID(0), incarnation: incarnation, isWiped: true))
   }
 
-  /// Moves only the state into `damaged-N/`; the node keeps its identity. For a log that has every
-  /// entry since the first one, from which the state can be rebuilt. The store must be closed.
+  /// Moves only the state into `damaged-N/`, and keeps the node's identity. Use this if the log has
+  /// every entry since the first one, so that the state can be rebuilt from it. The store must be
+  /// closed.
   @discardableResult
   public func setStateAside() throws(StorageError) -> String {
     let target = try DataDirectory.newDamagedDirectory(path)
@@ -52,7 +53,7 @@ extension DataDirectory {
   ) throws(StorageError) -> String {
     let target = try newDamagedDirectory(path)
     if let old = try? System.contents(path + "/identity"), !old.isEmpty {
-      // This copy is for the operator; one that a crash leaves behind is harmless.
+      // This copy is only for the operator, so it is harmless if a crash leaves it behind.
       let copy = try OpenFile(target + "/identity", .truncate)
       try copy.write(old, at: 0)
       try copy.sync()
@@ -62,8 +63,9 @@ extension DataDirectory {
     return target
   }
 
-  /// Finishes a move that a crash interrupted after the new identity was written. Whatever the node
-  /// has written since is empty, because no cluster has admitted it yet, and is removed.
+  /// Finishes a move that a crash interrupted after the new identity was written. Anything that the
+  /// node has created since then is removed. It holds no data, because no cluster has admitted the
+  /// node yet.
   static func finishSettingAside(_ path: String) throws(StorageError) {
     let left = moved.filter { System.exists(path + "/" + $0) }
     guard !left.isEmpty else { return }
@@ -91,8 +93,9 @@ extension DataDirectory {
     try System.syncDirectory(path)
   }
 
-  /// The directory for the next data to move away. If a crash left the newest one without log and
-  /// state, it is used again, so that it does not displace an older one that has them.
+  /// Returns the directory into which damaged data is moved next. If a crash left the newest one
+  /// without a log and a state, it is reused, so that it does not displace an older directory that
+  /// has them.
   private static func newDamagedDirectory(_ path: String) throws(StorageError) -> String {
     var known = try numbers(path)
     if let newest = known.last {
@@ -113,7 +116,7 @@ extension DataDirectory {
     }.sorted()
   }
 
-  /// The paths of the `damaged-N` directories, oldest first, for the operator.
+  /// Returns the paths of the `damaged-N` directories, oldest first.
   public func aside() throws(StorageError) -> [String] {
     try DataDirectory.numbers(path).map { path + "/damaged-\($0)" }
   }
@@ -121,7 +124,7 @@ extension DataDirectory {
   // MARK: Saved membership
 
   /// Saves the members of the cluster, in case the node's other data becomes unreadable. An
-  /// unchanged membership is not written again, so that a start costs no syncs.
+  /// unchanged membership is not rewritten, so that a normal start needs no syncs.
   public func saveMembership(_ membership: SavedMembership) throws(StorageError) {
     let bytes = membership.encoded()
     if let there = try? System.contents(path + "/members"), there == bytes { return }
@@ -129,7 +132,7 @@ extension DataDirectory {
       path + "/members", with: bytes, written: .membersWritten, renamed: .membersRenamed)
   }
 
-  /// The membership that was saved last; nil if there is none or it is unreadable.
+  /// Returns the membership that was saved last, or nil if it is missing or unreadable.
   public static func savedMembership(path: String) -> SavedMembership? {
     guard let bytes = try? System.contents(path + "/members") else { return nil }
     return try? SavedMembership(decoding: bytes)

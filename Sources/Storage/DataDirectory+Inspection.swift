@@ -3,19 +3,20 @@ internal import Glibc
 import Journal
 public import Units
 
-/// Looks at a data directory without changing it, also while a node uses it.
+/// Inspects a data directory without changing it, even while a node is using it.
 extension DataDirectory {
-  /// The error that a start would get because another process holds the directory, or nil.
+  /// Returns the error that a starting node would get because another process has locked the
+  /// directory, or nil if it is not locked.
   public static func lockConflict(in path: String) -> StorageError? {
-    // A node that starts in this moment tries the lock more than once.
+    // Taking the lock briefly is harmless, because a node that starts at this moment retries.
     guard let file = try? OpenFile(path + "/LOCK", .read),
       flock(file.descriptor, LOCK_SH | LOCK_NB) != 0
     else { return nil }
     return lockedError(file, path)
   }
 
-  /// - Throws: `foreignFormat` and `foreign` as a start does. Damage is left to the start, which may
-  ///   repair it.
+  /// - Throws: `foreignFormat` and `foreign`, as a starting node would. Damage is not reported,
+  ///   because the node may repair it when it starts.
   public static func checkFormat(of path: String) throws(StorageError) {
     guard !System.exists(path + "/" + StagedDirectory.folder) else { return }
     do {
@@ -25,8 +26,9 @@ extension DataDirectory {
     }
   }
 
-  /// A value of the state as it was last flushed. Nil also if the state cannot be read in this way,
-  /// for example because a running node has just replaced a file.
+  /// Returns a value from the state as of the last flush. Returns nil if the key is missing, and
+  /// also if the state cannot be read this way, for example because a running node has just
+  /// replaced a file.
   public static func flushedValue(of key: Bytes, in path: String) -> Bytes? {
     guard let bytes = try? System.contents(path + "/state/current"),
       let pointer = try? CurrentPointer(decoding: bytes)
@@ -36,7 +38,7 @@ extension DataDirectory {
     unsafe rocksdb_options_set_max_open_files(options, 64)
     var text: Rocks.ErrorText?
     defer { unsafe rocksdb_free(text) }
-    // This takes no lock and writes no file.
+    // A read-only open takes no lock and writes no file.
     let opened = unsafe rocksdb_open_for_read_only(
       options, "\(path)/state/db-\(pointer.number)", 0, &text)
     guard let database = unsafe opened else { return nil }

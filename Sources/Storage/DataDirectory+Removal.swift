@@ -1,7 +1,7 @@
 public import Units
 
-/// The file `out` marks a node that was removed from the cluster or left it, and says why. At the
-/// next start the node reports that reason instead of taking part.
+/// The file `out` marks a node that was removed from the cluster or left it, and contains the
+/// reason. At its next start, the node reports that reason instead of rejoining.
 extension DataDirectory {
   /// Writes the file `out`.
   public func markRemoved(_ why: String) throws(StorageError) {
@@ -9,7 +9,8 @@ extension DataDirectory {
       path + "/out", with: Bytes(why.utf8), written: .identityWritten, renamed: .identityRenamed)
   }
 
-  /// What `markRemoved` wrote into the directory at `path`, or nil.
+  /// Returns the reason that `markRemoved` stored in the directory at `path`, or nil if there is
+  /// none.
   public static func removalReason(path: String) throws(StorageError) -> String? {
     guard let bytes = try System.contents(path + "/out") else { return nil }
     return String(decoding: bytes, as: UTF8.self)
@@ -17,9 +18,9 @@ extension DataDirectory {
 
   /// Sets everything aside, as `setAside(incarnation:)` does, and only then removes the file `out`.
   public mutating func prepareRejoin(incarnation: Incarnation) throws(StorageError) -> String {
-    let place = try setAside(incarnation: incarnation)
+    let target = try setAside(incarnation: incarnation)
     try System.remove(path + "/out")
     try System.syncDirectory(path)
-    return place
+    return target
   }
 }

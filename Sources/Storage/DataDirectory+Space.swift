@@ -2,9 +2,9 @@ public import Units
 
 /// The thresholds for free disk space, and the size of the reserve for a full disk.
 public struct SpaceThresholds: Hashable, Sendable {
-  /// Free bytes below which the level is `low`.
+  /// The free space below which the level is `low`.
   public var low: ByteCount
-  /// Free bytes below which the level is `critical`.
+  /// The free space below which the level is `critical`.
   public var critical: ByteCount
   /// The full size of the reserve file.
   public var reserve: ByteCount
@@ -18,8 +18,8 @@ public struct SpaceThresholds: Hashable, Sendable {
     self.reserve = reserve
   }
 
-  /// The thresholds for a file system of `total` bytes: never more than an eighth, a 32nd and a
-  /// 32nd of it.
+  /// Returns the thresholds for a file system of `total` bytes. `low` is capped at 1/8 of the
+  /// total, and `critical` and `reserve` at 1/32 each.
   public func fitted(to total: ByteCount) -> SpaceThresholds {
     SpaceThresholds(
       low: min(low, ByteCount(total.rawValue / 8)),
@@ -27,8 +27,8 @@ public struct SpaceThresholds: Hashable, Sendable {
       reserve: min(reserve, ByteCount(total.rawValue / 32)))
   }
 
-  /// The level with `free` bytes left, given the level `before`. A better level needs an eighth
-  /// more than its threshold, so that the level does not flap.
+  /// Returns the level for `free` bytes, given the previous level. To improve, the free space must
+  /// exceed the threshold by an eighth, so that the level does not flap.
   public func level(free: ByteCount, after before: DiskLevel = .normal) -> DiskLevel {
     let free = free.rawValue
     func isBelow(_ threshold: ByteCount, _ isWithin: Bool) -> Bool {
@@ -39,15 +39,15 @@ public struct SpaceThresholds: Hashable, Sendable {
   }
 }
 
-/// The reserve is a file that keeps blocks allocated. On a full disk it shrinks in steps, so that
-/// the work that frees space (retention, compaction) has room.
+/// The reserve is a file that keeps disk blocks allocated. On a full disk it shrinks in steps,
+/// which makes space for the work that frees more (retention and compaction).
 public enum Reserve {
-  /// The number of steps in which the reserve is given up.
+  /// The number of steps in which the reserve is released.
   public static let steps: UInt64 = 4
 
-  /// How large the reserve should be, with `free` bytes left beside a reserve of `present` bytes.
-  /// It shrinks by a step below the critical threshold, and grows by a step if the disk then still
-  /// stays clear of the low one.
+  /// Returns the desired size of the reserve, given the free space and the reserve's present size.
+  /// The reserve shrinks by one step below the critical threshold. It grows by one step if the free
+  /// space then still stays clear of the low threshold.
   public static func wanted(
     thresholds: SpaceThresholds, free: ByteCount, present: ByteCount
   ) -> ByteCount {
@@ -64,7 +64,7 @@ public enum Reserve {
 
   static func path(_ directory: String) -> String { directory + "/reserve" }
 
-  /// The size of the reserve in the data directory `directory`; zero if there is none.
+  /// Returns the size of the reserve in the data directory `directory`, or zero if there is none.
   public static func size(in directory: String) -> ByteCount {
     guard let file = try? OpenFile(path(directory), .read), let size = try? file.size() else {
       return .zero
@@ -72,15 +72,15 @@ public enum Reserve {
     return ByteCount(UInt64(size))
   }
 
-  /// Sets the size of the reserve: allocates blocks when it grows and frees them when it shrinks.
-  /// May wait for the disk if the file system cannot allocate without writing.
+  /// Sets the size of the reserve, which allocates or frees blocks. May block on the disk if the
+  /// file system cannot allocate without writing.
   public static func set(_ size: ByteCount, in directory: String) throws(StorageError) {
     if size == .zero { return try System.remove(path(directory)) }
     try OpenFile(path(directory), .create).reserve(Int(size.rawValue))
   }
 
-  /// Opening a directory writes a little, so this gives up a step of the reserve if less than 1 MiB
-  /// is free.
+  /// Releases one step of the reserve if less than 1 MiB is free, because opening a directory needs
+  /// to write a little.
   static func shrinkForOpening(_ directory: String) {
     let present = size(in: directory).rawValue
     guard present > 0, let free = try? System.space(directory).free, free < .mebibytes(1) else {
@@ -92,7 +92,8 @@ public enum Reserve {
 }
 
 extension DataDirectory {
-  /// Free and total bytes of the file system of `path` (statvfs; microseconds).
+  /// Returns the free and total bytes of the file system that contains `path`. It calls statvfs,
+  /// which takes microseconds.
   public static func space(
     _ path: String
   ) throws(StorageError) -> (free: ByteCount, total: ByteCount) { try System.space(path) }

@@ -3,39 +3,40 @@ public import Units
 
 /// The data directory of one node: its owner, its layout and its free space.
 ///
-///     LOCK             held while a process runs; its text is the pid
+///     LOCK             locked while a process runs; contains its pid
 ///     identity         NodeIdentity
 ///     members          SavedMembership
 ///     log/             RaftLog
 ///     state/current    CurrentPointer
-///     state/db-N/      the state in force, RocksDB
+///     state/db-N/      the active state (RocksDB)
 ///     snapshots/       outgoing-INDEX-TERM/ and incoming-INDEX-TERM/
-///     out              why the node takes no part any more, where it was removed or left
-///     reserve          given up in steps when the disk is full
-///     damaged-N/       what was set aside (`DataDirectory+Aside`)
-///     staged/          StagedDirectory: what a restore or a recovery makes
-///     origin           where a restored or recovered directory's contents are from, for people
-///     before-recovery-N/   what a recovery replaced
+///     out              the reason why the node was removed or left, if it did
+///     reserve          released in steps when the disk is full
+///     damaged-N/       unreadable data that was set aside (`DataDirectory+Aside`)
+///     staged/          StagedDirectory: the output of a restore or a recovery
+///     origin           the source of restored or recovered data, for operators
+///     before-recovery-N/   the data that a recovery replaced
 public struct DataDirectory: ~Copyable {
   public let path: String
   public internal(set) var identity: NodeIdentity
   private let lock: OpenFile
 
-  /// Locks the directory and reads its identity, or creates both in an empty one (with
-  /// `incarnation`, which the caller drew at random).
+  /// Locks the directory and reads its identity. In an empty directory, creates the lock and a new
+  /// identity with `incarnation`, which the caller chose at random.
   ///
-  /// On a full disk this gives up as much of the reserve as opening needs
-  /// (`Reserve.shrinkForOpening`).
+  /// On a full disk, this releases as much of the reserve as opening needs (see
+  /// `Reserve.shrinkForOpening`).
   ///
-  /// - Throws: `locked` with the pid, `unreadable` if the identity is (a wiped node:
-  ///   `setAside(path:cluster:incarnation:)`), `foreign` if the directory holds other things,
-  ///   `foreignFormat` if another version wrote it.
+  /// - Throws: `locked` (with the pid) if another process has the lock, `unreadable` if the
+  ///   identity is unreadable (see `setAside(path:cluster:incarnation:)`), `foreign` if the
+  ///   directory contains unrelated files, or `foreignFormat` if a release with another format
+  ///   wrote it.
   public init(path: String, incarnation: Incarnation) throws(StorageError) {
     try System.makeDirectories(path)
     let lock = try DataDirectory.acquireLock(path)
     Reserve.shrinkForOpening(path)
-    // The last process may have ended between a rename and its sync. This process acts on what it
-    // reads, so a power loss must not undo it.
+    // The previous process may have ended between a rename and its sync. This process acts on what
+    // it reads, so a power loss must not undo that rename.
     try System.syncDirectory(path)
     try StagedDirectory.finishOrDiscard(path)
     let identity = try DataDirectory.readIdentity(path, incarnation)
@@ -50,7 +51,7 @@ public struct DataDirectory: ~Copyable {
     self.identity = identity
   }
 
-  /// Sets the identity after staged contents were put in force.
+  /// Sets the identity after staged contents have been activated.
   mutating func adopt(_ identity: NodeIdentity) { self.identity = identity }
 
   // MARK: Lock and identity
@@ -62,7 +63,7 @@ public struct DataDirectory: ~Copyable {
       try file.resize(0)
       try file.write(Array("\(System.processID())\n".utf8), at: 0)
     } catch {
-      // Only people read this text, so a full disk must not keep a node from starting.
+      // The pid is only informational, so a full disk must not keep the node from starting.
       guard error.code == .full else { throw error }
     }
     return file
@@ -74,7 +75,7 @@ public struct DataDirectory: ~Copyable {
     let holder = pid.isEmpty ? "another process" : "process \(pid)"
     return StorageError(
       code: .locked, what: "\(holder) is using the data directory", path: path,
-      advice: "stop it, or give this node a directory of its own")
+      advice: "stop that process, or use a separate data directory for this node")
   }
 
   private static func readIdentity(
@@ -86,7 +87,7 @@ public struct DataDirectory: ~Copyable {
     return identity
   }
 
-  /// Nil if the directory is empty.
+  /// Returns the stored identity, or nil if the directory is empty.
   static func storedIdentity(_ path: String) throws(StorageError) -> NodeIdentity? {
     if let bytes = try System.contents(path + "/identity") {
       do throws(DecodingFailure) {
@@ -94,12 +95,13 @@ public struct DataDirectory: ~Copyable {
       } catch {
         if error.isForeignFormat {
           throw StorageError(
-            code: .foreignFormat, what: "the identity is \(error.reason):", path: path,
-            advice: "start the version that wrote it")
+            code: .foreignFormat, what: "unsupported format in the data directory", path: path,
+            cause: error.reason, advice: "use the release that wrote this directory")
         }
         throw StorageError(
-          code: .unreadable, what: "the identity is unreadable (\(error.reason)), in", path: path,
-          advice: "this node comes back as a new one, from the others, or from a backup")
+          code: .unreadable, what: "cannot read the node identity in", path: path,
+          cause: error.reason,
+          advice: StorageError.rejoinOrRestore)
       }
     }
     let own = [
@@ -108,13 +110,14 @@ public struct DataDirectory: ~Copyable {
     let others = try System.list(path).filter { !own.contains($0) }
     if others.contains("log") || others.contains("state") {
       throw StorageError(
-        code: .unreadable, what: "there is data and no identity in", path: path,
-        advice: "this node comes back as a new one, from the others, or from a backup")
+        code: .unreadable, what: "found a log or a state, but no identity file, in", path: path,
+        advice: StorageError.rejoinOrRestore)
     }
     if let first = others.first(where: { !$0.hasPrefix("damaged-") }) {
       throw StorageError(
-        code: .foreign, what: "\(first) is no part of a data directory, but lies in", path: path,
-        advice: "give this node an empty directory")
+        code: .foreign, what: "found the unrelated file '\(first)' in the data directory",
+        path: path,
+        advice: "use an empty directory for this node")
     }
     return nil
   }
@@ -125,7 +128,8 @@ public struct DataDirectory: ~Copyable {
       renamed: .identityRenamed)
   }
 
-  /// Records once which cluster and node this is. Repeating the same call is fine.
+  /// Records the cluster and the node that this directory belongs to. They can be set only once,
+  /// but repeating the same call is allowed.
   ///
   /// - Throws: `foreign` if the directory already belongs to another cluster or node.
   public mutating func adopt(cluster: ClusterID, node: NodeID) throws(StorageError) {
@@ -135,15 +139,18 @@ public struct DataDirectory: ~Copyable {
       throw StorageError(
         code: .foreign,
         what:
-          "\(identity.node) of cluster \(identity.cluster), and not \(node) of \(cluster), owns",
-        path: path, advice: "give each node of each cluster a directory of its own")
+          """
+          node \(node) of cluster \(cluster) cannot use the data of node \(identity.node) of \
+          cluster \(identity.cluster) in
+          """,
+        path: path, advice: "use a separate data directory for each node of each cluster")
     }
     let adopted = NodeIdentity(cluster: cluster, node: node, incarnation: identity.incarnation)
     try DataDirectory.write(adopted, path)
     identity = adopted
   }
 
-  /// Removes outgoing snapshots of earlier processes, which nobody can fetch.
+  /// Removes the outgoing snapshots of earlier processes, which can no longer be fetched.
   private static func removeLeftovers(_ path: String) throws(StorageError) {
     let snapshots = path + "/snapshots"
     for name in try System.list(snapshots) where name.hasPrefix("outgoing-") {
@@ -157,9 +164,9 @@ public struct DataDirectory: ~Copyable {
 
   /// Opens the log, or creates an empty one if the node does not belong to a cluster yet.
   ///
-  /// - Throws: as `RaftLog.init`; `foreign` if the log belongs to another node. If somebody
-  ///   combined the identity of one node with the log of another, the node would vote and
-  ///   acknowledge on the strength of the other's promises.
+  /// - Throws: The errors of `RaftLog.init`, including `foreign` if the log belongs to another
+  ///   node. A node with its own identity but another node's log would vote and acknowledge entries
+  ///   based on the other node's promises.
   public func openLog(_ options: RaftLog.Options = RaftLog.Options()) throws(StorageError)
     -> RaftLog
   {
@@ -168,16 +175,16 @@ public struct DataDirectory: ~Copyable {
       isExpected: identity.node.rawValue != 0)
   }
 
-  /// The path of the state in force. First finishes an installation that a crash interrupted: state
-  /// that the pointer does not name is removed.
+  /// Returns the path of the active state. First finishes any installation that a crash
+  /// interrupted, by removing state that the pointer does not name.
   ///
-  /// - Throws: `unreadable` if the pointer is, or if it names a missing directory; `foreign` if the
-  ///   state belongs to another node.
+  /// - Throws: `unreadable` if the pointer is unreadable or names a missing directory, or `foreign`
+  ///   if the state belongs to another node.
   public func stateDirectory() throws(StorageError) -> String {
     let state = path + "/state"
     try System.makeDirectories(state)
     let number = try currentNumber()
-    // As in `init`: the pointer must be durable before the state that it does not name is removed.
+    // As in `init`, the pointer must be durable before any state that it does not name is removed.
     try System.syncDirectory(state)
     let current = "db-\(number)"
     for name in try System.list(state) where name.hasPrefix("db-") && name != current {
@@ -191,11 +198,11 @@ public struct DataDirectory: ~Copyable {
     guard let bytes = try System.contents(state + "/current") else {
       if try System.list(state).contains(where: { $0.hasPrefix("db-") }) {
         throw StorageError(
-          code: .unreadable, what: "there is state and no pointer to it in", path: state,
-          advice: "this node comes back as a new one, from the others, or from a backup")
+          code: .unreadable, what: "found a state, but no pointer file 'current', in", path: state,
+          advice: StorageError.rejoinOrRestore)
       }
-      // The pointer is written before the directory, because a directory without a pointer means
-      // that the pointer was lost. A store that does not exist yet is an empty one.
+      // The pointer is written before the directory is created, because a directory without a
+      // pointer means that the pointer was lost. A store that does not exist yet counts as empty.
       try writePointer(to: 1)
       return 1
     }
@@ -204,8 +211,9 @@ public struct DataDirectory: ~Copyable {
       pointer = try CurrentPointer(decoding: bytes)
     } catch {
       throw StorageError(
-        code: .unreadable, what: "\(error.reason):", path: state + "/current",
-        advice: "this node comes back as a new one, from the others, or from a backup")
+        code: .unreadable, what: "cannot read the state pointer", path: state + "/current",
+        cause: error.reason,
+        advice: StorageError.rejoinOrRestore)
     }
     try identity.incarnation.checkOwns("state", of: pointer.incarnation, in: state)
     return pointer.number
@@ -218,13 +226,13 @@ public struct DataDirectory: ~Copyable {
       written: .installWritten, renamed: .installRenamed)
   }
 
-  /// The path of a new directory for an outgoing snapshot of the data directory at `path`; the next
-  /// process removes it at its start.
+  /// Returns the path for an outgoing snapshot in the data directory at `path`. The next process
+  /// removes that directory at startup.
   public static func outgoingDirectory(at position: LogPosition, in path: String) -> String {
     path + "/snapshots/outgoing-\(position.index)-\(position.term)"
   }
 
-  /// The path at which the data directory at `path` receives a snapshot at `position`.
+  /// Returns the path at which the data directory at `path` receives the snapshot at `position`.
   public static func incomingDirectory(at position: LogPosition, in path: String) -> String {
     path + "/snapshots/incoming-\(position.index)-\(position.term)"
   }
@@ -243,15 +251,16 @@ public struct DataDirectory: ~Copyable {
     }
   }
 
-  /// Puts a complete incoming snapshot in force and returns the new state directory. The store in
-  /// force must be closed. A crash at any point is safe: before the pointer's rename the old state
-  /// is in force; after it the new one is, and the log must be reset (`RecoveredLog.fit`).
+  /// Activates a complete incoming snapshot and returns the new state directory. The active store
+  /// must be closed. A crash at any point is safe. Before the pointer is renamed, the old state is
+  /// active. Afterwards the new state is active, and the log must be reset (see
+  /// `RecoveredLog.fit`).
   ///
   /// - Throws: `missing` if no snapshot at `position` was received.
   public func install(snapshotAt position: LogPosition) throws(StorageError) -> String {
     let source = incomingDirectory(at: position)
     guard System.exists(source + "/" + SnapshotReader.manifestName) else {
-      throw StorageError(code: .missing, what: "no received snapshot is", path: source)
+      throw StorageError(code: .missing, what: "cannot find the received snapshot", path: source)
     }
     let state = path + "/state"
     let number = try currentNumber() + 1
@@ -269,17 +278,22 @@ public struct DataDirectory: ~Copyable {
 }
 
 extension Incarnation {
-  /// - Parameter what: "log" or "state", whose files name `other` as their owner.
-  /// - Throws: `foreign` if `other` is another incarnation.
+  /// - Parameter what: "log" or "state", whichever names `other` as its owner.
+  /// - Throws: `foreign` if `other` is a different incarnation.
   func checkOwns(_ what: String, of other: Incarnation, in path: String) throws(StorageError) {
     guard other != self else { return }
     throw StorageError(
       code: .foreign,
       what:
-        "the \(what) of incarnation \(other) lies beside the identity of incarnation \(self), in",
+        """
+        the identity file belongs to incarnation \(self), but incarnation \(other) owns the \
+        \(what) in
+        """,
       path: path,
       advice:
-        "put back what belongs together, or move the data directory away and let the node join "
-        + "anew; nothing was changed")
+        """
+        the data directory mixes files of different nodes: put the matching files back, or move \
+        the directory away and let the node join as a new member; nothing was changed
+        """)
   }
 }

@@ -1,21 +1,23 @@
 import Glibc
 
-/// Whether the files of a data directory belong to the user of this process. Nothing is changed.
+/// Whether the files of a data directory belong to the user that runs this process. The check
+/// changes nothing.
 public enum DirectoryOwnership: Hashable, Sendable {
   case fine
-  /// A node works here, and leaves or meets files of another user.
+  /// A node can run here, but it would create or encounter files that belong to a different user.
   case doubtful(String)
-  /// A node cannot read or write what it needs. `isCertain` if it fails at its very first step.
+  /// A node cannot read or write files that it needs. `isCertain` is true if it would fail at its
+  /// very first step.
   case unusable(String, isCertain: Bool)
 
-  /// A file or directory, and whether this process may do with it what a node does.
+  /// A file or directory, and whether this process has the access to it that a node needs.
   struct Entry {
     var path: String
     var owner: UInt32
     var isUsable: Bool
   }
 
-  /// The most files that are looked at.
+  /// The maximum number of files to inspect.
   private static let limit = 100_000
 
   public init(of path: String) {
@@ -28,10 +30,11 @@ public enum DirectoryOwnership: Hashable, Sendable {
     self.init(entries, user: geteuid(), name: DirectoryOwnership.name)
   }
 
-  /// - Parameter entries: the directory first.
+  /// - Parameter entries: The data directory itself, followed by its contents.
   init(_ entries: [Entry], user: UInt32, name: (UInt32) -> String) {
     let (top, me) = (entries[0], name(user))
-    // With the colon, chown also sets the user's group, which a mere number does not have.
+    // With a trailing colon, chown also sets the user's login group. A numeric uid has no such
+    // group.
     func chown(_ name: String) -> String {
       "chown -R \(name)\(UInt32(name) == nil ? ":" : "") \(top.path)"
     }
@@ -39,28 +42,39 @@ public enum DirectoryOwnership: Hashable, Sendable {
       let isCertain = entries.contains {
         !$0.isUsable && [top.path, top.path + "/LOCK"].contains($0.path)
       }
-      let other = entry.path == top.path ? "start it as \(name(entry.owner)), or " : ""
+      let other = entry.path == top.path ? "start the node as \(name(entry.owner)), or " : ""
       self = .unusable(
         entry.owner == user || user == 0
-          ? "\(entry.path) must be readable and writable by \(me): run 'chmod -R u+rwX \(top.path)', "
-            + "and see that the file system is not read-only (under systemd: ReadWritePaths=)"
-          : "\(entry.path) belongs to \(name(entry.owner)), and this node runs as \(me): \(other)run "
-            + "'\(chown(me))' as root", isCertain: isCertain)
+          ? """
+          \(entry.path) must be readable and writable by \(me): run 'chmod -R u+rwX \
+          \(top.path)', and make sure that the file system is not read-only (under systemd, \
+          see ReadWritePaths=)
+          """
+          : """
+          \(entry.path) belongs to \(name(entry.owner)), but this node runs as \(me): \
+          \(other)run '\(chown(me))' as root
+          """, isCertain: isCertain)
     } else if user == 0, top.owner != 0 {
       let owner = name(top.owner)
       self = .doubtful(
-        "\(top.path) belongs to \(owner), who cannot use the files that a node run by root makes "
-          + "there: start it as \(owner); after a start as root, run '\(chown(owner))'")
+        """
+        \(top.path) belongs to \(owner), who cannot use files that the node creates while it \
+        runs as root: start the node as \(owner), and run '\(chown(owner))' if it has already \
+        run as root
+        """)
     } else if let entry = entries.dropFirst().first(where: { $0.owner != user }) {
       self = .doubtful(
-        "\(entry.path) belongs to \(name(entry.owner)), and this node runs as \(me): run '\(chown(me))' "
-          + "as root")
+        """
+        \(entry.path) belongs to \(name(entry.owner)), but this node runs as \(me): run \
+        '\(chown(me))' as root
+        """)
     } else {
       self = .fine
     }
   }
 
-  /// The directory is made at the start, in the nearest one above it that exists.
+  /// Checks a directory that does not exist yet. The node creates it at startup, inside its nearest
+  /// existing ancestor.
   private static func ofMissing(_ path: String) -> DirectoryOwnership {
     var above = System.folder(of: path)
     while !System.exists(above), above != System.folder(of: above) {
@@ -69,17 +83,21 @@ public enum DirectoryOwnership: Hashable, Sendable {
     if unsafe access(above, W_OK | X_OK) == 0 { return .fine }
     let me = name(geteuid())
     return .unusable(
-      "\(me) cannot make or reach \(path), for lack of rights to \(above): run 'install -d -m 750 -o "
-        + "\(me) \(path)' as root, and let \(me) enter the directories above it", isCertain: false)
+      """
+      \(me) cannot create or access \(path), because it lacks permissions on \(above): run \
+      'install -d -m 750 -o \(me) \(path)' as root, and make sure that \(me) can enter the \
+      parent directories
+      """, isCertain: false)
   }
 
-  /// Only what a node opens: not what was set aside, and not what handlers have made.
+  /// Collects the files that a node opens. Skips data that was set aside and files that handlers
+  /// have created.
   private static func walk(_ top: String, below: String, into entries: inout [Entry]) {
     let opened = ["LOCK", "identity", "members", "reserve", "out", "log", "state", "snapshots"]
     let names = below.isEmpty ? opened + ["staged", "worker"] : try? System.list(top + below)
     for name in names ?? [] where entries.count < limit {
       let path = below + "/" + name
-      // All other files are replaced, and never written again.
+      // All other files are replaced as a whole and never modified.
       let isWritten = below == "/log" || ["LOCK", "reserve"].contains(name)
       guard let entry = entry(top + path, isWritten: isWritten) else { continue }
       entries.append(entry)
@@ -93,12 +111,12 @@ public enum DirectoryOwnership: Hashable, Sendable {
     guard unsafe stat(path, &file) == 0 else { return nil }
     let isDirectory = file.st_mode & S_IFMT == S_IFDIR
     let rights = isDirectory ? R_OK | W_OK | X_OK : isWritten ? R_OK | W_OK : R_OK
-    // A running node may have deleted it by now.
+    // A running node may have deleted the file in the meantime.
     let isUsable = unsafe faccessat(AT_FDCWD, path, rights, AT_EACCESS) == 0 || errno == ENOENT
     return Entry(path: path, owner: file.st_uid, isUsable: isUsable)
   }
 
-  /// A name that chown(1) accepts.
+  /// Returns a user name, or else the uid, in a form that chown(1) accepts.
   private static func name(_ user: UInt32) -> String {
     let text = String(decoding: (try? System.contents("/etc/passwd")) ?? [], as: UTF8.self)
     for line in text.split(separator: "\n") {

@@ -2,22 +2,23 @@ internal import Glibc
 internal import Synchronization
 
 /// A named step of persistence at which a test or the failover harness can kill, fail or stall the
-/// process. Always compiled in; costs one load while none is armed.
+/// process. Failpoints are always compiled in, and cost one atomic load while none is armed.
 ///
-/// Armed by `CARILLON_FAILPOINT=name[:nth]=action`, with commas between several. The action is
-/// `kill`, `error` or `stall:milliseconds`. `nth` counts hits from 1; without it every hit counts.
+/// Arm one with `CARILLON_FAILPOINT=name[:nth]=action`, and separate several with commas. The
+/// action is `kill`, `error` or `stall:milliseconds`. `nth` selects a hit, counting from 1. Without
+/// it, every hit triggers the action.
 ///
-/// `CARILLON_FAILPOINT_CONTROL` names a directory through which a running process is armed. At the
-/// next hit of any point the process reads the same syntax from the file `arm` there and removes
-/// it. It records the coverage of the run in the file `hits`: each point that was hit
+/// `CARILLON_FAILPOINT_CONTROL` names a directory for arming a running process. At the next hit of
+/// any failpoint, the process reads the same syntax from the file `arm` in that directory and
+/// removes the file. It also records its coverage in the file `hits`: each failpoint that was hit
 /// (`hit NAME COUNT`, at each power of two) and each action (`kill NAME COUNT`).
 public enum Failpoint: String, CaseIterable, Sendable {
-  /// Before a batch is written; after; after its sync.
+  /// Before a batch is written, after it is written, and after it is synced.
   case logWrite = "log.write"
   case logWritten = "log.written"
   case logSynced = "log.synced"
-  /// The same for batches that hold a vote, a truncation, a compaction of the log, a reset to a
-  /// snapshot, or payloads fetched again.
+  /// The same steps for batches that contain a vote, a truncation, a log compaction, a reset to a
+  /// snapshot, or refetched payloads.
   case voteWritten = "log.vote.written"
   case voteSynced = "log.vote.synced"
   case truncationWritten = "log.truncation.written"
@@ -28,7 +29,8 @@ public enum Failpoint: String, CaseIterable, Sendable {
   case resetSynced = "log.reset.synced"
   case repairWritten = "log.repair.written"
   case repairSynced = "log.repair.synced"
-  /// A new segment: records of the old tail written, header synced, file renamed, directory synced.
+  /// The steps of starting a new segment: old tail records written, header synced, file renamed,
+  /// directory synced.
   case segmentTail = "log.segment.tail"
   case segmentHeader = "log.segment.header"
   case segmentRenamed = "log.segment.renamed"
@@ -40,33 +42,34 @@ public enum Failpoint: String, CaseIterable, Sendable {
   case stateWrite = "state.write"
   case stateFlush = "state.flush"
   case stateFlushed = "state.flushed"
-  /// While RocksDB compacts files; checked at each write and flush.
+  /// While RocksDB is compacting files. This is checked at each write and flush.
   case stateCompacting = "state.compacting"
   case checkpointLinked = "state.checkpoint.linked"
   case checkpointListed = "state.checkpoint.listed"
   case snapshotChunk = "snapshot.chunk"
   case snapshotFile = "snapshot.file"
   case snapshotFinished = "snapshot.finished"
-  /// Installation: snapshot moved beside the state in force, pointer written, pointer renamed, old
-  /// state removed.
+  /// The steps of installing a snapshot: snapshot moved next to the active state, pointer written,
+  /// pointer renamed, old state removed.
   case installMoved = "install.moved"
   case installWritten = "install.pointer.written"
   case installRenamed = "install.pointer.renamed"
   case installRemoved = "install.old.removed"
-  /// The new state is in force and loaded; the log is not reset to it yet.
+  /// The new state is active and loaded, but the log has not been reset to it yet.
   case installLoaded = "install.loaded"
   case identityWritten = "identity.written"
   case identityRenamed = "identity.renamed"
-  /// Unreadable data is being set aside: one of log, state and snapshots was moved.
+  /// Unreadable data is being set aside, and the log, the state or the snapshots have just been
+  /// moved.
   case asideMoved = "aside.moved"
-  /// The file `members`: written, renamed.
+  /// The file `members` was written, and then renamed.
   case membersWritten = "members.written"
   case membersRenamed = "members.renamed"
-  /// Writing a backup: before a piece, all of it synced, renamed.
+  /// The steps of writing a backup: before each chunk, after the sync, and after the rename.
   case backupChunk = "backup.chunk"
   case backupWritten = "backup.written"
   case backupRenamed = "backup.renamed"
-  /// The staged contents of a restore or a recovery: begun, written, made ready, each move, all
+  /// The steps of staging a restore or a recovery: begun, written, marked ready, each move, all
   /// moved.
   case stagedBegun = "staged.begun"
   case stagedWritten = "staged.written"
@@ -74,7 +77,7 @@ public enum Failpoint: String, CaseIterable, Sendable {
   case stagedMoved = "staged.moved"
   case stagedEnded = "staged.ended"
 
-  // These are on the node's event loop, where a stall stops the whole node.
+  // The following failpoints are on the node's event loop, where a stall stops the whole node.
 
   /// The first entry of a cluster is durable, but the identity does not name the cluster yet.
   case founded = "node.founded"
@@ -82,34 +85,37 @@ public enum Failpoint: String, CaseIterable, Sendable {
   case committed = "node.committed"
   /// Between two turns of the event loop that apply one long run of entries.
   case applying = "node.applying"
-  /// A call is decided and applied, but its answer is not sent yet; likewise for a worker's report.
+  /// A call (or, for `completion`, a worker's report) is committed and applied, but its response
+  /// has not been sent yet.
   case answer = "node.answer"
   case completion = "node.completion"
-  /// An execution is assigned to a worker, which has not been told yet.
+  /// An execution is assigned to a worker, which has not been notified yet.
   case lease = "node.lease"
   /// The leader has decided to fire a schedule, but its log does not have the entry yet.
   case fire = "node.fire"
   /// The leader is about to tell another node to take over.
   case transfer = "node.transfer"
-  /// A configuration is about to be written to the log: one that enters or one that leaves a joint
-  /// configuration. `jointCommitted`: a joint configuration is committed.
+  /// A configuration that enters (`jointAppend`) or leaves (`leaveAppend`) a joint configuration is
+  /// about to be written to the log. `jointCommitted` is hit when a joint configuration is
+  /// committed.
   case jointAppend = "config.joint.append"
   case jointCommitted = "config.joint.committed"
   case leaveAppend = "config.leave.append"
-  /// A snapshot's chunk is about to be sent.
+  /// A snapshot chunk is about to be sent.
   case snapshotSend = "snapshot.send"
 
   enum Action: Sendable {
     case kill
     case error
     case stall(milliseconds: UInt32)
-    /// Tests only: called with the failpoint, with all of the process's writes so far in the files.
+    /// For tests only. Calls the closure with the failpoint, at a moment when all of the process's
+    /// writes so far are in the files.
     case call(@Sendable (Failpoint) -> Void)
   }
 
   struct ArmedFailpoint: Sendable {
     var point: Failpoint?
-    /// The hit that triggers the action, from 1; 0 for every hit.
+    /// The number of the hit that triggers the action, counting from 1, or 0 for every hit.
     var nth: Int
     var action: Action
     /// Only hits whose path begins with this text count.
@@ -141,13 +147,13 @@ public enum Failpoint: String, CaseIterable, Sendable {
     environment: System.environment("CARILLON_FAILPOINT"),
     control: System.environment("CARILLON_FAILPOINT_CONTROL"))
 
-  /// Whether a failpoint is armed or may be armed later. Check it before costly work that only
-  /// finds out whether a point is reached.
+  /// Whether a failpoint is armed or may be armed later. Check this before doing costly work whose
+  /// only purpose is to detect a failpoint.
   package static var isArmed: Bool { registry.isArmed.load(ordering: .relaxed) }
 
-  /// Called at the step, with the path that it works on.
+  /// Reports that a step was reached, with the path that the step works on.
   ///
-  /// - Throws: an `io` error if one is armed.
+  /// - Throws: An `io` error if the failpoint is armed with `error`.
   package static func hit(_ point: Failpoint, _ path: String) throws(StorageError) {
     guard registry.isArmed.load(ordering: .relaxed) else { return }
     try point.trigger(path)
@@ -178,15 +184,15 @@ public enum Failpoint: String, CaseIterable, Sendable {
       case .kill: _ = Glibc.kill(getpid(), SIGKILL)
       case .error:
         throw StorageError(
-          code: .io, what: "failpoint \(rawValue) says that this failed:", path: path, errno: EIO)
+          code: .io, what: "failpoint \(rawValue) injected a failure in", path: path, errno: EIO)
       case .stall(let milliseconds): _ = usleep(milliseconds * 1_000)
       case .call(let body): body(self)
       }
     }
   }
 
-  /// Reads the file `arm` in `directory` and removes it. `none` disarms everything armed this way
-  /// or by the environment.
+  /// Reads and removes the file `arm` in `directory`. The text `none` disarms everything that was
+  /// armed through that file or the environment.
   private static func readControl(from directory: String, into list: inout [ArmedFailpoint]) {
     let path = directory + "/arm"
     guard let bytes = try? System.contents(path) else { return }
@@ -209,11 +215,12 @@ public enum Failpoint: String, CaseIterable, Sendable {
         }
       lines += "\(word) \(point.rawValue) \(count)\n"
     }
-    // If this cannot be written, the evaluation of the run finds no hits.
+    // If the write fails, the evaluation of the test run finds no hits.
     System.append(Array(lines.utf8), to: directory + "/hits")
   }
 
-  /// Arms `action` at `point` (nil: at every one) for paths that begin with `prefix`.
+  /// Arms `action` at `point`, or at every failpoint if `point` is nil, for paths that begin with
+  /// `prefix`.
   static func arm(_ point: Failpoint?, nth: Int = 0, prefix: String, _ action: Action) {
     registry.state.withLock {
       $0.list.append(ArmedFailpoint(point: point, nth: nth, action: action, prefix: prefix))
@@ -221,7 +228,7 @@ public enum Failpoint: String, CaseIterable, Sendable {
     registry.isArmed.store(true, ordering: .relaxed)
   }
 
-  /// Disarms what was armed for `prefix`.
+  /// Disarms all failpoints that were armed for `prefix`.
   static func disarm(prefix: String) {
     registry.state.withLock { state in
       state.list.removeAll { $0.prefix == prefix }

@@ -1,19 +1,19 @@
 internal import Journal
 internal import Units
 
-/// The implementation of `RaftLog`, which holds the only copy. (A throwing initialiser of a
-/// noncopyable type cannot throw once it has set a field; Swift 6.3.)
+/// The implementation of `RaftLog`, which holds the only instance. It is a separate type because,
+/// in Swift 6.3, the initialiser of a noncopyable type cannot throw once it has set a field.
 struct LogCore {
   struct Segment {
     var header: SegmentHeader
     var file: OpenFile
   }
 
-  /// What the directory held when it was opened.
+  /// The contents of the log when it was opened.
   let recovered: RecoveredLog
   private(set) var counters = RaftLog.Counters()
-  /// Segments in use. They take this number times `Options.segmentSize` on disk; spares come on
-  /// top.
+  /// The number of segments in use. Each takes `Options.segmentSize` on disk, and spares take
+  /// additional space.
   var segmentCount: Int { segments.count }
 
   let directory: String
@@ -26,8 +26,8 @@ struct LogCore {
   private var failure: StorageError?
   private var batchFailpoints = BatchFailpoints([])
 
-  /// Failpoints for the parts of the current batches other than entries; empty while no failpoint
-  /// is armed.
+  /// The failpoints for the parts of the current batches other than entries. Empty while no
+  /// failpoint is armed.
   private struct BatchFailpoints {
     var written: [Failpoint] = []
     var synced: [Failpoint] = []
@@ -51,13 +51,14 @@ struct LogCore {
 
   /// Opens the log in `directory`, or creates an empty one there.
   ///
-  /// - Throws: `StorageError`; with code `unreadable` if recovery finds damage that no other node
-  ///   can repair, `foreign` if the log belongs to another node.
+  /// - Throws: `StorageError`, with code `unreadable` if recovery finds damage that no other node
+  ///   can repair, or `foreign` if the log belongs to another node.
   init(
     directory: String, options: RaftLog.Options, owner: Incarnation, isExpected: Bool = false
   ) throws(StorageError) {
-    precondition(options.segmentSize >= .kibibytes(64), "segments of \(options.segmentSize)")
-    precondition(options.ringSlots > 0, "a ring of \(options.ringSlots) slots")
+    precondition(
+      options.segmentSize >= .kibibytes(64), "the segment size \(options.segmentSize) is too small")
+    precondition(options.ringSlots > 0, "the ring cannot have \(options.ringSlots) slots")
     let found = try DirectoryContents(directory, owner, isExpected)
     let pool = try SparePool(
       directory: directory, size: Int(options.segmentSize.rawValue), keep: options.spares)
@@ -79,15 +80,15 @@ struct LogCore {
     }
   }
 
-  /// What a directory holds, and where writing continues.
+  /// The log found in a directory, and the position at which writing continues.
   private struct DirectoryContents {
     var recovered: RecoveredLog
     var replay: LogReplay
     var encoder: LogEncoder
     var log: UInt64
-    /// Nil for a new log.
+    /// The result of recovery, or nil for a new log.
     var restored: LogRecovery.Restored?
-    /// Bytes of the last segment.
+    /// The contents of the last segment.
     var newest: Bytes = []
 
     init(
@@ -103,13 +104,14 @@ struct LogCore {
       switch recovery.finish() {
       case .unreadable(let damage):
         throw StorageError(
-          code: .unreadable, what: "the log cannot be read at \(damage), in", path: directory,
-          advice: "this node comes back as a new one, from the others, or from a backup")
+          code: .unreadable, what: "cannot read the log in", path: directory,
+          cause: damage.description,
+          advice: StorageError.rejoinOrRestore)
       case .empty:
         if isExpected {
           throw StorageError(
-            code: .unreadable, what: "the log is gone from", path: directory,
-            advice: "this node comes back as a new one, from the others, or from a backup")
+            code: .unreadable, what: "the log is missing from", path: directory,
+            advice: StorageError.rejoinOrRestore)
         }
         let name = SegmentName(number: 1, salt: System.random())
         log = owner.rawValue
@@ -137,9 +139,9 @@ struct LogCore {
       let path = LogFiles.path(directory, header.name.number)
       segments.append(Segment(header: header, file: try OpenFile(path, .update)))
     }
-    // The last process may have ended after it renamed a segment and before it synced the
-    // directory. Without this sync a power loss could undo the rename and lose what is written into
-    // the segment.
+    // The previous process may have ended after it renamed a segment but before it synced the
+    // directory. Without this sync, a power loss could undo the rename and lose everything written
+    // to the segment.
     try System.syncDirectory(directory)
     for number in restored.stale { try spares.pool.recycle(LogFiles.path(directory, number)) }
     if restored.end.needsNewSegment {
@@ -153,14 +155,14 @@ struct LogCore {
     try recycle()
   }
 
-  /// The last entry, or the base if there is none.
+  /// The position of the last entry, or the base if there are no entries.
   var last: LogPosition { replay.last }
-  /// The entry right before the first one.
+  /// The position just before the first entry.
   var base: LogPosition { replay.base }
   var hardState: HardState { replay.hardState }
-  /// The entry at `index`, if the log has it. O(1).
+  /// Returns the header of the entry at `index`, or nil if the log does not have it. O(1).
   func header(at index: LogIndex) -> JournalEntryHeader? { replay.location(of: index)?.header }
-  /// The payload's checksum (CRC32C) from the entry's header. O(1).
+  /// Returns the payload's checksum (CRC32C) from the entry's header. O(1).
   func checksum(at index: LogIndex) -> UInt32? { replay.location(of: index)?.checksum }
 
   var spareFailure: StorageError? { spares.pool.diskFailure }
@@ -168,12 +170,13 @@ struct LogCore {
 
   // MARK: Appending
 
-  /// Writes the batches, in order, with one write and one sync (one more for each segment that
-  /// fills up), and returns when they are durable. After a crash the log has each batch whole or
-  /// not at all; a batch larger than a segment may end after any of its entries.
+  /// Writes the batches in order and returns when they are durable. This takes one write and one
+  /// sync, plus one more for each segment that fills up. After a crash, the log contains either all
+  /// of a batch or none of it, except that a batch larger than a segment may end after any of its
+  /// entries.
   ///
-  /// - Throws: `StorageError`. It is final, except for `tooLarge`, which is thrown before anything
-  ///   is written.
+  /// - Throws: `StorageError`. The error is fatal, except for `tooLarge`, which is thrown before
+  ///   anything is written.
   mutating func append(_ batches: [LogBatch]) throws(StorageError) {
     if let failure { throw failure }
     for batch in batches { try checkSizes(batch) }
@@ -200,24 +203,25 @@ struct LogCore {
     guard entry.payload.count + RecordHeader.size + 8 > limit else { return }
     throw StorageError(
       code: .tooLarge,
-      what: "entry \(entry.header) does not fit into a segment of \(options.segmentSize), in",
+      what:
+        "entry \(entry.header) is too large for the \(options.segmentSize) segments of the log in",
       path: directory)
   }
 
   private mutating func add(_ batch: LogBatch) throws(StorageError) {
-    let span = LogEncoder.span(of: batch)
-    if span > capacity {
+    let size = LogEncoder.span(of: batch)
+    if size > capacity {
       for piece in batch.pieces(upTo: capacity) { try add(piece) }
       return
     }
-    if encoder.offset + span > SegmentHeader.span + capacity { try switchSegment() }
+    if encoder.offset + size > SegmentHeader.span + capacity { try switchSegment() }
     let first = encoder.slots.count
     encoder.append(batch)
     counters.batches += 1
     for slot in encoder.slots[first...] {
       let wrong = replay.apply(
         slot.header, isWhole: true, segment: slot.segment.number, offset: slot.offset)
-      if let wrong { preconditionFailure("a batch that does not fit the log: \(wrong)") }
+      if let wrong { preconditionFailure("the batch is inconsistent with the log: \(wrong)") }
     }
   }
 
@@ -241,7 +245,7 @@ struct LogCore {
   }
 
   private mutating func fail(_ error: StorageError) -> StorageError {
-    failure = error.laterError("nothing is written")
+    failure = error.laterError("the log accepts no more writes")
     return error
   }
 
@@ -260,9 +264,9 @@ struct LogCore {
       tail: nil)
   }
 
-  /// Starts a new segment: writes the records of `tail` (found in `bytes`, the previous segment),
-  /// then the header, and gives the file its name last. After a crash at any point the log
-  /// therefore ends as before or continues here.
+  /// Starts a new segment. Writes the records of `tail` (taken from the bytes of the previous
+  /// segment), then the header, and gives the file its name last. After a crash at any point, the
+  /// log therefore either ends as before or continues in the new segment.
   private mutating func begin(
     _ header: SegmentHeader, tail: ([LogRecovery.Found], Bytes)?
   ) throws(StorageError) {
@@ -290,7 +294,7 @@ struct LogCore {
     for slot in encoder.slots {
       let wrong = replay.apply(
         slot.header, isWhole: true, segment: slot.segment.number, offset: slot.offset)
-      if let wrong { preconditionFailure("the old tail does not fit the log: \(wrong)") }
+      if let wrong { preconditionFailure("the old tail is inconsistent with the log: \(wrong)") }
     }
     ring.add(encoder.slots)
     encoder.synced()
@@ -310,17 +314,19 @@ struct LogCore {
 
   // MARK: Reading
 
-  /// Returns the entries `first ... last` in order, until their payloads reach `maxBytes`, but
-  /// always at least one. Verifies the checksum of each payload.
+  /// Returns the entries `first ... last` in order. Stops when their payloads reach `maxBytes`, but
+  /// always returns at least one entry. Verifies the checksum of each payload.
   ///
-  /// - Throws: `missing` if `first` is compacted or not in the log, `damaged` if a payload is
+  /// - Throws: `missing` if `first` is compacted or not in the log, or `damaged` if a payload is
   ///   damaged.
   func read(
     from first: LogIndex, through last: LogIndex, maxBytes: Int
   ) throws(StorageError) -> [JournalEntry] {
     guard var position = replay.location(of: first), first <= last else {
       throw StorageError(
-        code: .missing, what: "entry \(first) is not between \(base) and \(self.last), in",
+        code: .missing,
+        what:
+          "entry \(first) is outside the range (after \(base), up to \(self.last)) of the log in",
         path: directory)
     }
     var entries: [JournalEntry] = []
@@ -344,37 +350,39 @@ struct LogCore {
     return entries
   }
 
-  /// Reads entries that lie next to each other with one call.
+  /// Reads adjacent entries with a single call.
   private func read(_ run: [EntryLocation], into entries: inout [JournalEntry]) throws(StorageError)
   {
     guard let first = run.first, let last = run.last else { return }
     guard let segment = segments.first(where: { $0.header.name.number == first.segment }) else {
-      preconditionFailure("entry \(first.header) lies in segment \(first.segment), which is gone")
+      preconditionFailure(
+        "entry \(first.header) is in segment \(first.segment), which no longer exists")
     }
     let count = last.offset + Int(last.header.size) - first.offset
     let bytes = try segment.file.read(count: count, at: first.offset)
-    for place in run {
-      let start = place.offset - first.offset
-      let end = start + Int(place.header.size)
+    for location in run {
+      let start = location.offset - first.offset
+      let end = start + Int(location.header.size)
       let payload = end <= bytes.count ? Bytes(bytes[start..<end]) : []
-      guard end <= bytes.count, CRC32C(payload).value == place.checksum else {
+      guard end <= bytes.count, CRC32C(payload).value == location.checksum else {
         throw StorageError(
-          code: .damaged, what: "entry \(place.header) at byte \(place.offset) is damaged, in",
+          code: .damaged,
+          what: "log entry \(location.header) is damaged at byte \(location.offset) of",
           path: segment.file.path,
-          advice: "start the node again: it fetches the entry from the others")
+          advice: "restart the node, which then fetches the entry from the other nodes")
       }
       entries.append(
         JournalEntry(
-          term: place.header.term, index: place.header.index, kind: place.header.kind,
+          term: location.header.term, index: location.header.index, kind: location.header.kind,
           payload: payload))
     }
   }
 
   // MARK: The ring
 
-  /// Writes the newest headers to the ring, without a sync, if enough are waiting or if `isDue`.
-  /// Call it after the answers to an append have been sent.
-  /// - Returns: whether it wrote them.
+  /// Writes the newest headers to the ring without a sync, if enough are pending or if `isDue`.
+  /// Call this after the responses to an append have been sent.
+  /// - Returns: Whether the headers were written.
   mutating func writeRing(isDue: Bool) throws(StorageError) -> Bool {
     guard failure == nil, ring.waiting >= (isDue ? 1 : 128) else { return false }
     do throws(StorageError) { try ring.write() } catch { throw fail(error) }
@@ -385,7 +393,7 @@ struct LogCore {
   var needsRingSync: Bool { ring.needsSync }
 
   /// Writes the newest headers, which also record how far the log was synced, to the header ring
-  /// and syncs it. Call it after 100 ms without a write, so that no answer waits for it.
+  /// and syncs it. Call this after 100 ms without a write, so that no response has to wait for it.
   mutating func syncRing() throws(StorageError) {
     if let failure { throw failure }
     do throws(StorageError) {

@@ -50,8 +50,8 @@ struct HeaderRingFile {
   var waiting: Int { pending.count }
   var needsSync: Bool { isWritten || !pending.isEmpty }
 
-  /// Opens the file, or creates it. A smaller file grows and keeps its slots, since each slot says
-  /// which record it belongs to; a larger one is erased.
+  /// Opens or creates the file. A file that is too small grows and keeps its slots, because each
+  /// slot identifies its own record. A file that is too large is erased.
   mutating func open() throws(StorageError) {
     let path = HeaderRingFile.path(directory)
     let opened = try OpenFile(path, .create)
@@ -65,10 +65,11 @@ struct HeaderRingFile {
     file = opened
   }
 
-  /// Adds headers. Only for records whose sync has returned.
+  /// Adds headers. The sync of their records must have returned.
   mutating func add(_ added: [HeaderRing.Slot]) {
     pending.append(contentsOf: added)
-    // The same write would overwrite headers that are a full turn older.
+    // Drop headers that are a full turn of the ring older, because the same write would overwrite
+    // them.
     if pending.count > slots { pending.removeFirst(pending.count - slots) }
   }
 

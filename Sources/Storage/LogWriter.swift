@@ -1,27 +1,28 @@
 public import Journal
 public import Units
 
-/// The log's thread: it groups commits, serves reads between the batches, and brings the header
-/// ring up to date when idle.
+/// The log's thread. It groups commits, serves reads between batches, and updates the header ring
+/// when idle.
 ///
-/// Batches that arrive during a sync are written together, with one write and one sync, when it
-/// returns. Callbacks run on this thread, so they must only hand work over.
+/// Batches that arrive during a sync are written together, with one write and one sync, when that
+/// sync returns. Callbacks run on this thread, so they must only hand work over to another thread.
 public final class LogWriter: Sendable {
   public typealias ReadCompletion = @Sendable (Result<[JournalEntry], StorageError>) -> Void
 
-  /// Milliseconds after which the headers of written records are copied to the header ring, too.
+  /// The number of milliseconds after which the headers of written records are also copied to the
+  /// header ring.
   static let ringDelay = 100
 
-  /// The largest number of reads that may wait.
+  /// The maximum number of queued reads.
   public static let readLimit = 1_024
 
   private let core: Core
 
   /// - Parameters:
-  ///   - queueLimit: the most bytes (`LogBatch.byteCount`) that may wait; see `append`.
-  ///   - onDurable: called once for each sync, with the highest mark up to which everything is
+  ///   - queueLimit: The maximum number of queued bytes (`LogBatch.byteCount`). See `append`.
+  ///   - onDurable: Called once for each sync, with the highest mark up to which everything is
   ///     durable.
-  ///   - onFailure: called once; nothing is written after it, and the process must end.
+  ///   - onFailure: Called at most once. Nothing is written afterwards, and the process must end.
   public init(
     _ log: consuming RaftLog, queueLimit: ByteCount = .mebibytes(64),
     onDurable: @escaping @Sendable (_ mark: UInt64) -> Void,
@@ -40,12 +41,12 @@ public final class LogWriter: Sendable {
   /// `onDurable`. Also returns false after a failure or `stop`.
   public func append(_ batch: LogBatch, mark: UInt64) -> Bool { core.append(batch, mark) }
 
-  /// Bytes that wait. A caller that refuses new proposals at half of the limit never sees `append`
-  /// refuse.
+  /// The number of queued bytes. A caller that rejects new proposals at half of the limit never
+  /// sees `append` return false for a full queue.
   public var queuedBytes: Int { core.queuedBytes }
 
-  /// Runs `RaftLog.read` between two batches. At most `readLimit` reads wait; at the limit, and
-  /// after a failure, the completion is called at once with an error.
+  /// Runs `RaftLog.read` between two batches. If `readLimit` reads are already queued, or after a
+  /// failure, the completion is called immediately with an error.
   public func read(
     from first: LogIndex, through last: LogIndex, maxBytes: Int,
     completion: @escaping ReadCompletion
@@ -53,17 +54,17 @@ public final class LogWriter: Sendable {
     core.read(Core.Read(first: first, last: last, maxBytes: maxBytes, completion: completion))
   }
 
-  /// As of the last sync.
+  /// The log's counters as of the last sync.
   public var counters: RaftLog.Counters { core.counters }
 
   /// Writes what is queued, syncs the header ring, and waits for the thread to end. Must not be
   /// called from a callback.
   public func stop() { core.stop() }
 
-  /// What the loop and the thread share.
+  /// The state that the event loop and the thread share.
   private final class Core: @unchecked Sendable {
-    // Unchecked: only the thread uses `log`, `writtenAt` and `oldestPendingHeaderAt`. The lock of
-    // `condition` guards the rest.
+    // `@unchecked` is safe because only the thread uses `log`, `writtenAt` and
+    // `oldestPendingHeaderAt`, and the lock of `condition` guards the rest.
     struct Read: Sendable {
       var first: LogIndex
       var last: LogIndex
@@ -72,9 +73,9 @@ public final class LogWriter: Sendable {
     }
 
     private var log: RaftLog
-    /// When the last batch was durable, in milliseconds of the monotonic clock.
+    /// The time at which the last batch became durable, in milliseconds of the monotonic clock.
     private var writtenAt = 0
-    /// When the oldest header that is not in the ring yet became durable.
+    /// The time at which the oldest header that is not yet in the ring became durable.
     private var oldestPendingHeaderAt: Int?
     private let queueLimit: Int
     private let onDurable: @Sendable (UInt64) -> Void
@@ -108,7 +109,8 @@ public final class LogWriter: Sendable {
     }
 
     func start() {
-      // An idle log would notice only with its next append. The closure must not keep the log alive.
+      // Wake the thread, because an idle log would notice the failure only at its next append. The
+      // closure must not keep the log alive.
       log.onSpareFailure { [condition] in
         condition.lock()
         condition.signal()
@@ -125,13 +127,13 @@ public final class LogWriter: Sendable {
     func append(_ batch: LogBatch, _ mark: UInt64) -> Bool {
       let size = batch.byteCount
       var wasWaiting = false
-      // After the unlock, or the thread would wake only to wait for the lock.
+      // Signal after unlocking, or the thread would wake up only to wait for the lock.
       defer { if wasWaiting { condition.signal() } }
       return locked {
         guard failure == nil, !isStopping, batches.isEmpty || bytes + size <= queueLimit else {
           return false
         }
-        precondition(mark > newest, "mark \(mark) after \(newest)")
+        precondition(mark > newest, "mark \(mark) must be greater than \(newest)")
         newest = mark
         bytes += size
         batches.append(batch)
@@ -144,12 +146,14 @@ public final class LogWriter: Sendable {
       let refusal: StorageError? = locked {
         if let failure { return failure }
         if isStopping {
-          return StorageError(code: .failed, what: "the log is closed", path: log.directory)
+          return StorageError(
+            code: .failed, what: "cannot read from the closed log in", path: log.directory)
         }
         if reads.count >= LogWriter.readLimit {
           return StorageError(
-            code: .tooLarge, what: "\(reads.count) reads of the log wait already, in",
-            path: log.directory, advice: "read again later")
+            code: .tooLarge,
+            what: "too many reads (\(reads.count)) are already queued for the log in",
+            path: log.directory, advice: "try again later")
         }
         reads.append(read)
         wake()
@@ -176,7 +180,7 @@ public final class LogWriter: Sendable {
 
     private func fail(_ error: StorageError) {
       let waiting: [Read] = locked {
-        failure = error.laterError("nothing is written")
+        failure = error.laterError("the log accepts no more writes")
         batches.removeAll()
         bytes = 0
         defer { reads.removeAll() }
@@ -241,7 +245,8 @@ public final class LogWriter: Sendable {
         writtenAt = Condition.monotonicMilliseconds
         let since = oldestPendingHeaderAt ?? writtenAt
         // Under steady load the log is never idle, so headers of this age are written to the ring
-        // anyway. Without them recovery would take any damage at the log's end for a torn tail.
+        // anyway. Without them, recovery would mistake any damage at the end of the log for a torn
+        // tail.
         let hasWritten = try log.writeRing(isDue: writtenAt - since >= LogWriter.ringDelay)
         oldestPendingHeaderAt = hasWritten ? nil : since
       }

@@ -4,12 +4,12 @@ internal import Units
 
 /// Opens RocksDB for `StateStore` and translates its errors.
 ///
-/// A call reports errors through an `errptr`: nil for success, or a text that the caller must free.
-/// After any error the store cannot be trusted, and the process ends.
+/// A call reports errors through an `errptr`, which is nil on success and otherwise a message that
+/// the caller must free. After any error the store cannot be trusted, and the process ends.
 enum Rocks {
   typealias ErrorText = UnsafeMutablePointer<CChar>
 
-  /// Turns the text in a call's `errptr` into an error and frees it.
+  /// Throws the message in a call's `errptr` as an error, and frees the message.
   static func check(
     _ text: ErrorText?, _ what: String, _ path: String
   ) throws(StorageError) {
@@ -19,11 +19,11 @@ enum Rocks {
     throw error(message, what, path)
   }
 
-  /// Classifies a message. While a store is being opened, a missing file counts as damage too,
-  /// because something has removed it.
+  /// Classifies a RocksDB error message. While a store is being opened, a missing file also counts
+  /// as damage, because something must have removed it.
   ///
   /// RocksDB's messages contain file names. The path is removed before the search for keywords, so
-  /// that a directory's name cannot match one.
+  /// that a directory name cannot match one.
   static func error(
     _ message: String, _ what: String, _ path: String, isOpening: Bool = false
   ) -> StorageError {
@@ -31,27 +31,30 @@ enum Rocks {
     error.cause = "RocksDB: \(message)"
     let message = message.replacing(path, with: "")
     if message.contains("newer version") {
-      (error.code, error.advice) = (.foreignFormat, "start the version that wrote it")
+      (error.code, error.advice) = (.foreignFormat, "use the release that wrote this state")
     } else if message.hasPrefix("Corruption")
       || isOpening && message.contains("No such file or directory")
     {
       error.code = .damaged
-      error.advice = "this node fetches a snapshot from another, or comes back from a backup"
+      error.advice = """
+        restart the node to recover its state from its log or from the other nodes, or restore \
+        a backup
+        """
     } else if message.contains("No space left") {
       error.code = .full
-      error.advice = "free space on this file system, or move the data directory to a larger one"
+      error.advice = "free up space on this file system, or move the data directory to a larger one"
     } else if message.contains("While lock file")
       || message.contains("lock hold by current process")
     {
-      // Both texts are from `LockFile` in RocksDB's env_posix.cc: the lock of another process, and
-      // one of this process.
-      (error.code, error.advice) = (.locked, "another process has this store open")
+      // Both messages come from `LockFile` in RocksDB's env_posix.cc. The first means that another
+      // process has the lock, and the second that this process has it.
+      (error.code, error.advice) = (.locked, "stop the other process that has this state open")
     }
     return error
   }
 
-  /// Opens a store with one column family, no write-ahead log, verified blocks and a small memory
-  /// budget. Fills `options`, which the caller owns.
+  /// Opens a store with one column family, no write-ahead log, block verification and a small
+  /// memory budget. Fills in `options`, which the caller owns.
   static func open(
     _ directory: String, _ limits: StateStore.Options, _ pacer: CompactionPacer,
     into options: OpaquePointer?, compressed: Bool = true
@@ -60,8 +63,8 @@ enum Rocks {
     unsafe rocksdb_options_set_create_if_missing(options, 1)
     unsafe rocksdb_options_set_paranoid_checks(options, 1)
     unsafe rocksdb_options_set_write_buffer_size(options, Int(limits.writeBuffer.rawValue))
-    // At most three write buffers are in memory; while all of them wait for a flush, writes wait
-    // too.
+    // At most three write buffers are kept in memory. While all of them are waiting for a flush,
+    // writes wait too.
     unsafe rocksdb_options_set_max_write_buffer_number(options, 3)
     unsafe rocksdb_options_set_max_background_jobs(options, 2)
     // Every flush holds keys of all kinds, so each compaction of level 0 rewrites all of level 1.
@@ -69,7 +72,7 @@ enum Rocks {
     // keep the reads of those files cheap.
     let levelOne = limits.writeBuffer.rawValue * 4
     unsafe rocksdb_options_set_max_bytes_for_level_base(options, levelOne)
-    // Deeper levels have larger files, so that a large state needs few descriptors.
+    // Deeper levels have larger files, so that a large state needs few file descriptors.
     unsafe rocksdb_options_set_target_file_size_base(options, levelOne / 8)
     unsafe rocksdb_options_set_target_file_size_multiplier(options, 2)
     unsafe rocksdb_options_set_level0_file_num_compaction_trigger(
@@ -79,20 +82,20 @@ enum Rocks {
     unsafe pacer.install(in: options)
     unsafe rocksdb_options_set_disable_auto_compactions(
       options, limits.compactsAutomatically ? 0 : 1)
-    // A compaction that is stopped leaves its output files behind. By default RocksDB looks for
-    // such files every six hours; 0 makes it look after every flush and compaction.
+    // A stopped compaction leaves its output files behind. By default RocksDB looks for such files
+    // every six hours. With 0 it looks after every flush and compaction.
     unsafe rocksdb_options_set_delete_obsolete_files_period_micros(options, 0)
-    // RocksDB sends a file's bytes to the disk while it writes the file. Otherwise the sync at the
-    // end would delay the syncs of the log, which shares the disk.
+    // Make RocksDB send a file's bytes to the disk while it is still writing the file. Otherwise
+    // the final sync would delay the syncs of the log, which shares the disk.
     unsafe rocksdb_options_set_bytes_per_sync(options, 1 << 19)
     unsafe rocksdb_options_set_max_open_files(options, 256)
     unsafe rocksdb_options_set_max_file_opening_threads(options, 2)
     unsafe rocksdb_options_set_keep_log_file_num(options, 2)
     unsafe rocksdb_options_set_max_log_file_size(options, 1 << 20)
-    // Warnings and errors (WARN_LEVEL).
+    // Log only warnings and errors (WARN_LEVEL).
     unsafe rocksdb_options_set_info_log_level(options, 2)
     unsafe rocksdb_options_set_max_manifest_file_size(options, 4 << 20)
-    // rocksdb_lz4_compression or none: both from the enumeration in rocksdb/c.h.
+    // Both constants come from the enumeration in rocksdb/c.h.
     let compression = compressed ? rocksdb_lz4_compression : rocksdb_no_compression
     unsafe rocksdb_options_set_compression(options, Int32(compression))
     let table = unsafe rocksdb_block_based_options_create()
@@ -117,7 +120,7 @@ enum Rocks {
     unsafe rocksdb_block_based_options_set_format_version(table, 5)
     unsafe rocksdb_options_set_block_based_table_factory(options, table)
     defer {
-      // The database keeps references of its own.
+      // The database keeps its own references to these.
       unsafe rocksdb_block_based_options_destroy(table)
       unsafe rocksdb_cache_destroy(cache)
     }
@@ -137,12 +140,13 @@ enum Rocks {
     }
     guard let database = unsafe database else {
       throw StorageError(
-        code: .io, what: "RocksDB gave no store and no reason for", path: directory)
+        code: .io, what: "RocksDB failed, without giving a reason, to open the state in",
+        path: directory)
     }
     return unsafe database
   }
 
-  /// A numeric property, or 0 if RocksDB does not know the name.
+  /// Returns a numeric property, or 0 if RocksDB does not know the name.
   static func property(_ name: String, of database: OpaquePointer) -> UInt64 {
     var value: UInt64 = 0
     _ = unsafe rocksdb_property_int(database, name, &value)
@@ -158,15 +162,15 @@ enum Rocks {
 
   /// Options that the C API can only set from text.
   private static let namedOptions = [
-    // By default a compaction allocates the size of all its input when it begins. On a disk that is
-    // filling up, that takes all the space that is left, though deleted rows need next to none.
+    // By default a compaction preallocates the size of its entire input. On a disk that is filling
+    // up, this takes all remaining space, although deleted rows need almost none.
     "allow_fallocate=false",
-    // By default the file that overlaps least goes down a level first. Deletions of large rows overlap
-    // most, so they would stay above those rows for as long as new ones are appended.
+    // By default the file with the least overlap moves down a level first. Deletions of large rows
+    // overlap the most, so they would stay above those rows for as long as new rows are appended.
     "compaction_pri=kOldestSmallestSeqFirst",
-    // By default a failed write or sync of the file of options is only logged.
+    // By default a failed write or sync of the options file is only logged.
     "fail_if_options_file_error=true",
-    // With any compaction filter, files are by default rewritten after thirty days.
+    // With any compaction filter installed, RocksDB by default rewrites files after thirty days.
     "periodic_compaction_seconds=0",
   ].joined(separator: ";")
 
@@ -177,7 +181,7 @@ enum Rocks {
     defer { unsafe rocksdb_options_destroy(base) }
     var text: ErrorText?
     unsafe rocksdb_get_options_from_string(base, namedOptions, options, &text)
-    unsafe try check(text, "cannot set the options of the state in", directory)
+    unsafe try check(text, "cannot set the RocksDB options for the state in", directory)
   }
 }
 

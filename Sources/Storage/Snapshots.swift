@@ -5,32 +5,33 @@ public import Units
 public struct SnapshotReader: Sendable {
   public let directory: String
   public let manifest: SnapshotManifest
-  /// The most bytes in one chunk.
+  /// The maximum number of bytes in one chunk.
   public static let chunkLimit = 1 << 20
   /// The name of the manifest's file.
   public static let manifestName = "snapshot"
 
   /// Reads the manifest that `StateThreads.checkpoint` left in `directory`.
   ///
-  /// - Throws: `missing` if there is none, `damaged` if it is not whole.
+  /// - Throws: `missing` if there is no manifest, or `damaged` if it cannot be decoded.
   public init(directory: String) throws(StorageError) {
     self.directory = directory
     let path = directory + "/" + SnapshotReader.manifestName
     guard let bytes = try System.contents(path) else {
-      throw StorageError(code: .missing, what: "no snapshot is in", path: directory)
+      throw StorageError(code: .missing, what: "cannot find a snapshot in", path: directory)
     }
     do throws(DecodingFailure) {
       manifest = try SnapshotManifest(decoding: bytes)
     } catch {
-      throw StorageError(code: .damaged, what: "\(error.reason):", path: path)
+      throw StorageError(code: .damaged, what: "cannot read", path: path, cause: error.reason)
     }
   }
 
-  /// Reads `manifest.files[file]` from `offset` on, at most `maxBytes` and `chunkLimit`.
+  /// Reads `manifest.files[file]` from `offset` on. The chunk is limited by both `maxBytes` and
+  /// `chunkLimit`.
   public func chunk(file: Int, offset: UInt64, maxBytes: Int) throws(StorageError) -> Bytes {
     guard manifest.files.indices.contains(file), offset <= manifest.files[file].size else {
       throw StorageError(
-        code: .missing, what: "no byte \(offset) of file \(file) is in the snapshot",
+        code: .missing, what: "byte \(offset) of file \(file) does not exist in the snapshot",
         path: directory)
     }
     let entry = manifest.files[file]
@@ -39,22 +40,25 @@ public struct SnapshotReader: Sendable {
     let bytes = try source.read(count: Int(count), at: Int(offset))
     guard bytes.count == Int(count) else {
       throw StorageError(
-        code: .damaged, what: "file \(entry.name) ends at byte \(Int(offset) + bytes.count), in",
+        code: .damaged,
+        what:
+          "file \(entry.name) is truncated at byte \(Int(offset) + bytes.count) in the snapshot",
         path: directory)
     }
     return bytes
   }
 }
 
-/// Writes an incoming snapshot into a directory of its own. Only one thread may use it.
+/// Writes an incoming snapshot into its own directory. Not thread-safe.
 public struct SnapshotWriter: ~Copyable {
   public let manifest: SnapshotManifest
   private let directory: String
-  /// The first byte that is still missing; nil when all files are complete.
+  /// The first byte that is still missing, or nil when all files are complete.
   public private(set) var next: (file: Int, offset: UInt64)?
   private var open: OpenFile?
 
-  /// Continues what an earlier writer of the same manifest left in `directory`, or starts empty.
+  /// Resumes from the files that an earlier writer of the same manifest left in `directory`, or
+  /// starts empty.
   public init(directory: String, manifest: SnapshotManifest) throws(StorageError) {
     let start = try SnapshotWriter.prepare(directory, manifest)
     self.directory = directory
@@ -78,8 +82,9 @@ public struct SnapshotWriter: ~Copyable {
     return try firstMissingByte(from: 0, manifest, directory)
   }
 
-  /// Moves files that this snapshot shares with interrupted transfers into `directory`, complete or
-  /// not: equal name, size and checksum identify a table file. Removes the rest of those transfers.
+  /// Moves the files that this snapshot shares with interrupted transfers into `directory`, whether
+  /// or not they are complete. A table file is identified by its name, size and checksum. Removes
+  /// everything else that those transfers left.
   private static func reuseFiles(
     for manifest: SnapshotManifest, _ directory: String
   ) throws(StorageError) {
@@ -102,7 +107,8 @@ public struct SnapshotWriter: ~Copyable {
     }
   }
 
-  /// Finds the first missing byte in the files from `place` on. Creates empty files on the way.
+  /// Finds the first missing byte in the files from `index` on, and creates any zero-length files
+  /// on the way.
   private static func firstMissingByte(
     from index: Int, _ manifest: SnapshotManifest, _ directory: String
   ) throws(StorageError) -> (file: Int, offset: UInt64)? {
@@ -129,10 +135,11 @@ public struct SnapshotWriter: ~Copyable {
     try SnapshotChecksums.checksum(of: try OpenFile(path, .read), size: Int(file.size))
   }
 
-  /// Writes the bytes that `next` asks for, any number of them up to the file's end. Bytes before
-  /// `next` are ignored: the sender goes from file to file and does not know what was reused from
-  /// an interrupted transfer. Bytes after it are refused with `missing`. A complete file is synced;
-  /// if its checksum is wrong, it is removed (`damaged`) and `next` asks for it again.
+  /// Writes bytes at the position `next`, up to the end of that file. Bytes before `next` are
+  /// ignored, because the sender goes through all files and does not know what was reused from an
+  /// interrupted transfer. Bytes after `next` are rejected with `missing`. A complete file is
+  /// synced. If its checksum is wrong, the file is removed, `damaged` is thrown, and `next` returns
+  /// to the start of the file.
   public mutating func write(
     file: Int, offset: UInt64, _ sent: Bytes
   ) throws(StorageError) {
@@ -149,7 +156,10 @@ public struct SnapshotWriter: ~Copyable {
     guard isWithin, let next, next.file == file, next.offset == offset else {
       throw StorageError(
         code: .missing,
-        what: "\(bytes.count) bytes at \(offset) of file \(file) are not what comes next, in",
+        what: """
+          received an out-of-order chunk (\(bytes.count) bytes at offset \(offset) of file \
+          \(file)) for the snapshot
+          """,
         path: directory)
     }
     try Failpoint.hit(.snapshotChunk, directory)
@@ -162,8 +172,8 @@ public struct SnapshotWriter: ~Copyable {
     target.beginSync(bytes.count, at: Int(offset))
     let end = offset + UInt64(bytes.count)
     guard end == entry.size else {
-      let span = SnapshotWriter.syncSpan
-      if offset / span != end / span { try sync(target) }
+      let step = SnapshotWriter.syncStep
+      if offset / step != end / step { try sync(target) }
       self.next = (file, end)
       return
     }
@@ -173,32 +183,33 @@ public struct SnapshotWriter: ~Copyable {
       try System.remove(path)
       self.next = (file, 0)
       throw StorageError(
-        code: .damaged, what: "received file \(entry.name) does not match its checksum, in",
-        path: directory, advice: "it is fetched again")
+        code: .damaged,
+        what: "the received file \(entry.name) does not match its checksum in the snapshot",
+        path: directory, advice: "the file will be fetched again")
     }
     self.next = try SnapshotWriter.firstMissingByte(from: file + 1, manifest, directory)
   }
 
-  /// A file is synced in steps of this many bytes. One sync of the whole file would delay the syncs
-  /// of everything else on that disk, above all those of the log.
-  private static let syncSpan: UInt64 = 4 << 20
+  /// A file is synced in steps of this many bytes. A single sync of the whole file would delay all
+  /// other syncs on that disk, most importantly those of the log.
+  private static let syncStep: UInt64 = 4 << 20
 
   private func sync(_ file: OpenFile, _ point: Failpoint? = nil) throws(StorageError) {
     do throws(StorageError) {
       try file.sync()
       if let point { try Failpoint.hit(point, directory) }
     } catch {
-      // After a failed sync the page cache may show data that never reaches the disk, so no later
-      // transfer may continue from it.
+      // After a failed sync, the page cache may show data that never reaches the disk, so a later
+      // transfer must not resume from these files.
       try? System.removeDirectory(directory)
       throw error
     }
   }
 
   /// Verifies the size and checksum of every file once more, and syncs the files and the directory.
-  /// The snapshot is then durable but not yet in force.
+  /// The snapshot is then durable but not yet active.
   ///
-  /// - Throws: `missing` if `next` still asks for something, `damaged` if a file is.
+  /// - Throws: `missing` if `next` is not nil, or `damaged` if a file is damaged.
   public consuming func finish() throws(StorageError) {
     do throws(StorageError) { try check() } catch {
       if error.code == .io { try? System.removeDirectory(directory) }
@@ -209,7 +220,8 @@ public struct SnapshotWriter: ~Copyable {
   private func check() throws(StorageError) {
     if let next {
       throw StorageError(
-        code: .missing, what: "file \(next.file) is not there from byte \(next.offset) on, in",
+        code: .missing,
+        what: "file \(next.file) is incomplete from byte \(next.offset) on in the snapshot",
         path: directory)
     }
     for file in manifest.files {
@@ -219,8 +231,9 @@ public struct SnapshotWriter: ~Copyable {
         try SnapshotChecksums.checksum(of: opened, size: Int(file.size)) == file.checksum
       else {
         throw StorageError(
-          code: .damaged, what: "received file \(file.name) is damaged, in", path: directory,
-          advice: "remove the directory: the snapshot is fetched again")
+          code: .damaged, what: "the received file \(file.name) is damaged in the snapshot",
+          path: directory,
+          advice: "remove this directory, so that the snapshot is fetched again")
       }
     }
     try System.syncDirectory(directory)
@@ -228,14 +241,14 @@ public struct SnapshotWriter: ~Copyable {
   }
 }
 
-/// Computes the checksums of a snapshot's files. A table file never changes under its name, so the
-/// checksums from the previous snapshot are reused.
+/// Computes the checksums of a snapshot's files. The contents of a table file never change, so its
+/// checksum from the previous snapshot is reused.
 final class SnapshotChecksums: @unchecked Sendable {
-  // Unchecked: the lock of `condition` guards `known`.
+  // `@unchecked` is safe because the lock of `condition` guards `known`.
   private let condition = Condition()
   private var known: [String: SnapshotManifest.File] = [:]
 
-  /// Fills in `files`, writes the manifest beside them, and syncs it.
+  /// Fills in the manifest's `files`, writes the manifest next to them, and syncs it.
   func complete(
     _ manifest: SnapshotManifest, in directory: String
   ) throws(StorageError) -> SnapshotManifest {
@@ -255,7 +268,7 @@ final class SnapshotChecksums: @unchecked Sendable {
             checksum: try SnapshotChecksums.checksum(of: file, size: size)))
       }
     }
-    // The manifest's reader requires this order, which no locale changes.
+    // The manifest's decoder requires this order, which does not depend on the locale.
     files.sort { $0.name < $1.name }
     var result = manifest
     result.files = files
@@ -269,7 +282,7 @@ final class SnapshotChecksums: @unchecked Sendable {
     return result
   }
 
-  /// The checksum of the first `size` bytes. A file that is shorter gets a different one.
+  /// Returns the checksum of the first `size` bytes. A shorter file yields a different checksum.
   static func checksum(of file: OpenFile, size: Int) throws(StorageError) -> UInt32 {
     var checksum = CRC32C()
     var offset = 0

@@ -1,9 +1,9 @@
 public import Units
 
-/// Changes to the state that take effect together. The writing thread reads them where they lie, so
-/// nothing is collected first.
+/// Changes to the state that take effect atomically. The writer thread reads them in place, so they
+/// need not be copied first.
 public struct SortedChanges: Sendable {
-  /// No value means that the key is deleted.
+  /// Receives one change. A nil value means that the key is deleted.
   public typealias Visitor = (_ arena: ByteArena, _ key: Range<Int>, _ value: Range<Int>?) -> Void
 
   let count: Int
@@ -11,15 +11,17 @@ public struct SortedChanges: Sendable {
   let visit: @Sendable (Visitor) -> Void
 
   /// - Parameters:
-  ///   - count: an upper bound, as is `bytes`.
-  ///   - visit: passes at least one change, in strictly ascending order of the keys.
+  ///   - count: An upper bound on the number of changes.
+  ///   - bytes: An upper bound on their size.
+  ///   - visit: Must pass at least one change, in strictly ascending key order.
   public init(count: Int, bytes: Int, visit: @escaping @Sendable (Visitor) -> Void) {
     self.count = count
     self.bytes = bytes
     self.visit = visit
   }
 
-  /// Passes each change as RocksDB takes it: key and value with their sizes, valid during the call.
+  /// Passes each change in the form that RocksDB needs: pointers to the key and the value, with
+  /// their sizes. The pointers are valid only during the call.
   @inline(__always)
   func forEachRow(_ body: (UnsafePointer<CChar>?, Int, UnsafePointer<CChar>?, Int) -> Void) {
     visit { arena, key, value in

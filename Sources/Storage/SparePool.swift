@@ -3,7 +3,7 @@ internal import Units
 /// Segment files that are ready for use: recycled ones, and new ones that a separate thread fills
 /// with zeros in advance, so that an append does not have to.
 final class SparePool: @unchecked Sendable {
-  // Unchecked: the lock of `condition` guards the mutable fields.
+  // `@unchecked` is safe because the lock of `condition` guards the mutable fields.
   private let condition = Condition()
   private let directory: String
   private let size: Int
@@ -11,10 +11,10 @@ final class SparePool: @unchecked Sendable {
   private var ready: [String] = []
   private var nextNumber = 1
   private var isFilling = false
-  /// Whether an append waits for the spare that is being filled.
+  /// Whether an append is waiting for the spare that is being filled.
   private var isAwaited = false
   private var isClosed = false
-  /// An error that the thread met and that a failing disk caused.
+  /// A disk failure that the filler thread encountered.
   private var failure: StorageError?
   private var onFailure: (@Sendable () -> Void)?
   private var filler: SystemThread?
@@ -36,7 +36,7 @@ final class SparePool: @unchecked Sendable {
     }
   }
 
-  /// Waits for the thread. After this the pool does not touch the directory.
+  /// Waits for the filler thread. Afterwards the pool no longer touches the directory.
   func close() {
     condition.lock()
     isClosed = true
@@ -46,23 +46,23 @@ final class SparePool: @unchecked Sendable {
     filler = nil
   }
 
-  /// Why a spare could not be written or synced. The log is on the same disk, so this ends the
-  /// process like any failed sync, although no acknowledged data was in the spare.
+  /// The error that occurred while writing or syncing a spare, if any. The log is on the same disk,
+  /// so this ends the process like any failed sync, although the spare held no acknowledged data.
   var diskFailure: StorageError? {
     condition.lock()
     defer { condition.unlock() }
     return failure
   }
 
-  /// The thread calls `body` once it has set `diskFailure`.
+  /// Registers `body`, which the filler thread calls after it has set `diskFailure`.
   func onDiskFailure(_ body: @escaping @Sendable () -> Void) {
     condition.lock()
     onFailure = body
     condition.unlock()
   }
 
-  /// Returns a spare of the right size. If none is ready it is filled during this call, which
-  /// `stalls` counts. Then starts the thread that fills the next one.
+  /// Returns a spare of the right size, and starts a thread that fills the next one. If no spare is
+  /// ready, this call fills one and increments `stalls`.
   func next(countingStalls stalls: inout UInt64) throws(StorageError) -> String {
     condition.lock()
     // Waiting for a spare that is being filled is faster than filling another.
@@ -84,7 +84,7 @@ final class SparePool: @unchecked Sendable {
     } else {
       stalls += 1
       guard let filled = try fill() else {
-        preconditionFailure("nothing stops a fill without pauses")
+        preconditionFailure("a fill without pauses cannot be stopped")
       }
       result = filled
     }
@@ -108,7 +108,7 @@ final class SparePool: @unchecked Sendable {
     condition.unlock()
   }
 
-  /// The next free name. The caller holds the lock.
+  /// Returns the next unused name. The caller must hold the lock.
   private func name() -> String {
     defer { nextNumber += 1 }
     return directory + "/spare-\(nextNumber).seg"
@@ -129,8 +129,8 @@ final class SparePool: @unchecked Sendable {
     return path
   }
 
-  /// Pauses between two pieces of a spare, so that the log and others can use the disk, unless an
-  /// append waits. Returns false once the pool is closed.
+  /// Pauses between two pieces of a spare so that the log and other users can access the disk,
+  /// unless an append is waiting. Returns false once the pool is closed.
   private func pauseBetweenPieces() -> Bool {
     condition.lock()
     defer { condition.unlock() }
@@ -138,8 +138,8 @@ final class SparePool: @unchecked Sendable {
     return !isClosed
   }
 
-  /// The size of a piece. It is small because others wait for the disk while a piece is synced.
-  /// With these pauses a segment of 64 MiB is ready after a second and a half.
+  /// The size of a piece. It is small because other writers wait for the disk while a piece is
+  /// synced. With these pauses, a 64 MiB segment is ready after 1.5 seconds.
   private static let piece = 256 << 10
   private static let pauseMilliseconds = 5
 

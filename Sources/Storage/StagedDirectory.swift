@@ -1,21 +1,21 @@
 public import Journal
 internal import Units
 
-/// New contents of a data directory, which are prepared beside the current ones and replace them in
-/// one step.
+/// New contents of a data directory, which are prepared next to the current ones and replace them
+/// in one step.
 ///
-///     staged/origin, identity, log/, state/, snapshots/    what is to be in force
-///     staged/ready       from its rename on it will be; its text names where the old goes
+///     staged/origin, identity, log/, state/, snapshots/    the new contents
+///     staged/ready       commits the change; contains the destination of the old contents
 ///
-/// A crash never leaves a mixture of old and new. Without `ready` the next process that opens the
-/// directory removes the staged contents; with it that process finishes the moves, each of which
-/// can be repeated. Everything stays within one directory, so that it can be the mount point of a
-/// file system.
+/// A crash never leaves a mixture of old and new. If `ready` is missing, the next process that
+/// opens the directory removes the staged contents. If it exists, that process finishes the moves,
+/// each of which is safe to repeat. Everything stays within one directory, so that this directory
+/// can be the mount point of a file system.
 public struct StagedDirectory: Sendable {
   public let path: String
 
-  /// In the order of the moves. The identity comes last: without it the directory belongs to no
-  /// node.
+  /// The entries to move, in order. The identity comes last, because without it the directory
+  /// belongs to no node.
   static let names = ["origin", "snapshots", "log", "state", "identity"]
   static let folder = "staged"
 
@@ -23,7 +23,7 @@ public struct StagedDirectory: Sendable {
   /// The directory that `state/current` names.
   public var stateDirectory: String { path + "/state/db-1" }
 
-  /// Creates an empty staged directory and removes an unfinished one.
+  /// Creates an empty staging directory, replacing any unfinished one.
   init(in directory: String) throws(StorageError) {
     path = directory + "/" + StagedDirectory.folder
     try System.removeDirectory(path)
@@ -49,7 +49,7 @@ public struct StagedDirectory: Sendable {
     try Failpoint.hit(.stagedWritten, path)
   }
 
-  /// Commits to the new contents; after this they cannot be discarded.
+  /// Commits to the new contents, which can no longer be discarded afterwards.
   func makeReady(aside: String) throws(StorageError) {
     try System.replace(
       path + "/ready", with: Bytes(aside.utf8), written: .stagedWritten, renamed: .stagedReady)
@@ -69,12 +69,14 @@ public struct StagedDirectory: Sendable {
     for name in names {
       let source = staged + "/" + name
       let target = directory + "/" + name
-      // If the source is gone, it was moved before, and the target is already the new one.
+      // If the source is gone, it has already been moved and the target holds the new contents.
       guard System.exists(source) else { continue }
       if System.exists(target) {
         if aside.isEmpty {
           throw StorageError(
-            code: .foreign, what: "\(name) lies where nothing should, in", path: directory)
+            code: .foreign,
+            what: "cannot activate the staged data, because '\(name)' unexpectedly exists in",
+            path: directory)
         }
         try System.rename(target, to: directory + "/" + aside + "/" + name)
         try System.syncDirectory(directory + "/" + aside)
@@ -91,17 +93,17 @@ public struct StagedDirectory: Sendable {
 }
 
 extension DataDirectory {
-  /// Whether `path` holds a node's contents, or staged ones that are ready to replace them.
+  /// Whether `path` contains a node's data, or staged data that is ready to be activated.
   public static func containsNode(_ path: String) -> Bool {
     System.exists(path + "/identity")
       || System.exists(path + "/" + StagedDirectory.folder + "/ready")
   }
 
-  /// Locks `path`, which must be empty or missing, without writing an identity, so that contents
-  /// can be staged there. If `path` is refused nothing changes, with one exception: a restore that
-  /// was interrupted when its contents were ready is finished, and the error says so.
+  /// Locks `path`, which must be empty or missing, so that contents can be staged there. Does not
+  /// write an identity. If `path` is rejected, nothing changes, with one exception: a restore that
+  /// was interrupted after its contents were ready is finished, and the error says so.
   ///
-  /// - Throws: `locked`, or `foreign` if anything is in it.
+  /// - Throws: `locked`, or `foreign` if the directory is not empty.
   public init(emptyAt path: String) throws(StorageError) {
     try DataDirectory.finishStaged(path)
     try DataDirectory.checkEmpty(path)
@@ -122,43 +124,50 @@ extension DataDirectory {
     }
     throw StorageError(
       code: .foreign,
-      what: "a restore that was interrupted is finished now: \(try owner(of: path)) owns",
-      path: path, advice: "start it, or name another directory")
+      what: """
+        completed an earlier, interrupted restore, so \(try owner(of: path)) now owns the data \
+        directory
+        """,
+      path: path, advice: "start that node, or choose another directory")
   }
 
-  /// Names the node whose identity is in `path`.
+  /// Describes the node whose identity is in `path`.
   private static func owner(of path: String) throws(StorageError) -> String {
     guard let bytes = try System.contents(path + "/identity"),
       let identity = try? NodeIdentity(decoding: bytes)
     else { return "a node" }
-    return "\(identity.node) of cluster \(identity.cluster)"
+    return "node \(identity.node) of cluster \(identity.cluster)"
   }
 
-  /// - Parameter isLocked: whether the caller holds the lock, so that no other process can.
+  /// - Parameter isLocked: Whether the caller holds the lock, in which case no other process can
+  ///   hold it.
   private static func checkEmpty(
     _ path: String, isLocked: Bool = false
   ) throws(StorageError) {
-    let advice = "name a directory that is empty or not there; nothing was changed"
+    let advice = "choose a directory that is empty or does not exist; nothing was changed"
     if System.exists(path + "/identity") {
       let owner = try owner(of: path)
       let holder = isLocked ? nil : try DataDirectory.holder(of: path)
       throw StorageError(
         code: holder == nil ? .foreign : .locked,
-        what: "\(owner)\(holder.map { ", which \($0) runs," } ?? "") owns", path: path,
+        what:
+          "\(owner)\(holder.map { ", running as \($0)," } ?? "") already owns the data directory",
+        path: path,
         advice: advice)
     }
     let own = ["LOCK", "lost+found", StagedDirectory.folder]
     if let first = try System.list(path).first(where: { !own.contains($0) }) {
       throw StorageError(
-        code: .foreign, what: "\(first) and perhaps more is in", path: path, advice: advice)
+        code: .foreign, what: "expected an empty directory, but found '\(first)' in", path: path,
+        advice: advice)
     }
   }
 
-  /// The process that holds the directory's lock, or nil if none does.
+  /// Describes the process that holds the directory's lock. Returns nil if no process does.
   static func holder(of path: String) throws(StorageError) -> String? {
     guard System.exists(path + "/LOCK") else { return nil }
     let file = try OpenFile(path + "/LOCK", .update)
-    // This takes the lock for a moment; closing the descriptor releases it.
+    // This takes the lock briefly. Closing the descriptor releases it.
     if file.lock() { return nil }
     let pid = String(decoding: try file.read(count: 32, at: 0), as: UTF8.self)
       .prefix { $0.isNumber }
@@ -167,9 +176,9 @@ extension DataDirectory {
 
   public func stage() throws(StorageError) -> StagedDirectory { try StagedDirectory(in: path) }
 
-  /// Replaces the directory's contents with the staged ones, under `identity`. Moves the old
-  /// contents, if there are any, into `before-recovery-N/` and returns its path. The store and the
-  /// log of both must be closed.
+  /// Replaces the directory's contents with the staged ones, under `identity`. If there are old
+  /// contents, moves them into `before-recovery-N/` and returns that path. Both the old and the
+  /// staged store and log must be closed.
   public mutating func commit(
     _ staged: StagedDirectory, as identity: NodeIdentity, origin: String
   ) throws(StorageError) -> String? {
@@ -188,8 +197,8 @@ extension DataDirectory {
 }
 
 extension DataDirectory {
-  /// Removes staged contents that are not ready. The next process that opens the directory removes
-  /// whatever this cannot.
+  /// Removes staged contents that are not marked ready. If that fails, the next process that opens
+  /// the directory removes them.
   public func discard(_ staged: StagedDirectory) {
     guard !System.exists(staged.path + "/ready") else { return }
     try? System.removeDirectory(staged.path)

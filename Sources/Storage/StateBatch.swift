@@ -1,12 +1,12 @@
 public import Units
 
-/// Changes to the state that take effect together, in the order given. Writing keys in ascending
+/// Changes to the state that take effect atomically, in the order given. Writing keys in ascending
 /// order is several times cheaper than in random order.
 public struct StateBatch: Sendable {
   enum Kind: UInt8, Sendable { case put, delete, deleteRange }
 
-  /// Marks where a row's key and value end in `arena`. One buffer for the batch replaces two for
-  /// each row.
+  /// The offsets in `arena` at which a row's key and value end. This needs one buffer per batch
+  /// instead of two per row.
   struct Row: Sendable {
     var kind: Kind
     var keyEnd: Int
@@ -20,7 +20,7 @@ public struct StateBatch: Sendable {
 
   public var isEmpty: Bool { rows.isEmpty }
   public var count: Int { rows.count }
-  /// Bytes of keys and values.
+  /// The total size of the keys and values in bytes.
   public var byteCount: Int { arena.count }
 
   public mutating func put(_ key: Bytes, _ value: Bytes) { add(.put, key, value) }
@@ -38,7 +38,8 @@ public struct StateBatch: Sendable {
     rows.removeAll(keepingCapacity: true)
   }
 
-  // Generic, because a slice would count another reference for each key and each value.
+  // This is generic because converting to slices would add reference counting for each key and
+  // value.
   private mutating func add(
     _ kind: Kind, _ key: some Collection<UInt8>, _ value: some Collection<UInt8>
   ) {
@@ -64,11 +65,11 @@ public struct StateRow: Hashable, Sendable {
 public struct StateScan: Hashable, Sendable {
   public var lower: Bytes
   public var upper: Bytes
-  /// From the highest key down.
+  /// Whether the scan runs from the highest key to the lowest.
   public var reversed: Bool
-  /// The largest number of rows.
+  /// The maximum number of rows.
   public var limit: Int
-  /// The scan stops after the row with which keys and values reach this many bytes.
+  /// The scan stops after the row that brings the keys and values to this many bytes.
   public var byteLimit: Int
 
   public init(

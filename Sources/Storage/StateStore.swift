@@ -2,23 +2,24 @@ internal import CRocksDB
 public import Units
 
 /// Owns one RocksDB database, which holds the applied state. It has no write-ahead log, so after a
-/// crash it holds the state of its last flush, complete.
+/// crash it holds exactly the state of its last flush.
 ///
-/// Only one thread may call `write`, `flush` and `checkpoint`; any thread may call `get` and
+/// Only one thread may call `write`, `flush` and `checkpoint`. Any thread may call `get` and
 /// `scan`. RocksDB also flushes by itself when its write buffer is full, so a change must not be
 /// written before its log entry is durable.
 ///
-/// `@unchecked`, `@safe`: a rocksdb_t may be used by any number of threads (RocksDB wiki, "Basic
-/// operations"), and lives as long as its owner.
+/// `@unchecked` and `@safe` are justified because a rocksdb_t may be used by any number of threads
+/// (RocksDB wiki, "Basic operations"), and lives as long as its owner.
 @safe public struct StateStore: ~Copyable, @unchecked Sendable {
 
   public struct Options: Hashable, Sendable {
-    /// At most 64 MiB.
+    /// The size of the block cache, at most 64 MiB.
     public var blockCache: ByteCount
-    /// The size of one write buffer; at most three are in memory.
+    /// The size of one write buffer. At most three are kept in memory.
     public var writeBuffer: ByteCount
 
-    /// Whether RocksDB compacts files in the background; `setAutomaticCompaction` changes it.
+    /// Whether RocksDB compacts files in the background. `setAutomaticCompaction` changes this
+    /// later.
     public var compactsAutomatically: Bool
 
     public init(
@@ -55,7 +56,7 @@ public import Units
       unsafe rocksdb_options_destroy(filled)
       throw error
     }
-    // It only takes space, and the next ingestion tries again.
+    // A leftover file only wastes space, and the next ingestion tries to remove it again.
     try? TableIngestion.removeLeftover(in: directory)
     unsafe storeOptions = filled
     writeBuffer = Int(options.writeBuffer.rawValue)
@@ -108,7 +109,7 @@ public import Units
     unsafe try write(batch: changes)
   }
 
-  /// Applies the changes atomically. They are durable after the next `flush`, or earlier.
+  /// Applies the changes atomically. They are durable after the next `flush` at the latest.
   public func write(_ changes: SortedChanges) throws(StorageError) {
     try beginWrite()
     guard !isWorthATable(changes) else {
@@ -128,8 +129,9 @@ public import Units
     unsafe try write(batch: batch)
   }
 
-  /// Compares with the write buffer, in which a row takes about 32 bytes more. RocksDB delays only
-  /// ordinary writes while compaction is behind, so then all changes go that way.
+  /// Whether to ingest the changes as a table file. Their size is compared with the write buffer,
+  /// in which each row takes about 32 extra bytes. While compaction is behind, all changes use
+  /// ordinary writes, because RocksDB throttles only those.
   private func isWorthATable(_ changes: SortedChanges) -> Bool {
     let size = changes.bytes + 32 * changes.count
     // Buffered rows are flushed first, so writes of mixed sizes would fill level 0 with small files.
@@ -155,7 +157,7 @@ public import Units
     unsafe pacer.review(database)
   }
 
-  /// Whether a background compaction runs or is due.
+  /// Whether a background compaction is running or pending.
   var isCompacting: Bool {
     let running = unsafe Rocks.property("rocksdb.num-running-compactions", of: database)
     let pending = unsafe Rocks.property("rocksdb.compaction-pending", of: database)
@@ -172,16 +174,16 @@ public import Units
     if Failpoint.isArmed && isCompacting { try Failpoint.hit(.stateCompacting, directory) }
   }
 
-  /// Stops RocksDB from counting what the calling thread does. It counts every comparison of two
-  /// keys, which costs about a seventh of a write, and nobody reads the counts.
+  /// Disables RocksDB's performance counters for the calling thread. They count every key
+  /// comparison, which costs about a seventh of a write, and nothing reads them.
   static func stopCounting() { rocksdb_set_perf_level(Int32(rocksdb_disable)) }
 
-  /// The value of `key`, or nil if there is none.
+  /// Returns the value of `key`, or nil if there is none.
   public func get(_ key: Bytes) throws(StorageError) -> Bytes? {
     StateStore.stopCounting()
     var text: Rocks.ErrorText?
     let value = unsafe withChars(key) { chars, count in
-      // Nil with no text: not found.
+      // A nil result without an error message means that the key was not found.
       unsafe rocksdb_get_pinned(database, readOptions, chars, count, &text)
     }
     unsafe try Rocks.check(text, "cannot read the state in", directory)
@@ -200,8 +202,8 @@ public import Units
 
   private static func damageRecordPath(_ directory: String) -> String { directory + "/condemned" }
 
-  /// Records for the next start that a read found damage. RocksDB opens without reading its tables,
-  /// and would serve the state until it reads the same block again.
+  /// Records for the next start that a read found damage. RocksDB opens a store without reading its
+  /// tables, so it would otherwise serve the state until it reads the same block again.
   static func recordDamage(_ directory: String, _ why: String) {
     // If this fails, the next read of the block reports the damage again.
     try? OpenFile(damageRecordPath(directory), .truncate).write(Array(why.utf8), at: 0)
@@ -215,17 +217,19 @@ public import Units
     }
     throw StorageError(
       code: .damaged,
-      what: "a read of the state found damage (\(String(decoding: text, as: UTF8.self))), in",
-      path: directory,
+      what: "an earlier read found damage in the state directory",
+      path: directory, cause: String(decoding: text, as: UTF8.self),
       advice:
-        "this node fetches a snapshot from another, or comes back from a backup; to try these files "
-        + "once more remove \(damageRecordPath(directory))")
+        """
+        recover this node from the other nodes or from a backup; to try the same files again, \
+        delete \(damageRecordPath(directory))
+        """)
   }
 
   /// Reads about `byteLimit` bytes of rows from `lower` on and verifies the checksum of every block
-  /// that it reads from the files, without filling the block cache. Returns where to continue, or
-  /// nil at the end. (The C API of RocksDB 7.8.3 has no VerifyChecksum, so filters are not checked,
-  /// and cached blocks are not read from the disk.)
+  /// that it reads from the files, without filling the block cache. Returns the key at which to
+  /// continue, or nil at the end. (The C API of RocksDB 7.8.3 has no VerifyChecksum, so filters are
+  /// not checked, and cached blocks are not read from the disk.)
   public func verify(from lower: Bytes, byteLimit: Int) throws(StorageError) -> Bytes? {
     let options = unsafe rocksdb_readoptions_create()
     defer { unsafe rocksdb_readoptions_destroy(options) }
@@ -264,7 +268,7 @@ public import Units
     let options = unsafe rocksdb_readoptions_create()
     defer { unsafe rocksdb_readoptions_destroy(options) }
     unsafe rocksdb_readoptions_set_verify_checksums(options, 1)
-    // RocksDB does not copy the bounds: their bytes must live as long as the iterator.
+    // RocksDB does not copy the bounds, so their bytes must live as long as the iterator.
     let result = unsafe withChars(scan.lower) { lower, lowerCount in
       unsafe withChars(scan.upper) { upper, upperCount in
         unsafe rocksdb_readoptions_set_iterate_lower_bound(options, lower, lowerCount)
@@ -278,7 +282,7 @@ public import Units
   private func readPage(
     _ options: OpaquePointer?, _ scan: StateScan
   ) -> Result<StateScan.Page, StorageError> {
-    // Never nil: the iterator reports a failure.
+    // The iterator is never nil. It reports a failure through its error.
     let iterator = unsafe rocksdb_create_iterator(database, options)
     defer { unsafe rocksdb_iter_destroy(iterator) }
     var page = StateScan.Page(rows: [], hasMore: false)
@@ -316,22 +320,25 @@ public import Units
     } catch { return .failure(error) }
   }
 
-  /// Flushes, then hard-links all files into the new directory `target`. Its parent must exist on
-  /// the same file system.
+  /// Flushes, and then hard-links all files into the new directory `target`. The parent of `target`
+  /// must exist on the same file system.
   public func checkpoint(into target: String) throws(StorageError) {
     try flush()
     var text: Rocks.ErrorText?
     let checkpoint = unsafe rocksdb_checkpoint_object_create(database, &text)
-    unsafe try Rocks.check(text, "cannot begin a checkpoint of", directory)
+    unsafe try Rocks.check(text, "cannot begin a checkpoint of the state in", directory)
     defer { unsafe rocksdb_checkpoint_object_destroy(checkpoint) }
-    // 0 always flushes, so that no write-ahead log is linked; there is none.
+    // With 0, RocksDB always flushes instead of linking a write-ahead log, which this store does
+    // not have.
     unsafe rocksdb_checkpoint_create(checkpoint, target, 0, &text)
-    unsafe try Rocks.check(text, "cannot make the checkpoint \(target) of", directory)
+    unsafe try Rocks.check(
+      text, "cannot create the checkpoint \(target) of the state in", directory)
     try Failpoint.hit(.checkpointLinked, directory)
   }
 
-  /// Drops whole files within `lower ..< upper`. Rows at the edges stay, so write a range delete as
-  /// well. Flush that deletion first: the files go at once, and a crash does not bring them back.
+  /// Drops the files that lie entirely within `lower ..< upper`. Rows at the edges remain, so also
+  /// write a range deletion. Flush that deletion first, because the files are deleted immediately
+  /// and a crash does not bring them back.
   public func deleteFilesInRange(from lower: Bytes, to upper: Bytes) throws(StorageError) {
     var text: Rocks.ErrorText?
     unsafe withChars(lower) { lower, lowerCount in
@@ -340,7 +347,7 @@ public import Units
           database, lower, lowerCount, upper, upperCount, &text)
       }
     }
-    unsafe try Rocks.check(text, "cannot drop files of the state in", directory)
+    unsafe try Rocks.check(text, "cannot delete files of the state in", directory)
   }
 
   /// Compacts the files of `lower ..< upper` and drops deleted rows. It blocks until that is done,
@@ -349,9 +356,10 @@ public import Units
   public func compact(from lower: Bytes, to upper: Bytes) {
     let options = unsafe rocksdb_compactoptions_create()
     defer { unsafe rocksdb_compactoptions_destroy(options) }
-    // kSkip. By default any compaction filter, even the pacer, has the last level rewritten too.
+    // 0 is kSkip. By default, any compaction filter, even the pacer, causes the last level to be
+    // rewritten too.
     unsafe rocksdb_compactoptions_set_bottommost_level_compaction(options, 0)
-    // This call reports no error; the next write or flush does.
+    // This call cannot report an error. The next write or flush reports it.
     unsafe withChars(lower) { lower, lowerCount in
       unsafe withChars(upper) { upper, upperCount in
         unsafe rocksdb_compact_range_opt(database, options, lower, lowerCount, upper, upperCount)
@@ -359,7 +367,8 @@ public import Units
     }
   }
 
-  /// The approximate bytes on disk of the keys in `lower ..< upper`, without what is in memory.
+  /// Returns the approximate size on disk of the keys in `lower ..< upper`, excluding data that is
+  /// only in memory.
   public func approximateSize(from lower: Bytes, to upper: Bytes) throws(StorageError) -> ByteCount
   {
     var text: Rocks.ErrorText?
@@ -374,12 +383,12 @@ public import Units
           database, 1, &starts, &startCount, &ends, &endCount, &size, &text)
       }
     }
-    unsafe try Rocks.check(text, "cannot size the state in", directory)
+    unsafe try Rocks.check(text, "cannot determine the size of the state in", directory)
     return ByteCount(size)
   }
 
-  /// The most disk space that one background compaction may need until it is done: all of levels 0
-  /// and 1, or a file of a deeper level with those it overlaps.
+  /// The maximum disk space that one background compaction may need until it is done: either all of
+  /// levels 0 and 1, or one file of a deeper level plus the files that it overlaps.
   public static let maxCompaction = ByteCount.mebibytes(768)
 
   /// Allows or stops background compaction. A compaction that is already running continues,
@@ -394,16 +403,17 @@ public import Units
         unsafe rocksdb_set_options(database, 1, &keys, &values, &text)
       }
     }
-    unsafe try Rocks.check(text, "cannot change the options of the state in", directory)
+    unsafe try Rocks.check(text, "cannot change the RocksDB options for the state in", directory)
   }
 
-  /// Stops a `compact` that runs in another thread, without harm, and waits until it has ended.
-  /// Later ones do nothing until `allowCompacting`, which undoes one call of this method.
+  /// Safely stops a `compact` that is running in another thread, and waits until it has ended.
+  /// Later calls of `compact` do nothing until `allowCompacting`, which undoes one call of this
+  /// method.
   public func stopCompacting() { unsafe rocksdb_disable_manual_compaction(database) }
 
   public func allowCompacting() { unsafe rocksdb_enable_manual_compaction(database) }
 
-  /// Bytes of the live table files.
+  /// The total size of the live table files.
   public var size: ByteCount {
     ByteCount(unsafe Rocks.property("rocksdb.live-sst-files-size", of: database))
   }

@@ -2,34 +2,35 @@ public import Journal
 internal import Synchronization
 public import Units
 
-/// The state's threads. One writes, flushes, makes checkpoints and drops files, in the order of the
-/// calls. Two read. Two more do work that takes as long as reading or compacting the whole state,
-/// so that no read waits for it.
+/// The threads that access the state. One writer thread writes, flushes, creates checkpoints and
+/// drops files, in the order of the calls. Two threads serve reads. Two "slow" threads do work that
+/// takes as long as reading or compacting the whole state, so that no read has to wait for it.
 ///
-/// Completions run on those threads and must only hand work over. A failed write, flush or drop is
-/// final: `onFailure` is called once, and every later completion gets an error.
+/// Completions run on these threads and must only hand work over to another thread. A failed write,
+/// flush or drop is fatal: `onFailure` is called once, and every later completion receives an
+/// error.
 public final class StateThreads: Sendable {
   public typealias Completion<Value> = @Sendable (Result<Value, StorageError>) -> Void
 
-  /// The largest number of reads that may wait; beyond it a completion is called at once with code
+  /// The maximum number of queued reads. Beyond it, the completion is called immediately with code
   /// `tooLarge`.
   public static let readLimit = 4_096
-  /// The largest number of flushes, checkpoints and drops that may wait; beyond it a completion is
-  /// called in the same way.
+  /// The maximum number of queued flushes, checkpoints and drops. Beyond it, the completion is
+  /// called immediately with code `tooLarge`.
   public static let commandLimit = 1_024
 
   private let store: SharedStore
   private let writer: WorkThreads
   private let readers: WorkThreads
   private let slow: WorkThreads
-  /// Whether `stopReclaiming` holds compaction back.
+  /// Whether `stopReclaiming` is currently blocking manual compaction.
   private let isReclaimingStopped = Mutex(false)
   private let progress: Progress
   private let checksums = SnapshotChecksums()
 
   /// - Parameters:
-  ///   - applied: the last entry that the store has applied and flushed when it is handed over.
-  ///   - queueLimit: the most bytes of batches that may wait; see `write`.
+  ///   - applied: The last entry that the store has applied and flushed when it is handed over.
+  ///   - queueLimit: The maximum size of all queued batches. See `write`.
   public init(
     _ store: consuming StateStore, applied: LogIndex, queueLimit: ByteCount = .mebibytes(64),
     onFailure: @escaping @Sendable (StorageError) -> Void
@@ -69,7 +70,7 @@ public final class StateThreads: Sendable {
     }
   }
 
-  /// As above, for changes that the writing thread reads in place.
+  /// Like the method above, but for changes that the writer thread reads in place.
   public func write(
     _ changes: SortedChanges, applied: LogIndex, completion: @escaping @Sendable (LogIndex) -> Void
   ) -> Bool {
@@ -93,8 +94,8 @@ public final class StateThreads: Sendable {
     }
   }
 
-  /// Flushes the state. The completion gets the applied index of the last write before this call,
-  /// up to which the log can be compacted.
+  /// Flushes the state. The completion receives the applied index of the last write before this
+  /// call. The log can be compacted up to that index.
   public func flush(completion: @escaping Completion<LogIndex>) {
     runOnWriter(completion) { [store, progress] () throws(StorageError) in
       let applied = progress.applied
@@ -103,17 +104,17 @@ public final class StateThreads: Sendable {
     }
   }
 
-  /// Makes the snapshot `manifest` in the new directory `directory`, after all earlier writes, and
-  /// fills in its `files`. A slow thread computes the checksums. Those of table files, which never
-  /// change, are remembered from the previous snapshot.
+  /// Creates the snapshot `manifest` in the new directory `directory`, after all earlier writes,
+  /// and fills in its `files`. A slow thread computes the checksums. The checksums of table files,
+  /// which never change, are reused from the previous snapshot.
   ///
-  /// A failure is final only if the store itself failed.
+  /// A failure is fatal only if the store itself failed.
   public func checkpoint(
     into directory: String, manifest: SnapshotManifest,
     completion: @escaping Completion<SnapshotManifest>
   ) {
     let listed: Completion<SnapshotManifest> = { result in
-      // Nobody uses such a checkpoint, and its files would keep space that compaction frees.
+      // A failed checkpoint is never used, and its files would pin space that compaction frees.
       if case .failure = result { try? System.removeDirectory(directory) }
       completion(result)
     }
@@ -130,7 +131,8 @@ public final class StateThreads: Sendable {
     }
   }
 
-  /// Runs after all earlier writes. Only for ranges whose deletion is flushed.
+  /// Drops the files in a range, after all earlier writes. The deletion of the range must already
+  /// be flushed.
   public func deleteFilesInRange(
     from lower: Bytes, to upper: Bytes, completion: @escaping Completion<Void>
   ) {
@@ -139,7 +141,7 @@ public final class StateThreads: Sendable {
     }
   }
 
-  /// Bytes of the live table files, as RocksDB counts them. Runs on a reading thread.
+  /// Reports the total size of the live table files, as RocksDB counts it. Runs on a reader thread.
   public func size(completion: @escaping Completion<ByteCount>) {
     read(completion) { [store] in store.store.size }
   }
@@ -173,11 +175,11 @@ public final class StateThreads: Sendable {
     try store.store.setAutomaticCompaction(isAllowed)
   }
 
-  /// Bytes of the live table files. May block briefly.
+  /// The total size of the live table files. May block briefly.
   public var tableBytes: ByteCount { store.store.size }
 
-  /// Stops `reclaim` early, even if its compaction has not begun. What was compacted stays so.
-  /// Blocks briefly until it has stopped.
+  /// Stops `reclaim` early, even if its compaction has not begun. Work that is already done is
+  /// kept. Blocks briefly until the compaction has stopped.
   public func stopReclaiming() {
     isReclaimingStopped.withLock { isReclaimingStopped in
       if !isReclaimingStopped { store.store.stopCompacting() }
@@ -185,8 +187,8 @@ public final class StateThreads: Sendable {
     }
   }
 
-  /// Reads the values in the order of the keys; nil for a key that does not exist. At most
-  /// `readLimit` reads wait.
+  /// Reads the values in the order of the keys, with nil for a key that does not exist. At most
+  /// `readLimit` reads can be queued.
   public func get(_ keys: [Bytes], completion: @escaping Completion<[Bytes?]>) {
     readState(completion) { [store] () throws(StorageError) in
       var values: [Bytes?] = []
@@ -196,12 +198,13 @@ public final class StateThreads: Sendable {
     }
   }
 
-  /// Reads a range. Limited like `get`.
+  /// Reads a range. The same limit applies as for `get`.
   public func scan(_ scan: StateScan, completion: @escaping Completion<StateScan.Page>) {
     readState(completion) { [store] () throws(StorageError) in try store.store.scan(scan) }
   }
 
-  /// One step of a slow scan over all blocks (`StateStore.verify`). Limited like `get`.
+  /// Runs one step of a slow scan over all blocks (see `StateStore.verify`). The same limit applies
+  /// as for `get`.
   public func verify(
     from lower: Bytes, byteLimit: Int, completion: @escaping Completion<Bytes?>
   ) {
@@ -210,8 +213,8 @@ public final class StateThreads: Sendable {
     }
   }
 
-  /// Records damage that a read finds before the completion reports it. The process then ends, and
-  /// the next start must not serve the damaged state.
+  /// Runs a read, and records any damage that it finds before the completion reports it. The
+  /// process then ends, and the next start must not serve the damaged state.
   private func readState<Value: Sendable>(
     _ completion: @escaping Completion<Value>,
     _ body: @escaping @Sendable () throws(StorageError) -> Value
@@ -232,7 +235,7 @@ public final class StateThreads: Sendable {
   }
 
   /// Runs work that takes as long as reading the whole state, off the event loop. At most
-  /// `commandLimit` calls wait.
+  /// `commandLimit` calls can be queued.
   public func runSlowWork<Value: Sendable>(
     _ completion: @escaping Completion<Value>,
     _ body: @escaping @Sendable () throws(StorageError) -> Value
@@ -257,7 +260,8 @@ public final class StateThreads: Sendable {
     _ completion: @escaping Completion<Value>,
     _ body: @escaping @Sendable () throws(StorageError) -> Value
   ) {
-    // A flush must not be refused behind a large batch: the node would take that for a failed disk.
+    // A flush must not be rejected because a large batch is queued, since the node would mistake
+    // that for a failed disk.
     let isQueued = writer.add(bytes: 0) { [progress] in
       if let failure = progress.failure { return completion(.failure(failure)) }
       let result = Result { () throws(StorageError) in try body() }
@@ -268,11 +272,12 @@ public final class StateThreads: Sendable {
   }
 
   /// Writes what is queued, ends the threads, waits for them, and flushes. Reads and slow work that
-  /// have not begun are answered with an error. The store closes with the last reference to this
-  /// object. Must not be called from a completion.
+  /// have not begun complete with an error. The store closes when the last reference to this object
+  /// is released. Must not be called from a completion.
   public func stop() {
     stopReclaiming()
-    // The slow threads end first: the writer's last checkpoints must not give them more to do.
+    // The slow threads stop first, so that the writer's last checkpoints cannot give them more
+    // work.
     slow.stop()
     readers.stop()
     writer.stop()
@@ -292,9 +297,9 @@ private final class SharedStore: Sendable {
   }
 }
 
-/// How far the writer has come, and whether it failed.
+/// The writer's progress, and its failure if there was one.
 private final class Progress: @unchecked Sendable {
-  // Unchecked: the lock of `condition` guards the mutable fields.
+  // `@unchecked` is safe because the lock of `condition` guards the mutable fields.
   private let condition = Condition()
   private var index: LogIndex
   private var error: StorageError?
@@ -316,7 +321,8 @@ private final class Progress: @unchecked Sendable {
 
   func written(_ applied: LogIndex) {
     locked {
-      precondition(applied >= index, "state of \(applied) written after \(index)")
+      precondition(
+        applied >= index, "the state for index \(applied) was written after index \(index)")
       index = applied
     }
   }

@@ -2,8 +2,8 @@ import CLinux
 import Glibc
 import Units
 
-/// The system calls of this target. A call that fails throws an error whose text is written for an
-/// operator. Reads and writes are repeated after EINTR.
+/// The system calls of this module. A call that fails throws an error whose message is written for
+/// an operator. Reads and writes are retried after EINTR.
 enum System {
   static func describe(_ number: Int32) -> String {
     guard let text = unsafe strerror(number) else { return "error \(number)" }
@@ -18,7 +18,7 @@ enum System {
   /// Ends the process with a line on standard error.
   static func exit(_ status: Int32, _ message: String) -> Never {
     let line = Array((message + "\n").utf8)
-    // If standard error is closed, there is nowhere to report to.
+    // If standard error is closed, there is nowhere to report the failure.
     _ = unsafe line.withUnsafeBytes { unsafe Glibc.write(2, $0.baseAddress, $0.count) }
     Glibc.exit(status)
   }
@@ -28,24 +28,25 @@ enum System {
     case ENOSPC, EDQUOT:
       StorageError(
         code: .full, what: what, path: path, errno: number,
-        advice: "free space on this file system, or move the data directory to a larger one")
+        advice: "free up space on this file system, or move the data directory to a larger one")
     case EACCES, EPERM, EROFS:
       StorageError(
         code: .io, what: what, path: path, errno: number,
         advice: "the data directory must be writable by uid \(geteuid())")
     case EMFILE, ENFILE:
       StorageError(
-        code: .io, what: what, path: path, errno: number, advice: "raise the limit of open files")
+        code: .io, what: what, path: path, errno: number, advice: "raise the limit on open files")
     case EIO:
       StorageError(
         code: .io, what: what, path: path, errno: number,
         advice:
-          "the disk may be failing: look at the kernel's log before this node is started again")
+          "the disk may be failing: check the kernel log before you restart this node")
     default: StorageError(code: .io, what: what, path: path, errno: number)
     }
   }
 
-  /// A random number for salts and ids. The kernel's generator does not fail once it is seeded.
+  /// Returns a random number for salts and ids. The kernel's generator cannot fail once it is
+  /// seeded.
   static func random() -> UInt64 {
     var generator = SystemRandomNumberGenerator()
     return generator.next()
@@ -55,8 +56,9 @@ enum System {
 
   // MARK: Directories
 
-  /// Creates `path` and its missing parents, and syncs the parent of each new directory: if a power
-  /// loss removes a directory's name, everything in it is lost. Existing directories are fine.
+  /// Creates `path` and any missing parents. Existing directories are not an error. Syncs the
+  /// parent of each new directory, because everything in a directory is lost if a power loss
+  /// removes its name.
   static func makeDirectories(_ path: String) throws(StorageError) {
     var made = ""
     for part in path.split(separator: "/", omittingEmptySubsequences: true) {
@@ -64,12 +66,13 @@ enum System {
       if unsafe mkdir(made, 0o750) == 0 {
         try syncDirectory(parent(made))
       } else if errno != EEXIST {
-        throw failure("cannot make the directory", made, errno)
+        throw failure("cannot create the directory", made, errno)
       }
     }
   }
 
-  /// The names in `path`, sorted, without `.` and `..`; empty if there is no such directory.
+  /// Returns the sorted names in `path`, without `.` and `..`. Returns an empty list if there is no
+  /// such directory.
   static func list(_ path: String) throws(StorageError) -> [String] {
     guard let directory = unsafe opendir(path) else {
       if errno == ENOENT { return [] }
@@ -91,7 +94,7 @@ enum System {
     return names.sorted()
   }
 
-  /// Makes changes to the names in `path` durable: files created, renamed and removed.
+  /// Makes the creation, renaming and removal of files in `path` durable.
   static func syncDirectory(_ path: String) throws(StorageError) {
     let descriptor = unsafe open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
     guard descriptor >= 0 else { throw failure("cannot open the directory", path, errno) }
@@ -99,14 +102,14 @@ enum System {
     guard fsync(descriptor) == 0 else { throw failure("cannot sync the directory", path, errno) }
   }
 
-  /// Renames `source`; an existing `target` is replaced atomically.
+  /// Renames `source`. An existing `target` is replaced atomically.
   static func rename(_ source: String, to target: String) throws(StorageError) {
     guard unsafe Glibc.rename(source, target) == 0 else {
-      throw failure("cannot rename to \(target)", source, errno)
+      throw failure("cannot create \(target) by renaming", source, errno)
     }
   }
 
-  /// Removes a file; a missing one is fine.
+  /// Removes a file. A missing file is not an error.
   static func remove(_ path: String) throws(StorageError) {
     if unsafe unlink(path) != 0 && errno != ENOENT {
       throw failure("cannot remove", path, errno)
@@ -134,7 +137,7 @@ enum System {
     return slash == path.startIndex ? "/" : String(path[..<slash])
   }
 
-  /// As `parent`, but never empty.
+  /// Like `parent`, but never returns an empty string.
   static func folder(of path: String) -> String {
     let parent = parent(path)
     return parent.isEmpty ? "/" : parent
@@ -145,7 +148,7 @@ enum System {
     posix_fadvise(descriptor, 0, 0, POSIX_FADV_DONTNEED)
   }
 
-  /// Whether `path` is a regular file; false if nothing is there.
+  /// Whether `path` is a regular file. Returns false if it does not exist.
   static func isRegularFile(_ path: String) -> Bool {
     var information = stat()
     return unsafe stat(path, &information) == 0 && information.st_mode & S_IFMT == S_IFREG
@@ -156,7 +159,7 @@ enum System {
   static func space(_ path: String) throws(StorageError) -> (free: ByteCount, total: ByteCount) {
     var result = statvfs()
     guard unsafe statvfs(path, &result) == 0 else {
-      throw failure("cannot ask for the free space of", path, errno)
+      throw failure("cannot determine the free space of", path, errno)
     }
     let block = UInt64(result.f_frsize)
     return (
@@ -166,7 +169,8 @@ enum System {
 
   // MARK: Whole files
 
-  /// Appends to a file, which is created if it is missing. Errors are ignored: only tests read it.
+  /// Appends to a file, and creates it if it is missing. Errors are ignored, because only tests
+  /// read the file.
   static func append(_ bytes: Bytes, to path: String) {
     let descriptor = unsafe open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o640)
     guard descriptor >= 0 else { return }
@@ -174,19 +178,21 @@ enum System {
     _ = close(descriptor)
   }
 
-  /// All bytes of the file, or nil if there is none.
+  /// Returns the contents of the file, or nil if it does not exist.
   static func contents(_ path: String, limit: Int = 16 << 20) throws(StorageError) -> Bytes? {
     guard exists(path) else { return nil }
     let file = try OpenFile(path, .read)
     let size = try file.size()
     guard size <= limit else {
       throw StorageError(
-        code: .tooLarge, what: "\(size) bytes, and \(limit) are allowed, in", path: path)
+        code: .tooLarge,
+        what: "the size of \(size) bytes exceeds the limit of \(limit) for the file", path: path)
     }
     return try file.read(count: size, at: 0)
   }
 
-  /// Replaces the file at `path` so that a crash leaves the old bytes or the new ones.
+  /// Replaces the file at `path` atomically, so that a crash leaves either the old or the new
+  /// contents.
   static func replace(
     _ path: String, with bytes: Bytes, written: Failpoint, renamed: Failpoint
   ) throws(StorageError) {
@@ -203,8 +209,8 @@ enum System {
   }
 }
 
-/// Owns the descriptor of a regular file. Every operation names its offset, so threads may share
-/// it.
+/// Owns the descriptor of a regular file. Every operation takes an explicit offset, so threads may
+/// share an instance.
 final class OpenFile: Sendable {
   enum Mode { case read, update, create, truncate }
 
@@ -229,14 +235,14 @@ final class OpenFile: Sendable {
   }
 
   deinit {
-    // Linux frees the descriptor even if close fails. Data that matters was synced before.
+    // Linux frees the descriptor even if close fails. Important data has already been synced.
     _ = close(descriptor)
   }
 
   func size() throws(StorageError) -> Int {
     var result = stat()
     guard unsafe fstat(descriptor, &result) == 0 else {
-      throw System.failure("cannot ask for the size of", path, errno)
+      throw System.failure("cannot determine the size of", path, errno)
     }
     return Int(result.st_size)
   }
@@ -247,13 +253,13 @@ final class OpenFile: Sendable {
     }
   }
 
-  /// The most bytes that one call reads. A kernel with lazy preemption (Linux 6.13 and later)
-  /// preempts a thread only when it leaves the kernel or at the next tick. One call for a whole
-  /// segment of 64 MiB could therefore keep other threads off the core for up to 10 ms, among them
-  /// the kernel thread that sends flushes to the disk.
+  /// The maximum number of bytes that one system call reads. A kernel with lazy preemption (Linux
+  /// 6.13 and later) preempts a thread only when it leaves the kernel or at the next tick. One call
+  /// for a whole segment of 64 MiB could therefore keep other threads off the core for up to 10 ms,
+  /// including the kernel thread that sends flushes to the disk.
   private static let readBlock = 256 << 10
 
-  /// Reads `count` bytes at `offset`, or fewer if the file ends before.
+  /// Reads `count` bytes at `offset`, or fewer if the file ends earlier.
   func read(count: Int, at offset: Int) throws(StorageError) -> Bytes {
     var number: Int32 = 0
     let bytes = unsafe Bytes(unsafeUninitializedCapacity: count) { buffer, filled in
@@ -293,8 +299,8 @@ final class OpenFile: Sendable {
 
   /// Syncs the data, and the file's size if it is needed to read the data back.
   func sync() throws(StorageError) {
-    // Never retried, not even on EINTR: a second call may report success for pages that were
-    // dropped.
+    // A sync is never retried, not even after EINTR, because a second call may report success for
+    // pages that were dropped.
     guard fdatasync(descriptor) == 0 else { throw System.failure("cannot sync", path, errno) }
   }
 
@@ -305,9 +311,9 @@ final class OpenFile: Sendable {
     carillon_begin_sync(descriptor, Int64(offset), Int64(count))
   }
 
-  /// Writes zeros up to `size`, so that a later sync of these blocks has no metadata to write (86
-  /// against 171 µs). It writes and syncs in pieces, so that others can use the disk in between.
-  /// Calls `pause` after each piece; if that returns false, stops and returns false.
+  /// Fills the file with zeros up to `size`, so that a later sync of these blocks has no metadata
+  /// to write (86 instead of 171 µs). Writes and syncs in pieces, so that others can use the disk
+  /// in between. Calls `pause` after each piece, and stops and returns false if `pause` does.
   @discardableResult
   func fillWithZeros(
     _ size: Int, from start: Int = 0, pieces: Int = 1 << 20, pause: () -> Bool = { true }
@@ -325,11 +331,11 @@ final class OpenFile: Sendable {
   }
 
   /// Allocates `size` bytes for the file, without writing them if the file system supports that.
-  /// For files whose contents are never read.
+  /// Use this for files whose contents are never read.
   func reserve(_ size: Int) throws(StorageError) {
     guard size > (try self.size()) else { return try resize(size) }
-    // Returns the error instead of setting errno. The C library writes the blocks if the file
-    // system cannot allocate them.
+    // This call returns the error instead of setting errno. The C library writes the blocks if the
+    // file system cannot allocate them.
     let number = posix_fallocate(descriptor, 0, off_t(size))
     guard number == 0 else {
       throw System.failure("cannot reserve \(size) bytes in", path, number)

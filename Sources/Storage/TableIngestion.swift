@@ -1,18 +1,20 @@
 internal import CRocksDB
 
-/// Writes sorted changes as one table file, and adds that to a store. It takes a third of the processor
-/// time of the way through the write buffer, which sorts the rows again and then flushes them.
+/// Writes sorted changes as one table file and adds it to a store. This takes a third of the CPU
+/// time of going through the write buffer, which sorts the rows again and then flushes them.
 enum TableIngestion {
-  /// In the store's directory, because RocksDB links the file. It ignores names that are not its own.
+  /// Returns the path of the new table. It is in the store's directory because RocksDB hard-links
+  /// the file. RocksDB ignores names that it did not create.
   static func path(in directory: String) -> String { directory + "/incoming" }
 
-  /// After a crash the name may still be a link to a table that is in use, so it must not be written to.
+  /// Removes the file of an earlier ingestion. After a crash, it may still be a link to a table
+  /// that is in use, so it must not be overwritten.
   static func removeLeftover(in directory: String) throws(StorageError) {
     try System.remove(path(in: directory))
   }
 
-  /// The changes are durable when this returns. The write buffer must be empty: after a crash the store
-  /// would have these changes without earlier ones.
+  /// Ingests the changes, which are durable when this returns. The write buffer must be empty,
+  /// because otherwise a crash could leave the store with these changes but without earlier ones.
   static func add(
     _ changes: SortedChanges, to database: OpaquePointer, _ options: OpaquePointer?,
     in directory: String
@@ -49,6 +51,6 @@ enum TableIngestion {
       }
     }
     if unsafe text == nil { unsafe rocksdb_sstfilewriter_finish(writer, &text) }
-    unsafe try Rocks.check(text, "cannot write the table", path)
+    unsafe try Rocks.check(text, "cannot write the table file", path)
   }
 }

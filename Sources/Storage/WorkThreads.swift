@@ -1,13 +1,13 @@
 internal import Units
 
-/// A few threads with one queue of work, limited in items and in bytes. With one thread the work
-/// runs in order.
+/// A small thread pool with one queue, which is limited in both items and bytes. With a single
+/// thread, the work runs in order.
 final class WorkThreads: @unchecked Sendable {
-  // Unchecked: the lock of `condition` guards the mutable fields.
+  // `@unchecked` is safe because the lock of `condition` guards the mutable fields.
   private struct WorkItem {
     var bytes: Int
     var body: @Sendable () -> Void
-    /// Called in place of `body` if the threads stop first; nil for work that must be done.
+    /// Called instead of `body` if the threads stop first. Nil for work that must not be dropped.
     var dropped: (@Sendable () -> Void)?
   }
 
@@ -36,10 +36,11 @@ final class WorkThreads: @unchecked Sendable {
     for _ in 0..<threads { running.append(try SystemThread(name: name) { [self] in run() }) }
   }
 
-  /// Returns false and queues nothing at either limit and after `stop`. An empty queue accepts an
-  /// item of any size, and the limit of bytes does not apply to an item without any.
+  /// Queues an item. Returns false and queues nothing at either limit or after `stop`. An empty
+  /// queue accepts an item of any size, and the byte limit does not apply to an item of zero bytes.
   ///
-  /// - Parameter dropped: makes `stop` drop the item if it has not begun, and call this.
+  /// - Parameter dropped: If set, `stop` drops the item unless it has begun, and calls this
+  ///   closure.
   func add(
     bytes count: Int, dropped: (@Sendable () -> Void)? = nil, _ body: @escaping @Sendable () -> Void
   ) -> Bool {
@@ -62,15 +63,19 @@ final class WorkThreads: @unchecked Sendable {
     defer { condition.unlock() }
     if isStopping { return WorkThreads.closed(path) }
     return StorageError(
-      code: .tooLarge, what: "\(queue.count - head) calls wait for \(name) already, in",
-      path: path, advice: "ask again later")
+      code: .tooLarge,
+      what: """
+        too many requests (\(queue.count - head)) are already queued for the thread \(name) of \
+        the state in
+        """,
+      path: path, advice: "try again later")
   }
 
   static func closed(_ path: String) -> StorageError {
-    StorageError(code: .failed, what: "the state is closed:", path: path)
+    StorageError(code: .failed, what: "cannot access the closed state in", path: path)
   }
 
-  /// Drops what may be dropped, runs the rest of the queue, and ends the threads.
+  /// Drops the droppable items, runs the rest of the queue, and ends the threads.
   func stop() {
     condition.lock()
     isStopping = true

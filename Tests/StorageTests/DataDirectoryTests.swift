@@ -39,7 +39,7 @@ import Units
       #expect(
         error.description
           == "process \(getpid()) is using the data directory \(scratch.path); "
-          + "stop it, or give this node a directory of its own")
+          + "stop that process, or use a separate data directory for this node")
     }
     #expect(directory.identity.incarnation == Incarnation(5))
   }
@@ -161,9 +161,10 @@ import Units
       #expect(error.code == .foreign)
       #expect(
         error.description
-          == "the \(part) of incarnation \(Incarnation(2)) lies beside the identity of incarnation "
-          + "\(Incarnation(1)), in \(path)/\(part); put back what belongs together, or move the data "
-          + "directory away and let the node join anew; nothing was changed")
+          == "the identity file belongs to incarnation \(Incarnation(1)), but incarnation "
+          + "\(Incarnation(2)) owns the \(part) in \(path)/\(part); the data directory mixes files "
+          + "of different nodes: put the matching files back, or move the directory away and let "
+          + "the node join as a new member; nothing was changed")
     }
     #expect(try Scratch.listing(path) == before)
   }
@@ -342,7 +343,7 @@ import Units
       #expect(error.code == .full)
       #expect(
         error.description
-          == "cannot write /dev/full: No space left on device; free space on this file system, "
+          == "cannot write /dev/full: No space left on device; free up space on this file system, "
           + "or move the data directory to a larger one")
     }
   }

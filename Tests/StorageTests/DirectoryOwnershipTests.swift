@@ -22,11 +22,11 @@ import Testing
     #expect(judge(as: 1, ("/d", 0, true), ("/d/log", 1, true)) == "fine")
     #expect(
       judge(as: 7, ("/d", 1, false))
-        == "refuses: /d belongs to carillon, and this node runs as 7: start it as carillon, or run "
+        == "refuses: /d belongs to carillon, but this node runs as 7: start the node as carillon, or run "
         + "'chown -R 7 /d' as root")
     #expect(
       judge(as: 1, ("/d", 1, true), ("/d/log/1", 0, false))
-        == "may fail: /d/log/1 belongs to root, and this node runs as carillon: run 'chown -R "
+        == "may fail: /d/log/1 belongs to root, but this node runs as carillon: run 'chown -R "
         + "carillon: /d' as root")
     #expect(
       judge(as: 1, ("/d", 1, true), ("/d/LOCK", 0, false)).hasPrefix("refuses: /d/LOCK belongs"))

@@ -233,9 +233,9 @@ import Units
         #expect(error.code == .damaged)
         #expect(
           error.description
-            == "entry 3/1 kind 2, 50 bytes at byte 8496 is damaged, in "
-            + "\(LogFiles.path(scratch.path, 1)); start the node again: it fetches the entry from "
-            + "the others")
+            == "log entry 3/1 (kind 2, 50 bytes) is damaged at byte 8496 of "
+            + "\(LogFiles.path(scratch.path, 1)); restart the node, which then fetches the entry "
+            + "from the other nodes")
       }
     }
     do {
@@ -265,9 +265,9 @@ import Units
       #expect(error.code == .unreadable)
       #expect(
         error.description
-          == "the log cannot be read at segment 1, byte 0: neither copy of the segment's header is "
-          + "whole, or it is another log's, in \(scratch.path); this node comes back as a new one, "
-          + "from the others, or from a backup")
+          == "cannot read the log in \(scratch.path) (segment 1, byte 0: both copies of the "
+          + "segment header are damaged, or the segment belongs to another log); let this node rejoin "
+          + "as a new member, which copies the data from the other nodes, or restore a backup")
     }
   }
 }
@@ -426,7 +426,7 @@ import Units
       Issue.record("opened")
     } catch {
       #expect(error.code == .unreadable)
-      #expect(error.description.contains("ends there, and had"), "\(error)")
+      #expect(error.description.contains("the segment is truncated here"), "\(error)")
     }
   }
 }
