@@ -8,17 +8,18 @@ public import Units
 /// Restores a backup into the data directory of a new cluster's only node.
 public struct BackupRestore: Sendable {
   public var backup: String
-  /// Must be empty or not exist yet.
+  /// The data directory to create. It must be empty or not exist yet.
   public var directory: String
   /// The node's name.
   public var name: String
-  /// The node's `host:port`: what it listens on or advertises.
+  /// The `host:port` that the node listens on or advertises.
   public var address: String
-  /// The index at which the log continues; nil derives it from the clock.
+  /// The index at which the log continues. If nil, the index is derived from the clock.
   public var index: LogIndex?
-  /// Stored in the entry that records the restore; at most 1,024 bytes.
+  /// A note to store in the entry that records the restore. At most 1,024 bytes.
   public var note: String
-  /// Whether nothing fires and nothing is granted until an operator releases the cluster.
+  /// Whether the cluster starts on hold, so that no schedule fires and no work is assigned until an
+  /// operator releases it.
   public var holds: Bool
   package var logSize = LogSize.usual
 
@@ -40,34 +41,36 @@ public struct BackupRestore: Sendable {
     public var continuation: Continuation
   }
 
-  /// The newest machine version whose state this program can continue.
+  /// The newest machine version that this program can restore.
   public static let machineVersion = StateMachine.newestVersion
 
-  /// Checks the whole backup, then creates the directory. If the process is killed, the directory
-  /// is either empty or complete (`StagedDirectory`).
+  /// Verifies the whole backup and then creates the directory. If the process is killed, the
+  /// directory is left either empty or complete (see `StagedDirectory`).
   ///
-  /// - Parameter clock: the wall clock.
-  /// - Throws: `RecoveryFailure`; the restored data is then not in force.
+  /// - Parameter clock: The current wall-clock time.
+  /// - Throws: `RecoveryFailure`, in which case the restored data has not been activated.
   public func run(
     at clock: Instant, progress: RecoveryProgress = { _, _ in }
   ) throws(RecoveryFailure) -> Outcome {
     let member = MemberAddress(name: name, address: address)
     try member.check()
-    // Check all checksums before touching the directory. Those of the files are checked again as
-    // they are written.
+    // Verify all checksums before touching the directory. The files' checksums are verified again
+    // as the files are written.
     let report = try Backups.inspect(backup) { done, all in progress(done, 2 * all) }
     guard report.damages.isEmpty else {
       throw RecoveryFailure(
-        .data, "\(backup) is damaged", details: report.damages.map(\.text),
-        advice: "take another backup; nothing was changed")
+        .data, "the backup \(backup) is damaged", details: report.damages.map(\.text),
+        advice: "use a different backup; nothing was changed")
     }
     guard report.machineVersion <= BackupRestore.machineVersion else {
       throw RecoveryFailure(
         .data,
-        "\(backup) holds a state of machine version \(report.machineVersion), written by release "
-          + "\(report.software), and this program, release \(Release.version), goes on with versions "
-          + "up to \(BackupRestore.machineVersion)",
-        advice: "take release \(report.software) or a newer one; nothing was changed")
+        """
+        the backup \(backup) was written by release \(report.software) with machine version \
+        \(report.machineVersion), but this program (release \(Release.version)) only supports \
+        machine versions up to \(BackupRestore.machineVersion)
+        """,
+        advice: "use release \(report.software) or newer; nothing was changed")
     }
     let last = LogPosition(term: report.term, index: report.index)
     // Reject an impossible index before anything is created.
@@ -110,10 +113,12 @@ public struct BackupRestore: Sendable {
     else {
       throw RecoveryFailure(
         .data,
-        "the state in \(backup) stands at \(machine.index)/\(machine.term) with the digest "
-          + "\(machine.digest), and its header says \(report.index)/\(report.term) and "
-          + "\(report.digest)",
-        advice: "take another backup; nothing was changed")
+        """
+        the state in the backup \(backup) does not match its header: the state is at \
+        \(machine.index)/\(machine.term) with digest \(machine.digest), but the header records \
+        \(report.index)/\(report.term) with digest \(report.digest)
+        """,
+        advice: "use a different backup; nothing was changed")
     }
     let members = Configuration(decoding: manifest.configuration)?.members ?? []
     let continuation = try Continuation(
@@ -160,7 +165,7 @@ struct Origin {
   var note: String
   var more: [(name: String, value: String)]
 
-  /// One JSON object and a line end.
+  /// The contents of the file: one JSON object followed by a newline.
   var text: String {
     var members = [
       JSON.Member("cause", .string(cause)), JSON.Member("done_time", .string("\(done)")),

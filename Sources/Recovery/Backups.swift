@@ -3,19 +3,19 @@ internal import Raft
 internal import Storage
 public import Units
 
-/// Reports how many bytes are done, and how many there are in all.
+/// Reports the number of bytes that are done and the total number.
 public typealias RecoveryProgress = (_ done: UInt64, _ all: UInt64) -> Void
 
-/// What a backup's header says, and the damage that was found in its file.
+/// The contents of a backup's header, and any damage that was found in the backup.
 public struct BackupReport: Hashable, Sendable {
   public struct File: Hashable, Sendable {
     public enum Condition: Sendable {
       case intact
-      /// It does not match its checksum.
+      /// The file does not match its checksum.
       case damaged
-      /// The backup ends within it.
+      /// The backup ends inside this file.
       case truncated
-      /// The backup ends before it.
+      /// The backup ends before this file.
       case missing
     }
 
@@ -33,7 +33,7 @@ public struct BackupReport: Hashable, Sendable {
 
   public struct Damage: Hashable, Sendable {
     public var part: String
-    /// The damaged bytes of the file.
+    /// The damaged byte range of the backup file.
     public var range: Range<UInt64>
     public var reason: String
 
@@ -58,7 +58,7 @@ public struct BackupReport: Hashable, Sendable {
   public var totals: [(name: String, count: UInt64)] {
     totalList.map { ($0.name, $0.count) }
   }
-  /// The ids of the keys without which its secrets cannot be opened.
+  /// The ids of the keys that are needed to decrypt the secrets in the backup.
   public var secretKeys: [String] {
     let prefix = BackupHeader.secretKeyPrefix
     return totalList.filter { $0.name.hasPrefix(prefix) }.map {
@@ -66,7 +66,7 @@ public struct BackupReport: Hashable, Sendable {
     }
   }
   public var files: [File]
-  /// Empty if all checksums match.
+  /// The damage that was found. Empty if all checksums match.
   public var damages: [Damage]
   private var totalList: [BackupHeader.Total]
 
@@ -96,8 +96,8 @@ public struct BackupReport: Hashable, Sendable {
   {
     guard let header = checker.header else {
       throw RecoveryFailure(
-        .data, "\(path) is not to be read", details: damages.map(\.description),
-        advice: "it is no backup, or its beginning is damaged: take another one")
+        .data, "cannot read the backup \(path)", details: damages.map(\.description),
+        advice: "the file is not a backup, or its header is damaged: use a different backup")
     }
     self.init(path, checker.count, header, damages)
   }
@@ -107,7 +107,7 @@ public struct BackupReport: Hashable, Sendable {
     return header.manifest.files.map { file in
       var condition = hasEnded ? File.Condition.missing : .intact
       if let damage = damages.first(where: { $0.part == BackupDamage.part(file: file.name) }) {
-        // The damage spans the bytes that the backup has of this file.
+        // The damaged range covers the bytes of this file that are present in the backup.
         let present = damage.range.upperBound - damage.range.lowerBound
         hasEnded = present < file.size
         condition = !hasEnded ? .damaged : present > 0 ? .truncated : .missing
@@ -120,10 +120,10 @@ public struct BackupReport: Hashable, Sendable {
 
 /// Reads and checks backup files.
 public enum Backups {
-  /// Reads all of the file at `path` and checks every checksum in it.
+  /// Reads the whole file at `path` and verifies every checksum in it.
   ///
-  /// - Throws: `missing`; `data` if even the header is unreadable, so that nothing is known of the
-  ///   backup.
+  /// - Throws: A failure of kind `missing` if there is no such file, or `data` if even the header
+  ///   is unreadable, so that nothing is known about the backup.
   public static func inspect(
     _ path: String, progress: RecoveryProgress = { _, _ in }
   ) throws(RecoveryFailure) -> BackupReport {
@@ -138,14 +138,14 @@ public enum Backups {
 public final class BackupDownload {
   private let writer: BackupWriter
 
-  /// - Throws: `data` if the file exists and `replaces` is false.
+  /// - Throws: A failure of kind `data` if the file exists and `replaces` is false.
   public init(path: String, replaces: Bool) throws(RecoveryFailure) {
     writer = try onDisk { () throws(StorageError) in
       try BackupWriter(path: path, replaces: replaces)
     }
   }
 
-  /// Bytes written so far: the offset at which to continue.
+  /// The number of bytes written so far, which is the offset at which to continue.
   public var count: UInt64 { writer.count }
 
   public func append(_ bytes: Bytes) throws(RecoveryFailure) {

@@ -7,11 +7,12 @@ public import Units
 
 /// The identity and the log position with which recovered data continues as a new cluster.
 ///
-/// The log continues at index (seconds since 2020-01-01 UTC, with their fraction) × 2^16, in a term
-/// above any in the data. So no id, token, offset or index of the old timeline is issued twice,
-/// even if one backup is restored twice: a cluster would have to write 65,536 entries a second, on
-/// average over its life, to reach the index at which a later restore begins. The new cluster id
-/// keeps out nodes of the old cluster that come back: they cannot talk to the new one's.
+/// The log continues at index (seconds since 2020-01-01 UTC, including the fraction) × 2^16, in a
+/// term above any in the data. As a result, no id, token, offset or index of the old cluster is
+/// issued again, even if the same backup is restored twice. To reach the index at which a later
+/// restore begins, a cluster would have to write an average of 65,536 entries a second for as long
+/// as it runs. The new cluster id prevents nodes of the old cluster that come back from
+/// communicating with the new nodes.
 public struct Continuation: Hashable, Sendable {
   public var cluster: ClusterID
   public var node: NodeID
@@ -21,10 +22,11 @@ public struct Continuation: Hashable, Sendable {
 
   /// 2020-01-01T00:00:00Z.
   static let origin = Instant(seconds: 1_577_836_800)
-  /// An id has 48 bits for the index. The highest values stay free, or the log could not grow.
+  /// The highest index at which a log may continue. An id has 48 bits for the index, and the top of
+  /// that range stays free so that the log can grow.
   static let highest = LogIndex((1 << 48) - (1 << 40))
 
-  /// The log index for a point in time; zero before 2020.
+  /// Returns the log index for a point in time, or zero for a time before 2020.
   public static func index(at moment: Instant) -> LogIndex {
     let microseconds = moment.microseconds - origin.microseconds
     guard microseconds > 0 else { return .zero }
@@ -34,10 +36,10 @@ public struct Continuation: Hashable, Sendable {
   }
 
   /// - Parameters:
-  ///   - last: the last entry found.
-  ///   - term: the highest term found.
-  ///   - highestNode: the highest node number ever assigned to a member.
-  ///   - wanted: an index that the operator chose; nil derives it from `clock`.
+  ///   - last: The last entry in the recovered data.
+  ///   - term: The highest term in the recovered data.
+  ///   - highestNode: The highest node number that was ever assigned to a member.
+  ///   - wanted: An index that the operator chose. If nil, the index is derived from `clock`.
   init(
     after last: LogPosition, term: Term, highestNode: NodeID, clock: Instant,
     wanted: LogIndex?
@@ -47,15 +49,26 @@ public struct Continuation: Hashable, Sendable {
       throw RecoveryFailure(
         .usage,
         wanted == nil
-          ? "the clock shows \(clock), for which the log would go on at \(index): not above "
-            + "\(last.index), the last entry found"
-          : "the log cannot go on at \(index): the last entry found is \(last.index)",
-        advice: "set the clock right, or give a higher index with --index; nothing was changed")
+          ? """
+          the log would continue at index \(index), which is derived from the current time \
+          \(clock), but it must continue after the last recovered entry, \(last.index)
+          """
+          : """
+          the log cannot continue at index \(index), because it must continue after the last \
+          recovered entry, \(last.index)
+          """,
+        advice:
+          "correct the system clock, or choose a higher index with --index; nothing was changed")
     }
     guard index <= Continuation.highest else {
       throw RecoveryFailure(
-        .usage, "the log cannot go on at \(index): \(Continuation.highest) is the highest",
-        advice: "set the clock right, or give a lower index with --index; nothing was changed")
+        .usage,
+        """
+        the log cannot continue at index \(index), because the maximum is \
+        \(Continuation.highest)
+        """,
+        advice:
+          "correct the system clock, or choose a lower index with --index; nothing was changed")
     }
     var generator = SystemRandomNumberGenerator()
     cluster = ClusterID(high: generator.next(), low: generator.next())
@@ -66,10 +79,10 @@ public struct Continuation: Hashable, Sendable {
   }
 }
 
-/// How large the files of a log are.
+/// The size of a log's files.
 package enum LogSize: Sendable {
   case usual
-  /// For tests that copy them often.
+  /// Small files, for tests that copy them often.
   case small
 
   var options: RaftLog.Options {
@@ -87,17 +100,22 @@ struct MemberAddress {
 
   func check() throws(RecoveryFailure) {
     guard (1...128).contains(name.utf8.count) else {
-      throw RecoveryFailure(.usage, "a node's name has 1 to 128 bytes, not \(name.utf8.count)")
+      throw RecoveryFailure(
+        .usage, "the node name must be 1 to 128 bytes long, but has \(name.utf8.count)")
     }
     guard (1...Configuration.addressLimit).contains(address.utf8.count) else {
       throw RecoveryFailure(
-        .usage, "an address has 1 to \(Configuration.addressLimit) bytes: host:port")
+        .usage,
+        """
+        the address must have the form host:port and be 1 to \(Configuration.addressLimit) \
+        bytes long
+        """)
     }
   }
 }
 
-/// What the new log's first entry records: the old cluster, why and when it was recovered, and the
-/// new cluster's only member.
+/// The contents of the new log's first entry: the old cluster, the reason and time of the recovery,
+/// and the new cluster's only member.
 struct RecoveryRecord {
   var cause: RecoverCommand.Cause
   var from: ClusterID
@@ -105,7 +123,8 @@ struct RecoveryRecord {
   var done: Instant
   var note: String
   var member: MemberAddress
-  /// Whether nothing fires and nothing is granted until an operator releases the cluster.
+  /// Whether the cluster starts on hold, so that no schedule fires and no work is assigned until an
+  /// operator releases it.
   var holds: Bool
 }
 
@@ -126,8 +145,8 @@ extension Continuation {
       done: record.done, note: record.note, holds: record.holds)
     var batch = CommandBatch()
     batch.append(Command(CommandHeader(.recover), body: command.encoded()))
-    // Continue from the state's time: this machine's clock may be wrong, and would take stamped
-    // time along with it.
+    // Continue from the state's time, because this machine's clock may be wrong and would drag the
+    // cluster's stamped time along with it.
     var generator = SystemRandomNumberGenerator()
     batch.stamp(time: machine.time + .microseconds(1), seed: generator.next())
     var changes = StateBatch()

@@ -1,6 +1,7 @@
 internal import Storage
 
-/// Why an offline operation failed. Nothing was changed unless the message says otherwise.
+/// The reason why an offline operation failed. Nothing was changed unless the message says
+/// otherwise.
 public struct RecoveryFailure: Error, Hashable, Sendable, CustomStringConvertible {
   public enum Kind: Hashable, Sendable {
     /// The arguments are invalid, or do not fit the data.
@@ -8,18 +9,18 @@ public struct RecoveryFailure: Error, Hashable, Sendable, CustomStringConvertibl
     /// The file or the directory is damaged or of the wrong kind.
     case data
     case missing
-    /// Another process uses the directory.
+    /// Another process is using the directory.
     case inUse
     /// The disk, or its file system, failed or is full.
     case disk
   }
 
   public var kind: Kind
-  /// What was wrong, and where; one sentence.
+  /// One sentence that says what went wrong, and where.
   public var message: String
-  /// Further lines: each damage that was found.
+  /// Additional lines, one for each piece of damage that was found.
   public var details: [String]
-  /// What to do about it; may be empty.
+  /// Advice on what to do. May be empty.
   public var advice: String
 
   public init(_ kind: Kind, _ message: String, details: [String] = [], advice: String = "") {

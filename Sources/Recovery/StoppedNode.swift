@@ -5,8 +5,8 @@ internal import StateMachine
 internal import Storage
 public import Units
 
-/// What the data directory of a stopped node holds. Operators choose the directory to recover from
-/// as an election would: the highest last term, and among those the highest last index.
+/// The contents of a stopped node's data directory. Operators choose the directory to recover from
+/// by the same rule as an election: the highest last term, and among those the highest last index.
 public struct StoppedNodeReport: Hashable, Sendable {
   public struct Member: Hashable, Sendable {
     public var node: NodeID
@@ -24,7 +24,7 @@ public struct StoppedNodeReport: Hashable, Sendable {
   public var incarnation: Incarnation
   /// The highest term that the node has seen.
   public var term: Term
-  /// The last readable entry. It is kept whether or not it was acknowledged.
+  /// The index of the last readable entry. Recovery keeps it whether or not it was acknowledged.
   public var lastIndex: LogIndex
   public var lastTerm: Term
   /// The last entry applied to the state. All entries up to it were committed.
@@ -32,12 +32,12 @@ public struct StoppedNodeReport: Hashable, Sendable {
   public var firstIndex: LogIndex
   /// The digest of the state at `appliedIndex`.
   public var digest: Hash128
-  /// Stamped time of the state.
+  /// The stamped time of the state.
   public var stateTime: Instant
   public var members: [Member]
   /// Whether a membership change was in progress.
   public var isJoint: Bool
-  /// Why the node left the cluster, if it was removed or took itself out.
+  /// The reason why the node left the cluster, if it was removed or withdrew by itself.
   public var out: String?
   /// The first entry with a damaged body, and the number of such entries.
   public var damaged: (first: LogIndex, count: Int)? {
@@ -100,13 +100,13 @@ struct StoppedNode: ~Copyable {
   /// The last entry up to which the whole log is readable.
   let last: LogPosition
 
-  /// Opens the directory as a starting node does, and so finishes what a killed process left half
-  /// done.
+  /// Opens the directory as a starting node does, which also finishes any operation that a killed
+  /// process left incomplete.
   init(path: String, _ size: LogSize) throws(RecoveryFailure) {
     guard DataDirectory.containsNode(path) else {
       throw RecoveryFailure(
-        .missing, "there is no node's data directory at \(path)",
-        advice: "name the directory that clusterd was given with --data")
+        .missing, "\(path) is not a node's data directory",
+        advice: "specify the directory that was passed to clusterd with --data")
     }
     var generator = SystemRandomNumberGenerator()
     let spare = Incarnation(generator.next() | 1)
@@ -115,7 +115,7 @@ struct StoppedNode: ~Copyable {
     }
     guard directory.identity.node.rawValue != 0 else {
       throw RecoveryFailure(
-        .data, "the node in \(path) has joined no cluster: there is nothing to go on with")
+        .data, "the node in \(path) has not joined a cluster, so there is nothing to recover")
     }
     let log = try onDisk { () throws(StorageError) in
       try RaftLog(
@@ -168,9 +168,11 @@ struct StoppedNode: ~Copyable {
     case .gap:
       throw RecoveryFailure(
         .data,
-        "the log in \(path) begins after entry \(recovered.base), and the state ends at \(applied): "
-          + "entries between them are lost",
-        advice: "go on with another node's directory, or from a backup")
+        """
+        the data in \(path) has a gap: the state ends at entry \(applied), but the log begins \
+        after entry \(recovered.base)
+        """,
+        advice: "recover from another node's data directory, or restore a backup")
     }
     guard case .bodiesDamaged(let indexes) = recovered.decision, let first = indexes.first else {
       return recovered.last
@@ -180,7 +182,8 @@ struct StoppedNode: ~Copyable {
     return position < 0 ? recovered.base : recovered.entries[position].position
   }
 
-  /// The newest configuration up to `last`: from the log's entries, or else the stored one.
+  /// Returns the newest configuration up to `last` from the log's entries or, if they contain none,
+  /// from the stored state.
   private static func configuration(
     _ log: borrowing RaftLog, _ recovered: RecoveredLog, _ stored: StoredConfigurations,
     _ last: LogIndex
@@ -195,25 +198,25 @@ struct StoppedNode: ~Copyable {
     } catch { throw RecoveryFailure(error) }
     guard let payload = read.first?.payload, let configuration = Configuration(decoding: payload)
     else {
-      throw RecoveryFailure(.data, "the members in entry \(newest) of the log are malformed")
+      throw RecoveryFailure(.data, "the member list in log entry \(newest) is malformed")
     }
     return configuration
   }
 }
 
-/// Recovers a cluster that lost the disks of a majority of its voters. One surviving node continues
-/// alone, as a new cluster, with all that its log holds. Entries that only the lost nodes held are
-/// gone.
+/// Recovers a cluster that has lost the disks of a majority of its voters. One surviving node
+/// continues alone as a new cluster, with everything in its log. Entries that only the lost nodes
+/// had are lost.
 public struct QuorumRecovery: Sendable {
   public var directory: String
-  /// The node's new name and address; nil keeps the old ones.
+  /// The node's new name and (below) address. Nil keeps the old value.
   public var name: String?
   public var address: String?
-  /// The index at which the log continues; nil derives it from the clock.
+  /// The index at which the log continues. If nil, the index is derived from the clock.
   public var index: LogIndex?
   /// Whether to discard all entries from the first damaged one on.
   public var discardsDamaged: Bool
-  /// Stored in the entry that records the recovery; at most 1,024 bytes.
+  /// A note to store in the entry that records the recovery. At most 1,024 bytes.
   public var note: String
   package var logSize = LogSize.usual
 
@@ -232,11 +235,11 @@ public struct QuorumRecovery: Sendable {
   public struct Outcome: Hashable, Sendable {
     public var report: StoppedNodeReport
     public var continuation: Continuation
-    /// Where the old contents were moved.
+    /// The directory to which the old contents were moved.
     public var aside: String
   }
 
-  /// Reports what the directory holds. Changes only what the start of a node would change.
+  /// Reports the contents of the directory. Changes only what starting a node would change.
   public static func inspect(_ directory: String) throws(RecoveryFailure) -> StoppedNodeReport {
     try inspect(directory, .usual)
   }
@@ -247,12 +250,12 @@ public struct QuorumRecovery: Sendable {
     StoppedNodeReport(try StoppedNode(path: directory, size))
   }
 
-  /// If the process is killed, either the old contents or the new ones are in force
-  /// (`StagedDirectory`).
+  /// Runs the recovery. If the process is killed, the directory is left with either the old or the
+  /// new contents (see `StagedDirectory`).
   ///
   /// - Parameters:
-  ///   - cluster: the id of the old cluster, to confirm which directory is meant.
-  ///   - clock: the wall clock.
+  ///   - cluster: The id of the old cluster, which confirms that this is the intended directory.
+  ///   - clock: The current wall-clock time.
   public func run(
     confirmed cluster: String, at clock: Instant, progress: RecoveryProgress = { _, _ in }
   ) throws(RecoveryFailure) -> Outcome {
@@ -261,32 +264,43 @@ public struct QuorumRecovery: Sendable {
     guard report.cluster.description == cluster else {
       throw RecoveryFailure(
         .usage, "\(directory) belongs to cluster \(report.cluster), not to \(cluster)",
-        advice: "nothing was changed")
+        advice: "check the directory and the cluster id; nothing was changed")
     }
     if report.out != nil {
       throw RecoveryFailure(
         .data,
-        "the node in \(directory) takes no part any more: it was removed, or took itself out, and "
-          + "others went on without it",
+        """
+        the node in \(directory) was removed from the cluster or withdrew from it, and the \
+        other nodes continued without it
+        """,
         advice:
-          "go on with another node's directory; if this is the newest that is left, remove the "
-          + "file \(directory)/out, which says why, and try again; nothing was changed")
+          """
+          recover from another node's data directory; if this one has the newest surviving \
+          data, read the reason in \(directory)/out, delete that file and try again; nothing \
+          was changed
+          """)
     }
     if let damaged = report.damaged, !discardsDamaged {
       throw RecoveryFailure(
         .data,
-        "\(damaged.count) entries of the log in \(directory) are damaged, the first is "
-          + "\(damaged.first), the last readable one \(report.lastIndex)",
-        advice: "go on with another node's directory, or give up what follows with "
-          + "--discard-damaged; nothing was changed")
+        """
+        the log in \(directory) has damaged entries (\(damaged.count) in total, starting at \
+        entry \(damaged.first)) and is only readable up to entry \(report.lastIndex)
+        """,
+        advice: """
+          recover from another node's data directory, or use --discard-damaged to drop all \
+          entries from the first damaged one on; nothing was changed
+          """)
     }
     let member = MemberAddress(name: name ?? report.name, address: address ?? report.address)
     guard !member.name.isEmpty, !member.address.isEmpty else {
       throw RecoveryFailure(
         .usage,
-        "\(directory) does not say what the node is called or where it is found: it is no member in "
-          + "the last configuration there",
-        advice: "give --name and --address; nothing was changed")
+        """
+        cannot determine the name and address of the node in \(directory), because the node is \
+        not a member of the last configuration stored there
+        """,
+        advice: "specify --name and --address; nothing was changed")
     }
     try member.check()
     let last = stoppedNode.last
@@ -342,6 +356,6 @@ extension StoppedNode {
     try continuation.write(machine, copy, record, log: staged.logDirectory, size)
   }
 
-  /// Closes log and store, and keeps the lock.
+  /// Closes the log and the store, but keeps the directory locked.
   consuming func release() -> DataDirectory { directory }
 }

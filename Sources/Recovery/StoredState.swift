@@ -11,7 +11,7 @@ enum StoredState {
   static func load(_ store: borrowing StateStore) throws(RecoveryFailure) -> StateMachine {
     let directory = store.directory
     func damaged(_ what: String) -> RecoveryFailure {
-      RecoveryFailure(.data, "the state in \(directory): \(what)")
+      RecoveryFailure(.data, "cannot load the state in \(directory): \(what)")
     }
     var loader = StateMachine.Loader()
     var range = Keys.decisions
@@ -42,7 +42,11 @@ enum StoredState {
     guard let record else { return StoredConfigurations() }
     guard let stored = StoredConfigurations(decoding: record) else {
       throw RecoveryFailure(
-        .data, "the state in \(store.directory): its record of configurations is malformed")
+        .data,
+        """
+        cannot load the state in \(store.directory): the record of cluster configurations is \
+        malformed
+        """)
     }
     return stored
   }
@@ -63,8 +67,12 @@ enum StoredState {
       for entry in page {
         guard let kind = EntryKind(rawValue: entry.kind) else {
           throw RecoveryFailure(
-            .data, "entry \(entry.index) of the log is of kind \(entry.kind), unknown here",
-            advice: "take a newer program")
+            .data,
+            """
+            log entry \(entry.index) has kind \(entry.kind), which this release does not \
+            support
+            """,
+            advice: "use a newer release")
         }
         if kind == .command {
           machine.apply(
@@ -72,9 +80,11 @@ enum StoredState {
           if let unknown = output.unknown {
             throw RecoveryFailure(
               .data,
-              "entry \(entry.index) of the log brings \(unknown), and this program, release "
-                + "\(Release.version), knows machine versions up to \(machine.knownVersion)",
-              advice: "take \(unknown.remedy); nothing was changed")
+              """
+              log entry \(entry.index) uses \(unknown), but this program (release \
+              \(Release.version)) only supports machine versions up to \(machine.knownVersion)
+              """,
+              advice: "use \(unknown.remedy); nothing was changed")
           }
         } else {
           machine.advance(index: entry.index, term: entry.term)
@@ -94,7 +104,8 @@ enum StoredState {
     }
   }
 
-  /// The member records as of entry `last`. Reads the log's entries without applying them.
+  /// Returns the member records as of the entry `last`. Reads the log's entries without applying
+  /// them.
   static func members(
     _ machine: StateMachine, _ log: borrowing RaftLog, through last: LogIndex
   ) throws(RecoveryFailure) -> [MemberRecord] {
@@ -122,7 +133,7 @@ enum StoredState {
     return records
   }
 
-  /// The highest of `own` and the node numbers in the member records and the configuration.
+  /// Returns the highest node number among `own`, the member records and the configuration.
   static func highestNode(
     _ records: [MemberRecord], _ members: [Member], _ own: NodeID
   ) -> NodeID {

@@ -167,14 +167,15 @@ import Units
     recovery.address = ""
     refusal(recovery, confirmed: "\(HandmadeData.cluster)", "address")
     refusal(
-      QuorumRecovery(directory: scratch.path + "/none"), confirmed: "", "no node's data directory")
+      QuorumRecovery(directory: scratch.path + "/none"), confirmed: "",
+      "not a node's data directory")
     #expect(Directory.names(scratch.path + "/none").isEmpty)
     do {
       // A directory that is in use.
       let directory = try DataDirectory(path: target, incarnation: Incarnation(9))
       refusal(
         QuorumRecovery(directory: target), confirmed: "\(HandmadeData.cluster)", "is using",
-        "stop it")
+        "stop that process")
       #expect(directory.identity.cluster == HandmadeData.cluster)
     }
     let newer = scratch.path + "/newer"
@@ -198,7 +199,7 @@ import Units
     }
     refusal(
       QuorumRecovery(directory: newer), confirmed: "\(HandmadeData.cluster)",
-      "brings machine version", "take the cluster's release; nothing was changed")
+      "uses machine version", "use the cluster's release; nothing was changed")
     let gone = scratch.path + "/gone"
     try HandmadeData.node(gone, last: 30, applied: 20)
     do {
@@ -207,7 +208,7 @@ import Units
     }
     refusal(
       QuorumRecovery(directory: gone), confirmed: "\(HandmadeData.cluster)",
-      "takes no part any more", "nothing was changed")
+      "was removed from the cluster", "nothing was changed")
     #expect(try QuorumRecovery.inspect(gone, .small).out == "67\nit was removed")
     let report = try QuorumRecovery.inspect(target, .small)
     #expect(report.cluster == HandmadeData.cluster && report.lastIndex == LogIndex(30))

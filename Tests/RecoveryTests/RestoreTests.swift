@@ -305,7 +305,7 @@ import Units
       ] {
         try host.write(name, bytes)
         restore.backup = host.path(name)
-        try refusal(.data, name, "another")
+        try refusal(.data, name, "use a different backup")
       }
       restore.backup = host.path("nothing")
       try refusal(.missing, "nothing")
