@@ -8,27 +8,29 @@ public import Units
 /// index to the leader, which then lowers the node's match index (`Peer.lower`), whatever the node
 /// acknowledged before it restarted.
 struct DamagedEntries: Sendable {
-  /// Ascending.
+  /// The indexes of the damaged entries, ascending.
   private(set) var indexes: [LogIndex]
 
   init(_ indexes: [LogIndex]) { self.indexes = indexes }
 
   var first: LogIndex? { indexes.first }
 
-  /// The bodies were fetched from other nodes and are durable.
+  /// Records that these bodies were fetched from other nodes and are durable.
   mutating func repair(_ repaired: [LogIndex]) {
     indexes.removeAll { repaired.contains($0) }
   }
 
-  /// A leader, elected by voters with intact headers, has other entries there, or none.
+  /// Forgets the damage from `index` on. The leader, which was elected by voters with intact
+  /// headers, has different entries there or none.
   mutating func truncate(from index: LogIndex) { indexes.removeAll { $0 >= index } }
 
-  /// The state already contains the effects of these entries.
+  /// Forgets the damage up to `index`, because the state already contains the effects of these
+  /// entries.
   mutating func compact(upTo index: LogIndex) { indexes.removeAll { $0 <= index } }
 }
 
 extension Raft {
-  /// The first entry with a damaged body; nil if there is none.
+  /// The first entry with a damaged body, or nil if there is none.
   public var firstDamaged: LogIndex? { damage.first }
 
   /// All entries with damaged bodies, ascending.
@@ -43,9 +45,9 @@ extension Raft {
     answerAppend(acceptance, to: leader)
   }
 
-  /// The first damaged entry that a follower reports in each response; zero if there is none.
-  /// Entries that the snapshot being installed replaces are left out, so that no second one is
-  /// sent.
+  /// The first damaged entry, which a follower reports in each response, or zero if there is none.
+  /// Entries that a snapshot is currently replacing are omitted, so that the leader does not send a
+  /// second snapshot.
   var damagedFrom: LogIndex {
     guard let installing else { return damage.first ?? .zero }
     return damage.indexes.first { $0 > installing.position.index } ?? .zero
@@ -53,19 +55,20 @@ extension Raft {
 }
 
 extension Peer {
-  /// Whether it lost entries that the log, which begins after `base`, cannot restore.
+  /// Whether the peer has lost entries that the leader's log, which begins after `base`, can no
+  /// longer restore.
   func needsSnapshot(base: LogIndex) -> Bool { damagedFrom > .zero && damagedFrom <= base }
 
-  /// A snapshot replaced the damage known so far; the peer's next response reports any that
-  /// remains.
+  /// Records that a snapshot replaced the peer's known damage. The peer's next response reports any
+  /// damage that remains.
   mutating func repaired(upTo index: LogIndex) {
     if damagedFrom <= index { damagedFrom = .zero }
   }
 
-  /// Whether the indexes in a response count. The first report of a peer's damage, and any report
-  /// of damage at or below its match index, starts a new epoch. Responses that the peer sent before
-  /// that, perhaps before it restarted, carry an older epoch and are ignored, also if they arrive
-  /// late.
+  /// Returns whether the indexes in a response can be trusted. The first report of a peer's damage,
+  /// and any report of damage at or below its match index, starts a new epoch. Responses that the
+  /// peer sent before that, perhaps before it restarted, carry an older epoch and are ignored even
+  /// if they arrive late.
   mutating func accept(_ report: FollowerReport) -> Bool {
     guard report.epoch == epoch else { return false }
     let isNews = damagedFrom == .zero

@@ -4,22 +4,24 @@ internal import Units
 struct ElectionTimer: Sendable {
   var isSet = false
   var deadline = Monotonic.distantFuture
-  /// When the leader's last message arrived; nil if there is no leader or it is suspected dead.
+  /// When the leader's last message arrived. Nil if there is no leader or it is suspected to be
+  /// dead.
   var lastLeaderMessageAt: Monotonic?
-  /// This node's place in the order of succession, from the leader's last heartbeat.
+  /// This node's rank in the order of succession, from the leader's last heartbeat.
   var rank: UInt16 = 0
   var roundTrip = TimeSpan.zero
-  /// Elections started since this node suspected the leader; nil if it suspects none.
+  /// The number of elections started since this node began to suspect the leader, or nil if it
+  /// suspects no leader.
   var suspicions: Int64?
-  /// The leader itself requested the current election (leadership transfer).
+  /// Whether the leader itself requested the current election (leadership transfer).
   var isTransfer = false
 }
 
 extension Raft {
-  /// A voter campaigns only if no snapshot is being installed and none of its entries is damaged. A
-  /// node that the configuration in force removes may still campaign until that configuration is
-  /// committed (section 4.2.2): it may be the only node with that entry, and its longer log forbids
-  /// it to vote for the nodes that stay.
+  /// Whether this node may start an election. A voter campaigns only if no snapshot is being
+  /// installed and none of its entries is damaged. A node that the current configuration removes
+  /// may still campaign until that configuration is committed (section 4.2.2). It may be the only
+  /// node with that entry, and its longer log prevents it from voting for the remaining nodes.
   var mayCampaign: Bool {
     guard installing == nil else { return false }
     guard damage.first == nil || mutations.contains(.campaignsDamaged) else { return false }
@@ -41,13 +43,13 @@ extension Raft {
     election.isSet = true
     emit(.configurationChanged(configuration))
     resetElectionTimer()
-    // A single voter has nobody to wait for.
+    // A single voter does not need to wait for anyone.
     let voters = configuration.configuration
     if voters.voters.count == 1 && !voters.isJoint && tracker.isVoter { election.deadline = now }
   }
 
   /// Section 3.4: a randomized timeout. The jitter is strictly positive, so that the other voters
-  /// have given up the old leader by the time this node campaigns.
+  /// have given up on the old leader by the time this node campaigns.
   mutating func resetElectionTimer() {
     let jitter = 1 + generator.below(UInt64(max(1, limits.electionJitter.microseconds)))
     election.deadline = now + limits.electionTimeout + .microseconds(Int64(jitter))
@@ -56,7 +58,7 @@ extension Raft {
   /// Section 3.4: a term has one leader. A message from it makes this node its follower and resets
   /// the election timer.
   mutating func receivedFromLeader(_ from: NodeID) {
-    precondition(role != .leader, "\(from) and \(id) both lead term \(hardState.term)")
+    precondition(role != .leader, "\(from) and \(id) are both leaders of term \(hardState.term)")
     if role != .follower || leader != from { follow(from) }
     election.lastLeaderMessageAt = now
     election.suspicions = nil
@@ -106,9 +108,9 @@ extension Raft {
   }
 
   /// Suspicion (not in the thesis): a node that loses the connection to its leader forgets the
-  /// leader, but still accepts its appends. It soon starts a PreVote, delayed by its place in the
-  /// order of succession; nodes that still hear from the leader refuse. This is safe because reads
-  /// never rely on the leases of section 6.4.1.
+  /// leader, but still accepts its appends. It soon starts a PreVote, with a delay that depends on
+  /// its rank in the order of succession. Nodes that still hear from the leader reject the PreVote.
+  /// This is safe because reads never rely on the leases of section 6.4.1.
   mutating func connectionLost(to peer: NodeID) {
     peerUnreachable(peer)
     guard role == .follower, leader == peer else { return }
@@ -121,14 +123,15 @@ extension Raft {
     election.deadline = now + unit * Int64(election.rank) + .microseconds(jitter)
   }
 
-  /// Not in the thesis. Time in which this node processed nothing is not held against its peers:
-  /// their messages are still unread, and the leader may have stalled on the same entry. Otherwise
-  /// the node would give up a working leader.
+  /// Not in the thesis. Time during which this node processed nothing does not count as silence of
+  /// its peers, because their messages are still unread and the leader may have stalled on the same
+  /// entry. Otherwise the node would abandon a working leader.
   mutating func stalled(for duration: TimeSpan) {
     election.lastLeaderMessageAt = election.lastLeaderMessageAt.map { min(now, $0 + duration) }
     if election.isSet && election.suspicions == nil && election.deadline < .distantFuture {
-      let longest = limits.electionTimeout + limits.electionJitter
-      election.deadline = min(election.deadline + duration, max(election.deadline, now + longest))
+      let maxTimeout = limits.electionTimeout + limits.electionJitter
+      election.deadline = min(
+        election.deadline + duration, max(election.deadline, now + maxTimeout))
     }
     for slot in tracker.peers.indices {
       tracker.peers[slot].lastMessageAt = tracker.peers[slot].lastMessageAt.map {
@@ -176,7 +179,7 @@ extension Raft {
   /// are durable: otherwise it could campaign again in the same term after a crash, with a
   /// different log.
   mutating func campaign(isTransfer: Bool) {
-    precondition(mayCampaign, "\(id) campaigns without being a voter")
+    precondition(mayCampaign, "\(id) campaigns although it is not eligible")
     failForwardedReads()
     setHardState(HardState(term: hardState.term.next(), vote: id))
     matched = .zero

@@ -1,6 +1,6 @@
 public import Units
 
-/// What an entry of the log is for.
+/// The kind of a log entry.
 public enum EntryKind: UInt8, Sendable, Hashable {
   /// The first entry of each term; the leader serves reads once it is committed (thesis, section
   /// 6.4).
@@ -18,7 +18,7 @@ public enum EntryKind: UInt8, Sendable, Hashable {
 public struct EntryHeader: Hashable, Sendable {
   public var term: Term
   public var index: LogIndex
-  /// Payload bytes; 0 for a no-op.
+  /// The size of the payload in bytes, which is 0 for a no-op.
   public var size: UInt32
   public var kind: EntryKind
 
@@ -29,7 +29,7 @@ public struct EntryHeader: Hashable, Sendable {
     self.kind = kind
   }
 
-  /// How much an entry counts towards `Limits.uncommittedBytes`. An empty one costs memory, too.
+  /// How much the entry counts towards `Limits.uncommittedBytes`. Even an empty entry costs memory.
   var weight: UInt64 { EntryHeader.weight(ofSize: size) }
 
   static func weight(ofSize size: UInt32) -> UInt64 { UInt64(size) + 64 }

@@ -1,13 +1,14 @@
 public import Units
 
-/// Identifies a proposal from `Input` to `accepted` or `rejected`. The replica assigns it, unique
-/// in a run.
+/// Identifies a proposal from its `Input` to `accepted` or `rejected`. The replica assigns ids that
+/// are unique while the process runs.
 public struct ProposalID: Hashable, Sendable {
   public var rawValue: UInt64
   public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 }
 
-/// Identifies a read from `Input.read` to `readReady` or `readFailed`; unique in a run.
+/// Identifies a read from `Input.read` to `readReady` or `readFailed`. Ids are unique while the
+/// process runs.
 public struct ReadID: Hashable, Sendable {
   public var rawValue: UInt64
   public init(_ rawValue: UInt64) { self.rawValue = rawValue }
@@ -16,7 +17,7 @@ public struct ReadID: Hashable, Sendable {
 /// A batch of commands to append as one entry.
 public struct Proposal: Hashable, Sendable {
   public var id: ProposalID
-  /// Payload bytes.
+  /// The size of the payload in bytes.
   public var size: UInt32
 
   public init(id: ProposalID, size: UInt32) {
@@ -28,10 +29,10 @@ public struct Proposal: Hashable, Sendable {
 /// Identifies a `persist` effect. The caller returns it in `Input.persisted` once that effect and
 /// all before it are durable.
 public struct PersistMark: Hashable, Sendable {
-  /// 1, 2, 3 ... since the core was created.
+  /// The effect's sequence number, counting from 1 since the core was created.
   public var number: UInt64
-  /// The last entry of the effect; zero if it has none. Entries that were truncated meanwhile do
-  /// not become durable by this mark.
+  /// The last entry of the effect, or zero if it has no entries. This mark does not make entries
+  /// durable that have been truncated in the meantime.
   public var last: LogPosition
 
   public init(number: UInt64, last: LogPosition) {
@@ -40,32 +41,34 @@ public struct PersistMark: Hashable, Sendable {
   }
 }
 
-/// Every input of the core.
+/// An input to the core.
 public enum Input: Sendable {
-  /// From the transport, after the checks of the handshake and the limits of the receiving
-  /// endpoint.
+  /// A message from the transport, which has already applied the handshake's checks and the
+  /// receiving endpoint's limits.
   case message(Message)
-  /// The alarm requested by `Effect.alarm`; early or repeated ones are harmless.
+  /// The alarm requested by `Effect.alarm` has fired. Early or repeated alarms are harmless.
   case timerFired
-  /// In the order given; each is answered by `accepted` or `rejected` in the same step.
+  /// Proposes entries in the order given. Each proposal is answered by `accepted` or `rejected` in
+  /// the same step.
   case propose([Proposal])
-  /// Answered by `accepted` or `rejected` in the same step.
+  /// Proposes a configuration change, which is answered by `accepted` or `rejected` in the same
+  /// step.
   case proposeConfiguration(ConfigurationChange)
-  /// This effect and all before it are durable. There is no input for a failed write: the process
-  /// ends, so that no (term, index) is ever written again with another payload.
+  /// This effect and all before it are durable. There is no input for a failed write. The process
+  /// ends instead, so that no (term, index) is ever written again with a different payload.
   case persisted(PersistMark)
-  /// The bodies of these entries were damaged at the start. They were fetched from other nodes,
-  /// match their headers and are durable again.
+  /// The bodies of these entries, which were damaged at startup, have been fetched from other
+  /// nodes, match their headers and are durable again.
   case repaired([LogIndex])
-  /// The state machine has applied every entry up to here.
+  /// The state machine has applied every entry up to this index.
   case applied(LogIndex)
-  /// Requests an index at or above every entry committed before this input. Always answered, by
-  /// `readReady` or `readFailed`, at the latest after twice the election timeout.
+  /// Requests an index at or above every entry committed before this input. It is always answered
+  /// by `readReady` or `readFailed`, within twice the election timeout.
   case read(ReadID)
   /// The newest connection to `peer` broke without a regular close. If `peer` is the leader, this
   /// node suspects it.
   case connectionLost(NodeID)
-  /// Messages to `peer` may have been dropped: the leader probes before it resumes streaming.
+  /// Messages to `peer` may have been dropped, so the leader probes before it resumes streaming.
   case peerUnreachable(NodeID)
   /// This node processed no input for this long, so the silence of its peers in that time does not
   /// count.
@@ -79,9 +82,9 @@ public enum Input: Sendable {
   /// A snapshot streamed by `from`, leader of `term`, is complete, verified and durable, but not
   /// yet installed.
   case snapshotReceived(SnapshotMeta, from: NodeID, term: Term)
-  /// `Effect.installSnapshot` is done and durable.
+  /// `Effect.installSnapshot` has completed and is durable.
   case snapshotInstalled(LogPosition)
-  /// How `Effect.sendSnapshot` ended: the snapshot's position if the receiver has all of it, nil if
-  /// it failed.
+  /// The result of `Effect.sendSnapshot`: the snapshot's position if the receiver has all of it, or
+  /// nil if the transfer failed.
   case snapshotSent(to: NodeID, LogPosition?)
 }

@@ -1,7 +1,7 @@
 internal import DequeModule
 internal import Units
 
-/// What a leader keeps for the duration of its term.
+/// The state that a leader keeps for the duration of its term.
 struct LeaderState: Sendable {
   struct Transfer: Sendable {
     var target: NodeID
@@ -11,19 +11,19 @@ struct LeaderState: Sendable {
   /// The term's first entry.
   var noop = LogIndex.zero
   var heartbeatAt = Monotonic.distantFuture
-  /// When `doPeriodicWork` is due at the latest. Separate from `heartbeatAt`, which every round of
-  /// reads postpones: under steady reads this work would never be done.
+  /// The deadline for `doPeriodicWork`. It is separate from `heartbeatAt`, which every round of
+  /// reads postpones, because under steady reads the work would otherwise never be done.
   var periodicWorkAt = Monotonic.distantFuture
   /// The size of the uncommitted entries, as `EntryHeader.weight` counts it.
   var uncommittedBytes: UInt64 = 0
   var transfer: Transfer?
-  /// Since when the leader's own disk has been behind the commit index.
+  /// The time since which the leader's own disk has been behind the commit index.
   var stalledSince: Monotonic?
-  /// The newest round of heartbeats (section 6.4).
+  /// The number of the newest round of heartbeats (section 6.4).
   var round: UInt64 = 0
   /// Reads that no round includes yet.
   var waiting: [Reader] = []
-  /// When the oldest of them arrived.
+  /// When the oldest waiting read arrived.
   var waitingSince = Monotonic.zero
   /// Rounds in progress, in order.
   var rounds: Deque<ReadRound> = []
@@ -55,7 +55,8 @@ extension Raft {
     leaderState = LeaderState()
   }
 
-  /// Steps down without a newer term: the leader has lost its quorum or is no longer a voter.
+  /// Steps down without a newer term, because the leader has lost its quorum or is no longer a
+  /// voter.
   mutating func stepDown() {
     becomeFollower(term: hardState.term, leader: nil)
   }
@@ -150,8 +151,9 @@ extension Raft {
     }
   }
 
-  /// A leader hands over (section 3.10) if its own disk has been behind a quorum's for an election
-  /// timeout, because it serves badly. The thesis does not cover this grey failure.
+  /// Transfers leadership (section 3.10) if the leader's own disk has been behind a quorum's for an
+  /// election timeout, because such a leader serves clients poorly. The thesis does not cover this
+  /// grey failure.
   private mutating func handOverIfStalled() {
     guard persistedIndex < commitIndex else {
       leaderState.stalledSince = nil

@@ -6,12 +6,12 @@ struct Persistence: Sendable {
   /// One `persist` effect in progress.
   struct Pending: Sendable {
     let number: UInt64
-    /// The last entry that this effect makes durable *for good*. A later truncation lowers it, so
-    /// that a late confirmation never counts for an entry that was truncated and written again.
+    /// The last entry that this effect makes *permanently* durable. A later truncation lowers it,
+    /// so that a late confirmation never counts for an entry that was truncated and rewritten.
     var last: LogIndex?
   }
 
-  /// Every entry up to here is durable.
+  /// Every entry up to this index is durable.
   var index: LogIndex
   private(set) var pending: Deque<Pending> = []
   /// The numbers of the newest effect issued, the newest durable one, and the newest one with a
@@ -21,8 +21,8 @@ struct Persistence: Sendable {
   private(set) var hardState: UInt64 = 0
   /// Messages whose term or vote is not durable yet, in order.
   var delayed: Deque<(number: UInt64, message: Message)> = []
-  /// At most this many messages are delayed; further ones are dropped. With a disk this slow the
-  /// node has lost its elections.
+  /// The maximum number of delayed messages. Further ones are dropped, because a node with such a
+  /// slow disk has already lost its elections.
   static let delayedLimit = 4_096
 
   init(index: LogIndex) { self.index = index }
@@ -40,7 +40,7 @@ struct Persistence: Sendable {
   /// Marks the effect `number` and all before it as durable. Returns the last entry that this makes
   /// durable.
   mutating func complete(_ number: UInt64) -> LogIndex? {
-    precondition(number <= issued, "effect \(number) was never issued, the newest is \(issued)")
+    precondition(number <= issued, "effect \(number) was never issued: the newest is \(issued)")
     var last: LogIndex?
     while let first = pending.first, first.number <= number {
       // The newest effect counts: an older one may end above a truncation that the newer one
@@ -52,7 +52,7 @@ struct Persistence: Sendable {
     return last
   }
 
-  /// Entries from `index` on are truncated, durable or not.
+  /// Records that the entries from `index` on are truncated, whether or not they were durable.
   mutating func truncate(from index: LogIndex) {
     self.index = min(self.index, index.previous())
     for position in pending.indices {
@@ -62,7 +62,8 @@ struct Persistence: Sendable {
     }
   }
 
-  /// A snapshot replaced the log: writes in progress make no entry durable.
+  /// Records that a snapshot replaced the log, so that writes in progress no longer make any entry
+  /// durable.
   mutating func reset(to index: LogIndex) {
     self.index = index
     for position in pending.indices { pending[position].last = nil }
@@ -143,7 +144,9 @@ extension Raft {
   /// Section 3.8.
   mutating func setHardState(_ state: HardState) {
     guard state != hardState else { return }
-    precondition(state.term >= hardState.term, "term \(state.term) after \(hardState.term)")
+    precondition(
+      state.term >= hardState.term,
+      "the term cannot go back from \(hardState.term) to \(state.term)")
     hardState = state
     staging.hardStateChanged = true
   }

@@ -1,12 +1,12 @@
 public import Units
 
-/// The consensus state of one node, a value that `step` advances. It has no clock, no randomness of
-/// its own and no I/O: equal inputs from equal starting states give equal effects.
+/// The consensus state of one node, a value that `step` advances. It has no clock, no I/O and no
+/// randomness of its own, so equal inputs from equal starting states give equal effects.
 ///
-/// Sections are those of Ongaro's thesis, "Consensus: Bridging Theory and Practice" (2014). Where
-/// to start: `Input` and `Effect` are the interface; `Election` and `Messages/` hold the rules, one
-/// file for each kind of message; `Progress/` holds replication, `Membership/` membership changes.
-/// DESIGN.md describes the whole.
+/// Section numbers refer to Ongaro's thesis, "Consensus: Bridging Theory and Practice" (2014).
+/// Where to start: `Input` and `Effect` are the interface; `Election` and `Messages/` hold the
+/// rules, one file for each kind of message; `Progress/` holds replication, `Membership/`
+/// membership changes. DESIGN.md describes the whole.
 ///
 /// Invariants, checked after every step: base ≤ applied ≤ commit ≤ last; persisted ≤ last; matched
 /// ≤ last; a leader follows itself.
@@ -31,13 +31,13 @@ public struct Raft: Sendable {
   public internal(set) var leader: NodeID?
   public internal(set) var commitIndex: LogIndex
   public internal(set) var appliedIndex: LogIndex
-  /// Up to here the log is known to equal that of the current term's leader.
+  /// The log is known to equal that of the current term's leader up to this index.
   var matched = LogIndex.zero
   /// The snapshot being installed. Meanwhile this node accepts no entries and starts no election.
   var installing: SnapshotMeta?
-  /// The snapshot replaces damaged entries only, and the log after it is kept.
+  /// Whether the snapshot only replaces damaged entries, so that the log after it is kept.
   var installingKeepsLog = false
-  /// Whether `Effect.installSnapshot` has been emitted for it.
+  /// Whether `Effect.installSnapshot` has been emitted for `installing`.
   var isInstallEmitted = false
   /// Entries whose bodies the disk has lost.
   var damage: DamagedEntries
@@ -51,15 +51,15 @@ public struct Raft: Sendable {
   // Volatile state of a leader.
   var leaderState = LeaderState()
 
-  /// The latest `now`.
+  /// The latest time that was passed to `step`.
   var now = Monotonic.zero
   var generator: SeededGenerator
   var staging = Staging()
-  /// Known bugs that tests switch on; empty otherwise.
+  /// Known bugs that tests switch on. Empty in production.
   package var mutations: RaftMutations = []
 
   /// Starts from the state on disk. `seed` determines the election jitter and the numbers of
-  /// forwarded reads; use another one for each start of a node.
+  /// forwarded reads. Use a different seed for each start of a node.
   public init(
     id: NodeID, incarnation: Incarnation, group: GroupID = .main, limits: Limits = Limits(),
     restored: RestoredState, seed: UInt64
@@ -83,11 +83,12 @@ public struct Raft: Sendable {
     damage = DamagedEntries(restored.damaged)
     precondition(
       restored.damaged.first.map { $0 > restored.applied } ?? true,
-      "damage at \(restored.damaged[0]), which is applied")
+      "the damaged entry \(restored.damaged[0]) is already applied")
     staging.reportedCommit = commitIndex
     staging.reportedRole = Staging.RoleReport(isLeader: false, term: hardState.term, leader: nil)
     precondition(
-      hardState.term >= log.last.term, "term \(hardState.term) is below the log's \(log.last)")
+      hardState.term >= log.last.term,
+      "term \(hardState.term) is below that of the last entry \(log.last)")
     adoptConfiguration()
     // The first step emits the configuration.
     staging.effects.removeAll()
@@ -95,8 +96,8 @@ public struct Raft: Sendable {
   }
 
   /// Processes `input` and appends the resulting effects to `effects`. The first step after a start
-  /// must be `timerFired`, which sets the alarm. A `now` before an earlier one counts as the
-  /// earlier one.
+  /// must be `timerFired`, which sets the alarm. If `now` goes backwards, the previous value is
+  /// used.
   public mutating func step(_ input: Input, now: Monotonic, into effects: inout Effects) {
     self.now = max(self.now, now)
     swap(&staging.effects, &effects)
@@ -129,16 +130,19 @@ public struct Raft: Sendable {
   }
 
   private mutating func applied(_ index: LogIndex) {
-    precondition(index <= commitIndex, "applied \(index) beyond commit \(commitIndex)")
+    precondition(
+      index <= commitIndex, "the applied index \(index) exceeds the commit index \(commitIndex)")
     appliedIndex = max(appliedIndex, index)
   }
 
   /// Section 5.1: only entries that are applied and durable are compacted.
   private mutating func logCompacted(upTo index: LogIndex) {
     guard index > log.base.index else { return }
-    precondition(index <= appliedIndex, "compacted up to \(index), applied only \(appliedIndex)")
     precondition(
-      index <= persistence.index, "compacted up to \(index), durable only \(persistence.index)")
+      index <= appliedIndex, "compacted up to \(index), but applied only up to \(appliedIndex)")
+    precondition(
+      index <= persistence.index,
+      "compacted up to \(index), but durable only up to \(persistence.index)")
     damage.compact(upTo: index)
     log.compact(upTo: index)
     configurations.compact(upTo: index)
@@ -147,7 +151,8 @@ public struct Raft: Sendable {
   /// Section 3.5: a majority of disks holds everything up to `index`, and so does this node's log.
   mutating func advanceCommit(to index: LogIndex) {
     guard index > commitIndex else { return }
-    precondition(index <= log.last.index, "commit \(index) beyond the log's \(log.last)")
+    precondition(
+      index <= log.last.index, "the commit index \(index) is beyond the last entry \(log.last)")
     commitIndex = index
   }
 
@@ -159,7 +164,7 @@ public struct Raft: Sendable {
     precondition(commitIndex <= last, "commit \(commitIndex), last \(last)")
     precondition(persistedIndex <= last, "persisted \(persistedIndex), last \(last)")
     precondition(matched <= last, "matched \(matched), last \(last)")
-    precondition(role != .leader || leader == id, "a leader follows itself")
+    precondition(role != .leader || leader == id, "a leader must follow itself")
   }
 
   /// Emits what the step staged, in the order that `Effect` promises.
@@ -185,30 +190,32 @@ extension Raft {
   public var last: LogPosition { log.last }
   /// The position right before the first entry of the log in memory.
   public var base: LogPosition { log.base }
-  /// Every entry up to here is durable on this node and undamaged.
+  /// Every entry up to this index is durable on this node and undamaged.
   public var persistedIndex: LogIndex {
     guard let first = damage.first, !mutations.contains(.acknowledgesDamaged) else {
       return persistence.index
     }
     return min(persistence.index, first.previous())
   }
-  /// Every entry up to here is durable on this node, though a body may have been damaged since.
+  /// Every entry up to this index was made durable on this node, though a body may have been
+  /// damaged since.
   public var durableIndex: LogIndex { persistence.index }
-  /// The configuration in force, committed or not.
+  /// The current configuration, whether or not it is committed.
   public var configuration: PlacedConfiguration { configurations.current }
 
-  /// The term of the entry at `index`; nil if it was compacted or is not in the log.
+  /// Returns the term of the entry at `index`, or nil if it was compacted or is not in the log.
   public func term(at index: LogIndex) -> Term? { log.term(at: index) }
 
-  /// The header at `index`; nil if it was compacted or is not in the log.
+  /// Returns the header at `index`, or nil if it was compacted or is not in the log.
   public func header(at index: LogIndex) -> EntryHeader? { log.header(at: index) }
 
-  /// The newest configuration at or below `index`, as far as the log remembers.
+  /// Returns the newest configuration at or below `index` that the log still knows.
   package func configuration(at index: LogIndex) -> PlacedConfiguration {
     configurations.newest(atOrBefore: index)
   }
 
-  /// The metadata of a snapshot at `index`; nil unless the entry is applied and still in the log.
+  /// Returns the metadata for a snapshot at `index`, or nil unless that entry is applied and still
+  /// in the log.
   public func snapshotMeta(at index: LogIndex) -> SnapshotMeta? {
     guard index <= appliedIndex, let term = log.term(at: index) else { return nil }
     return SnapshotMeta(
@@ -216,14 +223,16 @@ extension Raft {
       configuration: configurations.newest(atOrBefore: index))
   }
 
-  /// A snapshot was received and is not installed yet. `Effect.installSnapshot` was emitted or will
-  /// be.
+  /// Whether a snapshot was received and is not installed yet. `Effect.installSnapshot` has been or
+  /// will be emitted.
   public var isInstalling: Bool { installing != nil }
 
-  /// Whether this node leads and knows the newest commit: its term's first entry is committed.
+  /// Whether this node is the leader and its term's first entry is committed, so that it knows the
+  /// newest commit index.
   public var isReady: Bool { role == .leader && commitIndex >= leaderState.noop }
 
-  /// The members as the leader sees them, in order of id. Other nodes know only who they are.
+  /// The members as the leader sees them, in order of id. On other nodes, only the ids and roles
+  /// are meaningful.
   public var peers: [PeerStatus] {
     tracker.peers.enumerated().map { slot, peer in
       let isSelf = slot == tracker.own

@@ -29,7 +29,7 @@ package struct RaftMutations: OptionSet, Sendable {
   package static let changesInOneStep = RaftMutations(rawValue: 1 << 10)
   /// An election timeout starts an election without a PreVote (section 9.6).
   package static let skipsPreVote = RaftMutations(rawValue: 1 << 11)
-  /// A node that hears from a leader votes for other candidates all the same (section 4.2.3).
+  /// A node that hears from a leader still votes for other candidates (section 4.2.3).
   package static let ignoresStickiness = RaftMutations(rawValue: 1 << 12)
   /// The votes and acknowledgements of a wiped node count as those of the member it was.
   package static let countsForeigners = RaftMutations(rawValue: 1 << 13)
@@ -41,7 +41,7 @@ package struct RaftMutations: OptionSet, Sendable {
   package static let keepsOldMatch = RaftMutations(rawValue: 1 << 16)
   /// A node acknowledges entries whose bodies it lost.
   package static let acknowledgesDamaged = RaftMutations(rawValue: 1 << 17)
-  /// A node leads with entries whose bodies it lost.
+  /// A node becomes leader with entries whose bodies it lost.
   package static let campaignsDamaged = RaftMutations(rawValue: 1 << 18)
   /// A leader keeps the match index of a member that rejects entries it acknowledged.
   package static let keepsForgotten = RaftMutations(rawValue: 1 << 19)

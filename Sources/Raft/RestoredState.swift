@@ -6,15 +6,17 @@ public struct RestoredState: Sendable {
   public var hardState: HardState
   /// The entry right before the first one of `entries`; zero if the log was never compacted.
   public var base: LogPosition
-  /// The newest configuration at or below `base`; index zero and `.none` where there is none.
+  /// The newest configuration at or below `base`, or `.none` at index zero if there is none.
   public var baseConfiguration: PlacedConfiguration
-  /// Consecutive from `base.index + 1`, all durable.
+  /// The entries, consecutive from `base.index + 1`. All of them are durable.
   public var entries: [EntryHeader]
-  /// The configurations of the entries of kind `configuration` among them, in order.
+  /// The configurations of those `entries` that have kind `configuration`, in order.
   public var configurations: [PlacedConfiguration]
-  /// The last entry that the state on disk contains: between `base.index` and the last entry.
+  /// The last entry that the state on disk contains. It lies between `base.index` and the last
+  /// entry.
   public var applied: LogIndex
-  /// Entries with damaged bodies, ascending, above `applied`. None is a configuration.
+  /// The entries with damaged bodies, ascending. All are above `applied`, and none is a
+  /// configuration.
   public var damaged: [LogIndex]
 
   public init(
@@ -33,8 +35,8 @@ public struct RestoredState: Sendable {
     self.damaged = damaged
   }
 
-  /// What the first node of a cluster makes durable before its first start: a log whose only entry
-  /// is a configuration with `member` as the only voter.
+  /// Returns the state that a cluster's first node persists before its first start: a log whose
+  /// only entry is a configuration with `member` as the only voter.
   public static func founding(_ member: Member) -> RestoredState {
     let configuration = Configuration(voters: [member])
     let index = LogIndex(1)

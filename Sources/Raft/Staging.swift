@@ -1,6 +1,6 @@
 internal import Units
 
-/// What the current step has produced so far, not yet in the order of the effects.
+/// The output of the current step so far, before it is put in the order of the effects.
 struct Staging: Sendable {
   struct RoleReport: Equatable, Sendable {
     var isLeader: Bool
@@ -40,8 +40,8 @@ extension Raft {
     }
   }
 
-  /// Requests a new alarm only if the current one would fire too late. One that fires early just
-  /// leads to the next one, so a heartbeat that postpones the election resets no timer.
+  /// Requests a new alarm only if the current one would fire too late. An alarm that fires early
+  /// just leads to the next one, so a heartbeat that postpones the election does not reset a timer.
   mutating func setAlarm() {
     var deadline = forwarded.deadline
     if role == .leader {

@@ -3,7 +3,7 @@ internal import Units
 /// The configurations in the log, plus the newest one at or below its base. A truncation rolls back
 /// to one of them, and a snapshot contains one (thesis, section 4.1).
 ///
-/// Invariant: never empty, indexes strictly increase.
+/// Invariants: the list is never empty, and its indexes strictly increase.
 struct ConfigurationHistory: Sendable {
   private var placed: [PlacedConfiguration]
 
@@ -12,7 +12,7 @@ struct ConfigurationHistory: Sendable {
     for configuration in later { append(configuration) }
   }
 
-  /// The configuration in force: the newest, committed or not.
+  /// The configuration in effect, which is the newest one, whether or not it is committed.
   var current: PlacedConfiguration { placed[placed.count - 1] }
 
   mutating func append(_ configuration: PlacedConfiguration) {
@@ -22,26 +22,29 @@ struct ConfigurationHistory: Sendable {
     placed.append(configuration)
   }
 
-  /// Returns whether this changes the configuration in force.
+  /// Removes the configurations from `index` on. Returns whether this changes the current
+  /// configuration.
   mutating func truncate(from index: LogIndex) -> Bool {
     let before = placed.count
     while placed.count > 1 && current.index >= index { placed.removeLast() }
     return placed.count != before
   }
 
-  /// Keeps the newest one at or below `index`, and all above.
+  /// Keeps only the newest configuration at or below `index`, and all later ones.
   mutating func compact(upTo index: LogIndex) {
     while placed.count > 1 && placed[1].index <= index { placed.removeFirst() }
   }
 
   mutating func reset(to configuration: PlacedConfiguration) { placed = [configuration] }
 
-  /// The newest at or below `index`, which a snapshot at `index` contains.
+  /// Returns the newest configuration at or below `index`, which is the one that a snapshot at
+  /// `index` contains.
   func newest(atOrBefore index: LogIndex) -> PlacedConfiguration {
     placed.last { $0.index <= index } ?? placed[0]
   }
 
-  /// Whether the configuration in force at `commit`, or a newer one, gives the node a vote.
+  /// Whether the node is a voter in the configuration that is in effect at `commit`, or in a newer
+  /// one.
   func isVoter(_ id: NodeID, _ incarnation: Incarnation, since commit: LogIndex) -> Bool {
     for one in placed.reversed() {
       let configuration = one.configuration
@@ -51,9 +54,9 @@ struct ConfigurationHistory: Sendable {
     return false
   }
 
-  /// The configurations with an index in `first ... last`.
+  /// Returns the configurations with an index in `first ... last`.
   func within(first: LogIndex, last: LogIndex) -> [PlacedConfiguration] {
-    // Almost no append contains a configuration: the newest one is before it.
+    // Fast path: almost every append comes after the newest configuration.
     guard current.index >= first else { return [] }
     return placed.filter { $0.index >= first && $0.index <= last }
   }

@@ -9,8 +9,8 @@ struct HeaderLog: Sendable {
   private(set) var base: LogPosition
   private var headers: Deque<EntryHeader>
 
-  /// Traps if `entries` are not consecutive after `base`: the code that read the disk missed
-  /// damage.
+  /// Traps if `entries` are not consecutive after `base`, which would mean that the code that read
+  /// the disk missed damage.
   init(base: LogPosition, entries: [EntryHeader]) {
     self.base = base
     self.headers = []
@@ -24,14 +24,14 @@ struct HeaderLog: Sendable {
     return LogPosition(term: header.term, index: header.index)
   }
 
-  /// The header at `index`; nil if it was compacted or is not there yet. O(1).
+  /// Returns the header at `index`, or nil if it was compacted or has not been appended yet. O(1).
   func header(at index: LogIndex) -> EntryHeader? {
     let offset = index.distance(from: base.index) - 1
     guard offset >= 0, offset < headers.count else { return nil }
     return headers[offset]
   }
 
-  /// The term at `index`, which is also known for the base. O(1).
+  /// Returns the term at `index`, which may also be the base. O(1).
   func term(at index: LogIndex) -> Term? {
     index == base.index ? base.term : header(at: index)?.term
   }
@@ -40,13 +40,15 @@ struct HeaderLog: Sendable {
     let last = self.last
     precondition(
       header.index == last.index.next(), "entry \(header.index) does not follow \(last.index)")
-    precondition(header.term >= last.term, "entry \(header.index) is of an older term")
+    precondition(
+      header.term >= last.term, "entry \(header.index) has an older term than its predecessor")
     headers.append(header)
   }
 
   /// Drops every entry from `index` on.
   mutating func truncate(from index: LogIndex) {
-    precondition(index > base.index, "truncation at \(index), compacted up to \(base.index)")
+    precondition(
+      index > base.index, "cannot truncate at \(index): the log is compacted up to \(base.index)")
     headers.removeLast(max(0, last.index.distance(from: index) + 1))
   }
 
@@ -54,20 +56,24 @@ struct HeaderLog: Sendable {
   mutating func compact(upTo index: LogIndex) {
     guard let header = header(at: index) else {
       preconditionFailure(
-        "compaction up to \(index), the log begins after \(base.index) and ends at \(last.index)")
+        """
+        cannot compact up to \(index): the log begins after \(base.index) and ends at \
+        \(last.index)
+        """)
     }
     headers.removeFirst(index.distance(from: base.index))
     base = LogPosition(term: header.term, index: index)
   }
 
-  /// Removes all entries and continues after `position`: a snapshot replaced the log.
+  /// Removes all entries and continues after `position`, because a snapshot has replaced the log.
   mutating func reset(to position: LogPosition) {
     headers.removeAll()
     base = position
   }
 
-  /// The newest position at or before `index` whose term is at most `term`; otherwise the base.
-  /// After a conflict, leader and follower both use it to skip whole terms (section 3.5). O(log n).
+  /// Returns the newest position at or before `index` whose term is at most `term`, or else the
+  /// base. After a conflict, leader and follower both use it to skip whole terms (section 3.5).
+  /// O(log n).
   func newest(atOrBefore index: LogIndex, termAtMost term: Term) -> LogPosition {
     var low = 0
     var high = min(headers.count, max(0, index.distance(from: base.index)))
@@ -79,12 +85,12 @@ struct HeaderLog: Sendable {
     return LogPosition(term: headers[low - 1].term, index: headers[low - 1].index)
   }
 
-  /// Entries from `first` on, as many as fit into `bytes` and `count`, but at least one if there is
-  /// any.
+  /// Returns as many entries from `first` on as fit within `bytes` and `count`, but at least one if
+  /// there is any.
   func slice(from first: LogIndex, bytes: ByteCount, count: Int) -> Slice {
     var slice = Slice()
     let start = first.distance(from: base.index) - 1
-    precondition(start >= 0, "entry \(first) was compacted, the log begins after \(base.index)")
+    precondition(start >= 0, "entry \(first) was compacted: the log begins after \(base.index)")
     var end = start
     while end < headers.count, end - start < count {
       let size = ByteCount(UInt64(headers[end].size))

@@ -2,8 +2,8 @@ internal import Units
 
 /// Membership changes, always by joint consensus (thesis, section 4.3). The single-server changes
 /// of section 4.1 are not used, so their bug of 2015 cannot occur. There is one change at a time,
-/// and none before the term's first entry is committed. A configuration is in force once it is
-/// appended; the current leader leaves a joint one as soon as it is committed.
+/// and none before the term's first entry is committed. A configuration takes effect when it is
+/// appended, and the current leader leaves a joint configuration as soon as it is committed.
 extension Raft {
   /// Section 4.3: appends the first step towards the wanted configuration; the second follows
   /// automatically.
@@ -43,7 +43,8 @@ extension Raft {
     return nil
   }
 
-  /// No change is in progress: the configuration in force is committed and not joint.
+  /// Whether no change is in progress, which means that the current configuration is committed and
+  /// not joint.
   private var isSettled: Bool {
     configuration.index <= commitIndex && !configuration.configuration.isJoint
   }
@@ -71,10 +72,9 @@ extension Raft {
     configurations.append(
       PlacedConfiguration(index: log.last.index, configuration: wanted))
     adoptConfiguration()
-    // New members learn of their leader at once.
+    // Tell new members about their leader immediately.
     broadcastHeartbeat()
-    // Rounds of reads do not wait for removed members, so the remaining ones may have confirmed
-    // some.
+    // Read rounds no longer wait for removed members, so some rounds may now be confirmed.
     confirmRounds()
   }
 
@@ -112,7 +112,7 @@ extension Raft {
     }
   }
 
-  /// Section 4.1: the newest configuration in the log is in force, committed or not.
+  /// Section 4.1: the newest configuration in the log is in effect, whether or not it is committed.
   mutating func adoptConfiguration() {
     let placed = configurations.current
     tracker.adopt(

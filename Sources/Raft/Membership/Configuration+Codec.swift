@@ -1,9 +1,10 @@
 public import Units
 
-/// The payload of a configuration entry, little-endian:
-/// version u8 = 1, then three lists (voters, outgoing, learners), each a u16 count and its members:
-/// id u64, incarnation u64, address (u8 length, UTF-8); a learner adds flags u8 (bit 0 promotes,
-/// bit 1 replaces) and, where bit 1 is set, the replaced id u64.
+/// The encoding of a configuration entry's payload, in little-endian order. It begins with the
+/// version (u8, always 1), followed by three lists: voters, outgoing voters and learners. Each list
+/// is a u16 count followed by its members. A member is its id (u64), incarnation (u64) and address
+/// (u8 length, UTF-8). A learner adds flags (u8; bit 0: promotes, bit 1: replaces) and, if bit 1 is
+/// set, the id of the replaced node (u64).
 extension Configuration {
   static let codecVersion: UInt8 = 1
   /// Maximum length of an address in bytes.
@@ -17,7 +18,8 @@ extension Configuration {
       bytes.append(littleEndian: member.id.rawValue)
       bytes.append(littleEndian: member.incarnation.rawValue)
       let address = Array(member.address.utf8)
-      precondition(address.count <= Configuration.addressLimit, "address of \(member.id) too long")
+      precondition(
+        address.count <= Configuration.addressLimit, "the address of \(member.id) is too long")
       bytes.append(UInt8(address.count))
       bytes += address
     }

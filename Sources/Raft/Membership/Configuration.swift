@@ -3,10 +3,11 @@ public import Units
 /// A node as it is recorded in the log.
 public struct Member: Hashable, Sendable {
   public var id: NodeID
-  /// Identifies the data directory that it joined with. Votes and acknowledgements from another
-  /// incarnation do not count.
+  /// Identifies the data directory that the member joined with. Votes and acknowledgements from
+  /// another incarnation do not count.
   public var incarnation: Incarnation
-  /// Its address for peers, `host:port`, at most 255 bytes of UTF-8. The core never reads it.
+  /// The member's address for peers, as `host:port` in at most 255 bytes of UTF-8. The core never
+  /// reads it.
   public var address: String
 
   public init(id: NodeID, incarnation: Incarnation, address: String = "") {
@@ -20,7 +21,8 @@ public struct Member: Hashable, Sendable {
 /// 4.2.1).
 public struct Learner: Hashable, Sendable {
   public var member: Member
-  /// Whether the leader promotes it to a voter automatically once it is active and has caught up.
+  /// Whether the leader automatically promotes this learner to a voter once it is active and has
+  /// caught up.
   public var promotes: Bool
   /// The voter that is removed in the same change that promotes this learner.
   public var replaces: NodeID?
@@ -32,7 +34,7 @@ public struct Learner: Hashable, Sendable {
   }
 }
 
-/// The members of the cluster and their roles. A configuration is in force once it is appended and
+/// The members of the cluster and their roles. A configuration takes effect when it is appended and
 /// is rolled back if its entry is truncated (thesis, section 4.1; joint consensus only, section
 /// 4.3).
 ///
@@ -80,12 +82,12 @@ public struct Configuration: Hashable, Sendable {
   }
 }
 
-/// A requested configuration. If its voters differ from those in force, the leader goes through a
-/// joint configuration automatically.
+/// A requested configuration. If its voters differ from the current ones, the leader automatically
+/// goes through a joint configuration.
 public struct ConfigurationChange: Hashable, Sendable {
   public var id: ProposalID
-  /// The index of the configuration that the change is based on. The change is rejected if another
-  /// one is in force.
+  /// The index of the configuration that the change is based on. The change is rejected if that is
+  /// not the current configuration.
   public var basedOn: LogIndex
   public var voters: [Member]
   public var learners: [Learner]

@@ -6,13 +6,13 @@ public struct AppendRequest: Hashable, Sendable {
   /// The entry right before `entries`.
   public var previous: LogPosition
   public var commit: LogIndex
-  /// Consecutive, from `previous.index + 1`.
+  /// The entries, consecutive from `previous.index + 1`.
   public var entries: [EntryHeader]
   /// The configurations of the entries of kind `configuration`, in order. They are not sent
   /// separately: the receiver decodes them from the payloads (`Configuration.init(decoding:)`).
   public var configurations: [PlacedConfiguration]
-  /// Increases, within a term and for one follower, whenever the leader discards what that follower
-  /// reported about its log. Responses echo it.
+  /// A counter per term and follower, which increases whenever the leader discards what that
+  /// follower reported about its log. Responses echo it.
   public var epoch: UInt32
 
   public init(
@@ -27,12 +27,12 @@ public struct AppendRequest: Hashable, Sendable {
   }
 }
 
-/// Part of each response: which request epoch it belongs to, and where the follower's damage
-/// begins.
+/// The part of each response that says which request epoch it belongs to, and where the follower's
+/// damage begins.
 public struct FollowerReport: Hashable, Sendable {
   /// The epoch of the leader's last request.
   public var epoch: UInt32
-  /// The first entry with a damaged body at the sender; zero if there is none.
+  /// The sender's first entry with a damaged body, or zero if there is none.
   public var damagedFrom: LogIndex
 
   public init(epoch: UInt32 = 0, damagedFrom: LogIndex = .zero) {
@@ -103,7 +103,7 @@ extension Raft {
       if entry.index > commitIndex && known != entry.term { break }
       precondition(
         known == nil || known == entry.term,
-        "committed entry \(entry.index) contradicted: term \(entry.term)")
+        "the leader contradicts committed entry \(entry.index) with term \(entry.term)")
       offset += 1
     }
     guard offset < request.entries.count else { return }
@@ -117,8 +117,10 @@ extension Raft {
   }
 
   private mutating func truncate(from index: LogIndex) {
-    precondition(index > commitIndex, "truncation at \(index), commit \(commitIndex)")
-    precondition(index > matched, "truncation at \(index), equal up to \(matched)")
+    precondition(
+      index > commitIndex, "cannot truncate at \(index): the commit index is \(commitIndex)")
+    precondition(
+      index > matched, "cannot truncate at \(index): the log matches the leader's up to \(matched)")
     log.truncate(from: index)
     persistence.truncate(from: index)
     damage.truncate(from: index)
@@ -126,7 +128,8 @@ extension Raft {
     if configurations.truncate(from: index) { adoptConfiguration() }
   }
 
-  /// Requests with gaps, decreasing or future terms, or missing configurations are dropped.
+  /// Returns false for a request with gaps, decreasing or future terms, or missing configurations.
+  /// Such a request is dropped.
   private func isWellFormed(_ request: AppendRequest) -> Bool {
     var position = request.previous
     var placed = request.configurations[...]

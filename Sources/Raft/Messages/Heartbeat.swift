@@ -10,7 +10,8 @@ public struct Heartbeat: Hashable, Sendable {
   /// The leader's clock when it sent this. The response echoes it, to measure the round trip and to
   /// date clock samples.
   public var sentAt: Monotonic
-  /// The receiver's place in the order of succession, from 0: by match index, then by node id.
+  /// The receiver's rank in the order of succession, counting from 0. Voters are ordered by match
+  /// index, and then by node id.
   public var rank: UInt16
   /// The longest smoothed round trip to an active voter.
   public var roundTrip: TimeSpan
@@ -104,7 +105,7 @@ extension Raft {
     }
   }
 
-  /// How many voters precede it in the order of succession.
+  /// Returns the number of voters that precede this peer in the order of succession.
   private func rank(of slot: Int) -> UInt16 {
     let match = tracker.peers[slot].match
     var rank: UInt16 = 0
@@ -128,10 +129,10 @@ extension Raft {
     replicate(to: peer)
   }
 
-  /// Section 3.5 would resend an append until it is answered. Here the response to a heartbeat that
-  /// was sent after the newest append, but does not cover that append, shows that it was lost. It
-  /// also resumes a probe whose response was lost. If messages were reordered this may be wrong,
-  /// which costs only a repetition.
+  /// Section 3.5 would resend an append until it is answered. Here, the response to a heartbeat
+  /// that was sent after the newest append, but does not cover that append, shows that the append
+  /// was lost. It also resumes a probe whose response was lost. If messages were reordered this may
+  /// be wrong, which costs only a resend.
   private mutating func resumeReplication(after response: HeartbeatResponse, at slot: Int) {
     let peer = tracker.peers[slot]
     switch peer.state {

@@ -4,9 +4,9 @@ public import Units
 /// for this: the bytes travel on a separate stream, and a complete, verified snapshot enters the
 /// receiver's core as `Input.snapshotReceived`.
 public struct InstallSnapshotResponse: Hashable, Sendable {
-  /// Every entry up to here is durable at the sender and equal to the leader's; nil if the snapshot
-  /// was rejected or failed. In both cases the leader probes, from here or from the match index it
-  /// knew.
+  /// Every entry up to this index is durable at the sender and equal to the leader's. Nil if the
+  /// snapshot was rejected or failed. The leader then probes from this index or, if it is nil, from
+  /// the match index that it knew.
   public var persisted: LogIndex?
 
   public init(persisted: LogIndex?) { self.persisted = persisted }
@@ -66,9 +66,9 @@ extension Raft {
     }
     commitIndex = max(commitIndex, position.index)
     appliedIndex = position.index
-    // The state already contains it: there is nothing to apply.
+    // The state already contains this entry, so there is nothing to apply.
     staging.reportedCommit = max(staging.reportedCommit, position.index)
-    // It is committed, so every later leader has it.
+    // The entry is committed, so every later leader has it.
     matched = max(matched, position.index)
     adoptConfiguration()
     resetElectionTimer()
@@ -77,9 +77,9 @@ extension Raft {
     send(.installSnapshotResponse(response), to: leader)
   }
 
-  /// Section 5.3. The response only tells the leader where to probe; it is no acknowledgement. It
-  /// carries no epoch (`FollowerReport`), so it may date from before the peer's disk was damaged.
-  /// The response to the probe counts.
+  /// Section 5.3. The response only tells the leader where to probe, and is not an acknowledgement.
+  /// It carries no epoch (see `FollowerReport`), so it may date from before the peer's disk was
+  /// damaged. Only the response to the probe counts.
   mutating func receive(_ response: InstallSnapshotResponse, at slot: Int?) {
     guard role == .leader, let slot, slot != tracker.own, tracker.peers[slot].state != .replicate
     else { return }
@@ -94,8 +94,8 @@ extension Raft {
     replicate(to: peer)
   }
 
-  /// The stream has ended. The receiver may still be installing the snapshot, so the probe waits
-  /// for its response, or for one to a heartbeat.
+  /// Handles the end of a snapshot stream. The receiver may still be installing the snapshot, so
+  /// the probe waits for the receiver's response to the snapshot or to a heartbeat.
   mutating func snapshotSent(to peer: NodeID, _ position: LogPosition?) {
     guard role == .leader, let slot = tracker.slot(of: peer),
       tracker.peers[slot].state == .snapshot

@@ -4,7 +4,7 @@ public import Units
 /// that keeps order is faster (thesis, section 3.3: requests are retried and idempotent). Each kind
 /// has its own file, which also contains the rule for handling it.
 public struct Message: Hashable, Sendable {
-  /// A message of another group is dropped.
+  /// The Raft group. A message for another group is dropped.
   public var group: GroupID
   public var from: NodeID
   /// The incarnation of the sender's data directory.

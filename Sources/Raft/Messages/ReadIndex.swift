@@ -11,7 +11,7 @@ public struct ReadIndexRequest: Hashable, Sendable {
 
 public struct ReadIndexResponse: Hashable, Sendable {
   public var number: UInt64
-  /// Nil if the request failed and should be repeated.
+  /// The index to wait for, or nil if the request failed and should be retried.
   public var index: LogIndex?
 
   public init(number: UInt64, index: LogIndex?) {
@@ -20,7 +20,8 @@ public struct ReadIndexResponse: Hashable, Sendable {
   }
 }
 
-/// Who requested an index from the leader: a read on its own node, or a follower for its reads.
+/// The requester of a read index: a read on the leader's own node, or a follower on behalf of its
+/// reads.
 enum Reader: Hashable, Sendable {
   case own(ReadID)
   case follower(NodeID, number: UInt64)
@@ -50,8 +51,8 @@ struct ForwardedReads: Sendable {
 
 /// Linearizable reads without log entries (section 6.4), never by lease. A read waits until the
 /// term's first entry is committed and takes the commit index; then a round of heartbeats that
-/// began after the read arrived confirms that this node still led. Every read is answered or
-/// failed, never dropped.
+/// began after the read arrived confirms that this node was still the leader. Every read is
+/// answered or failed, never dropped.
 extension Raft {
   mutating func read(_ id: ReadID) {
     if role == .leader {
@@ -80,7 +81,8 @@ extension Raft {
     if leaderState.rounds.isEmpty { startRound() }
   }
 
-  /// There is one round at a time; only the heartbeat timer starts another while one is late.
+  /// Starts a round for the waiting reads. Normally one round runs at a time, and only the
+  /// heartbeat timer starts another while one is late.
   mutating func startRound() {
     guard !leaderState.waiting.isEmpty, isReady || mutations.contains(.readsBeforeNoop) else {
       return

@@ -9,7 +9,7 @@ extension Raft {
   mutating func receive(_ message: Message) {
     guard message.group == group, message.to == id, message.from != id else { return }
     let slot = tracker.slot(of: message.from)
-    // A wiped or foreign node uses a member's id: its messages are ignored.
+    // Ignore a wiped or foreign node that uses a member's id.
     if let slot, tracker.peers[slot].member.incarnation != message.incarnation,
       !mutations.contains(.countsForeigners)
     {
@@ -34,8 +34,8 @@ extension Raft {
     }
   }
 
-  /// Section 3.3: a newer term is adopted from requests and responses alike, since nothing but its
-  /// term may be holding a node back. Returns false if leader stickiness forbids it.
+  /// Section 3.3: a newer term is adopted from both requests and responses, because a node may be
+  /// held back by nothing but its term. Returns false if leader stickiness forbids it.
   private mutating func adoptTerm(of message: Message) -> Bool {
     switch message.body {
     case .voteRequest(let request) where hasLiveLeader && !request.isTransfer:
@@ -53,8 +53,9 @@ extension Raft {
 
   /// Section 3.3: the sender of a message with an old term learns the new term, and nothing else.
   /// By the time the response arrives, the sender may be leader or candidate of a newer term, whose
-  /// rounds and epochs start again, and could take it for a response to a current request. So the
-  /// response is the refusal of a PreVote that nobody is waiting for, which has no other effect.
+  /// rounds and epochs start again, and could mistake it for a response to a current request. The
+  /// response is therefore the rejection of a PreVote that nobody is waiting for, which has no
+  /// other effect.
   private mutating func answerOldTerm(_ message: Message) {
     switch message.body {
     case .preVoteRequest(let request): refuse(request, from: message.from)

@@ -1,7 +1,7 @@
 public import Units
 
-/// What a node keeps about one member, itself included. A candidate uses the vote, a leader the
-/// rest (thesis, section 3.5: nextIndex, matchIndex).
+/// The state that a node keeps for one member, which may be the node itself. A candidate uses the
+/// vote, and a leader uses the rest (thesis, section 3.5: nextIndex, matchIndex).
 struct Peer: Sendable {
   enum State: Hashable, Sendable {
     /// The match index is unknown: the leader sends one append at a time until one is accepted.
@@ -14,33 +14,35 @@ struct Peer: Sendable {
   }
 
   let member: Member
-  /// Whether it votes in the configuration in force.
+  /// Whether the member is a voter in the current configuration.
   var isVoter: Bool
   var state = State.probe
-  /// Every entry up to here is durable there and equal to the leader's. Invariant: `match < next`.
+  /// Every entry up to this index is durable at the member and equal to the leader's. Invariant:
+  /// `match < next`.
   var match = LogIndex.zero
   /// The next entry to send.
   var next: LogIndex
-  /// A probe is in flight. Only its response, or one to a heartbeat, allows the next.
+  /// Whether a probe is in flight. The next probe is sent only after a response to this one or to a
+  /// heartbeat.
   var isPaused = false
   var inflight = Inflight()
-  /// When the last append was sent to it. The response to a later heartbeat that does not cover
-  /// that append shows that it was lost.
+  /// When the last append was sent to the member. If the response to a later heartbeat does not
+  /// cover that append, the append was lost.
   var appendedAt = Monotonic.zero
-  /// When the last message of the current term arrived from it.
+  /// When the member's last message in the current term arrived.
   var lastMessageAt: Monotonic?
-  /// The newest heartbeat round it answered (section 6.4).
+  /// The newest heartbeat round that the member answered (section 6.4).
   var round: UInt64 = 0
-  /// The first damaged entry in its last report; zero if it reported none.
+  /// The first damaged entry in the member's last report, or zero if it reported none.
   var damagedFrom = LogIndex.zero
   /// Responses with an earlier epoch do not count: see `FollowerReport`.
   var epoch: UInt32 = 0
-  /// Smoothed over about eight heartbeats.
+  /// The round-trip time, smoothed over about eight heartbeats.
   var roundTrip: TimeSpan?
   /// When the newest heartbeat with a measured response was sent, so that a duplicated response is
   /// not measured.
   var measuredAt = Monotonic.zero
-  /// Its response in the current election.
+  /// The member's response in the current election.
   var vote: Bool?
 
   init(_ member: Member, isVoter: Bool, next: LogIndex) {
@@ -63,7 +65,7 @@ struct Peer: Sendable {
   }
 
   /// The follower has lost the end of its log, so its acknowledgements beyond `last` do not count.
-  /// Section 3.8 assumes that this never happens, but it does if an intact tail is cut off or an
+  /// Section 3.8 assumes that this never happens, but it does if an intact tail is truncated or an
   /// older copy of the directory is restored. The leader sends those entries again.
   mutating func loseEntries(after last: LogIndex) {
     epoch += 1
@@ -89,8 +91,8 @@ struct Peer: Sendable {
     inflight.free(upTo: match)
   }
 
-  /// Whether it lacks entries and its window has room for them. This is a method of the peer
-  /// because a copy of the peer would make the next append copy its window.
+  /// Whether the member lacks entries and its window has capacity for them. This is a method of
+  /// `Peer` because a copy of the peer would force the next append to copy its window.
   func canSend(from log: HeaderLog, _ limits: Limits) -> Bool {
     switch state {
     case .snapshot: false
@@ -126,7 +128,7 @@ public struct PeerStatus: Hashable, Sendable {
   public var id: NodeID
   public var isVoter: Bool
   public var replication: Replication
-  /// Every entry up to here is durable there.
+  /// Every entry up to this index is durable at the member.
   public var match: LogIndex
   public var next: LogIndex
   public var isActive: Bool

@@ -58,8 +58,8 @@ extension Raft {
     }
   }
 
-  /// Section 5.3: the follower needs compacted entries. If it is not active, the snapshot waits
-  /// until it is.
+  /// Section 5.3: the follower needs compacted entries. If the follower is not active, the snapshot
+  /// is postponed until it is.
   private mutating func requestSnapshot(for slot: Int) {
     guard tracker.peers[slot].isActive(at: now, within: limits.electionTimeout) else {
       tracker.peers[slot].isPaused = true
@@ -75,7 +75,7 @@ extension Raft {
     case .probe: tracker.peers[slot].replicate(next: matched.next())
     case .replicate: break
     case .snapshot:
-      // Its log has passed the compacted entries by other means.
+      // The follower's log has advanced past the compacted entries without the snapshot.
       guard matched >= log.base.index,
         !tracker.peers[slot].needsSnapshot(base: log.base.index)
       else { break }

@@ -1,11 +1,11 @@
 internal import Units
 
-/// The members of the configuration in force, in order of id, and the quorum they form: two
+/// The members of the current configuration, in order of id, and the quorum they form: two
 /// majorities in a joint configuration (thesis, section 4.3).
 struct Tracker: Sendable {
   var peers: [Peer] = []
   private(set) var quorum = Quorum(voters: [])
-  /// This node's own slot; nil if it is no member under this incarnation.
+  /// This node's own slot, or nil if it is not a member under this incarnation.
   private(set) var own: Int?
 
   /// Adopts `configuration` and keeps the state of members that remain.
@@ -29,7 +29,7 @@ struct Tracker: Sendable {
     own = peers.firstIndex { $0.member.id == id && $0.member.incarnation == incarnation }
   }
 
-  /// O(members): there are few.
+  /// Returns the slot of a member. A linear search is enough, because there are few members.
   func slot(of id: NodeID) -> Int? { peers.firstIndex { $0.member.id == id } }
 
   /// Whether this node has a vote.
