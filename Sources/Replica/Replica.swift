@@ -4,20 +4,21 @@ import Scheduler
 public import StateMachine
 public import Units
 
-/// One node's core logic: consensus, the replicated state and the decisions on it, in one value.
+/// The core logic of one node as a single value: consensus, the replicated state, and the decisions
+/// based on that state.
 ///
-/// `step` takes an input and appends the effects to carry out. It has no I/O, no clock, no threads
-/// and no randomness of its own: equal inputs from equal starts give equal effects.
+/// `step` takes an input and appends the effects to carry out. It has no I/O, clock, threads or
+/// randomness of its own, so equal inputs from equal starting states give equal effects.
 ///
 /// The inputs of one turn of the event loop are collected. `ReplicaInput.endOfTurn` then applies
-/// committed entries, runs the scheduler, proposes, reads, and writes to the store. So a turn does
-/// each of these once, however many calls arrived.
+/// committed entries, runs the scheduler, proposes, reads, and writes to the store. A turn
+/// therefore does each of these once, no matter how many calls arrived.
 public struct Replica: Sendable {
   public let identity: ReplicaIdentity
   public let limits: ReplicaLimits
 
   package internal(set) var raft: Raft
-  /// The state as applied.
+  /// The applied state.
   public internal(set) var machine: StateMachine
   var scheduler = Scheduler()
   var generator: SeededGenerator
@@ -30,7 +31,7 @@ public struct Replica: Sendable {
   private var hasStarted = false
   private var spareRaftEffects = Effects()
 
-  /// Bugs that tests inject; empty otherwise.
+  /// Bugs that tests inject. Empty in production.
   var mutations: ReplicaMutations = []
 
   // MARK: Parts
@@ -48,29 +49,31 @@ public struct Replica: Sendable {
   var space = DiskLevels()
   var load: LoadGauge
   var pacing: Pacing
-  /// While this node leads.
+  /// The leader's state, or `.none` while this node is not the leader.
   var leadership = Leadership.none
   var alarms = Alarms()
   var output = ApplyOutput()
   /// The largest command that was applied and that `popLargestCommand` has not yet returned.
   var maxCommand: (kind: CommandKind, size: Int)?
-  /// The notices of this turn.
+  /// The leader effects of this turn.
   var leaderEffects: [LeaderEffect] = []
-  /// Nil unless the node has metrics.
+  /// The report for metrics, or nil if the node has no metrics.
   var authored: AuthoredEntries?
   var reportedMembers: [MemberRecord] = []
-  /// The machine versions that other nodes' builds know, as their newest connections stated.
+  /// The machine versions that other nodes' builds support, as declared by their newest
+  /// connections.
   var knownVersions: [(node: NodeID, version: UInt32)] = []
-  /// Set once this build meets a committed entry that it does not know; it does nothing more then.
+  /// Whether this build has reached a committed entry that it cannot apply. The replica then does
+  /// nothing more.
   package internal(set) var hasUnknownEntry = false
 
-  /// Creates the replica at the start of a node.
+  /// Creates the replica when a node starts.
   ///
   /// - Parameters:
-  ///   - restored: what the log's disk holds; `restored.applied` is `machine.index`.
-  ///   - machine: loaded from the store by `StateMachine.Loader`; empty where the store is.
-  ///   - damaged: the checksums of the bodies that `restored.damaged` names, in the same order.
-  ///   - seed: determines jitter and the entries' seeds. Use another one for every start of a node.
+  ///   - restored: The contents of the log on disk. `restored.applied` must equal `machine.index`.
+  ///   - damaged: The checksums of the bodies that `restored.damaged` lists, in the same order.
+  ///   - machine: The state that `StateMachine.Loader` loaded from the store, which may be empty.
+  ///   - seed: Determines jitter and the entries' seeds. Use a different seed for every start.
   public init(
     identity: ReplicaIdentity, limits: ReplicaLimits = ReplicaLimits(), restored: RestoredState,
     damaged: [UInt32] = [], machine: StateMachine, seed: UInt64
@@ -80,7 +83,10 @@ public struct Replica: Sendable {
       "\(damaged.count) checksums for \(restored.damaged.count) damaged entries")
     precondition(
       restored.applied == machine.index,
-      "the log says applied \(restored.applied), the state \(machine.index)")
+      """
+      the log's applied index \(restored.applied) differs from the state's index \
+      \(machine.index)
+      """)
     var generator = SeededGenerator(seed: seed)
     self.identity = identity
     self.limits = limits
@@ -102,8 +108,8 @@ public struct Replica: Sendable {
   /// Handles `input` and appends the resulting operations to `effects`.
   ///
   /// - Parameters:
-  ///   - now: a monotonic clock; a reading below an earlier one counts as that.
-  ///   - clock: the wall clock, for stamps and for the leader's median of the voters' clocks.
+  ///   - now: The monotonic time. If it goes backwards, the previous value is used.
+  ///   - clock: The wall-clock time, for stamps and for the median of the voters' clocks.
   public mutating func step(
     _ input: ReplicaInput, now: Monotonic, clock: Instant, into effects: inout ReplicaEffects
   ) {
@@ -212,19 +218,18 @@ public struct Replica: Sendable {
   }
 }
 
-/// When the replica has to be stepped again.
+/// The times at which the replica must be stepped again.
 struct Alarms: Sendable {
   var raft = Monotonic.distantFuture
-  /// The alarm that was last requested. It may ring early, but never late.
+  /// The alarm that was last requested. It may fire early, but never late.
   var requested = Monotonic.distantFuture
 }
 
 extension Replica {
   mutating func setAlarm() {
     var next = min(alarms.raft, repairDeadline)
-    // Neither can be handled while a snapshot is being installed, however late it is. An alarm in
-    // the past that nothing answers would ring again at once, and keep the event loop from
-    // everything else.
+    // Neither deadline can be handled while a snapshot is being installed. An overdue alarm that
+    // nothing handles would fire again immediately and starve the event loop.
     if !snapshots.isInstalling { next = min(next, min(storeDeadline, reads.deadline)) }
     if !snapshots.wanted.isEmpty { next = min(next, snapshotDeadline) }
     if isLeader, mayProposeOwnWork { next = min(next, leadership.deadline) }
@@ -240,7 +245,7 @@ extension Replica {
 
   var isLeader: Bool { leadership.isLeading }
 
-  /// Whether this node leads and has applied its term's first entry.
+  /// Whether this node is the leader and has applied its term's first entry.
   public var isReady: Bool { leadership.isReady }
 
   public var status: ReplicaStatus {
@@ -256,10 +261,10 @@ extension Replica {
       peers: raft.peers, isDisputed: digests.isDisputed)
   }
 
-  /// The state is durable up to here.
+  /// The state is durable up to this index.
   package var flushedIndex: LogIndex { store.flushedIndex }
 
-  /// How long a member has been silent, as far as this leader can know; nil on other nodes.
+  /// Returns how long a member has been silent during this leader's term, or nil on other nodes.
   public func silence(of node: NodeID) -> TimeSpan? {
     isLeader ? leadership.silence(of: node, at: now) : nil
   }

@@ -12,9 +12,9 @@ package final class ReplicaBox {
 
   package init(_ replica: Replica) { self.replica = replica }
 
-  /// Called in the middle of a long step. The callback must not use this object.
+  /// A callback that is invoked in the middle of a long step. It must not use this object.
   package var onProgress: (@Sendable () -> Void)? {
-    // Without `self`, `read` at the start of a getter could be taken for an accessor.
+    // Without `self`, `read` at the start of a getter could be parsed as an accessor.
     get { self.read { $0.output.onProgress } }
     set { replica.output.onProgress = newValue }
   }
@@ -36,6 +36,6 @@ package final class ReplicaBox {
   /// The last entry applied to the state in memory.
   package var applied: LogIndex { self.read { $0.machine.index } }
 
-  /// The term of the entry at `index` of the log; nil if it was compacted or does not exist.
+  /// Returns the term of the log entry at `index`, or nil if it was compacted or does not exist.
   package func logTerm(at index: LogIndex) -> Term? { self.read { $0.logTerm(at: index) } }
 }

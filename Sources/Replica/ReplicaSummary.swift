@@ -2,7 +2,7 @@ package import Raft
 import StateMachine
 package import Units
 
-/// What an observer looks at after every step, in one small value.
+/// A small summary of the replica, which an observer can check after every step.
 package struct ReplicaSummary: Sendable {
   package var term: Term
   package var vote: NodeID?
@@ -16,7 +16,7 @@ package struct ReplicaSummary: Sendable {
   package var state: LogIndex
   package var flushed: LogIndex
   package var digest: Hash128
-  /// The machine version in force.
+  /// The current machine version.
   package var version: UInt32
 }
 
@@ -29,6 +29,6 @@ extension Replica {
       digest: machine.digest, version: machine.version)
   }
 
-  /// The term of the entry at `index` of the log; nil if it was compacted or does not exist.
+  /// Returns the term of the log entry at `index`, or nil if it was compacted or does not exist.
   package func logTerm(at index: LogIndex) -> Term? { raft.term(at: index) }
 }

@@ -9,7 +9,7 @@ import Units
     let leader = SoloLeader()
     try leader.call(SoloLeader.batch(200))
     let workers = try (0..<100).map { _ in try leader.worker() }
-    leader.wait(PacingLimits().span)
+    leader.wait(PacingLimits().yieldDuration)
     for worker in workers { leader.step(.credit(session: worker, count: 10, lastGrant: 0)) }
     leader.turn()
     #expect(leader.time { leader.running == 200 } == .milliseconds(1))
@@ -21,7 +21,7 @@ import Units
     let leader = SoloLeader()
     try leader.call(SoloLeader.batch(200))
     let worker = try leader.worker(isPoll: isPoll)
-    leader.wait(PacingLimits().span)
+    leader.wait(PacingLimits().yieldDuration)
     for count in [150, 150, 160] {
       leader.turn(.credit(session: worker, count: count, lastGrant: 0))
       leader.wait(.milliseconds(50))

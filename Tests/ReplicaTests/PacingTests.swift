@@ -17,7 +17,7 @@ import Units
     let leader = SoloLeader(sync: sync)
     try leader.call(SoloLeader.batch(count))
     let worker = try leader.worker(isPoll: isPoll)
-    leader.wait(limits.span)
+    leader.wait(limits.yieldDuration)
     return (leader, worker)
   }
 

@@ -50,9 +50,9 @@ import Units
     #expect(refused.code == .resourceExhausted && refused.reason == .diskFull)
     #expect(refused.retryAfter != nil)
     let nodes = cluster.simulation.nodes.map { "\($0.id)" }.joined(separator: ", ")
-    let reason = level == .low ? "is nearly full: what makes" : "is full: nothing is written"
+    let reason = level == .low ? "is nearly full, so writes that add" : "is full, so all writes"
     #expect(refused.message.hasPrefix("the disk of \(nodes) \(reason)"), "\(refused.message)")
-    #expect(refused.message.contains("Make some on its file system"))
+    #expect(refused.message.contains("free up space on that file system"))
     let read = cluster.ask(leader) {
       .query(
         $0, Query(.getExecution, GetExecutionRequest(execution: execution).encoded()),

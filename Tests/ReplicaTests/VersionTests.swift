@@ -71,8 +71,8 @@ import Units
     #expect(refusal.reason == .versionMismatch)
     #expect(
       refusal.message
-        == "the node is older: it knows machine versions up to \(today), and the cluster is at \(newer); "
-        + "run the cluster's release on it")
+        == "the node's release is too old: it supports machine versions up to \(today), but the "
+        + "cluster is at version \(newer); upgrade the node to the cluster's release")
     #expect(simulation.violation == nil)
   }
 

@@ -1,5 +1,5 @@
-/// Identifies a call from its input to its answer. Chosen by the caller, unique while the node
-/// runs.
+/// Identifies a call from its input to its response. The caller chooses ids that are unique while
+/// the node runs.
 public struct CallID: Hashable, Sendable {
   public var rawValue: UInt64
   public init(_ rawValue: UInt64) { self.rawValue = rawValue }
@@ -23,13 +23,13 @@ public struct StoreReadID: Hashable, Sendable {
   public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 }
 
-/// Identifies a checkpoint that this node makes. The replica numbers those that are streamed to
-/// other nodes, the node numbers those for its own use.
+/// Identifies a checkpoint that this node creates. The replica numbers the checkpoints that are
+/// streamed to other nodes, and the node numbers those for its own use.
 public struct CheckpointID: Hashable, Sendable {
   public var rawValue: UInt64
   public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 
-  /// The id of the node's own checkpoint `number`, which is below 2^63.
+  /// Returns the id of the node's own checkpoint `number`, which must be below 2^63.
   public static func own(_ number: UInt64) -> CheckpointID { CheckpointID(number | 1 << 63) }
 
   public var isOwn: Bool { rawValue >> 63 == 1 }

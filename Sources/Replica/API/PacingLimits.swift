@@ -1,26 +1,27 @@
 public import Units
 
-/// How finely work is divided so that small calls do not wait for it. The values were measured with
-/// three nodes that share two cores.
+/// Limits that split work into small pieces, so that small calls do not have to wait for it. The
+/// values were measured with three nodes that share two cores.
 public struct PacingLimits: Hashable, Sendable {
-  /// Whether anything is paced at all.
+  /// Whether pacing is enabled.
   public var isOn = true
-  /// Commands and grants a second from which on the load counts as heavy.
+  /// The number of commands and grants per second at which the load counts as heavy.
   public var heavyLoad = 4_000
-  /// Under a light load, the changes that are collected before they are written to the store:
-  /// RocksDB takes them in one piece.
+  /// The number of changes to collect under light load before they are written to the store.
+  /// RocksDB processes each write in one piece.
   public var overlayChanges = 64
-  /// For how long after a small call other work yields.
-  public var span = TimeSpan.seconds(1)
-  /// Meanwhile, under a light load: the most grants to streams in an entry, and after so many a stream's
-  /// pause for each grant that it got.
+  /// How long other work yields after a small call.
+  public var yieldDuration = TimeSpan.seconds(1)
+  /// While work yields under light load: the maximum number of grants to streams in one entry, and
+  /// (below) how long a stream pauses for each grant that it received in such a full entry.
   public var grants = 12
   public var grantPause = TimeSpan.microseconds(300)
-  /// Such entries are one burst if less than `burstGap` lies between them. After `maxBurst` the
-  /// load counts as heavy.
+  /// Full entries of grants count as one burst if they are less than `burstGap` apart. Once a burst
+  /// has lasted `maxBurst`, the load counts as heavy.
   public var burstGap = TimeSpan.milliseconds(50)
   public var maxBurst = TimeSpan.milliseconds(120)
-  /// Meanwhile: how long after an entry with definitions no entry is written for definitions alone.
+  /// While work yields: the minimum time between an entry with definitions and the next entry that
+  /// contains only definitions.
   public var definitionPause = TimeSpan.milliseconds(5)
 
   public init() {}

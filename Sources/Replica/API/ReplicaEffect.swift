@@ -4,30 +4,33 @@ public import StateMachine
 public import Units
 
 /// An operation that the replica requests. Effects of each kind are carried out in order, also
-/// across steps; log, state and network need not wait for one another.
+/// across steps. The log, the state and the network need not wait for one another.
 public enum ReplicaEffect: Sendable {
   // MARK: Log
 
-  /// Append to the log and sync, then answer `persisted`. `payloads` has one for each of `entries`.
+  /// Append to the log and sync, then deliver `persisted`. `payloads` has one element for each
+  /// entry.
   case persist(Persist, payloads: [Bytes])
-  /// Read the entries `from` through `through`: at least the first, then about `bytes` bytes. They
-  /// are durable. Answer with `logRead`.
+  /// Read the durable entries `from` through `through`, then deliver `logRead`. Read at least the
+  /// first entry, and stop at about `bytes` bytes.
   case readLog(LogReadID, from: LogIndex, through: LogIndex, bytes: Int)
-  /// Replace damaged entry bodies by these, which another member sent, and sync, then answer
-  /// `repaired`. Each body matches the checksum that its entry's header kept.
+  /// Replace damaged entry bodies with these, which another member sent, then sync and deliver
+  /// `repaired`. Each body matches the checksum in its entry's header.
   case repair([LoggedEntry])
-  /// Compact the log up to and including the index, then answer `logCompactionDone`.
+  /// Compact the log up to and including the index, then deliver `logCompactionDone`.
   case compactLog(upTo: LogIndex)
 
   // MARK: Peers
 
-  /// `payloads` has one for each entry of an append request, in order; else it is empty.
+  /// Send a message. For an append request, `payloads` has one element for each entry, in order.
+  /// Otherwise it is empty.
   case send(Message, payloads: [Bytes])
   /// Send the digest of the state after `index` to all other members.
   case sendDigest(index: LogIndex, digest: Hash128)
   /// Ask a member for the bodies of entries that this node's disk lost.
   case requestEntries([LogPosition], of: NodeID)
-  /// Answer such a request with the consecutive entries that this node has; empty if it has none.
+  /// Respond to `requestEntries` with the consecutive entries that this node has, which may be
+  /// none.
   case sendEntries([LoggedEntry], to: NodeID)
   /// Send the digest of the store's contents after `index` to all other members.
   case sendContents(index: LogIndex, digest: Hash128)
@@ -36,30 +39,30 @@ public enum ReplicaEffect: Sendable {
 
   /// Deliver `timer` at this time or later. Replaces the previous alarm.
   case alarm(Monotonic)
-  /// The turn's share of work is used up: deliver `resume` in the next turn.
+  /// This turn has used up its share of work. Deliver `resume` in the next turn.
   case yield
 
   // MARK: State
 
-  /// Write the changes to the store in one batch, without the store's own log, then answer
+  /// Write the changes to the store in one batch, without a write-ahead log, then deliver
   /// `written`. Batch numbers count from 1.
   case write(UInt64, StoreChanges)
-  /// Make all batches up to and including this number durable, then answer `flushed`. Comes after
-  /// that batch's `write`, and is carried out after it.
+  /// Make all batches up to and including this number durable, then deliver `flushed`. This effect
+  /// follows that batch's `write` and must be carried out after it.
   case flush(UInt64)
-  /// Read from the store, then answer `storeRead`. At most `ReplicaLimits.storeReads` are in
+  /// Read from the store, then deliver `storeRead`. At most `ReplicaLimits.storeReads` reads are in
   /// progress.
   case read(StoreReadID, [StoreRead])
-  /// Continue the query with what its reads found, then answer `evaluated`. There are many records,
-  /// so that belongs on another thread than the event loop's. `isSearch`: a client's query has read
+  /// Continue the query with the records that its reads found, then deliver `evaluated`. There are
+  /// many records, so do this off the event loop. `isSearch` is true if a client's query has read
   /// more than an ordinary page needs.
   case evaluate(StoreReadID, QueryRun, QueryRun.Found, isSearch: Bool)
 
   // MARK: Calls
 
   case answer(CallID, CallAnswer)
-  /// The node that asked to join is a learner with this number. It becomes a voter automatically,
-  /// unless it was announced as a learner.
+  /// The node that asked to join is now a learner with this number. It becomes a voter
+  /// automatically, unless it was announced as a learner.
   case joined(CallID, NodeID)
 
   // MARK: Workers, at the leader
@@ -70,24 +73,25 @@ public enum ReplicaEffect: Sendable {
     session: RecordID, execution: RecordID, token: RecordID, reason: CancelReason, grace: TimeSpan)
   /// A lease ended without a report from its worker.
   case leaseEnded(session: RecordID, execution: RecordID, token: RecordID)
-  /// The worker takes no new work and finishes by the deadline; nil sets none.
+  /// Tell the worker to take no new work and to finish by the deadline, if there is one.
   case drain(session: RecordID, deadline: Instant?)
   /// The drain was cancelled.
   case resume(session: RecordID)
-  /// The session is detached: this replica sends nothing more for it.
+  /// The session is detached, and this replica sends nothing more for it.
   case sessionEnded(session: RecordID, SessionEndReason)
-  /// Whether a quorum confirmed this node's leadership after the renewal arrived, and the session
-  /// exists.
+  /// The result of a renewal: true if the session exists and a quorum confirmed this node's
+  /// leadership after the renewal arrived.
   case renewed(RenewalID, Bool)
 
   // MARK: Watchers, at every node
 
-  /// Changes of the state, in order, after they were applied here.
+  /// The state changes that this node has applied, in order.
   case leaderEffects([LeaderEffect])
 
   // MARK: The cluster
 
-  /// The node's role and its leader. `isReady`: it leads, and its term's first entry is applied.
+  /// The node's role and its leader. `isReady` is true if the node is the leader and has applied
+  /// its term's first entry.
   case role(term: Term, leader: NodeID?, isLeader: Bool, isReady: Bool)
   /// Connect to the members of this configuration. `records` has all member records, with names.
   case members(PlacedConfiguration, [MemberRecord])
@@ -96,41 +100,43 @@ public enum ReplicaEffect: Sendable {
 
   // MARK: Snapshots
 
-  /// Make a checkpoint of the store as it is after the last `flush`, then `checkpointMade`.
+  /// Create a checkpoint of the store as of the last `flush`, then deliver `checkpointMade`.
   case checkpoint(CheckpointID, SnapshotMeta)
-  /// Stream the checkpoint, then `snapshotSent`. Several may be sent at a time.
+  /// Stream the checkpoint, then deliver `snapshotSent`. Several streams may run concurrently.
   case sendSnapshot(CheckpointID, to: NodeID, term: Term, SnapshotMeta)
   /// Delete the checkpoint, which is no longer needed.
   case dropCheckpoint(CheckpointID)
   /// Install the snapshot: swap the store atomically, reset the log to start after the snapshot's
-  /// position (the hard state is kept) and load a `StateMachine`, then answer `snapshotInstalled`.
-  /// Answers to writes, flushes and reads requested before may still arrive and are ignored.
-  /// If `keepsLog`, the log has the position and is compacted up to it instead of reset.
+  /// position (keeping the hard state), load a `StateMachine`, and then deliver
+  /// `snapshotInstalled`. Results of earlier writes, flushes and reads may still arrive and are
+  /// ignored. If `keepsLog` is true, the log contains the position and is compacted up to it
+  /// instead of being reset.
   case install(ReceivedSnapshotID, SnapshotMeta, keepsLog: Bool)
   /// Delete the received snapshot.
   case dropSnapshot(ReceivedSnapshotID)
 
   // MARK: Comparing
 
-  /// Make a checkpoint of the store as it is after the last `flush`, hash its contents
-  /// (`ContentsHash`) and delete it, then answer `contents` with this index.
+  /// Create a checkpoint of the store as of the last `flush`, hash its contents (`ContentsHash`)
+  /// and delete it, then deliver `contents` with this index.
   case contents(LogIndex, SnapshotMeta)
-  /// No majority of the voters agrees on the state at the index: no more writes are accepted.
+  /// No majority of the voters agrees on the state at the index, so no more writes are accepted.
   case disputed(LogIndex, [DigestClaim])
 
-  /// End the process, after the effects before this one.
+  /// End the process after the preceding effects.
   case stop(StopReason)
 }
 
-/// The outcome of a call. Each call gets exactly one.
+/// The outcome of a call. Each call gets exactly one outcome.
 public enum CallAnswer: Sendable {
   /// The encoded response. It reflects at least the entries up to `at`.
   case success(Bytes, at: LogIndex, Term)
   case failure(Failure, at: LogIndex, Term)
-  /// The state machine refused the call. The service that answers the client words the message.
+  /// The state machine rejected the call. The service that responds to the client composes the
+  /// message.
   case refused(Refusal, at: LogIndex, Term)
-  /// This node does not lead. The call may be retried at another node: a command was not proposed,
-  /// and a change of members can be repeated without harm.
+  /// This node is not the leader. The call may be retried at another node, because a command has
+  /// not been proposed and a membership change is safe to repeat.
   case notLeader(NodeID?)
   /// Leadership was lost after the command was proposed, so its outcome is unknown. It may be
   /// retried if it has an idempotency key.
@@ -139,9 +145,9 @@ public enum CallAnswer: Sendable {
 
 /// Why a session's stream ended.
 public enum SessionEndReason: Hashable, Sendable {
-  /// The replicated state has no such session: it was closed, lost or never opened.
+  /// The replicated state has no such session, because it was closed, lost or never opened.
   case closed
-  /// This node does not lead. The session may go on at the leader, if one is known.
+  /// This node is not the leader. The session may continue at the leader, if one is known.
   case notLeader(NodeID?)
 }
 
@@ -150,16 +156,16 @@ public enum StopReason: Hashable, Sendable {
   /// This node's state differs from that of a majority of the voters. The node must not rejoin the
   /// cluster with this state after a restart.
   case diverged(Divergence)
-  /// This build does not know an entry. A newer build can continue with the same directory.
+  /// This build cannot apply an entry. A newer build can continue with the same directory.
   case unknownEntry(UnknownEntry)
 }
 
-/// Content that this build does not know.
+/// A log entry that this build cannot apply.
 public struct UnknownEntry: Hashable, Sendable {
   /// The index of the entry, which is not applied.
   public var index: LogIndex
   public var unknown: UnknownContent
-  /// The newest machine version that this build knows.
+  /// The newest machine version that this build supports.
   public var knows: UInt32
 
   public init(index: LogIndex, unknown: UnknownContent, knows: UInt32) {
@@ -169,7 +175,7 @@ public struct UnknownEntry: Hashable, Sendable {
   }
 }
 
-/// The effects of one step or more, in order.
+/// The effects of one or more steps, in order.
 public struct ReplicaEffects: Sendable {
   public var list: [ReplicaEffect] = []
 

@@ -2,33 +2,34 @@ public import Raft
 public import StateMachine
 public import Units
 
-/// Every event that a replica handles.
+/// An event that a replica handles.
 ///
-/// The first input after a start must be `timer`. Every disk input answers one effect, and each
-/// such effect must be answered. A failed write or sync has no input: it ends the process.
+/// The first input after a start must be `timer`. Every disk input is the result of one effect, and
+/// each such effect must get its result. There is no input for a failed write or sync, because that
+/// ends the process.
 public enum ReplicaInput: Sendable {
   // MARK: Peers
 
-  /// From the transport, after the handshake's checks. `payloads` has the payload of each entry of
-  /// an append request, in order, and is empty for all other messages. The transport leaves the
-  /// clock in a heartbeat's answer as the sender's replica set it.
+  /// A message from the transport, which has already applied the handshake's checks. For an append
+  /// request, `payloads` has the payload of each entry, in order. Otherwise it is empty. The
+  /// transport must not change the clock in a heartbeat response.
   case message(Message, payloads: [Bytes])
-  /// The newest connection to the peer broke without a goodbye.
+  /// The newest connection to the peer broke without a regular close.
   case connectionLost(NodeID)
   /// Messages to the peer may have been dropped.
   case peerUnreachable(NodeID)
   /// A turn of the event loop took this long, and this node received no messages meanwhile.
   case stalled(TimeSpan)
-  /// The newest machine version that the peer's build knows, as its connection states. Delivered
-  /// before the connection's messages.
+  /// The newest machine version that the peer's build supports, as declared by its connection. It
+  /// is delivered before that connection's messages.
   case peerVersion(NodeID, UInt32)
-  /// Another member's state digest after `index`: `ReplicaEffect.sendDigest`.
+  /// Another member's state digest after `index` (see `ReplicaEffect.sendDigest`).
   case peerDigest(from: NodeID, index: LogIndex, digest: Hash128)
-  /// Another member asks for entries that its disk lost: `ReplicaEffect.requestEntries`.
+  /// Another member requests entries that its disk lost (see `ReplicaEffect.requestEntries`).
   case entriesWanted(from: NodeID, [LogPosition])
-  /// Another member's answer to `requestEntries`: `ReplicaEffect.sendEntries`.
+  /// Another member's response to `requestEntries` (see `ReplicaEffect.sendEntries`).
   case entriesFound(from: NodeID, [LoggedEntry])
-  /// The digest of another member's store after `index`: `ReplicaEffect.sendContents`.
+  /// The digest of another member's store after `index` (see `ReplicaEffect.sendContents`).
   case peerContents(from: NodeID, index: LogIndex, digest: Hash128)
 
   // MARK: Space
@@ -38,10 +39,11 @@ public enum ReplicaInput: Sendable {
 
   // MARK: Time and turns
 
-  /// The alarm rings; early or repeated ones are harmless.
+  /// The alarm has fired. Early or repeated alarms are harmless.
   case timer
-  /// All inputs of this turn of the event loop were delivered: its commands become one entry, its
-  /// reads one round of heartbeats. Required in every turn that stepped the replica.
+  /// All inputs of this turn of the event loop have been delivered. The turn's commands become one
+  /// entry, and its reads share one round of heartbeats. This input is required in every turn that
+  /// stepped the replica.
   case endOfTurn
   /// Continues after `ReplicaEffect.yield`.
   case resume
@@ -50,7 +52,7 @@ public enum ReplicaInput: Sendable {
 
   /// This `persist` effect and all before it are durable.
   case persisted(PersistMark)
-  /// The result of `readLog`: consecutive entries starting at `from`, at least one; nil if the log
+  /// The result of `readLog`: one or more consecutive entries starting at `from`, or nil if the log
   /// no longer has them.
   case logRead(LogReadID, [LoggedEntry]?)
   /// The bodies that `ReplicaEffect.repair` wrote are durable.
@@ -60,28 +62,29 @@ public enum ReplicaInput: Sendable {
 
   // MARK: State
 
-  /// The store has the batch with this number: reads that start from now on see it.
+  /// The store has the batch with this number, so reads that start from now on see it.
   case written(UInt64)
   /// All batches up to and including this number are durable in the store.
   case flushed(UInt64)
-  /// The results of `read`, one for each read, in order; nil if a snapshot replaced the store
-  /// meanwhile.
+  /// The results of `read`, one for each read and in order. Nil if a snapshot replaced the store in
+  /// the meantime.
   case storeRead(StoreReadID, [StoreReadResult]?)
-  /// What the query of `evaluate` needs next, or its answer.
+  /// The result of `evaluate`: either the query's next reads or its response.
   case evaluated(StoreReadID, QueryStep)
 
   // MARK: Calls
 
-  /// A command to append to the log. Answered exactly once.
+  /// A command to append to the log. It gets exactly one response.
   case command(CallID, Command)
-  /// A query of the state. Answered exactly once.
+  /// A query of the state. It gets exactly one response.
   case query(CallID, Query, ReadConsistency)
 
   // MARK: Workers, at the leader
 
-  /// A stream or poll of the session can receive leases. `lastGrant` is the number of the last
-  /// grant that its worker received, `held` the tokens of the leases that it holds. Later grants
-  /// are sent again; earlier ones that it does not hold are returned. A poll is answered once.
+  /// A stream or poll of the session is ready to receive leases. `lastGrant` is the number of the
+  /// last grant that the worker received, and `held` has the tokens of the leases that it holds.
+  /// Later grants are sent again, and earlier ones that the worker does not hold are returned. A
+  /// poll gets only one response.
   case attach(session: RecordID, lastGrant: UInt64, held: [RecordID], isPoll: Bool = false)
   /// The stream or poll ended. The session gets no grants until another one attaches.
   case detach(session: RecordID)
@@ -93,33 +96,35 @@ public enum ReplicaInput: Sendable {
 
   // MARK: Membership
 
-  /// A node asks to join the cluster. Answered exactly once, by `joined` or like a command.
+  /// A node asks to join the cluster. It gets exactly one response, either `joined` or an `answer`.
   case join(CallID, NodeJoinRequest)
-  /// Answered like a command, with empty bytes, once the change is committed and any joint
-  /// configuration is left. A replacement is answered as soon as it has started.
+  /// Changes the members. Like a command, it gets an `answer`, with empty bytes, once the change is
+  /// committed and any joint configuration has been left. A replacement is answered as soon as it
+  /// has started.
   case changeMembers(CallID, MembershipChange)
-  /// Transfer leadership to the node, or if nil to the most up-to-date voter. There is no answer:
-  /// watch `role`.
+  /// Transfers leadership to the node or, if it is nil, to the most up-to-date voter. There is no
+  /// response, so watch `role`.
   case transferLeadership(to: NodeID?)
 
   // MARK: Snapshots
 
-  /// The node asks for a checkpoint of the current or a later state for its own use. The replica
-  /// requests `checkpoint` with this id, which is one of the node's own (`CheckpointID.own`). It
-  /// neither sends nor drops that checkpoint, and expects no answer about it.
+  /// The node requests a checkpoint of the current or a later state for its own use. The id must
+  /// come from `CheckpointID.own`. The replica emits `checkpoint` with this id, but neither sends
+  /// nor drops that checkpoint and expects no result for it.
   case backup(CheckpointID)
-  /// The result of `ReplicaEffect.contents`; nil if the checkpoint could not be made or read.
+  /// The result of `ReplicaEffect.contents`, or nil if the checkpoint could not be created or read.
   case contents(LogIndex, Hash128?)
-  /// The checkpoint was made, or could not be.
+  /// The result of `ReplicaEffect.checkpoint`. `isMade` is false if the checkpoint could not be
+  /// created.
   case checkpointMade(CheckpointID, isMade: Bool)
   /// The snapshot stream to `to` ended: with a position if the receiver has the whole snapshot,
   /// with nil if the stream failed.
   case snapshotSent(to: NodeID, LogPosition?)
-  /// A snapshot was received completely, checked and made durable, but is not installed. Answered
-  /// by `install` or `dropSnapshot`.
+  /// A snapshot was received completely, verified and made durable, but is not installed. The
+  /// replica responds with `install` or `dropSnapshot`.
   case snapshotReceived(ReceivedSnapshotID, SnapshotMeta, from: NodeID, term: Term)
-  /// The snapshot is durably installed, and the state was loaded from its store. Indirect, because
-  /// otherwise every input would be as large as the state machine.
+  /// The snapshot is durably installed, and the state was loaded from its store. The case is
+  /// indirect because otherwise every input would be as large as the state machine.
   indirect case snapshotInstalled(LogPosition, StateMachine)
 }
 
@@ -134,11 +139,11 @@ public struct LoggedEntry: Hashable, Sendable {
   }
 }
 
-/// What one `StoreRead` found.
+/// The result of one `StoreRead`.
 public struct StoreReadResult: Hashable, Sendable {
-  /// In the order of the scan; none or one for a `get`.
+  /// The records in the order of the scan. A `get` yields at most one.
   public var records: [StoreRecord]
-  /// Whether a scan ended at the end of its range, and not at a limit.
+  /// Whether a scan reached the end of its range instead of stopping at a limit.
   public var isComplete: Bool
 
   public init(records: [StoreRecord], isComplete: Bool) {
@@ -147,29 +152,29 @@ public struct StoreReadResult: Hashable, Sendable {
   }
 }
 
-/// How fresh an answer must be.
+/// How fresh the response to a query must be.
 public enum ReadConsistency: Hashable, Sendable {
-  /// As of an instant after the query came in.
+  /// The response reflects the state at some instant after the query arrived.
   case linearizable
-  /// What this node has applied.
+  /// The response reflects whatever this node has applied.
   case stale
-  /// Once this node has applied the index.
+  /// The query waits until this node has applied the index.
   case atLeast(LogIndex)
 }
 
 /// A node's request to join the cluster.
 public struct NodeJoinRequest: Hashable, Sendable {
-  /// The node's name. A member with this name and another data directory is replaced, if that is
-  /// safe.
+  /// The node's name. If a member has this name but a different data directory, the node replaces
+  /// it, provided that this is safe.
   public var name: String
-  /// The incarnation of its data directory.
+  /// The incarnation of the node's data directory.
   public var incarnation: Incarnation
-  /// `host:port`, at most 255 bytes.
+  /// The node's `host:port`, at most 255 bytes.
   public var address: String
-  /// Whether the node has proved its name: by certificate, or because the cluster runs on loopback.
-  /// Without proof it replaces a member only if an operator announced that.
+  /// Whether the node has proved its name, either by a certificate or because the cluster runs on
+  /// loopback. Without proof, it replaces a member only if an operator announced the replacement.
   public var isProved: Bool
-  /// The newest machine version that its build knows.
+  /// The newest machine version that the node's build supports.
   public var knownVersion: UInt32
 
   public init(
@@ -184,21 +189,22 @@ public struct NodeJoinRequest: Hashable, Sendable {
   }
 }
 
-/// A change of the cluster's members. One at a time; each may be retried.
+/// A change of the cluster's members. Only one runs at a time, and each is safe to retry.
 public struct MembershipChange: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
     /// Reserves a number and a name for a node that will join from the address.
     case announce(Announcement)
-    /// Makes a learner a voter. Refused if it has not caught up or does not answer.
+    /// Promotes a learner to a voter. Rejected if the learner has not caught up or is not
+    /// responding.
     case promote(NodeID)
-    /// Refused with QUORUM_AT_RISK unless a majority of the remaining voters answers and has caught
-    /// up.
+    /// Removes a member. Rejected with QUORUM_AT_RISK unless a majority of the remaining voters is
+    /// responding and has caught up.
     case remove(NodeID)
-    /// The newcomer replaces `old` automatically once it has joined and caught up. Its name
-    /// identifies a learner, or a node that this change announces.
+    /// The newcomer replaces `old` automatically once it has joined and caught up. The newcomer's
+    /// name identifies either an existing learner or a node that this change announces.
     case replace(old: NodeID, newcomer: Announcement)
 
-    /// The node that leaves, if it may be a voter.
+    /// The node that this change removes, which may be a voter.
     var leavingVoter: NodeID? {
       switch self {
       case .remove(let node): node
@@ -210,7 +216,7 @@ public struct MembershipChange: Hashable, Sendable {
 
   public struct Announcement: Hashable, Sendable {
     public var name: String
-    /// Empty for a node that is a learner already.
+    /// The node's address. Empty for a node that is already a learner.
     public var address: String
     public var promotes: Bool
 
@@ -222,10 +228,10 @@ public struct MembershipChange: Hashable, Sendable {
   }
 
   public var kind: Kind
-  /// The index of the configuration that the change is based on. Refused with VERSION_MISMATCH if
-  /// another one is in force; nil skips the check.
+  /// The index of the configuration that the change is based on. The change is rejected with
+  /// VERSION_MISMATCH if that is not the current configuration. Nil skips the check.
   public var basedOn: LogIndex?
-  /// Whether the change is only checked, and not made.
+  /// Whether the change is only validated, without being made.
   public var isDryRun: Bool
 
   public init(_ kind: Kind, basedOn: LogIndex? = nil, isDryRun: Bool = false) {

@@ -1,24 +1,24 @@
 public import StateMachine
 public import Units
 
-/// The changes of one write to the store, one for each key. They are put in order when they are read,
-/// which takes milliseconds and belongs on the thread that writes.
+/// The changes of one write to the store, one for each key. They are sorted when they are read,
+/// which takes milliseconds and should therefore happen on the writer thread.
 public struct StoreChanges: Sendable {
   let meta: Bytes
   let layer: OverlayLayer
   /// An injected bug for tests.
   var losesDeletes = false
 
-  /// An upper bound of the number of changes.
+  /// An upper bound on the number of changes.
   public var count: Int { layer.count + 1 }
-  /// An upper bound of the size of their keys and values.
+  /// An upper bound on the size of the changes' keys and values.
   public var bytes: Int { layer.bytes + Keys.meta.count + meta.count }
-  /// False if no record of the store is deleted.
+  /// Whether the changes may delete a record of the store.
   public var deletes: Bool { layer.deletes }
 
-  /// Calls `body` for each change, in the order of the keys, with the arena that has its bytes.
+  /// Calls `body` for each change in key order, with the arena that holds its bytes.
   public func forEachChange(_ body: (ChangeList.Row, ByteArena) -> Void) {
-    // The meta record's key is below all others.
+    // The meta record's key sorts before all others.
     var first = ChangeList()
     first.append(Change(key: Keys.meta, value: meta, isFresh: false))
     body(first.rows[0], first.arena)

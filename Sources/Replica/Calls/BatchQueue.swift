@@ -2,14 +2,14 @@ import DequeModule
 import StateMachine
 import Units
 
-/// Commands keep their order within a lane. Large batches of executions have one of their own, so that
-/// an import holds up neither other calls nor what is due.
+/// A queue in which commands keep their order. Large batches of executions have their own lane, so
+/// that an import delays neither other calls nor scheduled work.
 enum Lane: Int, CaseIterable, Sendable {
   case ordinary
   case bulk
 
-  /// Only `EnqueueBatch` may be overtaken. Its calls are independent of each other, unlike the messages
-  /// of a worker's stream or the leader's own commands.
+  /// Only `EnqueueBatch` may be overtaken, because its calls are independent of each other, unlike
+  /// the messages of a worker's stream or the leader's own commands.
   init(of command: Command) {
     let isLarge =
       command.header.kind == .enqueueItems && (command.weight >= 32 || command.size >= 64 << 10)
@@ -22,14 +22,15 @@ struct Batch: Sendable {
   var commands = CommandBatch()
   var callers: [Caller] = []
   var tasks: LeaderTasks = []
-  /// Sum of `Command.weight`.
+  /// The sum of `Command.weight`.
   var weight = 0
-  /// Sum of `Command.size`.
+  /// The sum of `Command.size`.
   var size = 0
-  /// How many of the commands change definitions.
+  /// The number of commands that change definitions.
   var definitions = 0
 
-  /// Returns false, and adds nothing, if a batch with commands has no room for this one.
+  /// Adds a command. Returns false and adds nothing if the batch is not empty and the command does
+  /// not fit.
   mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, maximum: Int)
     -> Bool
   {
@@ -52,13 +53,13 @@ struct BatchQueue: Sendable {
   private(set) var batches: Deque<Batch> = []
   private(set) var bytes = 0
 
-  /// Whether all that waits is changes of definitions, in a batch that may take more.
+  /// Whether the queue is a single open batch that contains only changes of definitions.
   var hasOnlyDefinitions: Bool {
     batches.count == 1 && batches[0].definitions == batches[0].callers.count
   }
 
-  /// Adds a command to the last batch, or starts another. Nodes apply an entry in one turn, so a batch
-  /// has a weight of at most `maximum`, or is a single command.
+  /// Adds a command to the last batch, or starts a new one. Nodes apply an entry in a single turn,
+  /// so a batch either weighs at most `maximum` or consists of one command.
   mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, maximum: Int) {
     while batches.isEmpty
       || !batches[batches.count - 1].append(command, caller, tasks, maximum: maximum)
@@ -68,7 +69,8 @@ struct BatchQueue: Sendable {
     bytes += command.size
   }
 
-  /// Stamps the first batch and returns its bytes. It stays until Raft has accepted it.
+  /// Stamps the first batch and returns its bytes. The batch stays in the queue until Raft has
+  /// accepted it.
   mutating func stampFirst(time: Instant, seed: UInt64, takesSmallStep: Bool) -> Bytes {
     batches[0].commands.stamp(time: time, seed: seed, takesSmallStep: takesSmallStep)
     return batches[0].commands.bytes

@@ -14,8 +14,8 @@ struct Caller: Sendable {
   var isOwn: Bool { call == Caller.own.call }
 }
 
-/// Kinds of work that the leader proposes by itself. It proposes none again before the last entry
-/// of its kind is applied.
+/// The kinds of work that the leader proposes on its own. It does not propose a kind again until
+/// the previous entry of that kind is applied.
 struct LeaderTasks: OptionSet, Sendable {
   let rawValue: UInt8
 
@@ -23,9 +23,9 @@ struct LeaderTasks: OptionSet, Sendable {
   static let time = LeaderTasks(rawValue: 2)
   static let sessionExpiry = LeaderTasks(rawValue: 4)
   static let retention = LeaderTasks(rawValue: 8)
-  /// Records of former members.
+  /// Cleaning up the records of former members.
   static let members = LeaderTasks(rawValue: 16)
-  /// The machine version.
+  /// Raising the machine version.
   static let version = LeaderTasks(rawValue: 32)
   static let operation = LeaderTasks(rawValue: 64)
   static let consumers = LeaderTasks(rawValue: 128)
@@ -41,14 +41,14 @@ struct ProposedEntry: Sendable {
   var hasCallers: Bool { callers.contains { !$0.isOwn } }
 }
 
-/// An answer that is delayed until the executions that it names exist.
+/// A response that is delayed until the executions that it names exist.
 struct HeldAnswer: Sendable {
   enum Answer: Sendable {
     case ready(Bytes)
     case deferred(DeferredOutcome)
     case refused(Refusal)
 
-    /// Nil for outcomes that name no execution.
+    /// Returns nil for an outcome that names no execution.
     init?(_ outcome: CommandOutcome) {
       switch outcome {
       case .success(let bytes): self = .ready(bytes)
@@ -64,23 +64,23 @@ struct HeldAnswer: Sendable {
   var answer: Answer
 }
 
-/// Commands on their way into the log.
+/// The commands that are on their way into the log.
 struct Proposals: Sendable {
   /// Batches that are not proposed yet, by lane.
   private var queues = Lane.allCases.map { _ in BatchQueue() }
   /// The lane of the last entry that was proposed.
   private var lastLane = Lane.bulk
-  /// Until then only one entry of the bulk lane is in flight, since every other command waits for
-  /// these. That costs an import about a tenth of its rate.
+  /// Until this time, only one entry of the bulk lane may be in flight, because every other command
+  /// has to wait behind such entries. This costs an import about a tenth of its throughput.
   var bulkYieldsUntil = Monotonic.zero
-  /// The lane of the batch that Raft is being offered.
+  /// The lane of the batch that is being offered to Raft.
   var offered = Lane.ordinary
   var proposed: Deque<ProposedEntry> = []
-  /// Answers to applied commands whose executions do not all exist yet.
+  /// The responses to applied commands whose executions do not all exist yet.
   var held: [HeldAnswer] = []
-  /// Commands of calls, queued, proposed and held.
+  /// The number of clients' commands that are queued, proposed or held.
   var calls = 0
-  /// Stamped time of the newest entry that this leader proposed.
+  /// The stamped time of the newest entry that this leader proposed.
   var lastStamp = Instant.epoch
   private var lastID: UInt64 = 0
 
@@ -89,8 +89,8 @@ struct Proposals: Sendable {
     return ProposalID(lastID)
   }
 
-  /// The lane whose first batch is proposed next; nil if none may be. If both have one they take
-  /// turns, so that neither starves.
+  /// Returns the lane whose first batch should be proposed next, or nil if none may be proposed. If
+  /// both lanes have a batch, they take turns so that neither starves.
   func nextLane(_ limits: ReplicaLimits, now: Monotonic, holdsDefinitions: Bool = false) -> Lane? {
     guard proposed.count < limits.entriesInFlight else { return nil }
     let mayTakeBulk =
@@ -102,7 +102,7 @@ struct Proposals: Sendable {
     return mayTakeBulk && lastLane == .ordinary ? .bulk : .ordinary
   }
 
-  /// Raft has accepted the first batch of `lane` at this position.
+  /// Records that Raft has accepted the first batch of `lane` at this position.
   mutating func accept(_ lane: Lane, at position: LogPosition) {
     guard let batch = self[lane].popFirst() else { return }
     lastLane = lane

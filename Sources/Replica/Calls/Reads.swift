@@ -8,11 +8,11 @@ import Units
 struct PendingQuery: Sendable {
   var call: CallID
   var query: Query
-  /// When the query fails if it could not be run.
+  /// The time at which the query fails if it has not run yet.
   var deadline: Monotonic
 }
 
-/// What a round of heartbeats confirms.
+/// The purpose of a round of heartbeats.
 enum RoundPurpose: Sendable {
   case queries([PendingQuery])
   case renewals([(RenewalID, session: RecordID)])
@@ -20,17 +20,18 @@ enum RoundPurpose: Sendable {
   case sessionExpiry
 }
 
-/// What a read of the store is for.
+/// The purpose of a store read.
 enum ReadPurpose: Sendable {
-  /// A query, with the last entry that was applied when it began, and the number of records that its
-  /// earlier rounds found.
+  /// A query, with the last entry that was applied when it began, and the number of records that
+  /// its earlier rounds found.
   case query(CallID, QueryRun, at: LogPosition, records: Int)
-  /// A deferred answer, with the entry whose command it answers.
+  /// A deferred response, with the position of the entry that contains its command.
   case deferred(CallID, DeferredOutcome, at: LogPosition)
-  /// A lease to send, with its number in the push queue of the term. Each term numbers its queue
-  /// anew.
+  /// A lease to send, with its number in the term's push queue. The numbering restarts in each
+  /// term.
   case lease(term: Term, UInt64)
-  /// The first record of several leases to send, which mostly is the only one that they need.
+  /// The first record of each of several leases to send. Usually that is the only record that a
+  /// lease needs.
   case leases(term: Term, [UInt64])
   case retention(term: Term, QueryRun)
   /// The next step of an operation.
@@ -38,7 +39,7 @@ enum ReadPurpose: Sendable {
   case consumers(term: Term, CommandKind, QueryRun)
 }
 
-/// Reads of overlay and store for one purpose.
+/// A set of reads from the overlay and the store that serve one purpose.
 struct StoreRun: Sendable {
   enum Slot: Sendable {
     case done([StoreRecord])
@@ -53,8 +54,9 @@ struct StoreRun: Sendable {
   var purpose: ReadPurpose
   var slots: [Slot]
 
-  /// Whether this may find many records: it scans, or gets more than a few. Such reads may use only
-  /// half of the places at the store, so that single records are always read soon.
+  /// Whether the run may find many records, because it scans or gets more than a few keys. Such
+  /// runs may use only half of the store's read capacity, so that single records are always read
+  /// promptly.
   let isLarge: Bool
 
   static let smallReadLimit = 16
@@ -86,7 +88,8 @@ struct StoreRun: Sendable {
     return records >= StoreRun.pageRecords
   }
 
-  /// The query to continue on another thread; nil if what was found is quickly looked at.
+  /// The query to continue on another thread, or nil if the results are small enough to process
+  /// inline.
   var evaluation: QueryRun? {
     guard isLarge, count > StoreRun.smallReadLimit || bytes > StoreRun.smallReadBytes else {
       return nil
@@ -99,7 +102,7 @@ struct StoreRun: Sendable {
     }
   }
 
-  /// The reads that the store still has to answer.
+  /// The reads that still need a result from the store.
   var open: [StoreRead] {
     slots.compactMap { slot in
       switch slot {
@@ -136,27 +139,27 @@ struct StoreRun: Sendable {
   }
 }
 
-/// Queries that are not answered yet.
+/// The queries that have not been answered yet.
 struct Reads: Sendable {
-  /// Queries of this turn, which wait for a round of the leader's heartbeats.
+  /// The queries of this turn that need a round of the leader's heartbeats.
   var fresh: [PendingQuery] = []
-  /// Queries that found no leader, and wait for one.
+  /// The queries that are waiting for a leader to be elected.
   var retry: [PendingQuery] = []
   var renewals: [(RenewalID, session: RecordID)] = []
   var rounds: [(id: ReadID, purpose: RoundPurpose)] = []
-  /// Queries that wait until an index is applied.
+  /// The queries that are waiting for an index to be applied.
   var waiting: [(index: LogIndex, query: PendingQuery)] = []
-  /// Lists whose index is applied. One of them runs in each turn.
+  /// The list queries whose index is applied. One of them runs in each turn.
   var lists: Deque<PendingQuery> = []
-  /// The list that ran last, until `popList` has returned it.
+  /// The kind of the list query that ran last, until `popList` returns it.
   var lastList: QueryKind?
   var store = StoreReads()
-  /// Queries and deferred answers that are not answered yet.
+  /// The number of queries and deferred responses that are still pending.
   var calls = 0
   /// The number of the last round.
   var lastRound: UInt64 = 0
 
-  /// When the next waiting query may fail for its age.
+  /// The time at which the next waiting query may time out.
   var deadline: Monotonic {
     var soonest = Monotonic.distantFuture
     // Both lists are in order of arrival, and all queries have the same timeout, so the first one

@@ -24,9 +24,9 @@ extension Replica {
       maximum: limits.batchCommands)
   }
 
-  /// Why the command is not accepted; nil if it is.
+  /// Returns the reason for rejecting the command, or nil if it is accepted.
   ///
-  /// - Parameter queued: the bytes that wait in its lane.
+  /// - Parameter queued: The number of bytes that are waiting in the command's lane.
   private func refusal(of command: Command, queued: Int) -> Failure? {
     if digests.isDisputed { return Replica.disputed }
     if let full = spaceFailure(for: command) { return full }
@@ -35,25 +35,33 @@ extension Replica {
     {
       return Failure(
         .resourceExhausted, .quotaExceeded,
-        "\(waitingCalls) calls and \(queued) bytes wait for the log: try again",
+        """
+        the leader is overloaded (\(waitingCalls) calls and \(queued) bytes are waiting to be \
+        written): try again later
+        """,
         retryAfter: .milliseconds(50))
     }
     if command.size + 1_024 > CommandBatch.hardLimit {
       return Failure(
         .resourceExhausted, .payloadTooLarge,
-        "the command has \(command.body.count) bytes, an entry of the log holds "
-          + "\(CommandBatch.hardLimit)")
+        """
+        the request is too large: it has \(command.body.count) bytes, and a log entry holds at \
+        most \(CommandBatch.hardLimit)
+        """)
     }
     return nil
   }
 
-  /// Clients and workers may ask again: a worker that was refused for good would drop its results.
+  /// The failure while states are disputed. It is retryable, because a worker that got a permanent
+  /// error would drop its results.
   static let disputed = Failure(
     .unavailable, .diverged,
-    "the nodes' states differ and no majority agrees: nothing is written until an operator has "
-      + "compared them", retryAfter: .seconds(10))
+    """
+    the nodes' states differ and no majority agrees, so writes are blocked until an operator \
+    has compared them
+    """, retryAfter: .seconds(10))
 
-  /// Proposes a command of the leader's own.
+  /// Proposes a command that originates from the leader itself.
   mutating func propose(_ command: Command, _ tasks: LeaderTasks = []) {
     proposals[.ordinary].append(command, .own, tasks, maximum: limits.batchCommands)
     leadership.tasksInProgress.formUnion(tasks)
@@ -66,9 +74,9 @@ extension Replica {
     // Nothing in the queue will ever be proposed.
     if digests.isDisputed { return dropQueue(failure(Replica.disputed)) }
     guard leadership.isReady else { return }
-    // The first stamp of all must come from a clock. An entry stamped near the epoch would be old
-    // at once: its idempotency key would be forgotten and its events trimmed. A round of heartbeats
-    // brings the clocks of a majority.
+    // The cluster's very first stamp must come from a clock. An entry stamped near the epoch would
+    // immediately count as old, so its idempotency key would be forgotten and its events trimmed. A
+    // round of heartbeats delivers the clocks of a majority.
     guard leadership.reading != nil || machine.time > .epoch || proposals.lastStamp > .epoch else {
       return
     }
@@ -87,17 +95,17 @@ extension Replica {
       log.offered = (raft.last.index.next(), payload)
       raftStep(.propose([Proposal(id: proposals.newID(), size: UInt32(payload.count))]))
       log.offered = nil
-      // Raft refuses proposals during a leadership transfer, and while too much is uncommitted.
+      // Raft rejects proposals during a leadership transfer, and while too much is uncommitted.
       guard proposals.proposed.count > before else { return }
       proposals.lastStamp = stamp
       if hasDefinitions { pacing.definitionsProposed(at: now) }
     }
   }
 
-  /// Whether work that comes in a burst is done in small pieces, with room for other calls between.
+  /// Whether bursts of work are split into small pieces, so that other calls can run in between.
   var spreadsBursts: Bool { pacing.yields(at: now) && !load.isHeavy(at: now) }
 
-  /// A time strictly after every earlier stamp.
+  /// Returns a time that is strictly after every earlier stamp.
   func stampTime() -> Instant {
     let next = max(proposals.lastStamp, machine.time) + .microseconds(1)
     if mutations.contains(.stampsOwnClock) { return max(next, clock) }
@@ -114,12 +122,13 @@ extension Replica {
 
   // MARK: Answers
 
-  /// Removes and returns the entry that this node proposed at the position of `header`, if it did.
+  /// Removes and returns the entry that this node proposed at the position of `header`, if there is
+  /// one.
   mutating func removeProposed(_ header: EntryHeader) -> ProposedEntry? {
     while let first = proposals.proposed.first, first.position.index <= header.index {
       proposals.proposed.removeFirst()
       if first.position == LogPosition(term: header.term, index: header.index) { return first }
-      // Another leader's entry took its place.
+      // Another leader's entry has replaced this one.
       reportLost(first.callers)
     }
     return nil
@@ -131,7 +140,8 @@ extension Replica {
       "\(outcomes.count) outcomes for \(entry.callers.count) commands at \(entry.position)")
     for (index, (caller, outcome)) in zip(entry.callers, outcomes).enumerated()
     where !caller.isOwn {
-      // Without leadership no further entry may arrive that completes the batch here.
+      // Hold the response only on the leader. On another node, the entry that completes the batch
+      // might never arrive.
       if isLeader, let batch = output.pending.first(where: { $0.outcome == index })?.batch,
         let answer = HeldAnswer.Answer(outcome)
       {
@@ -149,16 +159,16 @@ extension Replica {
         proposals.calls -= 1
         effects.append(.answer(caller.call, .refused(why, at: machine.index, machine.term)))
       case .deferred(let deferred):
-        // It counts as a read from now on.
+        // The call counts as a read from now on.
         proposals.calls -= 1
         resolve(deferred, for: caller.call)
       }
     }
   }
 
-  /// Answers commands whose executions exist by now. With `all` it answers the others too, because
-  /// this node leads no more or may propose nothing, and would keep them waiting. Whichever node
-  /// leads later creates the executions of an accepted batch.
+  /// Responds to the commands whose executions now exist. With `all`, responds to the others too,
+  /// because this node is no longer the leader or may not propose anything, and would keep them
+  /// waiting. A later leader creates the executions of any accepted batch.
   mutating func answerHeld(all: Bool = false) {
     guard !proposals.held.isEmpty else { return }
     let held = proposals.held
@@ -190,9 +200,9 @@ extension Replica {
     }
   }
 
-  /// Leadership was lost. Commands that were not proposed may be retried elsewhere; those that were
-  /// proposed and are not known to be committed have an unknown outcome. Committed ones are
-  /// answered when they are applied.
+  /// Handles the loss of leadership. Commands that were not proposed may be retried elsewhere.
+  /// Commands that were proposed but are not known to be committed have an unknown outcome.
+  /// Committed commands are answered when they are applied.
   mutating func stopProposing(leader: NodeID?) {
     dropQueue(.notLeader(leader))
     answerHeld(all: true)
@@ -202,7 +212,7 @@ extension Replica {
     }
   }
 
-  /// Drops the commands that are not proposed yet, and gives their callers this answer.
+  /// Drops the commands that have not been proposed yet, and sends their callers this response.
   private mutating func dropQueue(_ answer: CallAnswer) {
     for lane in Lane.allCases {
       while let batch = proposals[lane].popFirst() {

@@ -4,14 +4,17 @@ import Raft
 package import StateMachine
 import Units
 
-/// Any node answers reads from the state that it has applied. For a linearizable read the leader
-/// first says up to which index that must be.
+/// Any node serves reads from the state that it has applied. For a linearizable read, the leader
+/// first says which index the node must have applied.
 extension Replica {
   mutating func receiveQuery(_ call: CallID, _ query: Query, _ consistency: ReadConsistency) {
     guard waitingCalls < limits.waitingCalls else {
       let failure = Failure(
         .resourceExhausted, .quotaExceeded,
-        "\(waitingCalls) calls wait for an answer here: try again, or ask another node",
+        """
+        this node is overloaded (\(waitingCalls) calls are pending): try again later, or use \
+        another node
+        """,
         retryAfter: .milliseconds(50))
       return effects.append(.answer(call, self.failure(failure)))
     }
@@ -88,7 +91,10 @@ extension Replica {
         query.call,
         Failure(
           .unavailable, .noLeader,
-          "no leader was found within \(limits.readTimeout) to say how fresh a read must be",
+          """
+          no leader was available within \(limits.readTimeout) to confirm that the read is up \
+          to date
+          """,
           retryAfter: .milliseconds(200)))
     }
   }
@@ -121,16 +127,18 @@ extension Replica {
           item.query.call,
           Failure(
             .unavailable, .notReady,
-            "this node has applied entry \(machine.index), the read needs \(item.index): ask again, "
-              + "or ask another node", retryAfter: .milliseconds(200)))
+            """
+            this node is behind: the read needs log entry \(item.index), but the node has only \
+            applied entry \(machine.index); try again, or use another node
+            """, retryAfter: .milliseconds(200)))
       } else {
         reads.waiting.append(item)
       }
     }
   }
 
-  /// A list may take milliseconds, and a client may ask for hundreds at once. Heartbeats, writes and
-  /// other reads get their turn between two of them.
+  /// Runs one list query. A list may take milliseconds and a client may request hundreds at once,
+  /// so heartbeats, writes and other reads get a turn between two lists.
   private mutating func runList() {
     guard let list = reads.lists.popFirst() else { return }
     reads.lastList = list.query.kind
@@ -141,13 +149,13 @@ extension Replica {
         late.call,
         Failure(
           .resourceExhausted, .quotaExceeded,
-          "more lists are asked of this node than it can answer: ask for fewer at once, or ask "
-            + "another node", retryAfter: .seconds(1)))
+          "this node has too many pending list requests: send fewer at once, or use another node",
+          retryAfter: .seconds(1)))
     }
     if !reads.lists.isEmpty { effects.append(.yield) }
   }
 
-  /// Returns and forgets the kind of the list that ran last.
+  /// Returns and clears the kind of the list query that ran last.
   package mutating func popList() -> QueryKind? { reads.lastList.take() }
 
   private mutating func begin(_ pending: PendingQuery) {
@@ -155,9 +163,8 @@ extension Replica {
     continueQuery(machine.begin(pending.query, now: clock), of: pending.call, at: applied)
   }
 
-  /// Continues a query that was begun at `place`. More entries may be applied while the store is
-  /// read, and the answer may include some of them; `place` is the position that it certainly
-  /// includes.
+  /// Continues a query that began at `index`. More entries may be applied while the store is read,
+  /// and the response may include some of them, but it is guaranteed to include `index`.
   private mutating func continueQuery(
     _ step: QueryStep, of call: CallID, at index: LogPosition, records: Int = 0
   ) {
@@ -173,9 +180,9 @@ extension Replica {
     }
   }
 
-  private mutating func succeed(_ call: CallID, _ bytes: Bytes, at place: LogPosition) {
+  private mutating func succeed(_ call: CallID, _ bytes: Bytes, at position: LogPosition) {
     reads.calls -= 1
-    effects.append(.answer(call, .success(bytes, at: place.index, place.term)))
+    effects.append(.answer(call, .success(bytes, at: position.index, position.term)))
   }
 
   /// The newest entry that was applied.
@@ -183,7 +190,7 @@ extension Replica {
 
   // MARK: Deferred outcomes
 
-  /// Reads a command's answer from the store.
+  /// Reads a command's response from the store.
   mutating func resolve(_ outcome: DeferredOutcome, for call: CallID) {
     reads.calls += 1
     read(outcome.reads, .deferred(call, outcome, at: applied))
@@ -196,13 +203,13 @@ extension Replica {
     case .success(let bytes): succeed(call, bytes, at: index)
     case .failure(let failure): continueQuery(.failure(failure), of: call, at: index)
     case .refused(let refusal): continueQuery(.refused(refusal), of: call, at: index)
-    case .deferred: preconditionFailure("an outcome that was deferred cannot be so again")
+    case .deferred: preconditionFailure("an outcome cannot be deferred twice")
     }
   }
 
   // MARK: Overlay and store
 
-  /// Reads from the overlay, and from the store what the overlay does not have.
+  /// Reads from the overlay, and falls back to the store for anything that the overlay lacks.
   mutating func read(_ list: [StoreRead], _ purpose: ReadPurpose) {
     let slots = list.map { item -> StoreRun.Slot in
       switch item {
@@ -226,7 +233,7 @@ extension Replica {
     let open = run.open
     let evaluation = open.isEmpty ? run.evaluation : nil
     if open.isEmpty && evaluation == nil { return finish(run) }
-    guard let id = reads.store.start(run, places: limits.storeReads) else { return }
+    guard let id = reads.store.start(run, capacity: limits.storeReads) else { return }
     if let evaluation {
       effects.append(.evaluate(id, evaluation, run.results, isSearch: run.isSearch))
     } else {
@@ -254,13 +261,13 @@ extension Replica {
     case .operation(let term, _): continueStep(step, of: term)
     case .consumers(let term, let kind, _): continueConsumerStep(step, kind, of: term)
     case .deferred, .lease, .leases:
-      preconditionFailure("only queries are evaluated elsewhere")
+      preconditionFailure("only queries are evaluated on another thread")
     }
     startQueued()
   }
 
   private mutating func startQueued() {
-    while let next = reads.store.next(places: limits.storeReads) { continueRead(next) }
+    while let next = reads.store.next(capacity: limits.storeReads) { continueRead(next) }
   }
 
   private mutating func finish(_ run: StoreRun) {
@@ -279,14 +286,14 @@ extension Replica {
     }
   }
 
-  /// The store was replaced by a snapshot during the read.
+  /// Abandons a read because a snapshot replaced the store while it ran.
   private mutating func abandon(_ purpose: ReadPurpose) {
     switch purpose {
     case .query(let call, _, _, _), .deferred(let call, _, _):
       fail(
         call,
         Failure(
-          .unavailable, .notReady, "this node has just taken over a snapshot: ask again",
+          .unavailable, .notReady, "this node installed a snapshot during the read: try again",
           retryAfter: .milliseconds(50)))
     case .lease, .leases, .retention, .operation, .consumers: break
     }

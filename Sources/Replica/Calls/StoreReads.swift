@@ -1,6 +1,6 @@
 import DequeModule
 
-/// Reads that the store or another thread is working on, and those that wait for a place.
+/// The reads that the store or another thread is working on, and the reads that are queued.
 struct StoreReads: Sendable {
   private var active: [UInt64: StoreRun] = [:]
   private var activeLarge = 0
@@ -8,10 +8,10 @@ struct StoreReads: Sendable {
   private var queuedLarge: Deque<StoreRun> = []
   private var last: UInt64 = 0
 
-  /// Gives the run a place and returns its number. If all places are taken, the run waits for one,
-  /// and the result is nil.
-  mutating func start(_ run: StoreRun, places: Int) -> StoreReadID? {
-    guard hasRoom(places, isLarge: run.isLarge) else {
+  /// Starts the run and returns its id. If there is no free capacity, queues the run and returns
+  /// nil.
+  mutating func start(_ run: StoreRun, capacity: Int) -> StoreReadID? {
+    guard hasCapacity(capacity, isLarge: run.isLarge) else {
       if run.isLarge { queuedLarge.append(run) } else { queued.append(run) }
       return nil
     }
@@ -21,20 +21,20 @@ struct StoreReads: Sendable {
     return StoreReadID(last)
   }
 
-  /// Frees the run's place; nil if the number is unknown.
+  /// Ends a run and returns it, or returns nil if the id is unknown.
   mutating func end(_ id: StoreReadID) -> StoreRun? {
     guard let run = active.removeValue(forKey: id.rawValue) else { return nil }
     if run.isLarge { activeLarge -= 1 }
     return run
   }
 
-  /// The next run that waited and has a place.
-  mutating func next(places: Int) -> StoreRun? {
-    if hasRoom(places, isLarge: false), let run = queued.popFirst() { return run }
-    return hasRoom(places, isLarge: true) ? queuedLarge.popFirst() : nil
+  /// Returns the next queued run for which there is capacity.
+  mutating func next(capacity: Int) -> StoreRun? {
+    if hasCapacity(capacity, isLarge: false), let run = queued.popFirst() { return run }
+    return hasCapacity(capacity, isLarge: true) ? queuedLarge.popFirst() : nil
   }
 
-  private func hasRoom(_ places: Int, isLarge: Bool) -> Bool {
-    active.count < places && (!isLarge || activeLarge < max(1, places / 2))
+  private func hasCapacity(_ capacity: Int, isLarge: Bool) -> Bool {
+    active.count < capacity && (!isLarge || activeLarge < max(1, capacity / 2))
   }
 }

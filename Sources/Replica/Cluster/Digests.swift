@@ -41,11 +41,12 @@ public struct Divergence: Hashable, Sendable {
 /// The digests that nodes report, at the indexes at which they compare their states.
 struct Digests: Sendable {
   private(set) var claims: Deque<DigestClaim> = []
-  /// No majority agrees on a digest: no more writes are accepted.
+  /// Whether no majority agrees on a digest, in which case no more writes are accepted.
   var isDisputed = false
-  /// Set once this node's state differs from the majority's: it applies and answers nothing more.
+  /// Set once this node's state differs from the majority's. The node then stops applying entries
+  /// and serving queries.
   var divergence: Divergence?
-  /// The latest time at which the diverged node stops. Before that it hands leadership over.
+  /// The deadline at which the diverged node stops. Until then it tries to hand over leadership.
   var stopsAt = Monotonic.distantFuture
   var hasStopped = false
   /// The entry at which the state must be frozen before anything more is applied.
@@ -53,7 +54,7 @@ struct Digests: Sendable {
   /// The newest index at which each node was found to agree with a majority.
   private var agreed: [(node: NodeID, index: LogIndex)] = []
 
-  /// Claims that are kept: those of the last few comparisons.
+  /// The maximum number of claims to keep, which covers the last few comparisons.
   private static let claimLimit = 256
 
   enum Verdict: Hashable, Sendable {
@@ -74,7 +75,8 @@ struct Digests: Sendable {
     if claims.count > Digests.claimLimit { claims.removeFirst() }
   }
 
-  /// The digest that more than half of the voters have at an index; nil if none is known.
+  /// Returns the digest that more than half of the voters have at an index, or nil if none is
+  /// known.
   func majority(
     at index: LogIndex, _ kind: DigestClaim.Kind, voters: [NodeID]
   ) -> Hash128? {
@@ -86,7 +88,7 @@ struct Digests: Sendable {
     }?.digest
   }
 
-  /// Compares the digest of `own`, a member, at an index with those of the voters.
+  /// Compares the digest of the member `own` at an index with those of the voters.
   func verdict(
     at index: LogIndex, _ kind: DigestClaim.Kind, own: NodeID, voters: [NodeID]
   ) -> Verdict {
@@ -115,7 +117,7 @@ struct Digests: Sendable {
     }
   }
 
-  /// The newest index at which the node agreed with a majority; zero if none is known.
+  /// Returns the newest index at which the node agreed with a majority, or zero if none is known.
   func agreement(of node: NodeID) -> LogIndex {
     agreed.first { $0.node == node }?.index ?? .zero
   }

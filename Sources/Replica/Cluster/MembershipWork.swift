@@ -3,7 +3,7 @@ import Raft
 import StateMachine
 import Units
 
-/// The membership change that this leader is working on; there is at most one.
+/// The membership change that this leader is working on. There is at most one at a time.
 struct MembershipWork: Sendable {
   enum Kind: Sendable {
     /// A node joins as `learner`, and replaces the learner `leaving`.
@@ -14,14 +14,14 @@ struct MembershipWork: Sendable {
   }
 
   enum Stage: Sendable {
-    /// The remaining voters, who would decide alone, must answer first: they may have failed since
-    /// their last answer.
+    /// Waiting for a response from the remaining voters, which would have to decide alone. They may
+    /// have failed since their last response.
     case checkingVoters(MembershipChange, since: Monotonic)
-    /// The newcomer's record must be applied first, so that no number is assigned twice.
+    /// Waiting for the newcomer's record to be applied, so that no number is assigned twice.
     case recording(MemberRecord)
-    /// Proposed to the Raft core.
+    /// The configuration has been proposed to the Raft core.
     case proposed(ProposalID)
-    /// In the log at this index.
+    /// The configuration is in the log at this index.
     case appended(LogIndex)
   }
 

@@ -3,7 +3,7 @@ import Raft
 import StateMachine
 import Units
 
-/// Membership changes that an operator requests. They are checked completely before anything is
+/// Membership changes that an operator requests. They are fully validated before anything is
 /// written.
 extension Replica {
   mutating func changeMembers(_ call: CallID, _ change: MembershipChange) {
@@ -15,8 +15,11 @@ extension Replica {
       if let wanted = change.basedOn, wanted != raft.configuration.index {
         throw Failure(
           .aborted, .versionMismatch,
-          "the configuration in force is that of entry \(raft.configuration.index), and not of "
-            + "\(wanted): look at the members again; nothing was changed",
+          """
+          the membership has changed: the current configuration index is \
+          \(raft.configuration.index), not \(wanted); list the members again and retry; nothing \
+          was changed
+          """,
           metadata: [Failure.Entry("configuration_index", "\(raft.configuration.index)")])
       }
       try checkCanChange()
@@ -30,7 +33,7 @@ extension Replica {
     }
   }
 
-  /// - Parameter since: voters that have not answered since then do not count.
+  /// - Parameter since: Only voters that have responded since this time count.
   mutating func begin(_ call: CallID, _ change: MembershipChange, since: Monotonic) {
     do throws(Failure) {
       switch try plan(change.kind, since) {
@@ -46,7 +49,8 @@ extension Replica {
         proposeRecord(record)
       case .forget(let record):
         if change.isDryRun { return succeed(call) }
-        // No node was told this number. The record stays, so that the number is not assigned again.
+        // No node has been given this number. The record is kept so that the number is not assigned
+        // again.
         var gone = record
         gone.isGone = true
         gone.incarnation = Incarnation(.max)
@@ -69,7 +73,7 @@ extension Replica {
     case forget(MemberRecord)
   }
 
-  /// Whether an earlier attempt, whose answer was lost, has made the change.
+  /// Whether an earlier attempt, whose response was lost, has already made the change.
   private func isDone(_ kind: MembershipChange.Kind) -> Bool {
     guard leadership.isReady, !members.isJoint, raft.configuration.index <= raft.commitIndex else {
       return false
@@ -114,23 +118,31 @@ extension Replica {
       if members.isVoter(node) {
         throw Failure(
           .notFound, .memberUnknown,
-          "\(label(node)) is no learner of this cluster: it votes already")
+          "\(label(node)) is already a voter, not a learner")
       }
       if machine.allMembers.contains(where: { $0.node == node && $0.isAnnounced }) {
         throw .atRisk(
-          "\(label(node)) is announced and has not come yet: start it; it becomes a voter by "
-            + "itself unless it was announced as a learner")
+          """
+          \(label(node)) has been announced but has not joined yet: start the node, which then \
+          becomes a voter automatically unless it was announced as a learner
+          """)
       }
       throw unknown(node, "learner")
     }
     guard let peer = raft.peers.first(where: { $0.id == node }), peer.isActive else {
       throw .atRisk(
-        "\(label(node)) does not answer: a voter that is silent costs the others their reserve")
+        """
+        \(label(node)) is not responding, and promoting it would reduce the cluster's fault \
+        tolerance
+        """)
     }
     let lag = raft.commitIndex.rawValue - min(raft.commitIndex.rawValue, peer.match.rawValue)
     guard peer.replication == .replicate, lag <= UInt64(limits.raft.catchUpEntries) else {
       throw .atRisk(
-        "\(label(node)) is \(lag) entries behind: it can become a voter when it has caught up")
+        """
+        \(label(node)) is \(lag) entries behind: wait until it has caught up, and then promote \
+        it
+        """)
     }
     let voters = members.voters.filter { $0.id != learner.replaces } + [learner.member]
     return .members(
@@ -165,7 +177,7 @@ extension Replica {
     guard let index = members.learners.firstIndex(where: { $0.member.id == known.id }) else {
       throw Failure(
         .failedPrecondition, .alreadyExists,
-        "\(label(known.id)) is a voter already: remove \(label(old)) instead")
+        "\(label(known.id)) is already a voter: remove \(label(old)) instead of replacing it")
     }
     var learners = members.learners
     if learners[index].replaces != old { try checkUnreplaced(old) }
@@ -174,8 +186,8 @@ extension Replica {
     return .members(voters: members.voters, learners: learners)
   }
 
-  /// The record for a node that is expected to join. One that was announced before keeps its
-  /// number.
+  /// Returns the record for a node that is expected to join. A node that was announced before keeps
+  /// its number.
   private func record(
     for newcomer: MembershipChange.Announcement, replaces old: NodeID?
   ) throws(Failure) -> MemberRecord {
@@ -186,15 +198,20 @@ extension Replica {
     if let known = member(named: newcomer.name), known.id != old {
       throw Failure(
         .alreadyExists, .alreadyExists,
-        "\(label(known.id)) at \(known.address) is a member already: choose another name, or "
-          + "replace it")
+        """
+        \(label(known.id)) at \(known.address) is already a member: choose another name, or \
+        replace that member
+        """)
     }
     if let other = members.members.first(where: {
       $0.address == newcomer.address && $0.id != old
     }) {
       throw Failure(
         .alreadyExists, .alreadyExists,
-        "\(label(other.id)) is at \(newcomer.address) already: two nodes cannot have one address")
+        """
+        the address \(newcomer.address) is already used by \(label(other.id)): choose another \
+        address
+        """)
     }
     let node = announced(named: newcomer.name)?.node ?? NodeID(1 + highestNode)
     return MemberRecord(
@@ -205,7 +222,7 @@ extension Replica {
   private func unknown(_ node: NodeID, _ what: String) -> Failure {
     Failure(
       .notFound, .memberUnknown,
-      "\(label(node)) is no \(what) of this cluster; its members are "
+      "\(label(node)) is not a \(what) of this cluster; the members are "
         + members.members.map { label($0.id) }.joined(separator: ", "))
   }
 }

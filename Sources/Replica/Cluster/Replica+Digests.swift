@@ -2,7 +2,7 @@ import Raft
 import StateMachine
 public import Units
 
-/// Compares states between nodes, and takes this node out if its state is wrong.
+/// Compares states between nodes, and takes this node out of service if its state is wrong.
 extension Replica {
   /// Sends the digest of the state after the entry just applied to the other members.
   mutating func reportDigest() {
@@ -32,7 +32,7 @@ extension Replica {
     }
   }
 
-  /// What the nodes have reported of their states at the index.
+  /// Returns the digests that the nodes have reported for the index.
   public func claims(at index: LogIndex) -> [DigestClaim] {
     digests.claims.filter { $0.index == index }.sorted {
       ($0.node, $0.kind.rawValue) < ($1.node, $1.kind.rawValue)
@@ -47,14 +47,15 @@ extension Replica {
     }
   }
 
-  /// The newest index at which the node's state was found to equal a majority's; zero where that is
-  /// not known.
+  /// Returns the newest index at which the node's state was found to equal a majority's, or zero if
+  /// that is unknown.
   public func agreement(of node: NodeID) -> LogIndex { digests.agreement(of: node) }
 
   // MARK: Stopping a diverged node
 
-  /// This node's state may be wrong, so it answers nothing from it any more. The other nodes need a
-  /// leader with their state, so a diverged leader hands over before it stops.
+  /// Takes this node out of service. Its state may be wrong, so it no longer serves anything from
+  /// it. The other nodes need a leader that has their state, so a diverged leader hands over before
+  /// it stops.
   private mutating func diverge(_ divergence: Divergence) {
     guard digests.divergence == nil else { return }
     digests.divergence = divergence
@@ -66,7 +67,8 @@ extension Replica {
     raftStep(.transferLeadership(to: nil))
   }
 
-  /// Stops the diverged node once it does not lead, or once no other node has taken over in time.
+  /// Stops the diverged node as soon as it is not the leader, or if no other node has taken over in
+  /// time.
   mutating func stopIfDiverged() {
     guard let divergence = digests.divergence, !digests.hasStopped else { return }
     if raft.role == .leader && now < digests.stopsAt { return }
@@ -81,14 +83,14 @@ extension Replica {
 
   // MARK: Full checks
 
-  /// The entry just applied asks for a comparison.
+  /// Handles an entry that requests a comparison.
   mutating func check(_ command: CheckCommand) {
     if machine.index.rawValue % limits.digestInterval != 0 { reportDigest() }
     if command.isFull { digests.freezesAt = machine.index }
   }
 
-  /// Freezes the state at the entry that requested the check; nothing more is applied before that.
-  /// If the state cannot be frozen yet, the next answer from the disk brings another turn.
+  /// Freezes the state at the entry that requested the check. Nothing more is applied until then.
+  /// If the state cannot be frozen yet, the next result from the disk triggers another turn.
   mutating func freezeForCheck() {
     guard let index = digests.freezesAt, index == machine.index,
       let meta = raft.snapshotMeta(at: index), write()
@@ -100,7 +102,8 @@ extension Replica {
     effects.append(.yield)
   }
 
-  /// Reports the digest of the store's contents at the entry; nil if they could not be read.
+  /// Reports the digest of the store's contents at the entry. `digest` is nil if the contents could
+  /// not be read.
   mutating func contentsHashed(_ index: LogIndex, _ digest: Hash128?) {
     guard let digest else { return }
     effects.append(.sendContents(index: index, digest: digest))

@@ -3,10 +3,10 @@ import Raft
 import StateMachine
 import Units
 
-/// Nodes with an empty data directory that ask to join.
+/// Handles nodes with an empty data directory that ask to join.
 ///
-/// Everything that can be refused is checked before anything is written, and a number that was
-/// assigned is found again by its node's incarnation. So a refused join uses up no number.
+/// All checks that can reject a join run before anything is written, and an assigned number is
+/// found again by its node's incarnation. A rejected join therefore does not use up a number.
 extension Replica {
   mutating func join(_ call: CallID, _ request: NodeJoinRequest) {
     do throws(Failure) {
@@ -18,7 +18,7 @@ extension Replica {
       try checkCanChange()
       if let refusal = refusal(ofVersion: request.knownVersion) { throw refusal }
       guard !leadership.tasksInProgress.contains(.version) else {
-        throw .notYet(.notReady, "the machine version is going up: ask again")
+        throw .notYet(.notReady, "the cluster is upgrading its machine version: try again")
       }
       try check(request)
       if let known = members.members.first(where: {
@@ -30,11 +30,13 @@ extension Replica {
       if let known = members.members.first(where: { $0.incarnation == request.incarnation }) {
         throw Failure(
           .failedPrecondition, .fieldInvalid,
-          "the data directory belongs to \(label(known.id)) at \(known.address), and "
-            + "\(request.address) is another address: start it where it was, or with an empty "
-            + "directory")
+          """
+          this data directory belongs to \(label(known.id)) at \(known.address), but the node's \
+          address is \(request.address): start the node at its old address, or with an empty \
+          directory
+          """)
       }
-      let (record, old) = try place(for: request)
+      let (record, old) = try assignment(for: request)
       let member = Member(
         id: record.node, incarnation: request.incarnation, address: request.address)
       let replaced = old.flatMap { voter(leftBy: $0.id) }
@@ -51,18 +53,20 @@ extension Replica {
     }
   }
 
-  /// The voter whose place is free if `node` is gone: `node` itself, or the voter that it was to
-  /// replace when it was lost too.
+  /// Returns the voter to be replaced if `node` is gone. That is `node` itself or, if `node` is a
+  /// learner that was lost too, the voter that it was meant to replace.
   private func voter(leftBy node: NodeID) -> NodeID? {
     if members.isVoter(node) { return node }
     let replacement = members.learners.first { $0.member.id == node }
     return replacement?.replaces.flatMap { members.isVoter($0) ? $0 : nil }
   }
 
-  /// The record under which the node joins, and the member that it replaces.
-  private func place(for request: NodeJoinRequest) throws(Failure) -> (MemberRecord, old: Member?) {
-    // An earlier leader assigned a number and could not finish. The node was not told, or it would
-    // not ask.
+  /// Returns the record under which the node joins, and the member that it replaces.
+  private func assignment(for request: NodeJoinRequest) throws(Failure) -> (
+    MemberRecord, old: Member?
+  ) {
+    // An earlier leader assigned a number but could not finish. The node never learned the number,
+    // or it would not ask again.
     if var assigned = machine.allMembers.first(where: {
       $0.incarnation == request.incarnation && $0.name == request.name
         && members.member($0.node) == nil
@@ -75,8 +79,11 @@ extension Replica {
       guard record.address == request.address else {
         throw Failure(
           .failedPrecondition, .nameInvalid,
-          "'\(request.name)' is announced at \(record.address), and this node is at "
-            + "\(request.address): start it there, or announce it anew")
+          """
+          '\(request.name)' was announced with the address \(record.address), but this node's \
+          address is \(request.address): start the node at the announced address, or announce \
+          it again
+          """)
       }
       record.incarnation = request.incarnation
       return (record, try oldMember(record.replaces))
@@ -90,8 +97,8 @@ extension Replica {
     )
   }
 
-  /// The replaced member was checked when the replacement was requested. Since then it may have
-  /// left, or other voters may have failed.
+  /// Checks the replaced member again. It was checked when the replacement was requested, but it
+  /// may have left since then, or other voters may have failed.
   private func oldMember(_ node: NodeID?) throws(Failure) -> Member? {
     guard let old = node.flatMap({ members.member($0) }) else { return nil }
     if members.isVoter(old.id) {
@@ -109,7 +116,10 @@ extension Replica {
     guard members.members.count < Configuration.memberLimit, machine.allMembers.count < 990 else {
       throw Failure(
         .resourceExhausted, .quotaExceeded,
-        "the cluster has \(members.members.count) members and \(machine.allMembers.count) are known"
+        """
+        the cluster has reached its member limit (\(members.members.count) members and \
+        \(machine.allMembers.count) member records)
+        """
       )
     }
   }
@@ -121,7 +131,10 @@ extension Replica {
     else {
       throw .field(
         "name", .nameInvalid,
-        "a node's name has 1 to 128 printable ASCII characters, no space, and does not begin with #"
+        """
+        a node name must have 1 to 128 printable ASCII characters, contain no spaces, and not \
+        begin with #
+        """
       )
     }
   }
@@ -129,37 +142,44 @@ extension Replica {
   static func check(address: String) throws(Failure) {
     guard (1...Configuration.addressLimit).contains(address.utf8.count) else {
       throw .field(
-        "address", .fieldInvalid, "an address has 1 to \(Configuration.addressLimit) bytes")
+        "address", .fieldInvalid, "an address must be 1 to \(Configuration.addressLimit) bytes long"
+      )
     }
   }
 
-  /// A member with this name has another data directory: either it was wiped, or this is another
-  /// node.
+  /// Checks a join under the name of a member that has a different data directory. Either that
+  /// member was wiped, or this is a different node.
   private func checkReplaces(_ old: Member, _ request: NodeJoinRequest) throws(Failure) {
     guard request.isProved else {
       throw Failure(
         .permissionDenied, .permissionDenied,
-        "\(label(old.id)) has another data directory: only a node whose certificate names it may "
-          + "take its place, or one that an operator says is it ('clusterctl member replace "
-          + "\(request.name) \(request.name) --address \(request.address)')")
+        """
+        \(label(old.id)) is already a member with a different data directory: to replace it, \
+        this node needs a certificate with that name, or an operator must run 'clusterctl \
+        member replace \(request.name) \(request.name) --address \(request.address)'
+        """)
     }
     guard old.id != identity.node else {
       throw Failure(
         .failedPrecondition, .nameInvalid,
-        "\(label(old.id)) leads this cluster with another data directory, and it is this node that "
-          + "is being asked: two nodes cannot have one name")
+        """
+        \(label(old.id)) is the current leader and has a different data directory: choose \
+        another name, because two nodes cannot share one
+        """)
     }
     let silence = leadership.silence(of: old.id, at: now)
     guard silence >= limits.replaceAfter else {
       throw .notYet(
         .quorumAtRisk,
-        "\(label(old.id)) was heard of \(silence) ago under another data directory: it is replaced "
-          + "after \(limits.replaceAfter) of silence")
+        """
+        \(label(old.id)) was active \(silence) ago with a different data directory, and can \
+        only be replaced after \(limits.replaceAfter) of silence
+        """)
     }
     guard let voter = voter(leftBy: old.id) else { return }
     try checkUnreplaced(voter, but: old.id)
-    // Take the majority of all voters, the lost one included: it may be the only one that has seen
-    // a vote.
+    // Require a majority of all voters, including the lost one, because it may be the only one that
+    // has seen a vote.
     let healthy = raft.peers.count { peer in
       peer.isVoter && peer.id != voter && peer.isActive
         && peer.match.advanced(by: limits.raft.catchUpEntries) >= raft.commitIndex
@@ -167,17 +187,22 @@ extension Replica {
     guard healthy > members.voters.count / 2 else {
       throw .notYet(
         .quorumAtRisk,
-        "\(healthy) of \(members.voters.count) voters answer and have caught up: a majority must, "
-          + "before \(label(voter)) is replaced")
+        """
+        cannot replace \(label(voter)) until a majority of the voters is responding and has \
+        caught up (currently \(healthy) of \(members.voters.count))
+        """)
     }
   }
 
-  /// - Parameter leaving: a learner that is about to leave, and does not count.
+  /// - Parameter leaving: A learner that is about to leave and therefore does not count.
   func checkUnreplaced(_ old: NodeID, but leaving: NodeID? = nil) throws(Failure) {
     let other = members.learners.first { $0.replaces == old && $0.member.id != leaving }
     guard let other else { return }
     throw .notYet(
       .changeInProgress,
-      "\(label(old)) is being replaced by \(label(other.member.id)) already: remove that one first")
+      """
+      \(label(old)) is already being replaced by \(label(other.member.id)): remove that \
+      replacement first
+      """)
   }
 }

@@ -3,9 +3,9 @@ import Raft
 import StateMachine
 import Units
 
-/// Who belongs to the cluster. The Raft core implements joint consensus; `Replica+Joining` and
-/// `Replica+Changing` decide who may join, leave or replace a member. This file has what both need,
-/// and continues a change that has begun.
+/// Cluster membership. The Raft core implements joint consensus, and `Replica+Joining` and
+/// `Replica+Changing` decide who may join, leave or replace a member. This file contains their
+/// shared code, and continues a change that has begun.
 extension Replica {
   var members: Configuration { raft.configuration.configuration }
 
@@ -17,7 +17,7 @@ extension Replica {
     return highest
   }
 
-  /// The node as `n3 (#3)`, or only its number if its name is not known.
+  /// Formats the node as `n3 (#3)`, or as just its number if its name is unknown.
   func label(_ node: NodeID) -> String {
     guard let record = machine.allMembers.first(where: { $0.node == node }) else {
       return "\(node)"
@@ -25,13 +25,13 @@ extension Replica {
     return "\(record.name) (\(node))"
   }
 
-  /// The member of the configuration with this name.
+  /// Returns the member of the configuration that has this name.
   func member(named name: String) -> Member? {
     let named = machine.allMembers.filter { $0.name == name }.map(\.node)
     return members.members.last { named.contains($0.id) }
   }
 
-  /// The record of a node that is announced under this name and has not joined yet.
+  /// Returns the record of a node that was announced under this name and has not joined yet.
   func announced(named name: String) -> MemberRecord? {
     machine.allMembers.last {
       $0.name == name && $0.isAnnounced && members.member($0.node) == nil
@@ -41,19 +41,22 @@ extension Replica {
   func checkCanChange() throws(Failure) {
     guard leadership.isReady else {
       throw .notYet(
-        .notReady, "this leader has just been elected: ask again", after: .milliseconds(100))
+        .notReady, "the leader has only just been elected: try again", after: .milliseconds(100))
     }
     guard leadership.membership == nil, !members.isJoint,
       raft.configuration.index <= raft.commitIndex
     else {
       throw Failure(
         .aborted, .changeInProgress,
-        "another change of members is in progress: one at a time; nothing was changed",
+        """
+        another membership change is in progress: try again when it has finished; nothing was \
+        changed
+        """,
         retryAfter: .milliseconds(200))
     }
   }
 
-  /// Whether the voter has answered since `since`, and has caught up.
+  /// Whether the voter has responded since `since` and has caught up.
   private func isHealthy(_ voter: Member, since: Monotonic) -> Bool {
     guard answers(voter, since: since) else { return false }
     return raft.peers.contains { peer in
@@ -62,30 +65,32 @@ extension Replica {
     }
   }
 
-  /// Checks that a majority of the remaining voters answers and has caught up: they decide alone
-  /// afterwards.
+  /// Checks that a majority of the remaining voters is responding and has caught up, because they
+  /// must decide alone afterwards.
   ///
-  /// - Parameter since: earlier answers do not count; zero relies on which voters the Raft core
-  ///   considers active.
+  /// - Parameter since: Earlier responses do not count. If zero, the Raft core's view of which
+  ///   voters are active is used.
   func checkQuorum(
     of voters: [Member], without node: NodeID, since: Monotonic = .zero
   ) throws(Failure) {
     guard !voters.isEmpty else {
-      throw .atRisk("\(label(node)) is the last voter: a cluster cannot be without one")
+      throw .atRisk("\(label(node)) is the last voter, and a cluster needs at least one")
     }
     let healthy = voters.count { isHealthy($0, since: since) }
     guard healthy > voters.count / 2 else {
-      // A new leader must first learn how far each voter is.
+      // A new leader must first learn each voter's progress.
       if now < leadership.since + limits.raft.electionTimeout * 2 {
         throw .notYet(
-          .notReady, "this leader has just been elected: ask again", after: .milliseconds(100))
+          .notReady, "the leader has only just been elected: try again", after: .milliseconds(100))
       }
       let others = voters.filter { !isHealthy($0, since: since) }.map { label($0.id) }
         .joined(separator: ", ")
       throw .atRisk(
-        "without \(label(node)) there are \(voters.count) voters, of which \(healthy) "
-          + "answer\(healthy == 1 ? "s" : "") and \(healthy == 1 ? "has" : "have") caught up: a "
-          + "majority must; not so \(others)")
+        """
+        the cluster would have no majority without \(label(node)): only \(healthy) of the \
+        \(voters.count) remaining voters \(healthy == 1 ? "is" : "are") responding and caught \
+        up (unavailable or behind: \(others))
+        """)
     }
   }
 
@@ -117,7 +122,7 @@ extension Replica {
       leadership.membership = nil
       return effects.append(.answer(work.call, .notLeader(leader)))
     }
-    // The newcomer has a number already: propose it again with that one.
+    // The newcomer already has a number, so propose it again with the same one.
     if case .join(let learner, _) = work.kind, Replica.isTemporary(why),
       let record = machine.allMembers.first(where: { $0.node == learner.member.id })
     {
@@ -139,20 +144,24 @@ extension Replica {
     switch why {
     case .notCaughtUp(let node):
       .atRisk(
-        "\(label(node)) has not caught up, or does not answer: it becomes a voter when it has")
+        "\(label(node)) cannot become a voter until it is responding and has caught up")
     case .malformed:
       Failure(
-        .failedPrecondition, .fieldInvalid, "no cluster can be without voters, or have a node twice"
+        .failedPrecondition, .fieldInvalid,
+        "a cluster must have at least one voter, and cannot list a node twice"
       )
     case .full, .transferring, .notReady, .changeInProgress, .outdated, .notLeader:
       Failure(
         .aborted, .changeInProgress,
-        "the leader is busy with another change, or hands over; nothing was changed: ask again",
+        """
+        the leader is busy with another change or is transferring leadership: try again; \
+        nothing was changed
+        """,
         retryAfter: .milliseconds(200))
     }
   }
 
-  /// Continues the current membership change, if what it waited for has happened.
+  /// Continues the current membership change if the event that it was waiting for has happened.
   mutating func continueMembershipChange() {
     guard let work = leadership.membership else { return cleanUpRecords() }
     switch (work.stage, work.kind) {
@@ -160,7 +169,7 @@ extension Replica {
       guard isRecorded(record) else { return failUnrecordedChange(work) }
       guard case .join(let learner, let leaving) = kind else {
         leadership.membership = nil
-        // Publish the record first: a caller that has the answer must find it.
+        // Publish the record first, so that a caller that has the response can find it.
         reportMembers()
         return effects.append(.answer(work.call, .success([], at: machine.index, machine.term)))
       }
@@ -182,21 +191,22 @@ extension Replica {
     }
   }
 
-  /// Refuses a change whose record cannot be written any more.
+  /// Fails a change whose record can no longer be written.
   private mutating func failUnrecordedChange(_ work: MembershipWork) {
     guard digests.isDisputed else { return }
     leadership.membership = nil
     effects.append(.answer(work.call, failure(Replica.disputed)))
   }
 
-  /// Whether the voter has answered since `since`.
+  /// Whether the voter has responded since `since`.
   private func answers(_ voter: Member, since: Monotonic) -> Bool {
     since == .zero || voter.id == identity.node
       || leadership.hasAnswered(voter.id, since: since)
   }
 
-  /// Decides on a change that removes a voter by who has answered since it was requested. Does so
-  /// as soon as all remaining voters have answered, or after an election timeout.
+  /// Decides a change that removes a voter, based on which voters have responded since it was
+  /// requested. The decision is made as soon as all remaining voters have responded, or after an
+  /// election timeout.
   private mutating func decide(_ change: MembershipChange, of call: CallID, since: Monotonic) {
     let leaving = change.kind.leavingVoter
     let staying = members.voters.filter { $0.id != leaving }
@@ -215,7 +225,8 @@ extension Replica {
     }
   }
 
-  /// Leadership was lost. A retry is harmless: the incarnation or the name shows what was done.
+  /// Aborts the change because leadership was lost. A retry is harmless, because the incarnation or
+  /// the name shows what was already done.
   mutating func abortMembershipChange(_ work: MembershipWork, _ leader: NodeID?) {
     switch work.stage {
     case .checkingVoters, .recording, .proposed:
@@ -226,7 +237,7 @@ extension Replica {
 
   // MARK: Records
 
-  /// How many records of former members are kept.
+  /// The maximum number of records of former members to keep.
   private static let formerMemberLimit = 256
 
   /// Marks the records of former members as gone, and deletes the oldest of them beyond

@@ -7,20 +7,20 @@ struct Snapshots: Sendable {
   struct Checkpoint: Sendable {
     var id: CheckpointID
     var meta: SnapshotMeta
-    /// The peers that receive it, or wait until it is made.
+    /// The peers that are receiving the checkpoint or waiting for it to be created.
     var peers: [NodeID] = []
     var isMade = false
-    /// `StoreProgress.logged` at its position.
+    /// The value of `StoreProgress.logged` at the checkpoint's position.
     var logged: UInt64
   }
 
-  /// Peers that need a snapshot, each at or above an index.
+  /// The peers that need a snapshot, each with the minimum index that it needs.
   var wanted: [(peer: NodeID, minimum: LogIndex)] = []
   var checkpoint: Checkpoint?
   /// Checkpoints that the node requested for its own use.
   var backups: [CheckpointID] = []
   var lastID: UInt64 = 0
-  /// The last snapshot received, while the Raft core decides about it.
+  /// The last snapshot received, until the Raft core has decided what to do with it.
   var received: ReceivedSnapshotID?
   var isInstalling = false
   /// Whether the snapshot being installed only replaces damaged entries.
@@ -35,12 +35,13 @@ struct Snapshots: Sendable {
 extension Replica {
   // MARK: Sending
 
-  /// Makes and streams snapshots. One checkpoint at a time serves all peers that need one while it
-  /// exists.
+  /// Creates and streams snapshots. There is one checkpoint at a time, and it serves all peers that
+  /// need a snapshot while it exists.
   mutating func continueSnapshots() {
     guard !snapshots.isInstalling else { return }
     if !snapshots.backups.isEmpty { makeBackups() }
-    // Usually there is nothing to do, and a closure over a replica copies it.
+    // Return early, because there is usually nothing to do and a closure that captures the replica
+    // copies it.
     guard !snapshots.wanted.isEmpty else { return }
     let (leadership, now) = (leadership, now)
     let due = snapshots.wanted.filter { leadership.nextSnapshot(to: $0.peer) <= now }
@@ -85,8 +86,8 @@ extension Replica {
     effects.append(.checkpoint(id, meta))
   }
 
-  /// Makes all requested backups from one state. If it cannot be frozen yet, the next answer from
-  /// the disk brings another turn.
+  /// Creates all requested backups from the same state. If the state cannot be frozen yet, the next
+  /// result from the disk triggers another turn.
   private mutating func makeBackups() {
     guard let meta = raft.snapshotMeta(at: machine.index), write() else { return }
     flush()
@@ -139,7 +140,7 @@ extension Replica {
     }
     snapshots.received = id
     raftStep(.snapshotReceived(meta, from: peer, term: term))
-    // The core may hold it back until its term is durable.
+    // The core may hold the snapshot back until its term is durable.
     guard snapshots.received != nil, !raft.isInstalling else { return }
     snapshots.received = nil
     effects.append(.dropSnapshot(id))
@@ -147,7 +148,7 @@ extension Replica {
 
   mutating func install(_ meta: SnapshotMeta, keepsLog: Bool) {
     guard let id = snapshots.received else {
-      preconditionFailure("the core installs a snapshot that nobody received")
+      preconditionFailure("the core wants to install a snapshot that was never received")
     }
     snapshots.received = nil
     snapshots.isInstalling = true
@@ -155,7 +156,7 @@ extension Replica {
     effects.append(.install(id, meta, keepsLog: keepsLog))
   }
 
-  /// Replaces the whole state by the snapshot's.
+  /// Replaces the whole state with the snapshot's state.
   mutating func snapshotInstalled(_ position: LogPosition, _ machine: StateMachine) {
     precondition(
       machine.index == position.index && machine.term == position.term,

@@ -3,10 +3,10 @@ import Raft
 import StateMachine
 public import Units
 
-/// The machine version goes up once every member knows a higher one.
+/// Raises the machine version once every member supports a higher one.
 extension Replica {
-  /// Records the version that a peer's newest connection states. Earlier ones do not count: the
-  /// node may have been restarted with an older release.
+  /// Records the version that a peer's newest connection declares. Earlier connections do not
+  /// count, because the node may have been restarted with an older release.
   mutating func recordVersion(_ version: UInt32, of peer: NodeID) {
     if let index = knownVersions.firstIndex(where: { $0.node == peer }) {
       knownVersions[index].version = version
@@ -21,14 +21,14 @@ extension Replica {
     knownVersions.append((peer, version))
   }
 
-  /// The newest version that a member knows; nil if it has not said.
+  /// Returns the newest version that a member supports, or nil if it has not declared one.
   private func knownVersion(of node: NodeID) -> UInt32? {
     node == identity.node
       ? machine.knownVersion : knownVersions.first { $0.node == node }?.version
   }
 
-  /// Whether a member is known to know the version. For a leader it must also have answered
-  /// recently in this term: a member that is away may come back with an older build.
+  /// Whether a member is known to support the version. On a leader, the member must also have
+  /// responded recently in this term, because an absent member may come back with an older build.
   private func knows(_ version: UInt32, _ node: NodeID) -> Bool {
     guard node != identity.node else { return machine.knownVersion >= version }
     guard let known = knownVersion(of: node), known >= version else { return false }
@@ -36,15 +36,16 @@ extension Replica {
     return leadership.lastAnswer(of: node).map { now - $0 < limits.raft.electionTimeout } ?? false
   }
 
-  /// Members that keep the version below what this build knows, because their builds are older or
-  /// because they do not answer.
+  /// The members that keep the version below what this build supports, because their builds are
+  /// older or because they are not responding.
   public var versionHolders: [NodeID] {
     guard machine.version < machine.knownVersion else { return [] }
     return members.members.map(\.id).filter { !knows(machine.knownVersion, $0) }
   }
 
-  /// Proposes the newest version that all members know, learners too: one that does not know it
-  /// would have to stop. Waits while a membership change is in progress.
+  /// Proposes the newest version that all members support. This includes learners, because a node
+  /// that does not support the version would have to stop. Waits while a membership change is in
+  /// progress.
   mutating func raiseVersion() {
     guard machine.version < machine.knownVersion, !leadership.tasksInProgress.contains(.version),
       !digests.isDisputed, leadership.membership == nil, !members.isJoint,
@@ -63,8 +64,8 @@ extension Replica {
         body: RaiseVersionCommand(common).encoded()), .version)
   }
 
-  /// Stops the replica: this build does not know the entry. It counts as not applied, nothing more
-  /// is applied, and the log keeps it for a build that knows it.
+  /// Stops the replica because this build cannot apply the entry. The entry counts as not applied,
+  /// nothing more is applied, and the log keeps the entry for a newer build.
   mutating func stop(before entry: LogIndex, _ unknown: UnknownContent) {
     hasUnknownEntry = true
     effects.append(
@@ -72,12 +73,14 @@ extension Replica {
         .unknownEntry(UnknownEntry(index: entry, unknown: unknown, knows: machine.knownVersion))))
   }
 
-  /// Why a node with this version may not join; nil if it may.
+  /// Returns the reason why a node with this version may not join, or nil if it may.
   func refusal(ofVersion known: UInt32) -> Failure? {
     guard known < machine.version else { return nil }
     return Failure(
       .failedPrecondition, .versionMismatch,
-      "the node is older: it knows machine versions up to \(known), and the cluster is at "
-        + "\(machine.version); run the cluster's release on it")
+      """
+      the node's release is too old: it supports machine versions up to \(known), but the \
+      cluster is at version \(machine.version); upgrade the node to the cluster's release
+      """)
   }
 }

@@ -1,16 +1,16 @@
 public import Raft
 public import Units
 
-/// The configurations in the log, and the one at its base. Each node keeps them in a record of its
-/// own in the store, because compaction removes their entries from the log.
+/// The configurations in the log, and the one at its base. Each node keeps them in a node-local
+/// record of the store, because compaction removes their entries from the log.
 ///
 ///     count u32 | count × (index u64, length u32, `Configuration.encoded()`)
 ///
-/// Ascending by index.
+/// The configurations are in ascending order of index.
 public struct StoredConfigurations: Sendable {
-  /// Sorts below every key of the state machine.
+  /// The record's key, which sorts before every key of the state machine.
   public static let key: Bytes = [0x00]
-  /// The most configurations that the record holds; usually there are two or three.
+  /// The maximum number of configurations in the record. Usually there are two or three.
   public static let limit = 1_024
 
   public private(set) var list: [PlacedConfiguration]
@@ -21,13 +21,14 @@ public struct StoredConfigurations: Sendable {
 
   public mutating func truncate(from index: LogIndex) { list.removeAll { $0.index >= index } }
 
-  /// Drops those before the newest at or below `index`, which becomes the base's configuration.
+  /// Drops the configurations before the newest one at or below `index`, which becomes the base's
+  /// configuration.
   public mutating func compact(upTo index: LogIndex) {
     guard let newest = list.last(where: { $0.index <= index }) else { return }
     list.removeAll { $0.index < newest.index }
   }
 
-  /// The one in force at `index`.
+  /// Returns the configuration that is in effect at `index`.
   public func newest(at index: LogIndex) -> PlacedConfiguration? { list.last { $0.index <= index } }
 
   public func encoded(upTo index: LogIndex) -> Bytes {
@@ -43,7 +44,7 @@ public struct StoredConfigurations: Sendable {
     return bytes
   }
 
-  /// Nil if the bytes are no such record.
+  /// Returns nil if the bytes are not a valid record.
   public init?(decoding bytes: Bytes) {
     var reader = ByteReader(bytes)
     list = []

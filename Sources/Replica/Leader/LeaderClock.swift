@@ -1,7 +1,7 @@
 import Units
 
-/// The cluster's time as its leader keeps it: its own clock if that is near the lower median M of
-/// the voters' clocks, else M.
+/// The cluster's time as the leader determines it. This is the leader's own clock if that is close
+/// to the lower median of the voters' clocks, and otherwise that median.
 struct LeaderClock: Sendable {
   private struct Sample: Sendable {
     var node: NodeID
@@ -10,12 +10,13 @@ struct LeaderClock: Sendable {
   }
 
   private var samples: [Sample] = []
-  /// Since when this node's clock has been off without a break.
+  /// The time since which this node's clock has been continuously wrong.
   private(set) var offSince: Monotonic?
 
   init() {}
 
-  /// Records a voter's clock. It was read between `sentAt` and `now`; the middle is assumed.
+  /// Records a voter's clock. It was read between `sentAt` and `now`, and is assumed to have been
+  /// read halfway between them.
   mutating func record(_ clock: Instant, of node: NodeID, sentAt: Monotonic, now: Monotonic) {
     let roundTrip = max(.zero, now - sentAt)
     let sample = Sample(
@@ -31,15 +32,16 @@ struct LeaderClock: Sendable {
 
   /// The result of comparing the clocks.
   struct Reading: Hashable, Sendable {
-    /// The time to stamp with.
+    /// The time to stamp entries with.
     var time: Instant
-    /// The own clock minus the median.
+    /// This node's clock minus the median.
     var offset: TimeSpan
-    /// Whether the own clock may be trusted.
+    /// Whether this node's clock can be trusted.
     var isRight: Bool
   }
 
-  /// Nil without recent clocks from a majority of the voters, this node included.
+  /// Compares the clocks. Returns nil unless there are recent samples from a majority of the
+  /// voters, including this node.
   mutating func read(
     own: NodeID, clock: Instant, voters: [NodeID], now: Monotonic, tolerance: TimeSpan,
     age: TimeSpan
@@ -65,14 +67,15 @@ struct LeaderClock: Sendable {
     return Reading(time: isRight ? clock : median, offset: offset, isRight: isRight)
   }
 
-  /// How far a voter's clock is from `time`, in either direction; nil without a recent sample.
+  /// Returns the absolute difference between a voter's clock and `time`, or nil if there is no
+  /// recent sample.
   func distance(
     of voter: NodeID, from time: Instant, now: Monotonic, age: TimeSpan
   ) -> TimeSpan? {
     self.time(of: voter, now: now, age: age).map { max($0, time) - min($0, time) }
   }
 
-  /// What the voter's clock shows at `now`; nil without a recent sample.
+  /// Estimates the voter's clock at `now`. Returns nil if there is no recent sample.
   func time(of voter: NodeID, now: Monotonic, age: TimeSpan) -> Instant? {
     guard let sample = samples.first(where: { $0.node == voter }), now < sample.taken + age else {
       return nil

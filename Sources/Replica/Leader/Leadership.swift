@@ -2,16 +2,16 @@ import Raft
 import StateMachine
 import Units
 
-/// What a leader keeps for one term. Each term starts with none of it.
+/// The state that a leader keeps for one term. Each term starts with a fresh value.
 struct Leadership: Sendable {
-  /// The value on a node that does not lead.
+  /// The value on a node that is not the leader.
   static let none = Leadership()
 
   private(set) var isLeading = false
   private(set) var term = Term.zero
   private(set) var noop = LogIndex.zero
   private(set) var since = Monotonic.zero
-  /// The first entry of the term is applied.
+  /// Whether the first entry of the term is applied.
   var isReady = false
 
   // Time.
@@ -19,16 +19,16 @@ struct Leadership: Sendable {
   /// The cluster's time at the last turn, and when it was taken.
   var reading: Reading?
   var handedOverAt: Monotonic?
-  /// When to look for a voter with more room on its disk.
+  /// When to look for a voter with more free disk space.
   var spaceHandoverAt = Monotonic.zero
 
   // The leader's own work.
   var tasksInProgress: LeaderTasks = []
   /// The pairs of the grant entry in flight.
   var granting: [GrantCommand.Pair] = []
-  /// Whether it was cut short to spread a burst.
+  /// Whether that entry was shortened to spread out a burst.
   var areGrantsSpread = false
-  /// When the first session that pauses between such entries gets grants again.
+  /// When the first session that is pausing after a shortened entry may receive grants again.
   var nextGrantsAt = Monotonic.distantFuture
   /// When to run the scheduler again.
   var wakeAt = Monotonic.zero
@@ -38,13 +38,13 @@ struct Leadership: Sendable {
   var nextRetentionAt = Monotonic.distantFuture
   var isRetentionRunning = false
   var retention = RetentionPlanner()
-  /// When to look for the next step of an operation; nil while none runs.
+  /// When to look for the next step of an operation. Nil while no operation is running.
   var nextStepAt: Monotonic?
   var isStepBeingRead = false
-  /// The operation that had the last step.
+  /// The operation that took the last step.
   var lastOperation = RecordID.none
   var consumers = ConsumerPlanner()
-  /// Nil while no step is expected.
+  /// When to look for the next step of a consumer. Nil while no step is expected.
   var nextConsumerStepAt: Monotonic?
   var consumerPauseEnd = Monotonic.zero
   var isConsumerStepBeingRead = false
@@ -62,10 +62,10 @@ struct Leadership: Sendable {
 
   // Members.
   var membership: MembershipWork?
-  /// The member records that needed no change under the configuration of this index, so that they
-  /// are not checked again in every turn.
+  /// The member records that needed no change under the configuration at this index. They are
+  /// remembered so that they are not checked again in every turn.
   var keptRecords: (index: LogIndex, records: [MemberRecord])?
-  /// Only a few, so a linear search is enough.
+  /// The other nodes. There are only a few, so a linear search is enough.
   private var others: [OtherNode] = []
 
   struct Reading: Sendable {
@@ -79,8 +79,8 @@ struct Leadership: Sendable {
     case credit(RecordID, Int, lastGrant: UInt64)
   }
 
-  /// How many messages are kept until this leader is ready. Sessions that attach beyond that are
-  /// told that it does not lead.
+  /// The maximum number of messages to keep until this leader is ready. Sessions that attach beyond
+  /// the limit are told that this node is not the leader.
   static let earlyMessageLimit = 65_536
 
   private init() {}
@@ -108,7 +108,7 @@ struct Leadership: Sendable {
   /// Whether another node's disk is nearly full or full.
   var knowsOfFullDisks: Bool { others.contains { $0.level ?? .normal > .normal } }
 
-  /// Nil if the node has not reported it.
+  /// Returns the node's disk level, or nil if the node has not reported it.
   func level(of node: NodeID) -> DiskLevel? { other(node)?.level }
 
   mutating func recordMessage(from node: NodeID, at now: Monotonic) {
@@ -130,14 +130,15 @@ struct Leadership: Sendable {
     lastAnswer(of: node).map { $0 >= time } ?? false
   }
 
-  /// When the newest heartbeat that the node answered in this term was sent; nil if it has answered
-  /// none.
+  /// Returns the send time of the newest heartbeat that the node answered in this term, or nil if
+  /// it has answered none.
   func lastAnswer(of node: NodeID) -> Monotonic? {
     other(node).flatMap { $0.answered == .zero ? nil : $0.answered }
   }
 
-  /// Called after a stream that broke or was refused, for example by a full disk. The next snapshot
-  /// costs this leader a flush and a checkpoint, so the pause before it grows each time.
+  /// Records a snapshot stream that broke or was rejected, for example because of a full disk. Each
+  /// snapshot costs this leader a flush and a checkpoint, so the pause before the next one grows
+  /// each time.
   mutating func snapshotFailed(to node: NodeID, at now: Monotonic) {
     others[index(of: node)].pause.lengthen(at: now)
   }
@@ -153,8 +154,8 @@ struct Leadership: Sendable {
   /// When the leader next has to act without an input.
   var deadline: Monotonic {
     guard isReady else { return .distantFuture }
-    // Work in progress ends with an input of its own. An alarm in the past that nothing answers
-    // would ring again at once, and keep the event loop from everything else.
+    // Work in progress needs no alarm, because it ends with its own input. An overdue alarm that
+    // nothing handles would fire again immediately and starve the event loop.
     var next = tasksInProgress.contains(.time) ? Monotonic.distantFuture : wakeAt
     if !isRetentionRunning, !tasksInProgress.contains(.retention) {
       next = min(next, nextRetentionAt)
@@ -170,14 +171,15 @@ struct Leadership: Sendable {
   }
 }
 
-/// What a leader knows of another node.
+/// The information that a leader has about another node.
 private struct OtherNode: Sendable {
   let node: NodeID
-  /// How full its disk was when it last answered a heartbeat.
+  /// The node's disk level in its last heartbeat response.
   var level: DiskLevel?
-  /// When it last sent a message.
+  /// When the node last sent a message.
   var lastMessageAt: Monotonic?
-  /// When the newest heartbeat that it has answered was sent: it was alive after that.
+  /// The send time of the newest heartbeat that the node has answered. The node was alive after
+  /// that time.
   var answered = Monotonic.zero
   var pause = SnapshotBackoff()
 }
@@ -187,12 +189,12 @@ struct SnapshotBackoff: Sendable {
   static let first = TimeSpan.milliseconds(50)
   static let maximum = TimeSpan.seconds(2)
 
-  private var span = TimeSpan.zero
+  private var duration = TimeSpan.zero
   private(set) var end = Monotonic.zero
 
   /// Doubles the pause, from `first` up to `maximum`.
   mutating func lengthen(at now: Monotonic) {
-    span = min(max(span * 2, SnapshotBackoff.first), SnapshotBackoff.maximum)
-    end = now + span
+    duration = min(max(duration * 2, SnapshotBackoff.first), SnapshotBackoff.maximum)
+    end = now + duration
   }
 }

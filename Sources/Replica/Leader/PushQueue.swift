@@ -2,13 +2,16 @@ import DequeModule
 import StateMachine
 import Units
 
-/// Leases on their way to their sessions, in the order of their grants. So a worker that has
-/// received one has received all before it, which is what `lastGrant` means.
+/// The leases that are on their way to their sessions, in the order of their grants. A worker that
+/// has received a lease has therefore received all earlier ones, which is what `lastGrant` relies
+/// on.
 struct PushQueue: Sendable {
   enum State: Sendable {
-    /// Indirect, because a grant is large and most leases need no read.
+    /// The lease is being read. The case is indirect because a grant is large and most leases need
+    /// no read.
     indirect case reading(Grant)
-    /// Nil if the lease could not be read. It is skipped, and sent again when the session attaches.
+    /// The encoded lease, or nil if it could not be read. In that case it is skipped, and sent
+    /// again when the session attaches.
     case ready(Bytes?)
   }
 
@@ -17,7 +20,7 @@ struct PushQueue: Sendable {
     let epoch: UInt64
     let grantNumber: UInt64
     var state: State
-    /// How many of the following pushes have to be ready before this one leaves.
+    /// The number of following pushes that must be ready before this one is sent.
     fileprivate var followers = 0
 
     init(session: RecordID, epoch: UInt64, grant: Grant, lease: Bytes? = nil) {
@@ -31,7 +34,8 @@ struct PushQueue: Sendable {
   /// The index of the first push to a poll since `popReady` was last called.
   private var firstToPoll: Int?
 
-  /// Returns its number. A poll is answered once, so what one turn grants to polls leaves together.
+  /// Appends a push and returns its number. A poll gets only one response, so all grants of one
+  /// turn to polls are sent together.
   mutating func append(_ push: Push, isToPoll: Bool = false) -> UInt64 {
     if isToPoll, let firstToPoll {
       pushes[firstToPoll].followers = pushes.count - firstToPoll
@@ -48,7 +52,7 @@ struct PushQueue: Sendable {
     return grant
   }
 
-  /// Sets the encoded lease; nil if it is not to be sent after all.
+  /// Sets the encoded lease. Nil means that the lease should not be sent after all.
   mutating func finish(_ number: UInt64, _ lease: Bytes?) {
     guard number >= first, number - first < UInt64(pushes.count) else { return }
     pushes[Int(number - first)].state = .ready(lease)

@@ -1,8 +1,8 @@
 import Raft
 import Units
 
-/// The leader's clock. If it is off, the leader fires nothing and hands over to a voter whose clock
-/// is right.
+/// The leader's clock. If it is wrong, the leader fires no schedule and hands over to a voter whose
+/// clock is right.
 extension Replica {
   mutating func readClock() {
     var clock = leadership.clock
@@ -20,7 +20,8 @@ extension Replica {
       tolerance: limits.clockTolerance, age: limits.clockSampleAge)
   }
 
-  /// Tried again and again, because the voters with the right time may be down or behind at first.
+  /// Hands over leadership if this node's clock is wrong. This is retried, because the voters with
+  /// the right time may be down or behind at first.
   mutating func handOverIfClockIsOff() {
     guard isLeader, let since = leadership.clock.offSince, let reading = leadership.reading,
       !reading.isRight, now >= since + .seconds(1),
@@ -31,11 +32,11 @@ extension Replica {
     raftStep(.transferLeadership(to: successor))
   }
 
-  /// The voter with the longest log among those whose clocks are near the median. A voter with less
-  /// room on its disk does not count, because it would hand leadership back.
+  /// Returns the voter with the longest log among those whose clocks are near the median. A voter
+  /// with a worse disk level is skipped, because it would hand leadership back.
   private func successor(near median: Instant) -> NodeID? {
-    // Half the tolerance, so that the successor does not find its own clock off by a small
-    // difference between two measurements.
+    // Use half the tolerance, so that a small difference between two measurements does not make the
+    // successor find its own clock wrong.
     let maximum = TimeSpan(microseconds: limits.clockTolerance.microseconds / 2)
     var best: PeerStatus?
     for peer in raft.peers

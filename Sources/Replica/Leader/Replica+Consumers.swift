@@ -1,10 +1,10 @@
 import StateMachine
 import Units
 
-/// The leader gives events to the jobs of consumers and counts backlogs, one step at a time. Clients
-/// get their events through `Services`.
+/// The leader delivers events to the jobs of consumers and counts backlogs, one step at a time.
+/// Clients get their events through `Services`.
 extension Replica {
-  /// How often the leader looks for a step while entries come and none leads to one.
+  /// How often the leader looks for a step while entries arrive that do not lead to one.
   private static let consumerPoll = TimeSpan.milliseconds(10)
 
   mutating func continueConsumers() {

@@ -13,7 +13,8 @@ public struct SessionContact: Hashable, Sendable {
 }
 
 extension Replica {
-  /// Returns nil if the session does not exist, or if this replica is not a leader that has caught up.
+  /// Returns nil if the session does not exist, or if this replica is not a leader that has caught
+  /// up.
   public func contact(with id: RecordID) -> SessionContact? {
     guard isLeader, leadership.isReady, let index = leadership.sessions.index(of: id) else {
       return nil

@@ -2,11 +2,11 @@ import Raft
 import StateMachine
 import Units
 
-/// Gives up the sessions of silent workers, and their leases.
+/// Expires the sessions of silent workers, and their leases.
 extension Replica {
-  /// How long a session may be silent: its time to live, the grace for a kill, and the drift of two
-  /// clocks over both.
-  private var expirySpan: TimeSpan {
+  /// How long a session may be silent: its time to live, plus the grace period for a kill, plus the
+  /// drift between two clocks over both.
+  private var maxSilence: TimeSpan {
     let duration = TimeSpan.milliseconds(Int64(clamping: machine.settings.sessionTTL)) + killGrace
     return duration + max(.milliseconds(100), TimeSpan(microseconds: duration.microseconds / 100))
   }
@@ -29,7 +29,7 @@ extension Replica {
     }
     leadership.sessions.suspectedAt = nil
     leadership.sessions.isConfirming = true
-    // Try again then if the round fails or the loss is refused.
+    // Try again at that time if the round fails or the command is rejected.
     leadership.sessions.nextExpiry = now + .milliseconds(100)
     startRound(.sessionExpiry)
   }
@@ -48,7 +48,8 @@ extension Replica {
     }
   }
 
-  /// Repeated at each renewal until it is applied, because a proposal can be lost.
+  /// Records that a silent session is back. This is repeated at each renewal until it is applied,
+  /// because a proposal can be lost.
   mutating func endSilence(of session: RecordID) {
     guard machine.isSilent(session: session) else { return }
     var header = CommandHeader(.endSilence)
@@ -56,38 +57,41 @@ extension Replica {
     propose(Command(header, body: []), [])
   }
 
-  /// A session that outlives the loss of its short leases gets nothing until that loss is applied. It
-  /// might start an attempt that is being taken from it.
+  /// Whether the session is about to lose its short leases while it stays alive. It gets no work
+  /// until that loss is applied, because it might otherwise start an attempt that is being taken
+  /// from it.
   func isLosingLeases(_ index: Int) -> Bool {
     leadership.sessions[index].isLosingLeases && leadership.tasksInProgress.contains(.sessionExpiry)
   }
 
-  /// The silent sessions that have something to lose by now. Sets `nextExpiry`.
+  /// Returns the commands for the silent sessions that are now due to expire or lose leases. Sets
+  /// `nextExpiry`.
   private mutating func expiredSessions() -> [SessionLostCommand] {
     var expired: [SessionLostCommand] = []
-    for session in leadership.sessions.silent(for: expirySpan, at: now) {
+    for session in leadership.sessions.silent(for: maxSilence, at: now) {
       var command = SessionLostCommand(session: session, term: leadership.term)
-      let spans = machine.leases(of: session).map(\.withoutContact)
-      guard let shortest = spans.min(), spans.contains(where: { $0 > .zero }),
+      let durations = machine.leases(of: session).map(\.withoutContact)
+      guard let shortest = durations.min(), durations.contains(where: { $0 > .zero }),
         let index = leadership.sessions.index(of: session)
       else {
         expired.append(command)
         continue
       }
-      // The session may last for hours, and new grants to it would only be lost.
+      // Detach the session, because it may last for hours and new grants to it would only be lost.
       if leadership.sessions[index].isAttached {
         leadership.sessions.detach(session)
         effects.append(.sessionEnded(session: session, .notLeader(nil)))
       }
-      let silentSince = leadership.sessions[index].lastMessageAt + expirySpan
-      // Two clocks may drift apart by a hundredth.
+      let silentSince = leadership.sessions[index].lastMessageAt + maxSilence
+      // Allow for two clocks drifting apart by 1%.
       let overdue = TimeSpan(microseconds: (now - silentSince).microseconds / 101 * 100)
-      // The first command takes no lease yet. It records the silence, so that somebody is notified.
+      // The first command does not revoke a lease yet. It only records the silence, so that a
+      // notification can be sent.
       if overdue >= shortest || machine.version >= .v10 && !machine.isSilent(session: session) {
         command.overdue = max(overdue, .microseconds(1))
         expired.append(command)
       } else {
-        // Its leases may end earlier, by their timeouts.
+        // The session's leases may end earlier because of their timeouts.
         let wait = min(max(shortest - overdue, .milliseconds(10)), .seconds(1))
         leadership.sessions.nextExpiry = min(leadership.sessions.nextExpiry, now + wait)
       }

@@ -1,11 +1,12 @@
 import StateMachine
 import Units
 
-/// Grants ready executions to sessions with credit. Only one entry of grants is in flight at a time,
-/// so that nothing is granted twice.
+/// Grants ready executions to sessions with credit. Only one entry of grants is in flight at a
+/// time, so that nothing is granted twice.
 ///
 /// Hundreds of grants at once, and the results that follow them, keep all nodes busy for many
-/// milliseconds. While `spreadsBursts`, streams therefore get a few in each entry, and pause after it.
+/// milliseconds. While `spreadsBursts` is true, streams therefore get only a few grants per entry,
+/// and pause after each entry.
 extension Replica {
   mutating func grant() {
     guard isLeader,
@@ -13,7 +14,7 @@ extension Replica {
       leadership.sessions.attached > 0
     else { return }
     let spreads = spreadsBursts
-    // In a fixed order all parts of a burst would go to the first few sessions.
+    // Rotate the sessions, because in a fixed order all parts of a burst would go to the first few.
     let takesTurns = spreads && pacing.isInBurst(at: now)
     var pairs = machine.readyWork(
       for: &leadership.sessions.free, limit: limits.batchCommands, takesTurns: takesTurns)
@@ -30,8 +31,9 @@ extension Replica {
     propose(Command(CommandHeader(.grant), body: GrantCommand(pairs: pairs).encoded()), .grants)
   }
 
-  /// Removes the pairs that have to wait. They were matched all the same, so that work of a lower
-  /// priority does not take their places in a queue. A poll is answered once, and gets all of its own.
+  /// Removes the pairs that have to wait. They were matched anyway, so that work of a lower
+  /// priority does not use their share of a queue's capacity. A poll gets only one response, so it
+  /// keeps all of its pairs.
   private mutating func holdBack(_ pairs: inout [GrantCommand.Pair]) {
     var room = limits.pacing.grants
     pairs = pairs.filter { pair in
@@ -49,7 +51,7 @@ extension Replica {
     leadership.areGrantsSpread = room < 0
   }
 
-  /// The entry of grants is applied. A session whose grant had no effect gets its credit back.
+  /// Finishes an applied entry of grants. A session whose grant had no effect gets its credit back.
   mutating func endGrants() {
     guard isLeader else { return }
     for pair in leadership.granting {

@@ -1,14 +1,15 @@
 import StateMachine
 public import Units
 
-/// Finds workers that have free capacity and request no work. A healthy worker requests work at
-/// once, so the others are reported to operators.
+/// Finds workers that have free capacity but request no work. A healthy worker requests work
+/// immediately, so these workers are reported to operators.
 extension Replica {
   private static let idleCheckInterval = TimeSpan.seconds(1)
-  /// Shorter spans are the pause between two polls, or a reconnect.
+  /// The minimum idle time to report. Anything shorter may be the pause between two polls, or a
+  /// reconnect.
   private static let minIdleDuration = TimeSpan.seconds(5)
 
-  /// O(sessions), once a second.
+  /// Updates which workers are idle. This takes O(sessions) and runs once a second.
   mutating func watchIdleWorkers() {
     guard now >= leadership.sessions.idleCheckAt else { return }
     leadership.sessions.idleCheckAt = now + Replica.idleCheckInterval
@@ -21,27 +22,28 @@ extension Replica {
     }
   }
 
-  /// Workers that are silent for longer than a session lasts, and keep theirs only for attempts with
-  /// `without_contact`. Empty on other nodes than the leader.
+  /// The workers that have been silent for longer than a session's time to live, and whose session
+  /// survives only because of attempts with `without_contact`. Empty unless this node is the
+  /// leader.
   public var silentWorkers: [(session: RecordID, name: String, span: TimeSpan)] {
     guard isLeader, leadership.isReady else { return [] }
     return leadership.sessions.sessions.compactMap { session in
-      let span = now - session.lastMessageAt
-      guard span > machine.settings.ttl,
+      let silence = now - session.lastMessageAt
+      guard silence > machine.settings.ttl,
         machine.leases(of: session.id).contains(where: { $0.withoutContact > .zero })
       else { return nil }
-      return (session.id, machine.session(session.id)?.name ?? "", span)
+      return (session.id, machine.session(session.id)?.name ?? "", silence)
     }
   }
 
-  /// Idle workers as this leader sees them; empty on other nodes.
+  /// The idle workers as this leader sees them. Empty on other nodes.
   public var idleWorkers: [(session: RecordID, name: String, span: TimeSpan)] {
     guard isLeader, leadership.isReady else { return [] }
     return leadership.sessions.sessions.compactMap { session in
       guard let since = session.idleSince, now - since >= Replica.minIdleDuration else {
         return nil
       }
-      // The session of a worker that is gone lasts for a while, and requests nothing either.
+      // Skip a worker that is gone. Its session lasts for a while, and also requests nothing.
       guard session.isAttached || session.lastMessageAt > since else { return nil }
       return (session.id, machine.session(session.id)?.name ?? "", now - since)
     }

@@ -4,7 +4,7 @@ import Scheduler
 import StateMachine
 import Units
 
-/// What a node does because it leads.
+/// The work that a node does as the leader.
 extension Replica {
   // MARK: Gaining and losing leadership
 
@@ -41,8 +41,8 @@ extension Replica {
     snapshots.wanted.removeAll()
   }
 
-  /// The term's first entry is applied, so the state includes everything that was ever
-  /// acknowledged.
+  /// Called when the term's first entry is applied, at which point the state includes everything
+  /// that was ever acknowledged.
   mutating func becameReady() {
     leadership.isReady = true
     let earlyMessages = leadership.earlyMessages
@@ -61,7 +61,7 @@ extension Replica {
     }
   }
 
-  /// An injected bug for tests: leaves out what fell due before.
+  /// An injected bug for tests, which skips the scheduled times before this leader's term.
   private mutating func skipMissed(_ time: Instant) {
     leadership.hasSkipped = true
     for schedule in machine.allSchedules {
@@ -75,8 +75,8 @@ extension Replica {
 
   // MARK: Every turn
 
-  /// Whether this leader may propose what is due by itself. Without it, work that is due must set
-  /// no alarm, which would ring again at once.
+  /// Whether this leader may propose its own scheduled work. While it may not, due work must not
+  /// set an alarm, which would fire again immediately.
   var mayProposeOwnWork: Bool { space.bound < .critical && !digests.isDisputed }
 
   mutating func lead() {
@@ -102,19 +102,19 @@ extension Replica {
     push()
   }
 
-  /// Whether a voter could take over: it answers and has caught up.
+  /// Whether a voter could take over, because it is responding and has caught up.
   func mayTakeOver(_ peer: PeerStatus) -> Bool {
     peer.isVoter && peer.isActive && peer.id != identity.node
       && peer.match.advanced(by: limits.raft.catchUpEntries) >= raft.commitIndex
   }
 
-  /// Runs the scheduler for due times, delays and deadlines.
+  /// Runs the scheduler for scheduled times, delays and deadlines.
   private mutating func runScheduler() {
     guard isLeader,
       !leadership.tasksInProgress.contains(.time) || mutations.contains(.schedulesAhead)
     else { return }
     guard let reading = leadership.reading else {
-      // Without clock samples there is no time to compare with: check again soon.
+      // Without clock samples there is no time to compare with, so check again soon.
       leadership.wakeAt = now + .milliseconds(20)
       return
     }
@@ -143,12 +143,13 @@ extension Replica {
     leadership.lastCommands = decisions.commands
     leadership.wakeAt = now
     for (index, command) in decisions.commands.enumerated() {
-      // Commands are applied in order, so the end of the last one is the end of all.
+      // Commands are applied in order, so the task ends with the last one.
       propose(command, index == decisions.commands.count - 1 ? .time : [])
     }
   }
 
-  /// Waits at least a millisecond. What is due and could not be done is checked again after 20 ms.
+  /// Sets the next wake-up, at least a millisecond from now. Work that is due but could not be done
+  /// is checked again after 20 ms.
   private mutating func setWakeUp(_ time: Instant?, _ stamp: Instant) {
     guard let time else {
       leadership.wakeAt = .distantFuture

@@ -2,10 +2,10 @@ import Scheduler
 import StateMachine
 import Units
 
-/// The leader continues the operations in turn, one step at a time. All that it needs is in the
-/// state, so that the next leader continues where this one has ended.
+/// The leader advances the operations in turn, one step at a time. Everything that it needs is in
+/// the replicated state, so the next leader can continue where this one stopped.
 extension Replica {
-  /// How soon operations that all have to wait are looked at again.
+  /// How soon to check again if all operations are waiting.
   private static let operationPoll = TimeSpan.milliseconds(20)
 
   mutating func continueOperations() {

@@ -1,7 +1,8 @@
 import StateMachine
 import Units
 
-/// Drives `RetentionPlanner`: one step at a time, each after the last one is applied.
+/// Drives `RetentionPlanner` one step at a time. Each step begins after the previous one is
+/// applied.
 extension Replica {
   mutating func retain() {
     guard isLeader, !leadership.isRetentionRunning,
@@ -9,7 +10,8 @@ extension Replica {
       now >= leadership.nextRetentionAt || RetentionPlanner.isUrgent(machine)
     else { return }
     leadership.nextRetentionAt = now + limits.retentionInterval
-    // A quiet cluster stamps no entries, so ages go by the clock, unless the other voters' differ.
+    // An idle cluster stamps no entries, so ages are measured by this node's clock, unless it
+    // disagrees with the other voters' clocks.
     let time = leadership.reading?.isRight == true ? stampTime() : machine.time
     guard let step = leadership.retention.begin(machine, now: time) else { return }
     leadership.isRetentionRunning = true

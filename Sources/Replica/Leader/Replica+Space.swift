@@ -3,30 +3,31 @@ import Raft
 import StateMachine
 public import Units
 
-/// How full disks are, as far as this node knows.
+/// The disk levels that this node knows.
 struct DiskLevels: Sendable {
   /// The level of this node's disk.
   var level = DiskLevel.normal
-  /// On a leader: the level that a majority of the voters has, or a better one.
+  /// On a leader, the best level that a majority of the voters reaches.
   var common = DiskLevel.normal
-  /// The level that restricts a leader: that of its own disk or of a majority, whichever is worse.
+  /// The level that restricts a leader, which is the worse of its own level and the majority's.
   var bound: DiskLevel { max(level, common) }
-  /// Bytes of entries accepted from the leader since this node's disk became critical.
+  /// The bytes of entries accepted from the leader since this node's disk became critical.
   var acceptedBytes = 0
 }
 
-/// Handles full disks. Below the first threshold of free space a leader refuses commands that make
-/// the state grow, fires nothing, and hands over to a voter with more room; commands that end,
-/// delete or release something still work. Below the second it proposes nothing, and a follower
-/// accepts only the little that a new leader needs. Reads, renewals, votes, membership changes and
-/// compaction continue.
+/// Handles full disks. Below the first threshold of free space, a leader rejects commands that make
+/// the state grow, fires no schedule, and hands over to a voter with more free space. Commands that
+/// end, delete or release something still work. Below the second threshold, the leader proposes
+/// nothing, and a follower accepts only the few entries that a new leader needs. Reads, renewals,
+/// votes, membership changes and compaction continue.
 extension Replica {
   /// How full this node's disk is, as last reported.
   public var diskLevel: DiskLevel { space.level }
 
   mutating func disk(_ level: DiskLevel) {
     guard level != space.level else { return }
-    // Wait for the levels of the other disks first: usually all fill up at the same time.
+    // Wait for the levels of the other disks first, because they usually all fill up at the same
+    // time.
     if level > space.level { leadership.spaceHandoverAt = now + limits.raft.heartbeat * 4 }
     space.level = level
     space.acceptedBytes = 0
@@ -39,7 +40,7 @@ extension Replica {
     voter == identity.node ? space.level : leadership.level(of: voter) ?? .normal
   }
 
-  /// Finds out whether a majority of the voters has room. Called in every turn of a leader.
+  /// Updates the level that a majority of the voters reaches. Called in every turn of a leader.
   mutating func updateCommonDiskLevel() {
     guard space.level > .normal || leadership.knowsOfFullDisks else {
       space.common = .normal
@@ -50,7 +51,8 @@ extension Replica {
     space.common = levels.isEmpty ? .normal : levels[levels.count / 2]
   }
 
-  /// Tried again and again, because a voter with more room may be down or behind at first.
+  /// Hands over leadership if this node's disk is filling up. This is retried, because a voter with
+  /// more free space may be down or behind at first.
   mutating func handOverIfDiskIsFull() {
     guard isLeader, space.level > .normal, now >= leadership.spaceHandoverAt else { return }
     var best: PeerStatus?
@@ -64,24 +66,29 @@ extension Replica {
     raftStep(.transferLeadership(to: best.id))
   }
 
-  /// Why the command is refused for lack of disk space; nil if it is accepted.
+  /// Returns the failure for a command that is rejected for lack of disk space, or nil if the
+  /// command is accepted.
   func spaceFailure(for command: Command) -> Failure? {
     guard space.bound == .critical || space.bound == .low && command.header.kind.has(.grows) else {
       return nil
     }
     let what =
       space.bound == .critical
-      ? "is full: nothing is written until there is room. Make some on its file system; retention "
-        + "goes on by itself as far as the reserve allows, and so do reads"
-      : "is nearly full: what makes the state grow is refused until there is room. Make some on its "
-        + "file system, or end and delete what is not needed, which goes on"
+      ? """
+      is full, so all writes are rejected: free up space on that file system; reads continue, \
+      and so does retention while the reserve lasts
+      """
+      : """
+      is nearly full, so writes that add data are rejected: free up space on that file \
+      system, or cancel and delete what you no longer need
+      """
     return Failure(
       .resourceExhausted, .diskFull, "the disk of \(fullNodes) \(what)",
-      // If only this node's disk is full, another node leads in a moment.
+      // If only this node's disk is full, another node will take over shortly.
       retryAfter: space.common == .normal ? .milliseconds(250) : .seconds(2))
   }
 
-  /// The voters whose disks restrict this leader: `n1, n3`.
+  /// The names of the voters whose disks restrict this leader, such as `n1, n3`.
   private var fullNodes: String {
     let voters = raft.configuration.configuration.voters.map(\.id).filter {
       level(of: $0) >= space.bound
@@ -93,7 +100,7 @@ extension Replica {
   }
 
   /// Whether a follower accepts these entries. On a critical disk it accepts only as much as a new
-  /// leader needs to reach its first entry; the leader sends the rest again when there is room.
+  /// leader needs to reach its first entry. The leader resends the rest when space is available.
   mutating func hasRoom(for payloads: [Bytes]) -> Bool {
     guard space.level == .critical else { return true }
     let bytes = payloads.reduce(0) { $0 + $1.count }
@@ -104,7 +111,7 @@ extension Replica {
     return true
   }
 
-  /// How much log is kept behind a flush: less on a disk with little room.
+  /// The amount of log that is kept behind a flush, which shrinks as the disk fills up.
   var tail: (entries: Int, bytes: UInt64) {
     switch space.level {
     case .normal: (limits.tailEntries, limits.tailBytes.rawValue)
@@ -113,7 +120,8 @@ extension Replica {
     }
   }
 
-  /// The longest time between flushes of the state: the log cannot be compacted before a flush.
+  /// The maximum time between flushes of the state. It is shorter on a full disk, because the log
+  /// cannot be compacted before a flush.
   var flushAge: TimeSpan {
     space.level == .normal ? limits.flushAge : min(limits.flushAge, .seconds(2))
   }

@@ -3,7 +3,7 @@ import Raft
 import StateMachine
 import Units
 
-/// Worker sessions on their leader: credits and the leases that are sent to them.
+/// Manages worker sessions on the leader: their credits, and the leases that are sent to them.
 extension Replica {
   // MARK: Messages from workers
 
@@ -28,7 +28,7 @@ extension Replica {
     leadership.sessions[index].isPoll = isPoll
     leadership.sessions[index].lastMessageAt = now
     returnUndelivered(session, lastGrant: lastGrant, held: held)
-    // Send again what was granted after the last grant that arrived.
+    // Resend the grants after the last one that the worker received.
     let known = Set(held)
     for lease in machine.leases(of: session) {
       if lease.number > lastGrant, !known.contains(lease.token),
@@ -92,14 +92,14 @@ extension Replica {
     reads.renewals.append((id, session))
   }
 
-  /// A quorum confirmed this leader after the renewal had arrived.
+  /// Completes a renewal. A quorum has confirmed this leader since the renewal arrived.
   mutating func finish(_ id: RenewalID, of session: RecordID) {
-    let place = leadership.isReady ? leadership.sessions.index(of: session) : nil
-    effects.append(.renewed(id, place.map { !isLosingLeases($0) } ?? false))
+    let index = leadership.isReady ? leadership.sessions.index(of: session) : nil
+    effects.append(.renewed(id, index.map { !isLosingLeases($0) } ?? false))
   }
 
-  /// Returns grants that never reached the worker and never will. If that is not possible now, the
-  /// next renewal does it.
+  /// Takes back the grants that never reached the worker and never will. If that is not possible
+  /// now, the next renewal does it.
   private mutating func returnUndelivered(_ session: RecordID, lastGrant: UInt64, held: [RecordID])
   {
     guard mayProposeOwnWork else { return }
@@ -114,9 +114,9 @@ extension Replica {
     .milliseconds(Int64(clamping: machine.settings.killGrace))
   }
 
-  // MARK: Notices from apply
+  // MARK: Effects of apply
 
-  /// Reports a change to the session concerned, whether its entry is from this term or an earlier
+  /// Reports a change to the affected session, whether the entry is from this term or an earlier
   /// one.
   mutating func act(on leaderEffect: LeaderEffect) {
     switch leaderEffect {
@@ -149,7 +149,7 @@ extension Replica {
     return leadership.sessions[index].isAttached
   }
 
-  // MARK: Leases on their way
+  // MARK: Sending leases
 
   private mutating func push(_ grant: Grant) {
     guard isLeader, let index = leadership.sessions.index(of: grant.session),
@@ -177,8 +177,8 @@ extension Replica {
     read(grant.payloadReads.map { .get($0) }, .lease(term: leadership.term, number))
   }
 
-  /// Reads the first records of the leases that this turn granted, several at a time: the way to
-  /// the thread that reads the store and back takes longer than the reading.
+  /// Reads the first records of the leases that this turn granted. They are batched, because the
+  /// round trip to the store's reader thread takes longer than the read itself.
   mutating func readPushes() {
     guard !leadership.unreadPushes.isEmpty else { return }
     var unread = leadership.unreadPushes[...]
@@ -190,7 +190,7 @@ extension Replica {
     }
   }
 
-  /// Completes leases from their first records. Those that need others are read again.
+  /// Completes leases from their first records. Leases that need further records are read again.
   mutating func finishPushes(_ numbers: [UInt64], of term: Term, _ records: [[StoreRecord]]) {
     guard isLeader, leadership.term == term else { return }
     for (number, found) in zip(numbers, records) {
@@ -204,7 +204,8 @@ extension Replica {
     push()
   }
 
-  /// Ignores what was read for an earlier term, in which the same number meant another grant.
+  /// Completes a lease. Results from an earlier term are ignored, because the same number meant a
+  /// different grant then.
   mutating func finishPush(_ number: UInt64, of term: Term, _ records: [[StoreRecord]]) {
     guard isLeader, leadership.term == term, let grant = leadership.pushes.grant(number) else {
       return

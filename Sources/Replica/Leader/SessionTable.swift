@@ -1,31 +1,32 @@
 import StateMachine
 import Units
 
-/// A session's data on its leader; none of it is replicated.
+/// The leader's data about a session. None of it is replicated.
 struct TrackedSession: Sendable {
   var id: RecordID
-  /// When its worker last sent a message.
+  /// When the session's worker last sent a message.
   var lastMessageAt: Monotonic
   /// Whether a stream or poll is attached that can receive leases.
   var isAttached = false
   var isPoll = false
-  /// Grows with every attachment, so that a push begun for an earlier one is dropped.
+  /// Increases with every attachment, so that a push that began for an earlier attachment is
+  /// dropped.
   var epoch: UInt64 = 0
-  /// Grants to it that are proposed and not applied.
+  /// The number of grants to this session that are proposed but not yet applied.
   var inFlight = 0
-  /// Until then it gets no grants, because it has had a part of a burst.
+  /// The session gets no grants until this time, because it has just received part of a burst.
   var pausesUntil = Monotonic.zero
-  /// Since when it has had free capacity and has requested no work.
+  /// The time since which the session has had free capacity without requesting work.
   var idleSince: Monotonic?
-  /// Whether the loss of some of its leases was proposed since it was last attached.
+  /// Whether the loss of some of the session's leases has been proposed since it last attached.
   var isLosingLeases = false
 }
 
-/// The sessions of the state, by id, with what their leader knows of them.
+/// The sessions in the state, sorted by id, with the leader's data about them.
 struct SessionTable: Sendable {
   private(set) var sessions: [TrackedSession] = []
   private(set) var attached = 0
-  /// Only attached sessions have credits.
+  /// The credits of the sessions. Only attached sessions have any.
   var free = FreeSessions()
   /// No session expires before this time.
   var nextExpiry = Monotonic.zero
@@ -55,9 +56,9 @@ struct SessionTable: Sendable {
     return low
   }
 
-  subscript(place: Int) -> TrackedSession {
-    _read { yield sessions[place] }
-    _modify { yield &sessions[place] }
+  subscript(index: Int) -> TrackedSession {
+    _read { yield sessions[index] }
+    _modify { yield &sessions[index] }
   }
 
   mutating func insert(_ id: RecordID, at now: Monotonic) {
@@ -67,7 +68,7 @@ struct SessionTable: Sendable {
     nextExpiry = .zero
   }
 
-  /// Returns whether it was attached.
+  /// Removes a session, and returns whether it was attached.
   mutating func remove(_ id: RecordID) -> Bool {
     guard let index = index(of: id) else { return false }
     if sessions[index].isAttached { attached -= 1 }
@@ -90,7 +91,8 @@ struct SessionTable: Sendable {
     free[credits: sessions[index].id] = 0
   }
 
-  /// The sessions that sent nothing for `span`; sets `nextExpiry`. O(sessions), but rarely called.
+  /// Returns the sessions that have sent nothing for `duration`, and sets `nextExpiry`. This takes
+  /// O(sessions), but is rarely called.
   mutating func silent(for duration: TimeSpan, at now: Monotonic) -> [RecordID] {
     var found: [RecordID] = []
     var next = Monotonic.distantFuture

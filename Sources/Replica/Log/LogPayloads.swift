@@ -2,13 +2,14 @@ import DequeModule
 import Raft
 import Units
 
-/// Payloads: those in memory, those being read from the log, and the requests that wait for them.
+/// Tracks entry payloads: those in memory, those being read from the log, and the requests that
+/// wait for them.
 struct LogPayloads: Sendable {
-  /// Why the log is read.
+  /// The purpose of a log read.
   enum Reader: Hashable, Sendable {
     case apply
     case peer(NodeID)
-    /// For a member whose disk lost them.
+    /// The entries are read for a member whose disk lost them.
     case repair(NodeID)
   }
 
@@ -16,7 +17,7 @@ struct LogPayloads: Sendable {
   struct DelayedAppends: Sendable {
     var peer: NodeID
     var requests: Deque<Message> = []
-    /// The payloads of the first request, as far as they were read.
+    /// The payloads of the first request that have been read so far.
     var payloads: [Bytes] = []
   }
 
@@ -29,7 +30,7 @@ struct LogPayloads: Sendable {
   /// Entries read from the log for apply, in order.
   var replay: Deque<LoggedEntry> = []
   var delayed: [DelayedAppends] = []
-  /// Reads in progress; a few at most, one for apply and one for each peer.
+  /// The reads in progress. There are only a few: one for apply and one for each peer.
   private var readers: [(id: LogReadID, reader: Reader)] = []
   private var lastRead: UInt64 = 0
 
@@ -43,7 +44,7 @@ struct LogPayloads: Sendable {
 
   func isReading(_ reader: Reader) -> Bool { readers.contains { $0.reader == reader } }
 
-  /// Returns nil for a read whose result is not needed any more.
+  /// Ends a read and returns its purpose, or nil if its result is no longer needed.
   mutating func endRead(_ id: LogReadID) -> Reader? {
     guard let index = readers.firstIndex(where: { $0.id == id }) else { return nil }
     return readers.remove(at: index).reader

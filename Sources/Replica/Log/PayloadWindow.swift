@@ -3,7 +3,7 @@ import Units
 
 /// The payloads of the newest entries, without a gap up to the end of the log.
 struct PayloadWindow: Sendable {
-  /// The entry of the first payload, or the next entry if there is none.
+  /// The index of the first payload, or of the next entry if the window is empty.
   private(set) var first: LogIndex
   private var payloads: Deque<Bytes> = []
   private(set) var bytes = 0
@@ -23,13 +23,14 @@ struct PayloadWindow: Sendable {
     payloads.append(payload)
   }
 
-  /// Drops the payloads from `index` on, because their entries are void.
+  /// Drops the payloads from `index` on, because their entries were truncated.
   mutating func truncate(from index: LogIndex) {
     while next > index, let last = payloads.popLast() { bytes -= last.count }
     if payloads.isEmpty { first = min(first, index) }
   }
 
-  /// Drops the oldest payloads until `limit` bytes are left, but none above `index`.
+  /// Drops the oldest payloads until at most `limit` bytes are left, but never a payload above
+  /// `index`.
   mutating func evict(to limit: Int, upTo index: LogIndex) {
     while bytes > limit, first <= index, let oldest = payloads.popFirst() {
       bytes -= oldest.count

@@ -3,7 +3,7 @@ import Raft
 import StateMachine
 import Units
 
-/// Carries out what the Raft core requests.
+/// Carries out the effects of the Raft core.
 extension Replica {
   mutating func run(_ effect: Effect) {
     switch effect {
@@ -69,7 +69,8 @@ extension Replica {
         } else {
           let offset = entry.index.distance(from: log.incomingFirst)
           precondition(
-            log.incoming.indices.contains(offset), "entry \(entry.index) came without its payload")
+            log.incoming.indices.contains(offset),
+            "entry \(entry.index) arrived without its payload")
           payload = log.incoming[offset]
         }
       }
@@ -100,7 +101,8 @@ extension Replica {
     }
   }
 
-  /// The payloads of a request, the first of which are `known`; nil if one is not in memory.
+  /// Returns the payloads of a request, starting with `known`, or nil if any of the others is not
+  /// in memory.
   private func gather(_ request: AppendRequest, from known: [Bytes]) -> [Bytes]? {
     var payloads = known
     payloads.reserveCapacity(request.entries.count)
@@ -154,7 +156,8 @@ extension Replica {
     switch log.endRead(id) {
     case nil: return
     case .apply?:
-      // Nil if a snapshot compacted the log meanwhile; apply then asks again for what it needs.
+      // The result is nil if a snapshot compacted the log in the meantime. Apply then requests what
+      // it needs again.
       if let entries { log.replay.append(contentsOf: entries) }
     case .peer(let peer)?:
       guard let index = log.delayed.firstIndex(where: { $0.peer == peer }) else { return }
@@ -167,7 +170,8 @@ extension Replica {
     }
   }
 
-  /// Returns false if the log has other entries than the request, or none.
+  /// Adds the payloads to the delayed request. Returns false if the log has no entries, or
+  /// different ones than the request.
   private mutating func addPayloads(of entries: [LoggedEntry], forPeer index: Int) -> Bool {
     guard !entries.isEmpty, let message = log.delayed[index].requests.first,
       case .appendRequest(let request) = message.body
@@ -197,7 +201,8 @@ extension Replica {
     store.isCompacting = false
     guard index <= raft.last.index else { return }
     raftStep(.logCompacted(upTo: index))
-    // Compact what was flushed meanwhile: if nothing more is written, no later flush would do it.
+    // Compact what was flushed in the meantime. If nothing more is written, no later flush would
+    // trigger that.
     compactLog()
   }
 }

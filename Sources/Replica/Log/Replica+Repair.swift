@@ -1,14 +1,15 @@
 import Raft
 import Units
 
-/// Fetches bodies of entries that this node's disk lost. It asks one member after the other, not
-/// only the leader: a body that matches the header's checksum is right wherever it comes from.
+/// Fetches the bodies of entries that this node's disk lost. It asks all members in turn, not only
+/// the leader, because a body that matches the header's checksum is correct regardless of its
+/// source.
 struct Repair: Sendable {
-  /// The checksums of the bodies from their entries' headers, by index.
+  /// Maps the index of each damaged entry to the checksum in its header.
   var checksums: [LogIndex: UInt32]
-  /// Counts the requests, which go to the other members in turn.
+  /// The number of requests so far, which selects the member to ask next.
   private var turn = 0
-  /// When the next member may get a request.
+  /// The earliest time for the next request.
   private(set) var deadline = Monotonic.zero
   /// Whether repaired bodies are being written to disk.
   var isWriting = false
@@ -26,7 +27,7 @@ struct Repair: Sendable {
 }
 
 extension Replica {
-  /// The most entries that one request names.
+  /// The maximum number of entries in one request.
   package static let repairRequestLimit = 64
 
   mutating func requestRepairs() {
@@ -38,7 +39,7 @@ extension Replica {
       guard let term = raft.term(at: index) else { continue }
       wanted.append(LogPosition(term: term, index: index))
     }
-    precondition(!wanted.isEmpty, "damage at \(first), which is not in the log")
+    precondition(!wanted.isEmpty, "the damaged entry \(first) is not in the log")
     effects.append(.requestEntries(wanted, of: peer))
   }
 
@@ -46,7 +47,8 @@ extension Replica {
     raft.firstDamaged == nil || repair.isWriting ? .distantFuture : repair.deadline
   }
 
-  /// Answers with the first run of consecutive entries that this node has, durable and undamaged.
+  /// Responds with the first run of consecutive entries that are durable and undamaged on this
+  /// node.
   mutating func entriesWanted(_ positions: [LogPosition], by peer: NodeID) {
     guard raft.configuration.configuration.member(peer) != nil, !snapshots.isInstalling,
       !log.isReading(.repair(peer))
@@ -85,7 +87,7 @@ extension Replica {
     effects.append(.repair(good))
   }
 
-  /// After an answer without usable bodies, the next member is asked after this pause.
+  /// The time at which the next member is asked after a response without usable bodies.
   private var nextRound: Monotonic { now + .milliseconds(20) }
 
   mutating func repaired(_ indexes: [LogIndex]) {

@@ -1,12 +1,12 @@
 import Units
 
-/// Tells a light load from a heavy one. Under a light load a call waits mostly for the bursts of other
-/// work, which is therefore done in small pieces. Under a heavy one large pieces cost less, and every
-/// call gains from that.
+/// Distinguishes light load from heavy load. Under light load, a call mostly waits for bursts of
+/// other work, so that work is done in small pieces. Under heavy load, large pieces are more
+/// efficient, which benefits every call.
 struct LoadGauge: Sendable {
   static let window = TimeSpan.milliseconds(250)
 
-  /// Commands in one window from which on the load is heavy.
+  /// The number of commands in one window at which the load counts as heavy.
   private let threshold: Int
   private var windowEnd = Monotonic.zero
   private var commands = 0
@@ -20,11 +20,12 @@ struct LoadGauge: Sendable {
     if now >= windowEnd { (windowEnd, commands) = (now + LoadGauge.window, 0) }
     commands += count
     guard commands >= threshold else { return }
-    // Through the next window, which needs its time to fill.
+    // Stay heavy through the next window, which needs time to fill.
     heavyUntil = windowEnd + LoadGauge.window
   }
 
-  /// For work that was held back, and so has not shown in the count.
+  /// Marks the load as heavy because of work that was held back and is therefore missing from the
+  /// count.
   mutating func markHeavy(at now: Monotonic) { add(commands: threshold, at: now) }
 
   func isHeavy(at now: Monotonic) -> Bool { now < heavyUntil }

@@ -1,22 +1,23 @@
 import StateMachine
 import Units
 
-/// A layer's entries of one kind of key. Most keys arrive in ascending order, and cost one comparison
-/// and an append. The others are found by hash until their order is needed.
+/// A layer's entries for one kind of key. Most keys arrive in ascending order, and cost one
+/// comparison and an append. The others are found by hash until their order is needed.
 struct KeyGroup: Sendable {
-  /// The first byte of its keys.
+  /// The first byte of the group's keys.
   let kind: UInt8
   private(set) var sorted: [OverlayEntry] = []
-  /// All of these come before the last of `sorted`.
+  /// The entries that arrived out of order. All of them sort before the last entry of `sorted`.
   private var unsorted: [OverlayEntry] = []
   private var unsortedByKey = KeyTable()
-  /// In `sorted`. Executions mostly start and end in the order of their ids, so the next one follows.
+  /// The index in `sorted` of the last replaced entry. Executions mostly start and end in the order
+  /// of their ids, so the next replacement is usually the following entry.
   private var lastReplaced = 0
 
   init(kind: UInt8) { self.kind = kind }
 
-  /// Returns the entry whose row `entry` has replaced; nil for a new key. A fresh entry stays fresh,
-  /// because the store never had the value that is replaced.
+  /// Adds or replaces an entry. Returns the entry whose row was replaced, or nil for a new key. A
+  /// fresh entry stays fresh, because the store never had the replaced value.
   @inline(__always)
   mutating func put(_ entry: OverlayEntry, _ key: OverlayKey, _ arenas: [ByteArena])
     -> OverlayEntry?
@@ -51,13 +52,13 @@ struct KeyGroup: Sendable {
   }
 
   private func sortedIndex(of key: OverlayKey, _ arenas: [ByteArena]) -> Int? {
-    // Retention deletes keys that are far older than all others.
+    // Fast path for retention, which deletes keys that are far older than all others.
     guard !sorted.isEmpty, sorted[0].compare(with: key, arenas) <= 0 else { return nil }
     let index = lowerBound(key, arenas)
     return index < sorted.count && sorted[index].compare(with: key, arenas) == 0 ? index : nil
   }
 
-  /// The index in `sorted` of the first entry at or after `key`.
+  /// Returns the index in `sorted` of the first entry at or after `key`.
   func lowerBound(_ key: OverlayKey, _ arenas: [ByteArena]) -> Int {
     var (low, high) = (0, sorted.count)
     while low < high {
@@ -67,7 +68,8 @@ struct KeyGroup: Sendable {
     return low
   }
 
-  /// Moves all entries into `sorted`. O(n log n) in what came out of order, O(n) in the rest.
+  /// Moves all entries into `sorted`. This takes O(n log n) for the unsorted entries and O(n) for
+  /// the rest.
   mutating func sort(_ arenas: [ByteArena]) {
     guard !unsorted.isEmpty else { return }
     unsorted.sort { $0.isBefore($1, arenas) }

@@ -14,12 +14,12 @@ struct Overlay: Sendable {
 
   init() {}
 
-  /// Changes collected since the last `freeze`, including those that will not be written.
+  /// The number of changes since the last `freeze`, including those that will not be written.
   var count: Int { active.count }
   var bytes: Int { active.bytes }
   var isEmpty: Bool { active.count == 0 }
   var isFrozen: Bool { frozen != nil }
-  /// Changes of both layers.
+  /// The number of changes in the active and the frozen layer.
   var total: Int { active.count + (frozen?.count ?? 0) }
 
   mutating func put(_ changes: ChangeList) { active.put(changes) }
@@ -28,31 +28,31 @@ struct Overlay: Sendable {
   ///
   /// - Precondition: no layer is frozen.
   mutating func freeze() -> OverlayLayer {
-    precondition(frozen == nil, "a layer is frozen: it has to be written first")
+    precondition(frozen == nil, "the frozen layer must be written before another is frozen")
     var layer = OverlayLayer()
     swap(&layer, &active)
     frozen = layer
     return layer
   }
 
-  /// Called when the store has the frozen layer.
+  /// Records that the frozen layer has been written to the store.
   mutating func markWritten() {
     written = frozen
     frozen = nil
   }
 
-  /// Drops everything, because another store replaced the one below.
+  /// Drops all layers, because the underlying store has been replaced.
   mutating func removeAll() {
     active = OverlayLayer()
     frozen = nil
     written = nil
   }
 
-  /// What the overlay knows of a key.
+  /// The overlay's knowledge of a key.
   enum Known: Hashable, Sendable {
     case value(Bytes)
     case deleted
-    /// Ask the store.
+    /// The overlay does not have the key, so the store must be read.
     case unknown
   }
 
@@ -64,14 +64,14 @@ struct Overlay: Sendable {
     return written?.get(key) ?? .unknown
   }
 
-  /// An entry of a scan. Nil means that the key was deleted, and hides the store's record.
+  /// An entry of a scan. A nil value means that the key was deleted, and hides the store's record.
   struct Item: Hashable, Sendable {
     var key: Bytes
     var value: Bytes?
   }
 
-  /// The entries of a range, from its lower end or, if `reversed`, from its upper end. Ends once
-  /// `limit` values are found.
+  /// Returns the entries of a range, starting at its lower end or, if `reversed`, at its upper end.
+  /// Stops once `limit` values are found.
   mutating func scan(_ range: Keys.Range, reversed: Bool, limit: Int) -> [Item] {
     var newer = active.cursor(in: range, reversed: reversed)
     var older = frozen?.cursor(in: range, reversed: reversed)
@@ -116,7 +116,7 @@ struct Overlay: Sendable {
   }
 }
 
-/// The order of keys: by unsigned bytes, a prefix before longer keys.
+/// The order of keys: by unsigned bytes, with a prefix sorting before longer keys.
 package enum KeyOrder {
   @inline(__always)
   package static func isBefore(_ left: Bytes, _ right: Bytes) -> Bool {

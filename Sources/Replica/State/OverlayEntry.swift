@@ -1,13 +1,13 @@
 import StateMachine
 import Units
 
-/// The 16 bytes behind a key's kind as two numbers, most significant byte first, with zeros behind the
-/// end of a shorter key. Most keys fit, so that comparing them reads no arena.
+/// The 16 bytes after a key's kind as two big-endian numbers, padded with zeros for a shorter key.
+/// Most keys fit, so comparing them does not read an arena.
 struct KeyPrefix: Sendable {
   let first: UInt64
   let second: UInt64
 
-  /// Including the kind.
+  /// The number of key bytes that a prefix covers, including the kind.
   static let size = 17
 
   @inline(__always)
@@ -17,7 +17,7 @@ struct KeyPrefix: Sendable {
   }
 }
 
-/// A key that is looked for among entries of its kind.
+/// A key to look up among the entries of its kind.
 struct OverlayKey {
   let prefix: KeyPrefix
   let range: Range<Int>
@@ -39,15 +39,17 @@ struct OverlayKey {
 struct OverlayEntry: Sendable {
   let prefix: KeyPrefix
   var row: ChangeList.Row
-  /// The store never had a value for the key.
+  /// Whether the store has never had a value for the key.
   let isFresh: Bool
-  /// Which of the layer's arenas has the row.
+  /// The index of the layer's arena that holds the row.
   var arena: Int32
 
-  /// Inserted and deleted again: there is nothing to write, and nothing in the store to hide.
+  /// Whether the key was inserted and deleted again, so that there is nothing to write and nothing
+  /// in the store to hide.
   var isVoid: Bool { isFresh && row.action == .delete }
 
-  /// Below 0 if this entry comes before the key, 0 if it has that key.
+  /// Returns a negative number if this entry sorts before the key, 0 if it has the key, and a
+  /// positive number otherwise.
   @inline(__always)
   func compare(with key: OverlayKey, _ arenas: [ByteArena]) -> Int {
     compare(key.prefix, size: key.range.upperBound - key.range.lowerBound)
@@ -60,7 +62,7 @@ struct OverlayEntry: Sendable {
     return arenas[Int(arena)].compare(row.key, with: arenas[Int(other.arena)], other.row.key) < 0
   }
 
-  /// Nil if later bytes decide.
+  /// Compares the prefixes. Returns nil if the order depends on later bytes.
   @inline(__always)
   private func compare(_ other: KeyPrefix, size: Int) -> Int? {
     if prefix.first != other.first { return prefix.first < other.first ? -1 : 1 }

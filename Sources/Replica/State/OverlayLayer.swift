@@ -1,17 +1,17 @@
 import StateMachine
 import Units
 
-/// One layer of the overlay: the bytes that apply has encoded, one arena for each entry of the log, and
-/// for each key where its last change lies in them. The write to the store reads the same bytes.
+/// One layer of the overlay. It holds the bytes that apply has encoded, in one arena per log entry,
+/// and the location of each key's last change in them. The write to the store reads the same bytes.
 struct OverlayLayer: Sendable {
   private var arenas: [ByteArena] = []
-  /// In the order of their kinds. A layer has about a dozen.
+  /// The key groups, sorted by kind. A layer has about a dozen.
   private var groups: [KeyGroup] = []
   /// The number of keys.
   private(set) var count = 0
   /// The size of keys and values, including those that were replaced.
   private(set) var bytes = 0
-  /// Whether it deleted a record that the store has, even if a later change wrote it again.
+  /// Whether the layer deleted a record that the store has, even if a later change wrote it again.
   private(set) var deletes = false
 
   mutating func put(_ changes: ChangeList) {
@@ -59,9 +59,9 @@ struct OverlayLayer: Sendable {
     }
   }
 
-  /// What is left of a range, which is read from one of its ends.
+  /// The remaining part of a range that is being read from one of its ends.
   struct Cursor {
-    /// Indexes in the `sorted` of each group, none of them empty. The last is read first.
+    /// Non-empty ranges of indexes into each group's `sorted`. The last part is read first.
     fileprivate var parts: [(group: Int, indexes: Range<Int>)]
     fileprivate let reversed: Bool
 
@@ -87,7 +87,7 @@ struct OverlayLayer: Sendable {
     return Cursor(parts: reversed ? parts : parts.reversed(), reversed: reversed)
   }
 
-  /// The entry at the position, which skips void ones; nil at the end of the range.
+  /// Returns the entry at the cursor, skipping void entries, or nil at the end of the range.
   func peek(_ cursor: inout Cursor) -> Overlay.Item? {
     while let (group, indexes) = cursor.parts.last {
       let entry = groups[group].sorted[

@@ -2,7 +2,8 @@ import Raft
 package import StateMachine
 import Units
 
-/// Applies committed entries to the state, and passes on the resulting answers and notices.
+/// Applies committed entries to the state, and passes on the resulting responses and leader
+/// effects.
 extension Replica {
   mutating func applyCommitted() {
     guard machine.index < committed.index, !snapshots.isInstalling, digests.freezesAt == nil
@@ -23,12 +24,12 @@ extension Replica {
     if isLeader, !leadership.isReady, machine.index >= leadership.noop { becameReady() }
   }
 
-  /// Returns false if apply has to stop: the entry's payload must be read first, this build does
-  /// not know the entry, or the state must be frozen.
+  /// Applies the next entry. Returns false if apply has to stop, because the entry's payload must
+  /// be read first, this build cannot apply the entry, or the state must be frozen.
   private mutating func applyNext(_ budget: inout Int) -> Bool {
     let index = machine.index.next()
     guard let header = raft.header(at: index) else {
-      preconditionFailure("entry \(index) is committed, not applied, and not in the log")
+      preconditionFailure("entry \(index) is committed but neither applied nor in the log")
     }
     guard header.kind == .command else {
       if log.replay.first?.header.index == index { log.replay.removeFirst() }
@@ -58,7 +59,7 @@ extension Replica {
     overlay.put(output.changes)
     let grants = output.leaderEffects.count { if case .granted = $0 { true } else { false } }
     load.add(commands: output.outcomes.count + grants, at: now)
-    // One command may make thousands of records.
+    // One command may create thousands of records.
     budget -= max(1, output.outcomes.count, output.changes.count / 4)
     if let entry { answer(entry, output.outcomes) }
     answerHeld()
@@ -77,7 +78,7 @@ extension Replica {
     return digests.freezesAt == nil
   }
 
-  /// Returns and forgets the kind of the largest command that was applied, if any was large.
+  /// Returns and clears the kind of the largest command that was applied, if any was large.
   package mutating func popLargestCommand() -> CommandKind? {
     defer { maxCommand = nil }
     return maxCommand?.kind

@@ -2,33 +2,35 @@ import Raft
 import StateMachine
 import Units
 
-/// How far the store lags behind the state in memory, and whether the log is being compacted.
+/// Tracks how far the store lags behind the state in memory, and whether the log is being
+/// compacted.
 struct StoreProgress: Sendable {
   /// The number of the last batch that was requested.
   var number: UInt64 = 0
-  /// The batch being written.
+  /// The number of the batch that is being written.
   var writing: UInt64?
   /// The state's index in the last batch that was requested.
   var requestedIndex: LogIndex
-  /// Since when there are changes that no batch has.
+  /// The time of the oldest change that is not in a batch yet.
   var dirtySince: Monotonic?
-  /// Bytes of batches since the last flush was requested, and since when there are applied entries
-  /// that no flush covers. Entries that change nothing, such as ticks, count too, or a log of them
-  /// would grow for ever.
+  /// The bytes of batches since the last flush was requested, and (below) the time of the oldest
+  /// applied entry that no flush covers. Entries that change nothing, such as ticks, count too,
+  /// because a log of them would otherwise grow forever.
   var unflushedBytes = 0
   var unflushedSince: Monotonic?
-  /// Bytes of entries applied since the start, and how many they were when the last flush was
+  /// The bytes of entries applied since the start, and (below) that number when the last flush was
   /// requested.
   var logged: UInt64 = 0
   var loggedAtFlush: UInt64 = 0
   /// The flush in progress, and the index that it makes durable.
   var flushing: (number: UInt64, index: LogIndex)?
   var flushedIndex: LogIndex
-  /// The end of the log at the start: entries up to there are replayed.
+  /// The end of the log at startup. Entries up to this index are replayed.
   let replayEnd: LogIndex
   var isCompacting = false
-  /// The last entry that changed access control. It is flushed at once: a node that restarts
-  /// without a leader serves its flushed state, in which a revoked token would be valid again.
+  /// The last entry that changed access control. It is flushed immediately, because a node that
+  /// restarts without a leader serves its flushed state, in which a revoked token would be valid
+  /// again.
   var accessIndex = LogIndex.zero
 
   init(index: LogIndex, replayEnd: LogIndex = .zero) {
@@ -38,8 +40,8 @@ struct StoreProgress: Sendable {
   }
 }
 
-/// Writes the state to the store after it was applied. The store never gets what this node's own
-/// log might lose. Since the store may flush by itself, a batch is only requested at an entry
+/// Writes the applied state to the store. The store never receives anything that this node's own
+/// log might lose. Since the store may flush by itself, a batch is requested only at an entry
 /// boundary at or below `Raft.persistedIndex`.
 extension Replica {
   mutating func writeAndFlushIfDue() {
@@ -57,7 +59,7 @@ extension Replica {
       || !overlay.isEmpty && now >= (store.dirtySince ?? now) + limits.overlayAge
   }
 
-  /// Whether apply has to wait for the store: unwritten changes must not grow without bound.
+  /// Whether apply has to wait for the store, so that unwritten changes do not grow without bound.
   var isOverlayFull: Bool {
     overlay.count > 4 * limits.overlayChanges
       || overlay.bytes > 4 * Int(limits.overlayBytes.rawValue)
@@ -94,16 +96,16 @@ extension Replica {
       || now >= since + flushAge
   }
 
-  /// Whether a long replay after a start has just ended, which is flushed without waiting for
-  /// `flushAge`. A process that dies again before that would have to replay it once more, and more
+  /// Whether a long replay after a start has just ended. The state is then flushed without waiting
+  /// for `flushAge`, because a process that keeps dying before the flush would have more to replay
   /// each time.
   private var isReplayed: Bool {
     store.requestedIndex >= store.replayEnd
       && store.replayEnd.distance(from: store.flushedIndex) >= limits.replayEntries
   }
 
-  /// Whether `flushEntries` entries or more wait for a flush, and one would allow some to be
-  /// compacted.
+  /// Whether at least `flushEntries` entries are waiting for a flush, and a flush would allow some
+  /// of them to be compacted.
   private var isLogLong: Bool {
     guard machine.index.distance(from: store.flushedIndex) >= Int(limits.flushEntries) else {
       return false
@@ -137,7 +139,7 @@ extension Replica {
     compactLog()
   }
 
-  /// Compacts what is flushed, except for a tail for members that lag.
+  /// Compacts the flushed part of the log, except for a tail for members that lag.
   mutating func compactLog() {
     guard !store.isCompacting else { return }
     var index = min(store.flushedIndex, streamed ?? .distantFuture)
@@ -158,8 +160,8 @@ extension Replica {
   }
 
   /// The position of a snapshot that is being sent. The log after it is kept, so that the receiver
-  /// can continue from there. Nil beyond a bound, so that a slow receiver does not keep the log for
-  /// ever.
+  /// can continue from there. Nil once the log has grown past a limit, so that a slow receiver does
+  /// not pin the log forever.
   private var streamed: LogIndex? {
     guard let checkpoint = snapshots.checkpoint else { return nil }
     let index = checkpoint.meta.position.index
@@ -171,10 +173,10 @@ extension Replica {
     return isFar ? nil : index
   }
 
-  /// When writing or flushing is due by age.
+  /// The time at which a write or a flush becomes due because of its age.
   var storeDeadline: Monotonic {
     var deadline = Monotonic.distantFuture
-    // Blocked work needs no alarm: the next answer from the disk brings another turn.
+    // Blocked work needs no alarm, because the next result from the disk triggers another turn.
     if let since = store.dirtySince, !overlay.isFrozen, machine.index <= raft.persistedIndex {
       deadline = since + limits.overlayAge
     }

@@ -1,11 +1,11 @@
 package import StateMachine
 import Units
 
-/// A scan over overlay and store. What the overlay had when the scan began hides the store's
-/// records with the same keys, however many reads of the store the scan takes.
+/// A scan over overlay and store. The overlay's entries at the start of the scan hide the store's
+/// records with the same keys, no matter how many store reads the scan takes.
 ///
 /// A scan is not atomic. It may or may not include what is written while it runs, but it includes
-/// every record that exists all the time.
+/// every record that exists for its whole duration.
 struct ScanMerge: Sendable {
   private var range: Keys.Range
   private let reversed: Bool
@@ -15,8 +15,8 @@ struct ScanMerge: Sendable {
   private(set) var found: [StoreRecord] = []
   private var foundBytes = 0
 
-  /// How many records more a read of the store asks for at most, in place of those that the overlay
-  /// hides.
+  /// The maximum number of extra records that a store read requests to make up for those that the
+  /// overlay hides.
   private static let hiddenRecordLimit = 1_024
 
   init(
@@ -29,7 +29,7 @@ struct ScanMerge: Sendable {
     self.overlay = overlay[...]
   }
 
-  /// What to ask the store next.
+  /// The next read to send to the store.
   var read: StoreRead {
     .scan(
       range, reversed: reversed,
@@ -83,8 +83,8 @@ struct ScanMerge: Sendable {
 }
 
 extension Replica {
-  /// Every record of a range in the applied state, from the overlay and the store, which `read`
-  /// reads.
+  /// Returns every record of a range in the applied state, from the overlay and the store. `read`
+  /// performs the store reads.
   package mutating func records(
     _ range: Keys.Range, reading read: (StoreRead) -> StoreReadResult
   ) -> [StoreRecord] {
