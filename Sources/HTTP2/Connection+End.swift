@@ -3,11 +3,12 @@ internal import Glibc
 internal import NIOCore
 public import Units
 
-/// Ends a connection: without an error, after a violation by the peer, or because the transport is
-/// lost.
+/// The ways in which a connection ends: without an error, after a violation by the peer, or because
+/// the transport is lost.
 extension Connection {
-  /// The interval of the checks in `closeOnceSent`. A connection that ends still reads and discards
-  /// input for at least two intervals, so that the peer gets our GOAWAY before its socket is reset.
+  /// The interval between the checks in `closeOnceSent`. A closing connection keeps reading and
+  /// discarding input for at least two intervals, so that the peer gets our GOAWAY before its
+  /// socket is reset.
   private static let linger = TimeAmount.milliseconds(500)
 
   /// Ends the connection after a violation by the peer, with a GOAWAY that has `code` and the text
@@ -49,12 +50,12 @@ extension Connection {
     closeGracefully(context, timeout: .microseconds(limits.stallTimeout.microseconds))
   }
 
-  /// Begins the graceful end of a server's connection; see `Drain`.
+  /// Begins the graceful shutdown of a server's connection (see `Drain`).
   public final func beginDrain() {
     guard phase == .open, drain == .none else { return }
     drain = .noticed(now)
-    // Both fail only without memory. After a GOAWAY of the peer, libnghttp2 does not send the
-    // notice, and the final GOAWAY is enough.
+    // Both calls fail only if memory runs out. After a GOAWAY from the peer, libnghttp2 does not
+    // send the shutdown notice, and the final GOAWAY is enough.
     unsafe nghttp2_submit_shutdown_notice(session)
     submitPing(Connection.drainPing)
     wantsFlush()
@@ -98,14 +99,15 @@ extension Connection {
     }
   }
 
-  /// Gives the peer up: closes the socket without waiting for the remaining output to arrive.
+  /// Gives up on the peer, and closes the socket without waiting for the remaining output to
+  /// arrive.
   public final func drop() {
     guard let context else { return }
     if phase == .open { ending = .silent }
     phase = .ending
     closeStreams(ending)
     context.close(promise: nil)
-    // TLS waits for the peer's answer before the channel closes.
+    // Report the loss now, because TLS waits for the peer's response before the channel closes.
     lost(ending)
   }
 
@@ -133,8 +135,8 @@ extension Connection {
     Connection.closeOnceSent(channel, until: .now() + timeout, wasSent: false)
   }
 
-  /// - Parameter wasSent: whether the last check found nothing left to send. One such check is not
-  ///   enough, as the system may also have nothing to send between two of our writes.
+  /// - Parameter wasSent: Whether the previous check found nothing left to send. One such check is
+  ///   not enough, because the kernel may also have nothing to send between two of our writes.
   private static func closeOnceSent(_ channel: any Channel, until end: NIODeadline, wasSent: Bool) {
     let check = channel.eventLoop.assumeIsolated().scheduleTask(in: linger) {
       let isSent = !isSending(channel)
@@ -144,7 +146,7 @@ extension Connection {
     channel.closeFuture.assumeIsolated().whenComplete { _ in check.cancel() }
   }
 
-  /// Whether the peer's system has not yet acknowledged all bytes.
+  /// Whether the peer's TCP stack has not yet acknowledged all bytes.
   private static func isSending(_ channel: any Channel) -> Bool {
     let unsent = try? channel.pipeline.syncOperations.withUnsafeTransportIfAvailable(
       of: NIOBSDSocket.Handle.self
@@ -155,16 +157,16 @@ extension Connection {
     return unsent ?? 0 > 0
   }
 
-  /// The peer has closed its half. An open connection must be closed here, or its socket would stay
-  /// open as long as the process: the channel closes by itself only if our half is closed too.
-  /// After `closeGracefully` it is, or is about to be.
+  /// Handles the peer closing its half. An open connection must be closed here, because the channel
+  /// closes by itself only if our half is closed too, and the socket would otherwise leak. After
+  /// `closeGracefully`, our half is already closed or about to be.
   final func inputClosed() {
     let channel = phase == .open ? context?.channel : nil
     lost(.endOfFile)
     channel?.close(promise: nil)
   }
 
-  /// The transport is lost.
+  /// Handles the loss of the transport.
   final func lost(_ end: End) {
     guard phase != .closed else { return }
     let cause = phase == .ending || ending == .silent ? ending : end
@@ -174,7 +176,7 @@ extension Connection {
     closed(cause)
   }
 
-  /// - Parameter end: why the connection is over.
+  /// - Parameter end: The reason why the connection ended.
   private func closeStreams(_ end: End) {
     let open = streams
     for stream in open {

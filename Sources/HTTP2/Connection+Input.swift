@@ -29,7 +29,8 @@ extension Connection {
       unsafe scanner.scan(bytes) { frame, start in
         do throws(FrameBudget.Violation) {
           try budget.count(frame, isOpen: { box.session.isOpen($0) })
-          // With a higher limit, a call would be served with a shortened string.
+          // Shorten strings only if the limit rejects them anyway. With a higher limit, a call
+          // would be served with a shortened string.
           if let headers = ContinuedHeaders(frame), headerLimit <= LongStrings.maxBytes {
             blocks.append((start, headers))
           }
@@ -43,7 +44,7 @@ extension Connection {
     }
     var position = 0
     for (start, headers) in blocks {
-      // This piece ends with a frame's header, so an earlier block does not wait beyond it.
+      // This piece ends with a frame's header, so an earlier held block is not held beyond it.
       unsafe holdOrPass(UnsafeRawBufferPointer(rebasing: bytes[position..<start]))
       (position, continuedHeaders) = (start, headers)
     }
@@ -72,7 +73,8 @@ extension Connection {
     if box.session.wantsWrite || !box.session.wantsRead { wantsFlush() }
   }
 
-  /// The first bytes are not an HTTP/2 preface. An HTTP/1 client gets a response that it can read.
+  /// Rejects a client whose first bytes are not an HTTP/2 preface. An HTTP/1 client gets a response
+  /// that it can read.
   private func refuseForeignProtocol(_ bytes: UnsafeRawBufferPointer) {
     let first = unsafe bytes.first ?? 0
     if first >= UInt8(ascii: "A"), first <= UInt8(ascii: "Z") {
@@ -117,8 +119,8 @@ extension Connection {
   }
 
   final func receivedData(id: Int32, _ chunk: UnsafeBufferPointer<UInt8>) -> Int32 {
-    // The connection's window gets its bytes back at once, so that one slow reader does not block
-    // the other streams (vmagamedov/grpclib#67).
+    // Return the bytes to the connection's window immediately, so that one slow reader does not
+    // block the other streams (vmagamedov/grpclib#67).
     unsafe nghttp2_session_consume_connection(session, chunk.count)
     if let stream = box?.session.stream(id) { unsafe stream.receivedData(chunk) }
     return 0

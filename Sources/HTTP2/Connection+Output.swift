@@ -22,9 +22,11 @@ extension Connection {
           session, stream.id, fields, count, hasBody ? provider : nil)
       }
     }
-    // Apart from NGHTTP2_ERR_NOMEM, all errors are mistakes of ours: _INVALID_ARGUMENT (id 0),
-    // _DATA_EXIST (called twice), _PROTO (called on a client).
-    precondition(result == 0, "no response to stream \(stream.id): \(Session.text(Int(result)))")
+    // Apart from NGHTTP2_ERR_NOMEM, all errors are bugs in our code: _INVALID_ARGUMENT (id 0),
+    // _DATA_EXIST (called twice) and _PROTO (called on a client).
+    precondition(
+      result == 0, "cannot submit the response on stream \(stream.id): \(Session.text(Int(result)))"
+    )
   }
 
   /// The largest header list that the peer accepts, according to its SETTINGS so far.
@@ -33,8 +35,8 @@ extension Connection {
     return Int(unsafe nghttp2_session_get_remote_settings(session, id))
   }
 
-  /// Opens `stream` with a request. Returns false and sends nothing if the connection takes no more
-  /// requests (after a GOAWAY, or out of ids).
+  /// Opens `stream` with a request. Returns false and sends nothing if the connection accepts no
+  /// more requests, because of a GOAWAY or because it has run out of stream ids.
   public final func submitRequest(
     _ stream: Stream, _ headers: HeaderBlock, hasBody: Bool
   ) -> Bool {
@@ -47,8 +49,8 @@ extension Connection {
           Unmanaged.passUnretained(stream).toOpaque())
       }
     }
-    // NGHTTP2_ERR_STREAM_ID_NOT_AVAILABLE after 2^30 requests. NGHTTP2_ERR_NOMEM, _PROTO and
-    // _INVALID_ARGUMENT would be mistakes of ours and cannot happen here.
+    // The error is NGHTTP2_ERR_STREAM_ID_NOT_AVAILABLE after 2^30 requests. NGHTTP2_ERR_NOMEM,
+    // _PROTO and _INVALID_ARGUMENT would be bugs in our code and cannot happen here.
     if id <= 0 { return false }
     add(stream, id: id)
     return true
@@ -60,10 +62,12 @@ extension Connection {
     let result = unsafe trailers.withFields { fields, count in
       unsafe nghttp2_submit_trailer(session, stream.id, fields, count)
     }
-    precondition(result == 0, "no trailers on stream \(stream.id): \(Session.text(Int(result)))")
+    precondition(
+      result == 0, "cannot submit the trailers on stream \(stream.id): \(Session.text(Int(result)))"
+    )
   }
 
-  /// `nextData` has something to offer again.
+  /// Tells the session that the stream's `nextData` has data again.
   public final func resume(_ stream: Stream) {
     guard stream.connection != nil else { return }
     // NGHTTP2_ERR_INVALID_ARGUMENT means that no data was deferred, so there is nothing to resume.
@@ -92,7 +96,7 @@ extension Connection {
   public final func flush() {
     awaitsFlush = false
     guard phase == .open, let box, let context else { return }
-    precondition(!inSession, "a flush inside libnghttp2's own callbacks")
+    precondition(!inSession, "flush must not be called inside a libnghttp2 callback")
     var failed = false
     var mayHaveMore = context.channel.isWritable
     while mayHaveMore {
@@ -148,7 +152,7 @@ extension Connection {
   final func sendData(
     _ header: UnsafeRawBufferPointer, padding: Int, count: Int, of stream: Stream
   ) -> Int32 {
-    precondition(padding == 0, "padding was never asked for")
+    precondition(padding == 0, "padding was never requested")
     unsafe output.writeBytes(header)
     let before = output.writerIndex
     stream.writeData(count, into: &output)
@@ -200,7 +204,7 @@ extension Connection {
     guard header.type == FrameHeader.Kind.headers else { return }
     guard let stream = streams.first(where: { $0.id == header.stream_id }) else { return }
     if isServer {
-      // libnghttp2 refused to send the header block. Ours are far smaller than its limit.
+      // libnghttp2 refused to send the header block, although ours are far smaller than its limit.
       reset(stream, .internalError)
     } else {
       stream.wasNeverSent = true

@@ -6,20 +6,20 @@ public import Units
 /// event loop. The protocol above subclasses it, for the server and for the client.
 ///
 /// Received bytes go to the session at once. `flush` collects the session's output in one buffer
-/// and makes one write. The subclass is asked for it by `wantsFlush`, and calls it when the loop's
-/// turn ends.
+/// and writes it with one call. The connection requests a flush through `wantsFlush`, and the
+/// subclass calls `flush` when the event loop's turn ends.
 open class Connection {
-  /// Why a connection is over.
+  /// The reason why a connection ended.
   public enum End: Hashable, Sendable {
     case endOfFile
     case failed(String)
-    /// `AlteredBytes` came down the pipeline.
+    /// The pipeline reported `AlteredBytes`.
     case altered
-    /// This side ended it, with this code and the name of the budget or rule.
+    /// This side ended the connection, with this code and the name of the violated budget or rule.
     case ended(ErrorCode, String)
-    /// Drained, or closed by this side without an error.
+    /// The connection was drained, or closed by this side without an error.
     case done
-    /// No answer to our ping.
+    /// The peer did not respond to our ping.
     case silent
   }
 
@@ -27,7 +27,8 @@ open class Connection {
 
   public final let isServer: Bool
   public final let limits: Limits
-  /// The largest header list that a stream may receive. SETTINGS announce `limits.softHeaderList`.
+  /// The largest header list that a stream may receive. The value announced in SETTINGS is
+  /// `limits.softHeaderList`.
   public final var headerLimit: Int
   /// All streams that are open or wait to be sent, in no particular order.
   public final private(set) var streams: [Stream] = []
@@ -36,9 +37,9 @@ open class Connection {
   /// When bytes were last received, and when they were last written.
   public internal(set) final var lastRead: Monotonic
   final var lastProgress: Monotonic
-  /// The peer's first SETTINGS arrived: the connection is usable.
+  /// Whether the peer's first SETTINGS frame has arrived, which makes the connection usable.
   public internal(set) final var isReady = false
-  /// The peer acknowledged our SETTINGS, so it knows our limit of streams.
+  /// Whether the peer has acknowledged our SETTINGS, and therefore knows our stream limit.
   public internal(set) final var settingsAcknowledged = false
   public internal(set) final var receivedGoAway = false
   /// Set by the subclass while a call of `flush` is pending. `flush` clears it.
@@ -55,19 +56,20 @@ open class Connection {
   final var strikes: PingStrikes
   final var keepalive: Keepalive
   final var drain = Drain.none
-  /// A violation by the peer that a callback found; handled when the session returns.
+  /// A violation by the peer that a callback found. It is handled when the session returns.
   final var fault: FrameBudget.Violation?
   /// The stream whose header block is being received.
   final var receiving: Stream?
   /// Decoded size of the header block being received (RFC 9113, section 6.5.2).
   final var headerListSize = 0
-  /// Set during a call of libnghttp2, which must not be entered again then.
+  /// True during a call into libnghttp2, which is not reentrant.
   final var inSession = false
   final var inBurst = false
   /// Requests that libnghttp2 returned without sending them. Their streams are closed at the end of
   /// the flush.
   final var unsentStreams: [Stream] = []
-  /// Why this side ends the connection: its own error, or the one in a GOAWAY of libnghttp2.
+  /// The reason why this side ends the connection: its own error, or the one in a GOAWAY that
+  /// libnghttp2 sent.
   final var ending = End.done
   /// Created in `init`, and freed with the connection. Optional because it needs a pointer to
   /// `self`, which exists only after all fields are set.
@@ -90,26 +92,27 @@ open class Connection {
     submitPreface()
   }
 
-  // MARK: For the subclass to answer
+  // MARK: Hooks for the subclass
 
-  /// A client opened stream `id`; nil refuses it (REFUSED_STREAM).
+  /// Called when a client opens a stream. Returning nil rejects the stream with REFUSED_STREAM.
   open func makeStream() -> Stream? { nil }
-  /// There is something to write; call `flush` when the turn ends.
+  /// Called when there is output to write. The subclass must call `flush` when the turn ends.
   open func wantsFlush() {}
-  /// A read burst begins. Read the clock into `now` here.
+  /// Called when a burst of reads begins. The subclass should update `now`.
   open func willRead() {}
-  /// The connection is usable: the peer's SETTINGS arrived.
+  /// Called when the peer's SETTINGS frame has arrived and the connection is usable.
   open func becameReady() {}
-  /// The peer accepts no streams above `last`. May be called more than once.
+  /// Called when the peer announces that it accepts no streams above `last`. May be called more
+  /// than once.
   open func goAway(last: Int32, code: ErrorCode, debug: String) {}
-  /// This side ends the connection because of a budget or rule.
+  /// Called when this side ends the connection because the peer violated a budget or a rule.
   open func willEnd(_ code: ErrorCode, _ name: String) {}
-  /// The connection is over, and its streams have been closed. This is the last call.
+  /// Called last, when the connection has ended and its streams have been closed.
   open func closed(_ end: End) {}
-  /// The socket accepts bytes again, or a flush made room in streams.
+  /// Called when the socket accepts bytes again, or a flush has freed buffer space in streams.
   open func didFlush() {}
 
-  // MARK: Life
+  // MARK: Lifecycle
 
   /// Adds the connection to `channel`, on its event loop, and sends the preface.
   public final func attach(to channel: any Channel) throws {
@@ -122,7 +125,7 @@ open class Connection {
   public final var isOpen: Bool { phase == .open }
 
   final var session: OpaquePointer {
-    guard let box else { preconditionFailure("a connection without a session") }
+    guard let box else { preconditionFailure("the connection has no session") }
     return unsafe box.session.pointer
   }
 
@@ -139,7 +142,8 @@ open class Connection {
     if !isServer, limits.firstStream > 1 {
       // Fails with NGHTTP2_ERR_INVALID_ARGUMENT for an even id.
       let set = unsafe nghttp2_session_set_next_stream_id(session, limits.firstStream)
-      precondition(set == 0, "a client's streams have odd ids, not \(limits.firstStream)")
+      precondition(
+        set == 0, "a client's stream ids must be odd, but the first is \(limits.firstStream)")
     }
     var settings = [
       nghttp2_settings_entry(
@@ -156,32 +160,32 @@ open class Connection {
           value: limits.maxConcurrentStreams)
         : nghttp2_settings_entry(
           settings_id: Int32(NGHTTP2_SETTINGS_ENABLE_PUSH.rawValue), value: 0))
-    // Both fail only without memory or with bad arguments, and the arguments are ours.
+    // Both calls fail only if memory runs out or if our own arguments are invalid.
     let submitted = unsafe nghttp2_submit_settings(
       session, UInt8(NGHTTP2_FLAG_NONE.rawValue), settings, settings.count)
-    precondition(submitted == 0, "our SETTINGS are wrong: \(Session.text(Int(submitted)))")
+    precondition(submitted == 0, "invalid SETTINGS: \(Session.text(Int(submitted)))")
     let widened = unsafe nghttp2_session_set_local_window_size(
       session, UInt8(NGHTTP2_FLAG_NONE.rawValue), 0, limits.connectionWindow)
-    precondition(widened == 0, "our window is wrong: \(Session.text(Int(widened)))")
+    precondition(widened == 0, "invalid connection window: \(Session.text(Int(widened)))")
   }
 
   final func add(_ stream: Stream, id: Int32) {
     stream.id = id
     stream.connection = self
-    stream.place = streams.count
+    stream.listIndex = streams.count
     streams.append(stream)
   }
 
   final func remove(_ stream: Stream) {
-    guard stream.place >= 0 else { return }
+    guard stream.listIndex >= 0 else { return }
     let last = streams.count - 1
-    if stream.place != last {
+    if stream.listIndex != last {
       let moved = streams[last]
-      streams[stream.place] = moved
-      moved.place = stream.place
+      streams[stream.listIndex] = moved
+      moved.listIndex = stream.listIndex
     }
     streams.removeLast()
-    stream.place = -1
+    stream.listIndex = -1
   }
 }
 

@@ -3,15 +3,16 @@ internal import Units
 /// Holds back a header block that comes in several frames until it is complete, so that `LongStrings`
 /// can shorten it. `FrameBudget` bounds its size.
 struct ContinuedHeaders {
-  /// The HEADERS frame. libnghttp2 has read its first nine bytes already, so its length must stay.
+  /// The header of the HEADERS frame. libnghttp2 has already read these nine bytes, so the frame's
+  /// length must not change.
   private let first: FrameHeader
-  /// Everything that has come after those nine bytes.
+  /// All bytes received after those nine.
   private var held: Bytes = []
-  /// The complete CONTINUATION frames, and where the next frame begins.
+  /// The complete CONTINUATION frames, and (below) the offset at which the next frame begins.
   private var continuations: [FrameHeader] = []
   private var next: Int
 
-  /// Nil for any other frame than a HEADERS frame of a valid size that is continued.
+  /// Returns nil unless the frame is a HEADERS frame of a valid size that will be continued.
   init?(_ frame: FrameHeader) {
     guard frame.kind == FrameHeader.Kind.headers, frame.flags & FrameHeader.endHeaders == 0,
       frame.length <= FrameHeader.maxLength
@@ -20,8 +21,8 @@ struct ContinuedHeaders {
     next = frame.length
   }
 
-  /// Returns what libnghttp2 is to read instead of all bytes so far; nil while more are needed. A
-  /// frame that must not come here ends the wait, and libnghttp2 reports it.
+  /// Adds received bytes. Returns the bytes to pass to libnghttp2 in place of all held ones, or nil
+  /// while more are needed. An unexpected frame also ends the wait, and libnghttp2 then reports it.
   mutating func add(_ bytes: some Sequence<UInt8>) -> Bytes? {
     held.append(contentsOf: bytes)
     while held.count >= next + FrameHeader.size {
@@ -38,7 +39,7 @@ struct ContinuedHeaders {
     return nil
   }
 
-  /// The same frames with a shorter block; the last ones may be empty.
+  /// Returns the same frames with a shortened block. The last frames may be empty.
   private func shortened() -> Bytes? {
     guard next > LongStrings.maxBytes, let fragment = firstFragment else { return nil }
     var block = Bytes(held[fragment])

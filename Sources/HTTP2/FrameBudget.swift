@@ -6,17 +6,17 @@ internal import Units
 ///
 /// | budget | counts | starts with | is refilled by |
 /// |---|---|---|---|
-/// | resets | RST_STREAM on open streams; RST_STREAM we must send for the peer's errors | 2,000 | 100/s, 1 per 2 answers |
+/// | resets | RST_STREAM on open streams; RST_STREAM we must send for the peer's errors | 2,000 | 100/s, 1 per 2 responses |
 /// | empty_data | DATA without payload or END_STREAM | 1,000 | 10/s, 1 per DATA with payload |
 /// | window_updates | WINDOW_UPDATE | 2,000, holds 50,000 | 100/s, 10 per request, 10 per DATA sent and 1 per 8 bytes in it |
 /// | priorities | PRIORITY, PRIORITY_UPDATE | 1,000 | 10/s, 2 per request |
 /// | pings | PING without ACK | 1,000 | 1/s, 2 per HEADERS or DATA sent |
 /// | settings | SETTINGS | 100 | 1/s |
 /// | unknown_frames | frames of unknown kinds | 200 | 1/s, 1 per request |
-/// | closed_streams | frames on ended streams | 4,000 | 100/s, 2 per request, 64 per early answer |
+/// | closed_streams | frames on ended streams | 4,000 | 100/s, 2 per request, 64 per early response |
 /// | continuations | CONTINUATION in one block, and the block's bytes | 20; 288 KiB | with each block |
 struct FrameBudget {
-  /// A budget that is used up, or a broken rule. `name` stands in the GOAWAY and in the counters.
+  /// An exhausted budget or a broken rule. `name` appears in the GOAWAY and in the counters.
   struct Violation: Error, Hashable {
     var name: String
     var code: ErrorCode = .enhanceYourCalm
@@ -34,21 +34,22 @@ struct FrameBudget {
     }
 
     mutating func refill(_ count: Int) { level = min(level + count, capacity) }
-    /// False if the bucket was empty.
+    /// Takes one token. Returns false if the bucket was empty.
     mutating func consume() -> Bool {
       level -= 1
       return level >= 0
     }
   }
 
-  /// Enough for `Limits.hardHeaderList` in frames of 16 KiB, so that too much metadata fails only
-  /// its own call and not the others on the connection.
+  /// The limits of one header block. They allow `Limits.hardHeaderList` in frames of 16 KiB, so
+  /// that too much metadata fails only its own call and not the others on the connection.
   static let maxContinuations = 20
   static let maxHeaderBlock = 288 << 10
 
   private var resets = Bucket(2_000, perSecond: 100)
   private var emptyData = Bucket(1_000, perSecond: 10)
-  /// A client may send a WINDOW_UPDATE for each message that it reads from a large DATA frame.
+  /// This budget is large because a client may send a WINDOW_UPDATE for each message that it reads
+  /// from a large DATA frame.
   private var windowUpdates = Bucket(2_000, holds: 50_000, perSecond: 100)
   private var priorities = Bucket(1_000, perSecond: 10)
   private var pings = Bucket(1_000, perSecond: 1)
@@ -174,14 +175,14 @@ struct FrameBudget {
     if !resets.consume() { throw Violation(name: "resets") }
   }
 
-  /// We wrote a HEADERS frame, or a DATA frame with `data` bytes.
+  /// Records that we wrote a HEADERS frame, or a DATA frame with `data` bytes.
   mutating func wroteFrame(data: Int?) {
     pings.refill(2)
     if let data { windowUpdates.refill(10 + data / 8) }
   }
 
-  /// A stream has ended. `isGood`: with a complete response. `isEarly`: before the peer's
-  /// END_STREAM, so that more frames for it may be on their way.
+  /// Records the end of a stream. `isGood` means that it got a complete response. `isEarly` means
+  /// that it ended before the peer's END_STREAM, so more of its frames may still arrive.
   mutating func ended(_ stream: Int32, isGood: Bool, isEarly: Bool) {
     if isGood {
       answers += 1

@@ -37,7 +37,7 @@ struct FrameHeader: Hashable {
     stream = Int32(truncatingIfNeeded: (word & 0x7F_FFFF) << 8 | UInt64(last))
   }
 
-  /// - Parameter bytes: exactly nine.
+  /// - Parameter bytes: Exactly nine bytes.
   init(_ bytes: ArraySlice<UInt8>) {
     self.init(bytes.dropLast().reduce(0) { $0 << 8 | UInt64($1) }, bytes[bytes.endIndex - 1])
   }
@@ -60,7 +60,8 @@ struct FrameScanner {
   /// How many bytes of `header` have arrived, 0 to 8.
   private var receivedHeaderBytes = 0
 
-  /// - Parameter preface: bytes before the first frame: 24 on a server, 0 on a client.
+  /// - Parameter preface: The number of bytes before the first frame, which is 24 on a server and 0
+  ///   on a client.
   init(preface: Int) { skip = preface }
 
   /// Calls `visit` with each frame header whose last byte lies in `buffer` and with the offset of its

@@ -11,13 +11,13 @@ public struct HeaderBlock: Hashable, Sendable {
   public struct Field {
     public let name: Range<Int>
     public let value: Range<Int>
-    /// Kept out of the peer's compression table: for secrets, and for values that change every
-    /// time.
+    /// Whether the field is kept out of the peer's compression table, as secrets and values that
+    /// change every time should be.
     public let isVolatile: Bool
   }
 
   static let prefix = 8
-  /// Enough for the trailers of an answer.
+  /// The initial capacity, which is enough for the trailers of a response.
   private static let minCapacity = 192
 
   public private(set) var bytes: Bytes = []
@@ -107,8 +107,8 @@ public struct HeaderBlock: Hashable, Sendable {
   }
 
   private mutating func addPrefix(name: Int, value: Int, isVolatile: Bool) {
-    precondition(name > 0 && name <= Int(UInt16.max), "a header name has 1 to 65,535 bytes")
-    precondition(value <= 1 << 24, "a header value has at most 16 MiB")
+    precondition(name > 0 && name <= Int(UInt16.max), "a header name must have 1 to 65,535 bytes")
+    precondition(value <= 1 << 24, "a header value must not exceed 16 MiB")
     if isEmpty { bytes.reserveCapacity(HeaderBlock.minCapacity) }
     bytes.append(UInt8(truncatingIfNeeded: name))
     bytes.append(UInt8(truncatingIfNeeded: name >> 8))

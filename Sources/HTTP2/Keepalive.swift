@@ -1,6 +1,6 @@
 internal import Units
 
-/// Decides when to ping a silent peer, and when to give it up (gRPC, proposal A8).
+/// Decides when to ping a silent peer, and when to give up on it (gRPC, proposal A8).
 struct Keepalive {
   enum Action { case none, ping, giveUp }
 
@@ -18,8 +18,8 @@ struct Keepalive {
 
   mutating func acknowledged() { pinged = nil }
 
-  /// - Parameter lastRead: when anything was last received; this proves that the peer is alive,
-  ///   like the answer to a ping.
+  /// - Parameter lastRead: When data was last received. Any data proves that the peer is alive,
+  ///   just like a response to a ping.
   mutating func check(now: Monotonic, lastRead: Monotonic, hasStreams: Bool) -> Action {
     if let sent = pinged {
       if lastRead > sent {
@@ -35,8 +35,8 @@ struct Keepalive {
 }
 
 /// The state of a graceful shutdown (grpc/grpc-go#1387). The server sends a first GOAWAY that
-/// excludes no stream, and a PING. After the PING's answer, or after 10 s, it sends the GOAWAY with
-/// the actual last id. Streams that were opened in between are served.
+/// excludes no stream, and a PING. After the PING is acknowledged, or after 10 s, it sends the
+/// GOAWAY with the actual last id. Streams that were opened in between are served.
 enum Drain: Hashable {
   case none
   /// The first GOAWAY and the PING were sent.

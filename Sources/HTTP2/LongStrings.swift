@@ -1,10 +1,11 @@
 internal import Units
 
-/// Shortens the strings of an HPACK block (RFC 7541) that libnghttp2 cannot read. It takes a name or
-/// value of more than 64 KiB for a compression error, which ends the connection for all its calls.
+/// Shortens the strings of an HPACK block (RFC 7541) that libnghttp2 cannot read. The library
+/// treats a name or value of more than 64 KiB as a compression error, which ends the connection for
+/// all its calls.
 ///
-/// The replacement is still too large for a call, so that call is refused. Like the original it is
-/// larger than the dynamic table, so the tables of both sides stay equal (section 4.4).
+/// The replacement is still too large for a call, so that call is rejected. Like the original, it
+/// is larger than the dynamic table, so the tables of both sides stay equal (section 4.4).
 enum LongStrings {
   /// NGHTTP2_HD_MAX_NV, which is not in the library's public header and has no option.
   static let maxBytes = 65_536
@@ -14,8 +15,8 @@ enum LongStrings {
     [0x7F, 0x81, 0xFF, 0x03] + Bytes(repeating: UInt8(ascii: "x"), count: maxBytes)
   }
 
-  /// Nil if no string is too long, or if the block is malformed: libnghttp2 reports that. The result
-  /// is shorter than `block`.
+  /// Returns the block with its long strings replaced, which makes it shorter. Returns nil if no
+  /// string is too long, or if the block is malformed, which libnghttp2 then reports.
   static func shortened(_ block: Bytes) -> Bytes? {
     guard block.count > maxBytes, let strings = find(in: block), !strings.isEmpty else {
       return nil
@@ -25,7 +26,7 @@ enum LongStrings {
     return result
   }
 
-  /// The strings that are too long, each with its length prefix.
+  /// Returns the ranges of the strings that are too long, each including its length prefix.
   private static func find(in block: Bytes) -> [Range<Int>]? {
     var found: [Range<Int>] = []
     var rest = block[...]
@@ -51,7 +52,8 @@ enum LongStrings {
     return found
   }
 
-  /// Section 5.1. Nil if the bytes end within it, or if it has more than the 32 bits of libnghttp2.
+  /// Decodes an integer (section 5.1). Returns nil if it is truncated or exceeds the 32 bits that
+  /// libnghttp2 supports.
   private static func integer(bits: Int, _ rest: inout ArraySlice<UInt8>) -> Int? {
     let mask = (1 << bits) - 1
     guard var value = rest.popFirst().map({ Int($0) & mask }) else { return nil }

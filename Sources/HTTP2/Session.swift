@@ -6,12 +6,13 @@ internal import CNghttp2
 struct Session: ~Copyable {
   let pointer: OpaquePointer
 
-  /// - Parameter owner: passed to every callback. It owns the session and must outlive it.
+  /// - Parameter owner: The pointer that is passed to every callback. It owns the session and must
+  ///   outlive it.
   init(isServer: Bool, owner: UnsafeMutableRawPointer) {
     var callbacks: OpaquePointer?
     var option: OpaquePointer?
     var session: OpaquePointer?
-    // Each of the three calls fails only without memory (NGHTTP2_ERR_NOMEM), which ends a Swift
+    // Each of the three calls fails only if memory runs out (NGHTTP2_ERR_NOMEM), which ends a Swift
     // process anyway.
     var result = unsafe nghttp2_session_callbacks_new(&callbacks)
     if result == 0 { result = unsafe nghttp2_option_new(&option) }
@@ -36,8 +37,8 @@ struct Session: ~Copyable {
   private static func configure(_ option: OpaquePointer) {
     unsafe nghttp2_option_set_no_auto_window_update(option, 1)
     unsafe nghttp2_option_set_no_closed_streams(option, 1)
-    // Standard clients send metadata that ends in spaces. If libnghttp2 refused it, the call would
-    // end without a reason.
+    // Standard clients send metadata that ends in spaces. If libnghttp2 rejected it, the call would
+    // end without an explanation.
     unsafe nghttp2_option_set_no_rfc9113_leading_and_trailing_ws_validation(option, 1)
     unsafe nghttp2_option_set_max_reserved_remote_streams(option, 0)
     // `FrameBudget` counts resets instead: it reports why it ends a connection, and also counts
@@ -49,12 +50,13 @@ struct Session: ~Copyable {
     unsafe nghttp2_option_set_max_send_header_block_length(option, 256 << 10)
   }
 
-  /// Passes the bytes to `nghttp2_session_mem_recv`. Nil if it took all of them, else its error.
+  /// Passes the bytes to `nghttp2_session_mem_recv`. Returns nil on success, or else the library's
+  /// error code.
   func receive(_ buffer: UnsafeRawBufferPointer) -> Int? {
     guard let base = buffer.baseAddress, buffer.count > 0 else { return nil }
     let taken = unsafe nghttp2_session_mem_recv(
       pointer, base.assumingMemoryBound(to: UInt8.self), buffer.count)
-    // It takes all bytes or fails, since our callbacks for received frames never return
+    // The call consumes all bytes or fails, because our callbacks for received frames never return
     // NGHTTP2_ERR_PAUSE.
     return taken < 0 ? taken : nil
   }

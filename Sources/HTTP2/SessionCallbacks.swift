@@ -1,8 +1,8 @@
 internal import CNghttp2
 
-// The callbacks for libnghttp2. Each one only finds the Swift objects and forwards the call;
-// returning 0 means "go on". The `user` pointer is the connection, which owns the session and so
-// outlives it.
+// The callbacks for libnghttp2. Each one only finds the Swift objects and forwards the call.
+// Returning 0 tells the library to continue. The `user` pointer is the connection, which owns the
+// session and so outlives it.
 
 private func connection(_ user: UnsafeMutableRawPointer?) -> Connection {
   guard let user = unsafe user else { preconditionFailure("the session has no owner") }
@@ -74,7 +74,7 @@ func dataProvider(_ stream: Stream) -> nghttp2_data_provider {
     guard let portion = stream.nextData(limit: limit) else {
       return Int(NGHTTP2_ERR_DEFERRED.rawValue)
     }
-    precondition(portion.count <= limit, "a stream offered more than it was asked for")
+    precondition(portion.count <= limit, "a stream offered more data than the limit")
     unsafe flags.pointee |= UInt32(NGHTTP2_DATA_FLAG_NO_COPY.rawValue)
     if portion.isLast {
       unsafe flags.pointee |= UInt32(NGHTTP2_DATA_FLAG_EOF.rawValue)

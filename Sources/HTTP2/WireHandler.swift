@@ -7,7 +7,7 @@ final class WireHandler: ChannelDuplexHandler {
   typealias OutboundOut = ByteBuffer
 
   private let connection: Connection
-  /// A read was postponed because the peer does not accept our output.
+  /// Whether a read was postponed because the peer is not accepting our output.
   private var isReadPostponed = false
 
   init(_ connection: Connection) { self.connection = connection }
