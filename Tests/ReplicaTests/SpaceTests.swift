@@ -37,7 +37,8 @@ import Units
     #expect(cluster.simulation.violation == nil)
   }
 
-  /// What still works at each level with all three disks full: the table of `docs/operate/backup-and-recovery.md`.
+  /// Checks what still works at each level when all three disks are full, as the table in
+  /// `docs/operate/backup-and-recovery.md` describes it.
   @Test(arguments: [DiskLevel.low, .critical])
   func onlyCallsThatFreeSpaceWorkWhileAllDisksAreFull(_ level: DiskLevel) throws {
     let cluster = FaultFreeCluster()
