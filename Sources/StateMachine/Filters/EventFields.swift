@@ -1,14 +1,14 @@
 import Messages
 import Units
 
-/// What a filter over events may name.
+/// The fields that an event filter can use.
 enum EventFields {
   static let all: [Filter.Field] = [
     "name", "source", "key", .init("system", .flag), .init("time", .time), "headers.", "labels.",
     .init("offset", .number), .init("payload", .json),
   ]
 
-  /// - Parameter term: of a filter whose fields begin with `all`.
+  /// - Parameter term: a term of a filter whose field list begins with `all`.
   fileprivate static func value(of term: Filter.Term, in event: EventRecord, work: inout Int)
     -> Filter.Value
   {
@@ -30,9 +30,10 @@ enum EventFields {
 }
 
 extension Filter {
-  /// Reads the payload at most once, and only if the verdict needs it.
+  /// Returns whether the event matches. The payload is read at most once, and only if the result
+  /// depends on it.
   ///
-  /// - Parameter other: the value of a field that follows `EventFields.all`.
+  /// - Parameter other: returns the value of any field that is not in `EventFields.all`.
   func matches(
     _ event: EventRecord, work: inout Int, other: (String) -> Value? = { _ in nil }
   ) -> Bool {
@@ -56,7 +57,8 @@ extension Filter {
     } == true
   }
 
-  /// What `matches` costs if it needs every term, and so at any offset and time.
+  /// Returns the cost of `matches` if it evaluates every term. This is an upper bound for any
+  /// offset and time that the event may get.
   func maxWork(for event: EventRecord) -> Int {
     var work = 0
     if event.isJSON, payloadPaths.termCount > 0 {

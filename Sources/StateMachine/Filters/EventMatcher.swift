@@ -1,19 +1,19 @@
 public import Messages
 import Units
 
-/// Selects events for a subscriber, a consumer, a listener or a replay. It compares bytes, so apply may
-/// use it.
+/// Selects events for a subscriber, a consumer, a listener or a replay. It compares bytes rather
+/// than Unicode characters, so it is safe to use in apply.
 public struct EventMatcher: Sendable, Hashable {
   public let filter: EventFilter
   private let predicate: Filter
 
-  /// Each part of a name is a node in the index of subscribers, and stored events are compared with
-  /// each name.
+  /// Limits on the name patterns of one filter. Each segment of a name becomes a node in the
+  /// subscriber index, and every stored event is compared with every name.
   private static let maxNames = (count: 256, bytes: 16 << 10)
-  /// Of a source or a key. No event has a longer one.
+  /// The maximum length of a source or a key in a filter. No event has a longer one.
   private static let maxOriginBytes = 4 << 10
 
-  /// - Parameter field: where the filter is in its request.
+  /// - Parameter field: the path of the filter in its request.
   public init(_ filter: EventFilter?, field: String) throws(Refusal) {
     let filter = filter ?? EventFilter()
     try EventMatcher.checkSizes(filter, field: field)
@@ -26,7 +26,8 @@ public struct EventMatcher: Sendable, Hashable {
     self = matcher
   }
 
-  /// Checks only the predicate, and says what is wrong. A name that is no pattern matches nothing.
+  /// Validates only the predicate, and throws a descriptive error. A name that is not a valid
+  /// pattern matches nothing.
   public init(parsing filter: EventFilter, field: String) throws(Failure) {
     self.filter = filter
     predicate = try Filter(
@@ -34,7 +35,8 @@ public struct EventMatcher: Sendable, Hashable {
       at: "\(field).predicate")
   }
 
-  /// For before the log, because a `Refusal` has no words for a predicate's mistake.
+  /// Validates the predicate before the request is logged, because a `Refusal` cannot describe a
+  /// syntax error.
   public static func check(_ filter: EventFilter?, field: String) throws(Failure) {
     if let filter { _ = try EventMatcher(parsing: filter, field: field) }
   }
@@ -54,7 +56,7 @@ public struct EventMatcher: Sendable, Hashable {
 
   public var hasPredicate: Bool { !predicate.isEmpty }
 
-  /// A filter with names gets the runtime's own events if it names them.
+  /// Whether system events can match. A filter with names matches the system events that it names.
   public var includesSystem: Bool { filter.includeSystem || !filter.names.isEmpty }
 
   public var matchesAll: Bool {
@@ -62,13 +64,13 @@ public struct EventMatcher: Sendable, Hashable {
       && filter.source.isEmpty && filter.key.isEmpty && !hasPredicate
   }
 
-  /// Whether events of this name can match.
+  /// Returns whether events with this name can match.
   public func covers(name: String, isSystem: Bool) -> Bool {
     guard !filter.names.isEmpty else { return !isSystem || filter.includeSystem }
     return filter.names.contains { EventPattern.matches($0, name) }
   }
 
-  /// Adds to `work` what it cost, in tenths of a microsecond.
+  /// Returns whether the event matches, and adds the cost to `work`, in tenths of a microsecond.
   public func matches(_ event: EventRecord, work: inout Int) -> Bool {
     work += 1 + filter.names.count * (1 + event.name.utf8.count / 16)
     guard filter.source.isEmpty || filter.source.utf8.elementsEqual(event.source.utf8),
@@ -80,7 +82,8 @@ public struct EventMatcher: Sendable, Hashable {
 
   func maxPredicateWork(for event: EventRecord) -> Int { predicate.maxWork(for: event) }
 
-  /// By bytes: strings that Unicode holds equivalent select different events.
+  /// Compares bytes, because strings that are equivalent in Unicode can still select different
+  /// events.
   public static func == (left: EventMatcher, right: EventMatcher) -> Bool {
     left.filter.encoded() == right.filter.encoded()
   }

@@ -1,17 +1,18 @@
 import Units
 
-/// A JSON number without rounding: 0.`digits` times ten to the power of `exponent`.
+/// An exact JSON number, whose magnitude is 0.`digits` times ten to the power of `exponent`.
 struct ExactNumber: Sendable, Hashable, Comparable {
   /// -1, 0 or 1.
   private var sign = 1
-  /// Without zeros at either end.
+  /// The significant digits, without leading or trailing zeros.
   private var digits = Bytes()
   private var exponent = 0
 
-  /// Of a number in a filter. A payload's exponent is clamped far beyond it, so no comparison is wrong.
+  /// The largest exponent of a number in a filter. Exponents in payloads are clamped to a far
+  /// larger value, so clamping never changes a comparison.
   static let maxExponent = 1_000_000_000
 
-  /// - Parameter text: a valid number.
+  /// - Parameter text: a valid JSON number.
   init(_ text: ArraySlice<UInt8>) {
     let zero = UInt8(ascii: "0")
     var (rest, isFraction) = (text, false)

@@ -1,13 +1,14 @@
 import Messages
 import Units
 
-/// A filter over a list, after AIP-160.
+/// A list filter in the style of AIP-160.
 ///
 /// ```
 /// state = FAILED OR state = TIMEOUT AND NOT (job = "sync" AND labels.rack:"b")
 /// ```
-/// Operators: `=`, `!=`, `<`, `<=`, `>`, `>=`, and `:` (contains). OR binds tighter than AND. `NOT`
-/// or `-` negates a term or a parenthesis. Values are plain words or quoted.
+/// The operators are `=`, `!=`, `<`, `<=`, `>`, `>=`, and `:` (contains). OR binds tighter than
+/// AND. `NOT` or `-` negates a term or a parenthesized expression. Values are plain words or quoted
+/// strings.
 struct Filter: Sendable, Hashable {
   enum Operator: String, Sendable, Hashable {
     case equal = "="
@@ -32,18 +33,20 @@ struct Filter: Sendable, Hashable {
 
   struct Term: Sendable, Hashable {
     var field: String
-    /// Of the field among those of the list.
+    /// The index of the field in the list of filterable fields.
     var place: Int
     var op: Operator
     var text: String
     var isNegated: Bool
     /// Set if `text` is a time.
     var time: Instant?
-    /// Set if `text` is searched for in prose.
+    /// Set for a case-insensitive substring search in a prose field.
     var search: TextSearch?
-    /// Set if `text` is searched for in other texts, and is simple or is about events.
+    /// Set for a case-sensitive substring search, if `text` is simple (see `TextSearch.isSimple`)
+    /// or the filter compares bytes.
     var exactSearch: TextSearch?
-    /// That of its `PayloadTerm`; zero for other fields.
+    /// The bit of the corresponding `PayloadTerm`, or zero for a term that is not about the
+    /// payload.
     var payloadBit: UInt64 = 0
   }
 
@@ -54,35 +57,36 @@ struct Filter: Sendable, Hashable {
     case any([Expression])
   }
 
-  /// A record's value of a field.
+  /// The value of a field in one record.
   enum Value {
     case text(String)
-    /// Text that is compared without Unicode's tables.
+    /// Text that is compared byte by byte, without Unicode tables.
     case bytes(String)
-    /// Whether the term holds, if the caller has compared.
+    /// The result of a term that the caller has already evaluated.
     case decided(Bool)
     case number(UInt64)
     case time(Instant)
     case flag(Bool)
     case none
-    /// The record that holds it has not been read.
+    /// The record that holds the value has not been read yet.
     case unknown
   }
 
   private var expression = Expression.all([])
-  /// All terms, wherever they stand.
+  /// All terms of the expression, at any depth.
   private(set) var terms: [Term] = []
   private(set) var payloadPaths = PayloadPaths([])
 
   static let maxBytes = 4_096
-  /// A set of payload terms is a `UInt64`.
+  /// The limit is 64 because a set of payload terms is represented as a `UInt64`.
   static let maxTerms = 64
   static let maxDepth = 16
   static let maxSearches = 8
 
   init() {}
 
-  /// Reads a filter over the `fields` of a list. `path` is where it stands in its request.
+  /// Parses a filter over the given fields. `path` is the path of the filter in its request, for
+  /// errors.
   init(
     parsing text: String, fields: [Field], readsShortNames: Bool = false,
     comparesBytes: Bool = false, at path: String = "filter"
@@ -90,7 +94,7 @@ struct Filter: Sendable, Hashable {
     guard text.utf8.count <= Filter.maxBytes else {
       throw .field(
         path, .filterSyntax,
-        "it has \(text.utf8.count) bytes, at most \(Filter.maxBytes) are read")
+        "the filter is too long: \(text.utf8.count) bytes, but the limit is \(Filter.maxBytes)")
     }
     var parser = FilterParser(text, fields: fields, readsShortNames: readsShortNames, at: path)
     if comparesBytes { parser.comparesBytes = true }
@@ -101,14 +105,14 @@ struct Filter: Sendable, Hashable {
 
   var isEmpty: Bool { terms.isEmpty }
 
-  /// Groups of terms such that every match satisfies one term of each group. An index that serves
-  /// all terms of a group finds all matches.
+  /// Groups of terms such that every match satisfies at least one term of each group. An index that
+  /// covers all terms of one group therefore finds all matches.
   var requiredGroups: [[Term]] { expression.requiredGroups }
 
   /// The terms that every match satisfies.
   var requiredTerms: [Term] { requiredGroups.filter { $0.count == 1 }.map { $0[0] } }
 
-  /// Adds to `work` what the comparisons cost.
+  /// Returns whether a record matches, and adds the cost of the comparisons to `work`.
   func matches(work: inout Int, _ value: (String) -> Value) -> Bool {
     verdict { term in
       let found = value(term.field)
@@ -117,20 +121,20 @@ struct Filter: Sendable, Hashable {
     } == true
   }
 
-  /// The work after which a list stops. A unit is a comparison of short values, which takes about a
-  /// tenth of a microsecond.
+  /// The amount of work after which a list query stops scanning. One unit is one comparison of
+  /// short values, which takes about a tenth of a microsecond.
   static let maxWork = 100_000
-  /// The same for lists of stored records, which are not filtered on the event loop.
+  /// The work limit for lists of stored records, which are filtered off the event loop.
   static let maxWorkElsewhere = 1_000_000
 
-  /// Labels are in a record's stored message, which is decoded for each. What it has beyond a few KiB
-  /// is one long field, which is only copied.
+  /// Returns the cost of decoding a record's stored message to read its labels. Anything beyond a
+  /// few KiB is a single long field, which only has to be copied.
   static func work(toDecode bytes: Int) -> Int { 12 + min(bytes, 8 << 10) / 16 + bytes / 1_024 }
 
-  /// About how many comparisons a record costs, if its values are not known.
+  /// The estimated number of comparisons per record, for use when the values are not known.
   var weight: Int { terms.reduce(0) { $0 + ($1.op == .has ? 4 : 1) } }
 
-  /// Whether a record matches; nil if that depends on values that are unknown.
+  /// Returns whether a record matches, or nil if the result depends on unknown values.
   func verdict(_ value: (Term) -> Value) -> Bool? { expression.verdict(value) }
 }
 
@@ -171,7 +175,7 @@ extension Filter.Expression {
 }
 
 extension Filter.Term {
-  /// Without its negation.
+  /// Evaluates the term, ignoring its negation.
   fileprivate func holds(for value: Filter.Value) -> Bool? {
     switch value {
     case .unknown: return nil

@@ -2,13 +2,13 @@ import Messages
 import Units
 
 extension FilterParser {
-  /// Reads a term from after the word `payload`.
+  /// Parses the rest of a term after the word `payload`.
   mutating func payloadTerm(bit: UInt64) throws(Failure) -> PayloadTerm {
     var path: [PayloadTerm.Step] = []
     while let step = try step() {
       path.append(step)
       guard path.count <= PayloadTerm.maxSteps else {
-        throw refuse("a path has at most \(PayloadTerm.maxSteps) keys and indexes")
+        throw refuse("the path is too long: the limit is \(PayloadTerm.maxSteps) keys and indexes")
       }
     }
     skipSpace()
@@ -26,10 +26,14 @@ extension FilterParser {
   private func value(ofWord word: Bytes, _ op: Filter.Operator) throws(Failure)
     -> PayloadTerm.Value?
   {
-    guard let first = word.first else { throw refuse("a value is expected") }
+    guard let first = word.first else { throw refuse("expected a value") }
     if op == .has, word == [UInt8(ascii: "*")] { return nil }
     guard !"[{".utf8.contains(first) else {
-      throw refuse("arrays and objects cannot be compared: ask for a member, as in payload.tags:x")
+      throw refuse(
+        """
+        cannot compare with an array or an object: test for one of its members instead, as in \
+        payload.tags:x
+        """)
     }
     var tokens = JSONTokens(word)
     var value = PayloadTerm.Value.string(word[...])
@@ -37,11 +41,13 @@ extension FilterParser {
     let isOrder = op != .equal && op != .notEqual && op != .has
     switch value {
     case .number(let number) where !number.fitsFilter:
-      throw refuse("an exponent is at most \(ExactNumber.maxExponent), with either sign")
-    case .keyword where isOrder: throw refuse("true, false and null have no order: use = or !=")
+      throw refuse(
+        "the exponent must be between -\(ExactNumber.maxExponent) and \(ExactNumber.maxExponent)")
+    case .keyword where isOrder:
+      throw refuse("true, false and null can only be compared with = or !=")
     case .string where isOrder:
-      // `> 10MB` or `< .5` would silently match no number.
-      throw refuse("a number such as 10, -0.5 or 1e6 is expected, or a text in quotes")
+      // Otherwise `> 10MB` or `< .5` would be compared as text, and silently match no number.
+      throw refuse("expected a number such as 10, -0.5 or 1e6, or a quoted string")
     default: return value
     }
   }
@@ -50,7 +56,7 @@ extension FilterParser {
     if take(".") {
       if let key = try quoted() { return .key(key) }
       let key = bytes[position...].prefix { FilterParser.isPlain($0) && !".[]*".utf8.contains($0) }
-      guard !key.isEmpty else { throw refuse("a key is expected, plain or in quotes") }
+      guard !key.isEmpty else { throw refuse("expected a key, with or without quotes") }
       position = key.endIndex
       return .key(Bytes(key))
     }
@@ -61,24 +67,25 @@ extension FilterParser {
     } else {
       let digits = bytes[position...].prefix { $0 &- UInt8(ascii: "0") < 10 }
       guard let index = Int(String(decoding: digits, as: UTF8.self)) else {
-        throw refuse("an index from 0 is expected, or a key in quotes")
+        throw refuse("expected an array index (0 or greater) or a quoted key")
       }
       (step, position) = (.index(index), digits.endIndex)
     }
-    guard take("]") else { throw refuse("a closing bracket is expected") }
+    guard take("]") else { throw refuse("expected a closing bracket") }
     return step
   }
 
-  /// Reads a text with the escapes of JSON; nil if no quote comes next.
+  /// Parses a quoted string with JSON escapes. Returns nil if the next character is not a quote.
   private mutating func quoted() throws(Failure) -> Bytes? {
     guard position < bytes.count, "\"'".utf8.contains(bytes[position]) else { return nil }
     var end = position + 1
     while end < bytes.count, bytes[end] != bytes[position] {
       end += bytes[end] == UInt8(ascii: "\\") ? 2 : 1
     }
-    guard end < bytes.count else { throw refuse("the quote is not closed") }
+    guard end < bytes.count else { throw refuse("missing closing quote") }
     guard let text = JSONTokens.unescaped(bytes[position + 1..<end]) else {
-      throw refuse("\\u takes four hexadecimal digits; a backslash is written \\\\")
+      throw refuse(
+        "\\u must be followed by four hexadecimal digits; for a literal backslash, write \\\\")
     }
     position = end + 1
     return text

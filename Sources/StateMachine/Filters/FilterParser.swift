@@ -1,26 +1,29 @@
 import Messages
 import Units
 
-/// Reads the text of a `Filter`.
+/// Parses the text of a `Filter`.
 struct FilterParser {
   let bytes: Bytes
   private let fields: [Filter.Field]
   private let readsShortNames: Bool
   private let path: String
-  /// Apply evaluates filters over events and workers, so they compare bytes.
+  /// Whether text is compared byte by byte. Filters over events and workers must be, because apply
+  /// evaluates them.
   var comparesBytes: Bool
   var position = 0
   private(set) var terms: [Filter.Term] = []
   private(set) var payloadTerms: [PayloadTerm] = []
 
-  /// The names that the REST API's answers have besides, each with the fields that it may stand for.
+  /// Maps the alternative field names in REST responses to the filter fields that each may stand
+  /// for.
   private static let shortNames = [
     "status": ["state"], "moduleId": ["module"], "jobId": ["job"], "completedAt": ["end_time"],
     "createdAt": ["create_time", "time"],
   ]
 
-  /// - Parameter readsShortNames: true for lists. Apply reads the filters of operations, and builds
-  ///   that do not know these names would read them differently.
+  /// - Parameter readsShortNames: true for list queries. It must be false for the filters of
+  ///   operations, because apply parses those, and builds that do not know the short names would
+  ///   reach a different result.
   init(_ text: String, fields: [Filter.Field], readsShortNames: Bool, at path: String) {
     self.path = path
     comparesBytes = fields.contains { $0.kind == .json || $0 == .anyLabel }
@@ -36,7 +39,7 @@ struct FilterParser {
     guard position == bytes.count else {
       throw refuse(
         bytes[position] == UInt8(ascii: ")")
-          ? "this parenthesis closes none" : "AND is expected between two terms, or OR")
+          ? "unmatched closing parenthesis" : "expected AND or OR between two terms")
     }
     return expression
   }
@@ -59,10 +62,10 @@ struct FilterParser {
     let isNegated = consume("NOT") || consume(mark: "-")
     guard consume(mark: "(") else { return .term(try term(isNegated: isNegated)) }
     guard depth < Filter.maxDepth else {
-      throw refuse("more than \(Filter.maxDepth) parentheses are open")
+      throw refuse("parentheses are nested too deeply: the limit is \(Filter.maxDepth) levels")
     }
     let inner = try conjunction(depth: depth + 1)
-    guard consume(mark: ")") else { throw refuse("AND, OR or a closing parenthesis is expected") }
+    guard consume(mark: ")") else { throw refuse("expected AND, OR or a closing parenthesis") }
     return isNegated ? .not(inner) : inner
   }
 
@@ -75,9 +78,10 @@ struct FilterParser {
     let index = fields.firstIndex { comparesBytes ? $0.coversBytes(of: name) : $0.covers(name) }
     guard let index else {
       position = start
-      if fields == [.anyLabel] { throw refuse("the name of a label is expected") }
+      if fields == [.anyLabel] { throw refuse("expected a label name") }
       let all = fields.map(\.label)
-      throw refuse("'\(name)' cannot be filtered by; \(all.joined(separator: ", ")) can")
+      throw refuse(
+        "cannot filter by '\(name)': the available fields are \(all.joined(separator: ", "))")
     }
     let field = fields[index]
     if field.kind == .json {
@@ -109,7 +113,10 @@ struct FilterParser {
     guard terms.count(where: { $0.search != nil }) <= Filter.maxSearches else {
       position = start
       throw refuse(
-        "each search in '\(name)' reads all of it, so at most \(Filter.maxSearches) are made")
+        """
+        too many searches in '\(name)': the limit is \(Filter.maxSearches), because each search \
+        reads the whole text
+        """)
     }
     return term
   }
@@ -117,7 +124,8 @@ struct FilterParser {
   private mutating func add(_ term: Filter.Term) throws(Failure) {
     terms.append(term)
     guard terms.count <= Filter.maxTerms else {
-      throw .field(path, .filterSyntax, "more than \(Filter.maxTerms) terms")
+      throw .field(
+        path, .filterSyntax, "the filter has too many terms: the limit is \(Filter.maxTerms)")
     }
   }
 
@@ -128,14 +136,14 @@ struct FilterParser {
   }
 
   func refuse(_ what: String) -> Failure {
-    // Bytes that continue a UTF-8 sequence are no characters.
+    // UTF-8 continuation bytes do not count as characters.
     let character = bytes[..<position].count { $0 & 0xC0 != 0x80 } + 1
     var failure = Failure.field(path, .filterSyntax, "at character \(character): \(what)")
     failure.metadata = [Failure.Entry("character", "\(character)")]
     return failure
   }
 
-  /// Skips the next token if it is `keyword`, and returns whether it was.
+  /// Consumes the next token if it is `keyword`, and returns whether it did.
   private mutating func consume(_ keyword: String) -> Bool {
     skipSpace()
     let end = position + keyword.utf8.count
@@ -181,15 +189,15 @@ struct FilterParser {
         return op
       }
     }
-    throw refuse("one of = != < <= > >= : is expected")
+    throw refuse("expected an operator: =, !=, <, <=, >, >= or :")
   }
 
   private mutating func value() throws(Failure) -> String {
-    guard position < bytes.count else { throw refuse("a value is expected") }
+    guard position < bytes.count else { throw refuse("expected a value") }
     let quote = bytes[position]
     guard quote == UInt8(ascii: "\"") || quote == UInt8(ascii: "'") else {
       let text = plain()
-      if text.isEmpty { throw refuse("a value is expected") }
+      if text.isEmpty { throw refuse("expected a value") }
       return text
     }
     position += 1
@@ -205,6 +213,6 @@ struct FilterParser {
         text.append(byte)
       }
     }
-    throw refuse("the quote is not closed")
+    throw refuse("missing closing quote")
   }
 }

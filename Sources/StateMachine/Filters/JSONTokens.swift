@@ -1,13 +1,14 @@
 import Units
 
-/// Reads the tokens of a JSON text (RFC 8259). Apply filters with it, so what it accepts never changes.
+/// A tokenizer for JSON (RFC 8259). Apply uses it to evaluate filters, so the input that it accepts
+/// must never change.
 struct JSONTokens {
   /// A string, a number, `true`, `false` or `null`.
   struct Token {
     enum Kind { case string, escapedString, number, keyword }
 
     var kind: Kind
-    /// Without quotes.
+    /// The position of the token, excluding the quotes of a string.
     var range: Range<Int>
   }
 
@@ -28,7 +29,7 @@ struct JSONTokens {
     return take(mark)
   }
 
-  /// Nil if something else comes next.
+  /// Consumes a scalar value. Returns nil if the next token is not one.
   mutating func scalar() -> Token? {
     skipSpace()
     if next == UInt8(ascii: "\"") { return string() }
@@ -73,7 +74,7 @@ struct JSONTokens {
     }
   }
 
-  /// Zero at the end.
+  /// The next byte, or zero at the end of the input.
   private var next: UInt8 { position < bytes.count ? bytes[position] : 0 }
 
   private mutating func take(_ mark: Unicode.Scalar) -> Bool {
@@ -104,8 +105,8 @@ struct JSONTokens {
 
   // MARK: Escapes
 
-  /// Half of a surrogate pair becomes U+FFFD, and an unknown escape its character. Nil if a `\u` lacks
-  /// its digits.
+  /// Resolves the escapes in a string. An unpaired surrogate becomes U+FFFD, and an unknown escape
+  /// becomes the escaped character. Returns nil if a `\u` lacks its four digits.
   static func unescaped(_ text: ArraySlice<UInt8>) -> Bytes? {
     var (rest, plain) = (text, Bytes())
     plain.reserveCapacity(text.count)
@@ -143,7 +144,7 @@ struct JSONTokens {
     }
   }
 
-  /// Reads the `uXXXX` that `text` begins with.
+  /// Parses the `uXXXX` at the start of `text`.
   private static func codeUnit(_ text: ArraySlice<UInt8>) -> UInt32? {
     guard text.count >= 5, text.first == UInt8(ascii: "u") else { return nil }
     var value: UInt32 = 0

@@ -1,19 +1,21 @@
 import Units
 
-/// The payload terms of a filter as a tree of their paths, so that one pass decides all of them.
+/// The payload terms of a filter, arranged as a tree of their paths so that one pass over a payload
+/// evaluates all of them.
 struct PayloadPaths: Sendable, Hashable {
   struct Node: Sendable, Hashable {
-    /// Those whose path ends here.
+    /// The terms whose path ends at this node.
     var terms: [PayloadTerm] = []
     /// The bits of `terms`.
     var own: UInt64 = 0
-    /// The bits of all terms whose path leads through here, with `own`.
+    /// The bits of all terms whose path ends at or below this node.
     var below: UInt64 = 0
-    /// The mask of a key is its node plus one.
+    /// The object keys that lead to child nodes. A key's mask is the index of its node plus one.
     var keys = WordSet([])
-    /// In ascending order.
+    /// The array indexes that lead to child nodes, in ascending order.
     var indexes: [Element] = []
-    /// What the `:` terms look for in a string or an object, and in an array.
+    /// The values that `:` terms search for: `texts` in a string or an object, and `members` in an
+    /// array.
     var texts = WordSet([])
     var members: [PayloadTerm.Value: UInt64] = [:]
   }
@@ -23,7 +25,7 @@ struct PayloadPaths: Sendable, Hashable {
     var node: Int
   }
 
-  /// The root is the last.
+  /// The root is the last node.
   private(set) var nodes: [Node] = []
   let termCount: Int
 

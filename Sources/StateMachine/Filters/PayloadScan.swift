@@ -1,23 +1,26 @@
 import Units
 
-/// One pass over a payload, which checks that it is JSON and decides all terms about it.
+/// A single pass over a payload, which checks that it is valid JSON and evaluates all payload
+/// terms.
 ///
-/// Apply refuses requests by the work that this counts, so the formula never changes.
+/// Apply rejects requests based on the work that this type counts, so the cost formula must never
+/// change.
 struct PayloadScan {
   private static let maxDepth = 64
 
   private let nodes: [PayloadPaths.Node]
   private var tokens: JSONTokens
-  /// What is at the end of each path, by the path's first term; no token for an array or an object. It
-  /// is compared afterwards, because a payload may repeat a key any number of times.
+  /// The value at the end of each path, indexed by the path's first term. Arrays and objects have
+  /// no token. The values are compared only after the scan, because a payload may repeat a key any
+  /// number of times.
   private var found: [(node: Int, token: JSONTokens.Token?)]
-  /// The terms whose path exists.
+  /// The bits of the terms whose path exists in the payload.
   private var present: UInt64 = 0
   private var holding: UInt64 = 0
-  /// In sixteenths of a unit of work.
+  /// The cost so far, in sixteenths of a unit of work.
   private var cost: Int
 
-  /// The bits of the terms that hold: none if the payload is no JSON.
+  /// Returns the bits of the terms that are true for the payload, or zero if it is not valid JSON.
   static func terms(of paths: PayloadPaths, holdingFor payload: Bytes, work: inout Int) -> UInt64 {
     var scan = PayloadScan(paths, payload)
     defer { work += 2 + scan.cost / 16 }
@@ -35,13 +38,12 @@ struct PayloadScan {
     cost = payload.count
   }
 
-  /// - Parameters:
-  ///   - node: nil if no path leads here.
-  ///   - array: the node of the array that has this value, if a term asks for its members.
+  /// Scans one value, and returns whether it is valid JSON. `node` is nil if no path leads to the
+  /// value. `array` is the node of the enclosing array, if a term searches that array's members.
   private mutating func value(at node: Int?, in array: Int? = nil, depth: Int) -> Bool {
     cost += 4
     if let node {
-      // Of equal keys the last counts, as in the parsers of handlers.
+      // If a key is repeated, its last value wins, as in the JSON parsers that handlers use.
       present = present & ~nodes[node].below | nodes[node].own
       holding &= ~nodes[node].below
     }

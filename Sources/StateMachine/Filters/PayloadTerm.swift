@@ -1,6 +1,6 @@
 import Units
 
-/// A term of a filter about a value in a JSON payload.
+/// A filter term that tests a value in a JSON payload.
 struct PayloadTerm: Sendable, Hashable {
   enum Step: Sendable, Hashable {
     case key(Bytes)
@@ -18,15 +18,16 @@ struct PayloadTerm: Sendable, Hashable {
 
   var path: [Step]
   var op: Filter.Operator
-  /// Nil in `:*`.
+  /// The value to compare with, or nil for the presence test `:*`.
   var value: Value?
-  /// The value as text, which `:` looks for in a string and among an object's keys.
+  /// The value as text. The `:` operator searches for it in a string and among the keys of an
+  /// object.
   var text: Bytes
-  /// Stands for the term in sets of terms.
+  /// The bit that represents this term in a set of terms.
   var bit: UInt64
 
-  /// Compares with a whole value, which is nil for an array or an object. The time depends only on the
-  /// term's length.
+  /// Compares the term with a complete value. `found` is nil for an array or an object. The running
+  /// time depends only on the length of the term.
   func holds(for found: Value?) -> Bool {
     guard let value else { return true }
     if found == value { return op.holds(0, 0) }

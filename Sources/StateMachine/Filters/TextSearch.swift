@@ -1,14 +1,14 @@
 import Units
 
-/// Finds a text in another by their bytes. It takes linear time (Knuth, Morris and Pratt), since
-/// clients choose both texts.
+/// A substring search over bytes. It runs in linear time (Knuth, Morris and Pratt), because clients
+/// choose both the pattern and the text.
 struct TextSearch: Sendable, Hashable {
   private let wanted: Bytes
   /// For each prefix of `wanted`, the length of its longest proper prefix that is also its suffix.
   private let borders: [Int]
   private let ignoresCase: Bool
 
-  /// - Parameter ignoresCase: that of ASCII letters.
+  /// - Parameter ignoresCase: whether to ignore the case of ASCII letters.
   init(_ text: String, ignoresCase: Bool = true) {
     self.ignoresCase = ignoresCase
     let wanted = text.utf8.map { ignoresCase ? TextSearch.folded($0) : $0 }
@@ -35,9 +35,9 @@ struct TextSearch: Sendable, Hashable {
     return false
   }
 
-  /// Whether each scalar is a character by itself and has no other spelling: all are below U+0300, and
-  /// none is a carriage return. Among such texts this search agrees with `String.contains`, which is
-  /// twenty times slower.
+  /// Returns whether every scalar in `text` is a character of its own with no equivalent spelling:
+  /// all scalars are below U+0300, and none is a carriage return. For such texts this search agrees
+  /// with `String.contains`, which is twenty times slower.
   static func isSimple(_ text: String) -> Bool { text.utf8.allSatisfy { $0 < 0xCC && $0 != 0x0D } }
 
   private static func folded(_ byte: UInt8) -> UInt8 {

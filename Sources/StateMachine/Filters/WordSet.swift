@@ -1,21 +1,22 @@
 import Units
 
-/// Up to 64 byte strings, all of which are looked for in one pass (Aho and Corasick). Each has a mask,
-/// and a search answers with the union of the masks that it found.
+/// A set of up to 64 byte strings that are all searched for in one pass (Aho and Corasick). Each
+/// string has a mask, and a search returns the union of the masks of the strings that it found.
 struct WordSet: Sendable, Hashable {
   struct Word {
     var bytes: Bytes
     var mask: UInt64
   }
 
-  /// A prefix of some words. A filter is short enough for 16 bits.
+  /// A trie node, which stands for a prefix of some words. Filters are short enough for 16-bit node
+  /// indexes.
   private struct Node: Hashable {
     var whole: UInt64 = 0
-    /// The words that the prefix ends with.
+    /// The masks of the words that this prefix ends with.
     var suffixes: UInt64 = 0
-    /// They ascend by `byte`.
+    /// The child nodes, in ascending order of `byte`.
     var children: Range<UInt16> = 0..<0
-    /// The longest proper suffix that is a node.
+    /// The node for the longest proper suffix of this prefix that is in the trie.
     var fallback: UInt16 = 0
     var byte: UInt8 = 0
   }
@@ -25,7 +26,8 @@ struct WordSet: Sendable, Hashable {
   init(_ words: [Word]) {
     guard !words.isEmpty else { return }
     nodes = [Node()]
-    // Breadth first, so that a node's fallback is complete before the node.
+    // The trie is built breadth first, so that a node's fallback is complete before the node
+    // itself.
     var queue = [(0, words.sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }[...])]
     var index = 0
     while index < nodes.count {

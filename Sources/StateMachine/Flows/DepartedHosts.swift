@@ -1,26 +1,27 @@
 import Messages
 import Units
 
-/// The last sessions of workers that have left, by which a target names the hosts that are away.
+/// The last sessions of workers that have left. A target uses them to include hosts that are
+/// currently away.
 struct DepartedHosts: Sendable {
   struct Worker: Sendable {
     var left: Instant
     var session: SessionState
   }
 
-  /// Beyond this the host that has been away for longest is forgotten.
+  /// Beyond this limit, the host that has been away longest is forgotten.
   private static let maxHosts = 10_000
   private static let maxWorkersPerHost = 4
 
-  /// By the hash of the host's name; the last to leave comes last.
+  /// Maps the hash of a host's name to its workers, in the order in which they left.
   private var hosts: [UInt64: [Worker]] = [:]
 
-  /// In no order.
+  /// Returns the sessions that ended after `time`, in no particular order.
   func sessions(leftAfter time: Instant) -> [SessionState] {
     hosts.values.joined().filter { $0.left > time }.map(\.session)
   }
 
-  /// The last to leave comes last.
+  /// The host's last sessions, in the order in which they ended.
   subscript(host: String) -> [SessionState] { hosts[HostTable.key(host)]?.map(\.session) ?? [] }
 
   mutating func remove(host: String, _ output: inout ApplyOutput) {
@@ -43,7 +44,8 @@ struct DepartedHosts: Sendable {
       &output)
   }
 
-  /// A worker that is back counts with the labels that it has today.
+  /// Forgets the earlier sessions of a worker that has returned, so that only its current labels
+  /// count.
   mutating func remove(replacedBy session: SessionState, _ output: inout ApplyOutput) {
     let key = Self.key(session)
     guard let workers = hosts[key] else { return }
@@ -83,7 +85,8 @@ struct DepartedHosts: Sendable {
 }
 
 extension SessionState {
-  /// Whether two sessions of one host are of the same worker. Some take a new name at each start.
+  /// Returns whether two sessions on one host belong to the same worker. Names are not enough to
+  /// tell, because some workers take a new name at every start.
   func replaces(_ other: SessionState) -> Bool {
     name.utf8.elementsEqual(other.name.utf8)
       || (queues + [""] + handlers).elementsEqual(other.queues + [""] + other.handlers) {

@@ -1,50 +1,53 @@
 import Messages
 import Units
 
-/// A parent and its members. It lives until the parent and all executions below it have ended.
+/// A parent execution and its members. A flow exists until the parent and all its descendants have
+/// ended.
 struct Flow: Sendable {
   enum Kind: UInt8, Sendable, CaseIterable {
-    /// The parent has a handler, which runs after them. The other parents never run.
+    /// The parent has a handler, which runs after the children. Parents of the other kinds never
+    /// run on a worker.
     case children
     case steps
     case hosts
   }
 
   enum Stage: UInt8, Sendable, CaseIterable {
-    /// For the parent's time, its approval, or the flow above.
+    /// The flow waits for the parent's start time, its approval, or the enclosing flow.
     case waiting
-    /// In the line of its job.
+    /// The flow waits for its turn among the flows of its job.
     case queued
     case running
     /// The children have ended, and the parent may run.
     case released
   }
 
-  /// What changes often.
+  /// The part of a flow that changes often.
   struct Progress: Sendable, Hashable {
     var stage = Stage.waiting
-    /// When it is looked at next; `distantFuture` if it waits for the end of a member.
+    /// When the flow is next advanced, or `distantFuture` if it waits for a member to end.
     var wake = Instant.distantFuture
     var began = Instant.epoch
-    /// Whether the plan has become members.
+    /// Whether the plan has been turned into members.
     var hasMembers = false
-    /// Terminal once the parent has ended.
+    /// The parent's final state, once it has ended.
     var parentState = ExecutionState.blocked
-    /// The parent's records were deleted before its children had ended.
+    /// Whether the parent's records were deleted before its children had ended.
     var isDeleted = false
     var wave = 0
     var waveStart = Instant.epoch
     var hostCheck = Instant.epoch
-    /// Only the top flow counts.
+    /// The total size of the flow and all flows below it. Only the top-level flow tracks it.
     var size = FlowSize()
   }
 
-  /// What the parent's creation has decided, and what its members inherit.
+  /// The values that are fixed when the parent is created, including those that its members
+  /// inherit.
   struct Source: Sendable {
     var kind = Kind.children
     var job = RecordID.none
     var top = RecordID.none
-    /// The parent's own.
+    /// The parent's flow options.
     var options = FlowOptions()
     var payload: Bytes = []
     var contentType = ""
@@ -52,7 +55,8 @@ struct Flow: Sendable {
     var principal = ""
     var trace = ""
     var cause = ExecutionCause()
-    /// There was no memory for its payload and plan, so it fails.
+    /// Whether the payload and the plan exceeded the memory limit for flows, which makes the flow
+    /// fail.
     var isTooLarge = false
 
     var policy: Execution.ChildPolicy {
@@ -123,7 +127,7 @@ extension Flow.Source {
   }
 }
 
-/// What the record of an ended parent says about its flow.
+/// The summary of a flow in the record of its ended parent.
 struct FlowEnd: Sendable, Hashable {
   static let maxNames = 10
 
@@ -131,10 +135,10 @@ struct FlowEnd: Sendable, Hashable {
   var began = Instant.epoch
   var members = 0
   var failures = 0
-  /// The first members that failed, and the first hosts that stayed away.
+  /// The names of the first members that failed, and of the first hosts that stayed away.
   var failed: [String] = []
   var away: [String] = []
-  /// About the size of the archive.
+  /// The approximate size of the flow's archive.
   var bytes = 0
 
   func write(to record: inout RecordWriter) {
@@ -153,7 +157,7 @@ struct FlowEnd: Sendable, Hashable {
 
   init(_ flow: Flow) {
     (kind, began, members) = (flow.source.kind, flow.progress.began, flow.members.count)
-    // Those that were cancelled because another one failed explain nothing.
+    // Members that were cancelled because another one failed do not explain the failure.
     let causes = flow.members.filter { $0.hasFailed && $0.state != .cancelled }
     let all = causes.isEmpty ? flow.members.filter(\.hasFailed) : causes
     failures = all.count
@@ -164,15 +168,16 @@ struct FlowEnd: Sendable, Hashable {
   }
 }
 
-/// Values of `end_reason`.
+/// The values of `end_reason` that flows use.
 enum FlowReason {
   static let childFailed = "CHILD_FAILED"
   static let stopped = "STOPPED"
   static let noHosts = "NO_HOSTS"
   static let tooLarge = "FLOW_TOO_LARGE"
   static let hostAway = "HOST_AWAY"
-  /// A member's job is deleted or out of service, or has changed so that the member cannot run.
+  /// A member's job has been deleted, is out of service, or has changed so that the member cannot
+  /// run.
   static let jobUnavailable = "JOB_UNAVAILABLE"
-  /// A child that had not started was cancelled with its parent or after a sibling's failure.
+  /// A child that had not started was cancelled with its parent, or after a sibling failed.
   static let flowEnded = "FLOW_ENDED"
 }

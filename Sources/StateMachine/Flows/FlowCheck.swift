@@ -1,18 +1,20 @@
 import Messages
 import Units
 
-/// The checks of steps, targets and children that need no state.
+/// Stateless validation of steps, targets and children.
 enum FlowCheck {
   static let maxSteps = 100
   static let maxStepPayloadBytes = 16 << 10
-  /// At all levels of one request, whose answer names an execution for each.
+  /// The maximum number of children at all levels of one request. The response names an execution
+  /// for each of them.
   static let maxChildren = 1_000
-  /// The greatest values of the settings.
+  /// Upper bounds for the settings `flow_depth` and `flow_width`.
   static let maxDepth = 16
   static let maxWidth = 10_000
   static let maxDuration = TimeSpan.hours(24 * 30)
 
-  /// Earlier releases accepted any values beside the mode ONE.
+  /// Validates a target that runs on several hosts. Other targets are not checked, because earlier
+  /// releases accepted any values together with the mode ONE.
   static func target(_ target: Target?, _ field: String) throws(Refusal) {
     guard let target, target.isSpread else { return }
     let prefix = field + separator(in: field)
@@ -30,7 +32,7 @@ enum FlowCheck {
     field.utf8.starts(with: "manifest/".utf8) ? "/" : "."
   }
 
-  /// The path of a step's key, in a request or a manifest.
+  /// Returns the path of a step's field, in the syntax of a request or of a manifest.
   static func field(_ steps: String, _ index: Int, _ key: String) -> String {
     separator(in: steps) == "/" ? "\(steps)/\(index)/\(key)" : "\(steps)[\(index)].\(key)"
   }
@@ -73,7 +75,7 @@ enum FlowCheck {
     _ = try ordered(steps, path)
   }
 
-  /// Each step after those that it needs, and otherwise as they are given.
+  /// Sorts the steps so that each follows the steps that it needs, and otherwise keeps their order.
   static func ordered(_ steps: [FlowStep], _ field: String = "") throws(Refusal) -> [FlowStep] {
     var (order, done, trail) = ([FlowStep](), Set<String>(), [String]())
     func visit(_ name: String) throws(Refusal) {
@@ -108,12 +110,12 @@ enum FlowCheck {
   private static func members(
     of request: EnqueueRequest, _ path: String, depth: Int
   ) throws(Refusal) -> [FlowMember] {
-    try request.children.enumerated().map { place, child throws(Refusal) in
+    try request.children.enumerated().map { index, child throws(Refusal) in
       let job = child.job.prefix(bytes: 255)
       guard depth <= maxDepth else {
         throw .flow(FlowRefusal(.tooDeep, "children", names: [job], limit: maxDepth))
       }
-      let path = "\(path)children[\(place)]."
+      let path = "\(path)children[\(index)]."
       if !child.parent.isEmpty { throw .flow(FlowRefusal(.notForChild, "\(path)parent")) }
       if child.validateOnly { throw .flow(FlowRefusal(.notForChild, "\(path)validate_only")) }
       return FlowMember(
@@ -123,7 +125,8 @@ enum FlowCheck {
   }
 
   static func stored(child: EnqueueRequest, _ path: String) throws(Refusal) -> Bytes {
-    // The execution that holds the key could belong to another parent.
+    // Children cannot be deduplicated, because the execution that holds the key could belong to
+    // another parent.
     if !child.dedupKey.isEmpty { throw .flow(FlowRefusal(.notForChild, "\(path)dedup_key")) }
     if child.deduplication != nil { throw .flow(FlowRefusal(.notForChild, "\(path)deduplication")) }
     var request = child

@@ -1,9 +1,9 @@
 package import Messages
 import Units
 
-/// What a job says about flows.
+/// The flow settings of a job.
 struct FlowDefinition: Sendable, Hashable {
-  /// Each after those that it needs.
+  /// The steps, sorted so that each follows the steps that it needs.
   let steps: [FlowStep]
   let target: Target?
   let policy: Execution.ChildPolicy
@@ -23,10 +23,10 @@ extension JobDefinition {
 }
 
 extension Target {
-  /// Whether an execution with it is the parent of one for each host.
+  /// Whether an execution with this target fans out into one child per host.
   package var isSpread: Bool { mode == .all || mode == .count }
 
-  /// The fields that act only if it is spread.
+  /// The fields that only have an effect if `isSpread` is true.
   package static let spreadFields: [(path: String, isSet: @Sendable (Target) -> Bool)] = [
     ("target.count", { $0.count > 1 }), ("target.wave", { $0.wave != 0 }),
     ("target.wave_pause", { $0.wavePause != nil }), ("target.stop_after", { $0.stopAfter != 0 }),
@@ -34,7 +34,7 @@ extension Target {
     ("target.seen_within", { $0.seenWithin != nil }),
   ]
   package static let runsOnce =
-    "without the mode ALL or COUNT an execution runs once, on one worker"
+    "unless the target's mode is ALL or COUNT, an execution runs once, on a single worker"
 
   package var ignoredFieldWarnings: [String] {
     Self.spreadFields.filter { !isSpread && $0.isSet(self) }.map {
@@ -50,7 +50,8 @@ extension Target {
     min(max(duration, .zero), FlowCheck.maxDuration)
   }
 
-  /// A request's target replaces the job's if it has a mode. Otherwise it changes the values that it has.
+  /// Combines a request's target with its job's. If the request's target has a mode, it replaces
+  /// the job's. Otherwise it overrides only the values that it sets.
   func over(_ job: Target?) -> Target {
     guard mode == .unspecified, var target = job else { return self }
     if count > 0, target.isSpread { (target.mode, target.count) = (.count, count) }

@@ -1,13 +1,14 @@
 import Messages
 import Units
 
-/// A page of `GetFlow`: walks the members depth first, and then reads the executions that have ended.
+/// Builds one page of a `GetFlow` response. It walks the members depth first, and then reads the
+/// records of the executions that have ended.
 private struct FlowListing: Sendable {
   let page: Page
   let maxDepth: UInt32
   let visibility: Visibility
   var nodes: [FlowNode] = []
-  /// The asked execution has position 0.
+  /// The position of the next node. The requested execution has position 0.
   var position: UInt64 = 1
   var hasMore = false
 
@@ -37,7 +38,8 @@ private struct FlowListing: Sendable {
     }
   }
 
-  /// Of a job that the caller may not see, only the state is left.
+  /// Fills in a node from a member. If the caller may not see the member's job, the node's
+  /// execution has only its state.
   private func describe(
     _ member: FlowMember, in node: inout FlowNode, isShown: Bool, _ machine: StateMachine?
   ) {
@@ -54,22 +56,22 @@ private struct FlowListing: Sendable {
   }
 
   func answer(with top: Execution) -> QueryStep {
-    let ended = nodes.indices.compactMap { place -> (place: Int, id: RecordID)? in
-      guard let execution = nodes[place].execution, execution.createTime == nil else { return nil }
-      return RecordID(text: execution.id).map { (place, $0) }
+    let ended = nodes.indices.compactMap { index -> (index: Int, id: RecordID)? in
+      guard let execution = nodes[index].execution, execution.createTime == nil else { return nil }
+      return RecordID(text: execution.id).map { (index, $0) }
     }
     return .read(ended.map { StoreRead.get(Keys.key(.finished, $0.id)) }[...], perRound: 250) {
       found in
       var response = GetFlowResponse(
         nodes: nodes, nextPageToken: hasMore ? page.token(position) : "")
       for (item, records) in zip(ended, found) {
-        // After retention, the member still says how it ended.
+        // If retention has deleted the record, the member still shows how the execution ended.
         guard let record = records.first.flatMap({ FinishedExecution($0.value) }),
-          var execution = nodes[item.place].execution
+          var execution = nodes[item.index].execution
         else { continue }
         Rendering.fill(&execution, record)
         (execution.result, execution.error) = ([], execution.error.prefix(bytes: 1_024))
-        response.nodes[item.place].execution = execution
+        response.nodes[item.index].execution = execution
       }
       if page.after == 0 {
         var node = FlowNode(execution: top, parent: top.parent, step: top.step, host: top.host)
@@ -110,13 +112,15 @@ extension StateMachine {
     }
   }
 
-  /// Planning hosts visits all sessions, so an inner flow is planned only for its approval.
+  /// Returns the members of a nested flow. Planning hosts visits all sessions, so a nested flow is
+  /// planned in advance only if it awaits approval.
   fileprivate func shownMembers(below id: RecordID) -> [FlowMember]? {
     let needsApproval = executions.slot(of: id).map { executions[$0].blocks.contains(.approval) }
     return flows[id].map { needsApproval == true ? shownMembers(of: $0, id) : $0.members }
   }
 
-  /// Before a flow begins, the members that it would have: whoever approves it wants to see them.
+  /// Returns the members of a flow. Before the flow begins, returns the members that it would have,
+  /// because an approver needs to see them.
   private func shownMembers(of flow: Flow, _ id: RecordID) -> [FlowMember] {
     guard !flow.progress.hasMembers, let slot = executions.slot(of: id) else { return flow.members }
     return plannedMembers(of: slot, flow.source)

@@ -1,43 +1,44 @@
 import Messages
 import Units
 
-/// A child, a step or a host of a flow. It exists before its execution, and outlasts it.
+/// A child, a step or a host of a flow. The member exists both before and after its execution.
 struct FlowMember: Sendable, Hashable {
   enum Status: UInt8, Sendable, CaseIterable {
     case planned
-    /// Its execution is blocked until the flow begins.
+    /// The member's execution is blocked until the flow begins.
     case held
-    /// Its execution is live, or children of that still are.
+    /// The member's execution, or one of its descendants, is live.
     case open
     case ended
     case skipped
   }
 
   var kind: Flow.Kind
-  /// Of the step or the host.
+  /// The name of the step or the host.
   var name = ""
   var job = ""
-  /// Places of earlier steps.
+  /// The indexes of the earlier steps that this step needs.
   var needs: [Int] = []
   /// A step's own payload, or a child's `EnqueueRequest` without its children.
   var input: Bytes = []
   var wave = 0
-  /// Its parent added it while it ran, and would do so again in a new run.
+  /// Whether the parent added this member while it ran, and would therefore add it again in a new
+  /// run.
   var isAdded = false
 
   var status = Status.planned
   var execution = RecordID.none
-  /// Terminal once the execution has ended.
+  /// The execution's final state, once it has ended.
   var state = ExecutionState.blocked
   var reason = ""
-  /// It completed before a requeue.
+  /// Whether the member completed before a requeue, and so does not run again.
   var isKept = false
-  /// Since when its host is known to be away; the epoch if it is not.
+  /// The time since which the member's host is known to be away, or the epoch if it is not away.
   var awaySince = Instant.epoch
-  /// The number of its record in the flow's `ResultStores`; 0 if it has none.
+  /// The number of the member's result in the flow's `ResultStores`, or 0 if it has none.
   var result: UInt64 = 0
   var resultBytes = 0
-  /// The members of its own flow, before that is created and after it has closed.
+  /// The members of this member's own flow, before that flow is created and after it has closed.
   var inner: [FlowMember] = []
 
   var isOver: Bool { status == .ended || status == .skipped }
@@ -45,7 +46,7 @@ struct FlowMember: Sendable, Hashable {
   var hasFailed: Bool { status == .ended && state != .completed }
   var label: String { name.isEmpty ? job : name }
 
-  /// For the flow that repeats its own.
+  /// The member as it is carried over into a requeued flow.
   var repeated: FlowMember {
     guard !hasCompleted else {
       var kept = self
@@ -60,7 +61,7 @@ struct FlowMember: Sendable, Hashable {
   fileprivate var unstarted: FlowMember {
     var member = FlowMember(kind: kind, name: name, job: job, input: input, isAdded: isAdded)
     if kind == .children, status != .planned, var request = try? EnqueueRequest(decoding: input) {
-      // As in any requeue, the times of the first request do not hold again.
+      // As in any requeue, the delay and the deadlines of the original request no longer apply.
       (request.notBeforeTime, request.startByTime, request.finishByTime) = (nil, nil, nil)
       request.delay = nil
       member.input = request.encoded()
@@ -70,7 +71,8 @@ struct FlowMember: Sendable, Hashable {
 }
 
 extension [FlowMember] {
-  /// What a run from the beginning takes over: the children that clients asked for.
+  /// The members that a restart from the beginning carries over: the children that clients
+  /// requested.
   var restarted: [FlowMember] {
     filter { $0.kind == .children && !$0.isAdded }.map {
       var member = $0.unstarted
@@ -84,7 +86,8 @@ extension [FlowMember] {
   }
 }
 
-/// Of a flow with all the flows below it. A requeue carries that much in one command.
+/// The size of a flow, including all flows below it. It is limited because a requeue carries the
+/// whole flow in one command.
 struct FlowSize: Sendable, Hashable {
   static let max = FlowSize(members: 20_000, bytes: 2 << 20)
 

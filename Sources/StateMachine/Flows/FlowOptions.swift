@@ -1,29 +1,30 @@
 package import Messages
 import Units
 
-/// An execution's place in a flow, and what its request says about its own children.
+/// An execution's position in a flow, and its request's options for its own children.
 struct FlowOptions: Sendable, Hashable {
   var parent = RecordID.none
-  /// Among the members of the parent's flow; nil until it has joined them.
-  var place: Int?
+  /// The execution's index among the members of its parent's flow, or nil until it has joined that
+  /// flow.
+  var memberIndex: Int?
   var depth = 0
   var step = ""
   var host = ""
   var policy = Execution.ChildPolicy.unspecified
   var target: Target?
 
-  // The execution's creation moves the rest into the flows.
+  // The remaining fields are moved into the flow table when the execution is created.
 
-  /// The children of its request, or the members of the flow that it repeats.
+  /// The children in the execution's request, or the members of the flow that it repeats.
   var plan: [FlowMember] = []
-  /// Where the results of `plan` are.
+  /// The result store that holds the results of the members in `plan`.
   var store = RecordID.none
-  /// Its own request, if that names a parent.
+  /// The execution's own encoded request, if that request names a parent.
   var request: Bytes = []
 
   init() {}
 
-  /// Nil if the request sets none of them.
+  /// Returns nil if the request sets no flow options.
   init?(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
     guard
       !request.children.isEmpty || !request.parent.isEmpty || request.target != nil
@@ -40,7 +41,7 @@ struct FlowOptions: Sendable, Hashable {
 
   init(from record: inout RecordReader) {
     parent = record.id()
-    place = record.flag() ? record.count() : nil
+    memberIndex = record.flag() ? record.count() : nil
     (depth, step, host) = (record.count(), record.text(), record.text())
     (policy, target) = (record.childPolicy(), record.target())
     (plan, store, request) = (record.members(), record.id(), record.blob())
@@ -48,8 +49,8 @@ struct FlowOptions: Sendable, Hashable {
 
   func write(to record: inout RecordWriter) {
     record.id(parent)
-    record.flag(place != nil)
-    if let place { record.number(place) }
+    record.flag(memberIndex != nil)
+    if let memberIndex { record.number(memberIndex) }
     record.number(depth)
     record.text(step)
     record.text(host)
@@ -70,7 +71,8 @@ struct FlowOptions: Sendable, Hashable {
 extension ExecutionOptions {
   var isChild: Bool { !isEmpty && flow?.parent ?? .none != .none }
 
-  /// Whether it is one host's part of a target. Its parent stands for it in approvals and notices.
+  /// Whether the execution is the run on one host of a fleet run. Its parent represents it in
+  /// approvals and notifications.
   var isHostRun: Bool { !isEmpty && flow?.host.isEmpty == false }
 }
 

@@ -1,17 +1,17 @@
 import Messages
 import Units
 
-/// Why a flow is not defined, extended or requeued.
+/// The reason why a flow cannot be defined, extended or requeued.
 public struct FlowRefusal: Hashable, Sendable {
   public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
-    /// `names` leads from a step or job back to it.
+    /// `names` lists the steps or jobs that form the cycle.
     case cycle = 1
-    /// `names` has the unknown step, and then the known ones.
+    /// `names` holds the unknown step, followed by the known steps.
     case unknownStep = 2
     case tooDeep = 3
-    /// The job has steps or a target.
+    /// The job cannot have children, because it has steps or a target.
     case takesNoChildren = 4
-    /// `names` has the child and its parent.
+    /// `names` holds the child and its parent.
     case childRequeued = 5
     case stillEnding = 6
     case memoryFull = 7

@@ -1,8 +1,10 @@
 import Units
 
-/// The live flows, by their parents. Every change goes through a method that also writes its record.
+/// The live flows, keyed by the id of the parent. Every change goes through a method that also
+/// writes the changed record.
 struct FlowTable: Sendable {
-  /// Apply cannot read the store, so the payloads that later members need stay in memory.
+  /// The memory limit for all flows. Apply cannot read the store, so the payloads that later
+  /// members need must stay in memory.
   static let maxBytes = 512 << 20
   private static let bytesPerFlow = 512
   private static let bytesPerMember = 192
@@ -17,7 +19,7 @@ struct FlowTable: Sendable {
   private(set) var bytes = 0
   private var agenda = TimerHeap()
   private var lines: [RecordID: Line] = [:]
-  /// By job: its flows of steps that have begun.
+  /// Maps a job to the number of its flows of steps that have begun.
   private(set) var running: [RecordID: Int] = [:]
   var results = ResultStores()
   var departed = DepartedHosts()
@@ -125,9 +127,9 @@ struct FlowTable: Sendable {
     running[job] = count == 0 ? nil : count
   }
 
-  // MARK: What is next
+  // MARK: Finding the next flow
 
-  /// The flow that has been due for longest. Afterwards `soonest` is exact.
+  /// Returns the flow that has been due the longest. After this call, `soonest` is exact.
   mutating func firstDue(at time: Instant) -> RecordID? {
     if agenda.needsRebuild(live: all.count) {
       var seen: Set<RecordID> = []

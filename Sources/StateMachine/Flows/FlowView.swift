@@ -41,12 +41,15 @@ extension Rendering {
     list(members.prefix(5).map(\.label), of: members.count)
   }
 
-  /// Nil if the parent waits to begin for a reason that any execution may have.
+  /// Returns why an execution in a flow is waiting, or nil if it is a parent that waits for a
+  /// reason unrelated to flows.
   static func waitingInFlow(_ machine: StateMachine, _ slot: Int32) -> Waiting? {
     let live = machine.executions[slot]
     guard !live.blocks.contains(.needs), let flow = machine.flows[live.id] else {
       let parent = text(live.options.flow?.parent ?? .none)
-      return Waiting(reason: .parents, detail: "its parent \(parent) has not begun", on: [parent])
+      return Waiting(
+        reason: .parents, detail: "parent execution \(parent) has not started yet", on: [parent]
+      )
     }
     if live.notBefore > machine.time { return waiting(until: live.notBefore) }
     if !machine.hasBegunFlow(live.id), flow.source.kind != .children,
@@ -56,27 +59,27 @@ extension Rendering {
       let job = machine.jobs[job: live.job].name
       return Waiting(
         reason: .jobLimit,
-        detail: "the job '\(job)' has as many flows under way as its limit allows",
+        detail: "job '\(job)' is at its limit of concurrent flows",
         on: [job])
     }
     let open = flow.members.filter { $0.status == .open }
     var waiting = Waiting(reason: .children, on: open.prefix(10).map(\.execution.text))
     guard let last = flow.members.last else {
-      waiting.detail = "its \(flow.source.kind) are about to begin"
+      waiting.detail = "the \(flow.source.kind) of this execution are about to start"
       return waiting
     }
     var parts = [
-      "\(flow.members.count(where: \.isOver)) of \(flow.members.count) \(flow.source.kind) have ended"
+      "\(flow.members.count(where: \.isOver)) of \(flow.members.count) \(flow.source.kind) ended"
     ]
     if flow.progress.waveStart > machine.time {
       waiting.untilTime = flow.progress.waveStart
-      parts.append("wave \(flow.progress.wave) of \(last.wave) begins after a pause")
+      parts.append("wave \(flow.progress.wave) of \(last.wave) starts after a pause")
     } else if !open.isEmpty, flow.source.kind != .children {
-      let wave = last.wave > 1 ? "wave \(flow.progress.wave) of \(last.wave)" : "it"
-      parts.append("\(wave) waits for \(list(open))")
+      let wave = last.wave > 1 ? "wave \(flow.progress.wave) of \(last.wave) is waiting" : "waiting"
+      parts.append("\(wave) for \(list(open))")
     }
     let away = flow.members.filter { !$0.isOver && $0.awaySince != .epoch }
-    if !away.isEmpty { parts.append("away: \(list(away))") }
+    if !away.isEmpty { parts.append("hosts away: \(list(away))") }
     waiting.detail = parts.joined(separator: "; ")
     return waiting
   }

@@ -1,13 +1,14 @@
 import Messages
 import Units
 
-/// Some of the results that an execution gets, before their bodies are read.
+/// One page of the results that an execution receives from its flow, before their bodies are read
+/// from the store.
 struct ResultPage: Sendable, Hashable {
   private static let maxItems = 100
   private static let maxBytes = 256 << 10
 
   private var items: [ChildResult] = []
-  /// One for each item; a member without a body has no record under its key.
+  /// The store key for each item. If a member has no result body, there is no record under its key.
   private(set) var keys: [Bytes] = []
   private(set) var nextToken = ""
   private let store: RecordID
@@ -16,7 +17,8 @@ struct ResultPage: Sendable, Hashable {
   private var position = 0
   private var bytes = 0
 
-  /// - Parameter first: nil for a lease. That has a payload too, so it takes no large result.
+  /// - Parameter first: the position of the first result, or nil for a lease. A lease also carries
+  ///   the payload, so it never includes an oversized result.
   fileprivate init(store: RecordID, first: Int?) {
     (self.store, self.first, isLease) = (store, first ?? 0, first == nil)
   }
@@ -39,14 +41,15 @@ struct ResultPage: Sendable, Hashable {
       keys.append(ResultStores.key(store, member.result))
     }
     position += 1
-    // A parent with a handler has made its own result from those of its children.
+    // Nested children are skipped, because their parent has a handler that has built its own result
+    // from theirs.
     for inner in member.inner {
       guard nextToken.isEmpty, inner.kind != .children else { return }
       add(inner, under: step)
     }
   }
 
-  /// - Parameter values: those of `keys`.
+  /// - Parameter values: the stored value for each of `keys`.
   func results(_ values: some Sequence<Bytes?>) -> [ChildResult] {
     zip(items, values).map { item, value in
       guard let value, let body = try? ChildResult(decoding: value) else { return item }
@@ -60,8 +63,9 @@ struct ResultPage: Sendable, Hashable {
 }
 
 extension StateMachine {
-  /// The results of the steps that an execution needs, and then those of its children. Hosts and first
-  /// steps get what their parent needs. Nil if there are none.
+  /// Returns the results of the steps that an execution needs, followed by those of its children,
+  /// or nil if there are none. Host runs and steps without needs receive the results that their
+  /// parent needs.
   func resultPage(for slot: Int32, from first: Int? = nil) -> ResultPage? {
     let id = executions[slot].id
     guard executions[slot].options.isChild || flows[id] != nil,
@@ -69,7 +73,7 @@ extension StateMachine {
     else { return nil }
     var page = ResultPage(store: store, first: first)
     var options = executions[slot].options.flow
-    while let index = options?.place, let flow = flows[options?.parent ?? .none],
+    while let index = options?.memberIndex, let flow = flows[options?.parent ?? .none],
       flow.source.kind != .children
     {
       for need in flow.members[index].needs { page.add(flow.members[need]) }
@@ -93,11 +97,13 @@ extension StateMachine {
     }
     guard let slot = lease(id, RecordID(request.token), session) else {
       throw Failure(
-        .failedPrecondition, .leaseLost, "the session holds no lease of \(id) with this token")
+        .failedPrecondition, .leaseLost,
+        "the session holds no lease on execution \(id) with this token")
     }
     guard let first = request.pageToken.isEmpty ? 0 : Int(request.pageToken), first >= 0 else {
       throw .field(
-        "page_token", .pageTokenInvalid, "it is neither of the lease nor of an earlier page")
+        "page_token", .pageTokenInvalid,
+        "invalid page token: use the token from the lease or from the previous page")
     }
     guard let page = resultPage(for: slot, from: first) else { return .answer([]) }
     return .read(

@@ -1,16 +1,18 @@
 import Units
 
-/// Copies of the results that later members of a flow get, so that the retention of a child cannot take
-/// them away. A top flow and its requeues share one store, which is deleted when none of them holds it.
+/// Copies of the results that later members of a flow receive, so that they survive when retention
+/// deletes a child. A top-level flow and its requeues share one store, which is deleted when none
+/// of them holds it any more.
 struct ResultStores: Sendable {
   private static let deletesPerEntry = 1_000
 
-  /// By store: its records have the numbers from 1 to this.
+  /// Maps a store to its number of records. The records are numbered from 1.
   private var counts: [RecordID: UInt64] = [:]
-  /// By top parent, while it is live or a requeue of it would keep something.
+  /// Maps a top-level parent to its store, for as long as the parent is live or a requeue could
+  /// reuse some of its results.
   private var stores: [RecordID: RecordID] = [:]
   private var holders: [RecordID: Int] = [:]
-  /// Stores without a holder that still have records.
+  /// The stores that still have records but no holder.
   private var unused: Set<RecordID> = []
 
   var hasUnused: Bool { !unused.isEmpty }
@@ -36,7 +38,7 @@ struct ResultStores: Sendable {
     if counts[store] != nil { unused.insert(store) }
   }
 
-  /// Returns the number of the record.
+  /// Stores a result, and returns the number of its record.
   mutating func add(_ value: Bytes, for parent: RecordID, _ output: inout ApplyOutput) -> UInt64 {
     guard let store = stores[parent] else { return 0 }
     let number = counts[store, default: 0] + 1
@@ -74,7 +76,7 @@ struct ResultStores: Sendable {
     holders[store, default: 0] += 1
   }
 
-  /// The holders are loaded first.
+  /// Loads a store. The holders must be loaded first.
   mutating func load(store: RecordID, _ record: inout RecordReader) {
     counts[store] = record.number()
     if holders[store] == nil { unused.insert(store) }

@@ -1,13 +1,14 @@
 import Messages
 import Units
 
-/// Refuses flows that cannot run, before anything of them is made.
+/// Rejects flows that cannot run, before any part of them is created.
 extension StateMachine {
   func flowDefinition(of job: Int32) -> FlowDefinition? {
     jobs[version: jobs[job: job].current].definition.policy.flow?.value
   }
 
-  /// The execution's options with its job's values, and the kind of flow that they ask for.
+  /// Returns the execution's flow options merged with its job's, and the kind of flow that they
+  /// define.
   func resolveFlow(of new: NewExecution) -> (options: FlowOptions, kind: Flow.Kind) {
     var options = new.options.flow ?? FlowOptions()
     let definition = flowDefinition(of: new.job)
@@ -15,7 +16,7 @@ extension StateMachine {
     if definition?.steps.isEmpty == false { return (options, .steps) }
     guard options.host.isEmpty else { return (options, .children) }
     options.target = options.target?.over(definition?.target) ?? definition?.target
-    // Each host has a boot of its own.
+    // Each host boots separately, so a run at boot never fans out.
     if new.origin == .boot, options.target != nil { options.target = Target(mode: .one) }
     return (options, options.target?.isSpread == true ? .hosts : .children)
   }
@@ -29,7 +30,8 @@ extension StateMachine {
     jobs[version: jobs[job: job].current].definition.policy.flow != nil
   }
 
-  /// Whether a request's target without a mode acts depends on its job, so `Services` cannot warn.
+  /// Returns warnings about target fields that have no effect. `Services` cannot produce these,
+  /// because the effect of a target without a mode depends on the job.
   func warnings(about target: Target, of job: Int32) -> [String] {
     guard version >= .v9, target.mode == .unspecified else { return [] }
     return target.over(flowDefinition(of: job)?.target).ignoredFieldWarnings
@@ -37,7 +39,7 @@ extension StateMachine {
 
   // MARK: Definitions
 
-  /// Checks the steps of jobs that are defined together, and may name each other.
+  /// Validates the steps of jobs that are defined together and may refer to each other.
   func checkSteps(of definitions: [JobDefinition], without removed: [String] = []) throws(Refusal) {
     guard definitions.contains(where: { !$0.steps.isEmpty }) else { return }
     let given = Dictionary(definitions.map { ($0.name, $0) }) { first, _ in first }
@@ -53,7 +55,7 @@ extension StateMachine {
     }
   }
 
-  /// The jobs that these run as steps, at any depth.
+  /// Returns the names of the jobs that these steps run, at any depth.
   func jobsOfSteps(_ steps: [FlowStep]) -> [String] {
     var (names, seen, open) = ([String](), Set<String>(), steps)
     while let name = open.popLast()?.jobName {
@@ -66,7 +68,7 @@ extension StateMachine {
 
   // MARK: Executions
 
-  /// What the executions of one request add.
+  /// The resources that the executions of one request will use.
   private struct Demand {
     var walk: StepWalk
     var children: [NewExecution] = []
@@ -109,7 +111,7 @@ extension StateMachine {
     if !demand.children.isEmpty { try checkRoom(for: demand, beside: planned) }
   }
 
-  /// Returns the depth of a new child.
+  /// Checks that the parent can take another child, and returns the depth of that child.
   private func checkParent(_ parent: RecordID, _ demand: inout Demand) throws(Refusal) -> Int {
     guard let slot = executions.slot(of: parent) else { throw notLive(parent, parent.text) }
     guard flows[parent]?.source.kind ?? .children == .children else {
@@ -175,7 +177,8 @@ extension StateMachine {
     try executions.placements.checkRoom(for: all.compactMap(\.placement))
   }
 
-  /// A child as its request has it, and the name of the queue that it asks for.
+  /// Returns the execution that a child's request describes, and the name of the queue that it
+  /// requests.
   func plan(child member: FlowMember, _ path: String) throws(Refusal) -> (NewExecution, String) {
     guard let request = try? EnqueueRequest(decoding: member.input) else {
       throw .unreadable("children")
@@ -194,14 +197,14 @@ extension StateMachine {
     return (new, request.queue)
   }
 
-  /// The top parent of the flow that a live execution is in; itself if it has no parent.
+  /// Returns the top-level parent of a live execution, or the execution itself if it has no parent.
   func top(of id: RecordID) -> RecordID {
     let parent = executions.slot(of: id).flatMap { executions[$0].options.flow?.parent }
     return parent.flatMap { flows[$0]?.source.top } ?? id
   }
 }
 
-/// Follows jobs through their steps, each job once.
+/// Walks the graph of jobs and their steps, visiting each job once.
 private struct StepWalk {
   private let maxDepth: Int
   private let maxWidth: Int
@@ -212,7 +215,7 @@ private struct StepWalk {
     (self.maxDepth, self.maxWidth, self.find) = (maxDepth, maxWidth, find)
   }
 
-  /// Returns how many levels of children the job has.
+  /// Validates the job's steps, and returns the number of levels below the job.
   @discardableResult
   mutating func check(_ job: String) throws(Refusal) -> Int { try visit(job, []).height }
 

@@ -1,17 +1,18 @@
 import Messages
 import Units
 
-/// How executions become parents and children.
+/// Links new executions into flows, as parents and as children.
 extension StateMachine {
-  /// Part of `createExecution`: joins the parent that the execution names, and opens its own flow.
+  /// Adds the execution to the flow of the parent that it names, and opens its own flow if it needs
+  /// one. Called by `createExecution`.
   mutating func enterFlows(_ new: inout NewExecution, _ id: RecordID, _ output: inout ApplyOutput) {
-    // Earlier machine versions accept a policy and a target, and ignore them.
+    // Earlier machine versions accept a child policy and a target, but ignore them.
     guard version >= .v9 else {
       new.options.flow = nil
       return
     }
     var (options, kind) = resolveFlow(of: new)
-    if options.parent != .none, options.place == nil { join(&new, &options, id, &output) }
+    if options.parent != .none, options.memberIndex == nil { join(&new, &options, id, &output) }
     options.request = []
     options.plan.removeAll { $0.kind != kind }
     if kind != .children || !options.plan.isEmpty {
@@ -46,7 +47,7 @@ extension StateMachine {
     guard let slot = executions.slot(of: parent),
       flows[parent]?.source.kind ?? .children == .children
     else {
-      // The parent has ended while a large batch was being created, so the child expires.
+      // The parent ended while a large batch was being created, so the child expires.
       (options.parent, new.startBy) = (.none, time)
       new.blocks.insert(.needs)
       return
@@ -65,7 +66,7 @@ extension StateMachine {
     }
     let isHeld = !hasBegunFlow(parent)
     if isHeld { new.blocks.insert(.needs) }
-    (options.place, options.depth) = (
+    (options.memberIndex, options.depth) = (
       flows[parent]?.members.count, (live.options.flow?.depth ?? 0) + 1
     )
     let member = FlowMember(
@@ -116,7 +117,7 @@ extension StateMachine {
 
   // MARK: Members
 
-  /// Replaces the flow's plan.
+  /// Replaces the flow's plan with actual members.
   mutating func setMembers(_ members: [FlowMember], of id: RecordID, _ output: inout ApplyOutput) {
     guard var source = flows[id]?.source else { return }
     let growth = members.size - source.options.plan.size
@@ -135,8 +136,8 @@ extension StateMachine {
     setMembers(plan.map(\.repeated), of: id, &output)
   }
 
-  /// Creates the children of a new parent at once, so that the answer can name them. Otherwise they are
-  /// created when the flow begins.
+  /// Creates the children of a new parent immediately, so that the response can name them. Any
+  /// children that are not created here are created when the flow begins.
   mutating func createChildren(of id: RecordID, _ output: inout ApplyOutput) -> [EnqueueResponse] {
     guard flows[id]?.source.kind == .children, flows[id]?.progress.hasMembers == false,
       let slot = executions.slot(of: id)
@@ -156,8 +157,9 @@ extension StateMachine {
     return responses
   }
 
-  /// Gives a planned member its execution, or fails it if it cannot have one.
-  /// - Returns: the bytes of its payload; nil if it has to wait for room.
+  /// Creates the execution of a planned member, or marks the member as failed if that is
+  /// impossible.
+  /// - Returns: the size of the payload in bytes, or nil if the member has to wait for capacity.
   mutating func createMember(
     _ index: Int, of id: RecordID, needsRoom: Bool, _ output: inout ApplyOutput
   ) -> Int? {
@@ -172,7 +174,7 @@ extension StateMachine {
       return 0
     }
     var options = new.options.flow ?? FlowOptions()
-    (options.parent, options.place, options.depth) = (id, index, source.options.depth + 1)
+    (options.parent, options.memberIndex, options.depth) = (id, index, source.options.depth + 1)
     options.plan = member.inner
     new.options.flow = options
     (new.origin, new.inherited) = (.child, source.cause)

@@ -1,10 +1,10 @@
 import Messages
 import Units
 
-/// What the ends of executions mean for flows. They are only noted here, and `advanceFlows` acts on them,
-/// so no end leads to another within `finish`.
+/// Records the end of executions in their flows. `advanceFlows` acts on these changes later, so
+/// `finish` never ends a second execution.
 extension StateMachine {
-  /// Part of `finish`.
+  /// Records an execution's end in its own flow and in its parent's flow. Called by `finish`.
   mutating func leaveFlows(
     _ live: LiveExecution, _ ended: inout FinishedExecution, result: Bytes,
     _ output: inout ApplyOutput
@@ -13,7 +13,8 @@ extension StateMachine {
     if let end = flows[live.id].map({ FlowEnd($0) }) {
       ended.flow = Boxed(end)
       if ended.last.number == 0 {
-        // An attempt without a number is not stored. The job's figures and notices read these.
+        // An attempt without a number is not stored, but the job's statistics and notifications
+        // read these fields.
         (ended.last.started, ended.last.ended) = (end.began == .epoch ? time : end.began, time)
         ended.last.error = ([reason] + end.failed + end.away).joined(separator: " ")
       }
@@ -22,14 +23,14 @@ extension StateMachine {
         if $0.stage == .queued { $0.stage = .waiting }
       }
     }
-    guard let options = live.options.flow, let index = options.place,
+    guard let options = live.options.flow, let index = options.memberIndex,
       let source = flows[options.parent]?.source
     else { return }
     let copy = ChildResult(
       error: state == .completed ? "" : ended.last.error, result: result,
       contentType: ended.resultType
     ).encoded()
-    // Nothing runs after the hosts of a target that is no part of another flow.
+    // A top-level fleet run needs no copies of its results, because nothing runs after its hosts.
     let isRead = !copy.isEmpty && (source.kind != .hosts || source.top != options.parent)
     let number = isRead ? flows.results.add(copy, for: source.top, &output) : 0
     let isParent = ended.flow != nil
@@ -40,9 +41,11 @@ extension StateMachine {
     flows.wake(options.parent, at: time, &output)
   }
 
-  /// Ends a completed attempt that has added children: the execution runs again after them.
-  /// - Parameter followUps: those of the report, which the caller creates afterwards.
-  /// - Returns: false if there are no such children.
+  /// Ends a completed attempt that has added children. The execution runs again after they have
+  /// ended.
+  /// - Parameter followUps: the follow-ups in the worker's report, which the caller creates
+  ///   afterwards.
+  /// - Returns: false if the attempt added no children.
   mutating func waitForChildren(
     _ slot: Int32, _ attempt: AttemptRecord, adding followUps: [NewExecution],
     _ output: inout ApplyOutput
@@ -63,7 +66,7 @@ extension StateMachine {
     return true
   }
 
-  /// Part of `returnToQueue`.
+  /// Blocks an execution whose flow is still running. Called by `returnToQueue`.
   mutating func blockForChildren(_ slot: Int32, _ output: inout ApplyOutput) {
     let id = executions[slot].id
     guard flows[id]?.progress.stage == .running else { return }
@@ -71,7 +74,8 @@ extension StateMachine {
     flows.wake(id, at: time, &output)
   }
 
-  /// Archives a flow whose parent and members have all ended, and reports that to the flow above.
+  /// Archives a flow whose parent and members have all ended, and reports its end to the enclosing
+  /// flow.
   mutating func closeFlow(_ id: RecordID, _ output: inout ApplyOutput) {
     guard let flow = flows[id] else { return }
     var members = flow.progress.hasMembers ? flow.members : flow.source.options.plan
@@ -81,7 +85,7 @@ extension StateMachine {
       output.put(Keys.key(.flowArchive, id), FlowArchive.encode(members))
     }
     let options = flow.source.options
-    if let index = options.place {
+    if let index = options.memberIndex {
       flows.update(member: index, of: options.parent, &output) {
         ($0.status, $0.inner) = (.ended, members)
       }
@@ -93,14 +97,15 @@ extension StateMachine {
     }
   }
 
-  /// Call it when the records of an ended parent are deleted.
+  /// Deletes the archive and releases the results of a flow. Call it when the records of an ended
+  /// parent are deleted.
   mutating func forgetFlow(_ id: RecordID, _ output: inout ApplyOutput) {
     guard flows[id] == nil else { return flows.update(id, &output) { $0.isDeleted = true } }
     output.delete(Keys.key(.flowArchive, id))
     flows.results.release(by: id, &output)
   }
 
-  /// The options with which a requeue goes on where the flow of `source` stopped.
+  /// Returns the options with which a requeue resumes the flow of `source` where it stopped.
   func flowOptions(repeating source: RequeueSource) throws(Refusal) -> FlowOptions? {
     let id = source.execution
     var options = source.options.flow ?? FlowOptions()
@@ -114,7 +119,8 @@ extension StateMachine {
     }
     guard !source.archive.isEmpty else { return source.options.flow }
     guard let members = FlowArchive.decode(source.archive) else { throw .unreadable("selection") }
-    // Its results were deleted after the leader had read it. What completed must not run again unasked.
+    // The results were deleted after the leader read the archive. Completed members must not run
+    // again unless the user asks for that.
     if store == nil, !members.allSatisfy(\.hasCompleted) { throw .executionGone }
     if let store, !source.restartsFlow {
       (options.plan, options.store) = (members, store)
@@ -128,7 +134,7 @@ extension StateMachine {
   }
 }
 
-/// The members of a flow that has closed, with all that was below them.
+/// Encodes the members of a closed flow, including all their descendants.
 enum FlowArchive {
   static func encode(_ members: [FlowMember]) -> Bytes {
     var record = RecordWriter()

@@ -1,9 +1,11 @@
 import Messages
 import Units
 
-/// Whoever starts a flow, or defines its steps, needs the right to run each of its jobs.
+/// Access control for flows: a principal who starts a flow or defines its steps needs permission to
+/// run each of its jobs.
 extension StateMachine {
-  /// What a command touches beside the records that `scope(of:)` lists.
+  /// Returns the records that a command touches through flows, in addition to those that
+  /// `scope(of:)` lists.
   func flowScope(of command: Invocation, beside scope: CommandScope) throws(Refusal) -> CommandScope
   {
     func read<Request: WireMessage>(_: Request.Type) throws(Refusal) -> Request {
@@ -30,7 +32,8 @@ extension StateMachine {
     return CommandScope(items.filter { !own.contains($0.name) })
   }
 
-  /// The parents and children that `options` name, and all jobs that these, `started` or `steps` run.
+  /// Returns the parents and children that `options` name, and all jobs that run as steps of those
+  /// children, of the `started` jobs, or of `steps`.
   func flowItems(of started: [String], steps: [FlowStep] = [], _ options: [FlowOptions])
     -> [CommandScope.Item]
   {
@@ -57,7 +60,8 @@ extension StateMachine {
       }
   }
 
-  /// For an operation, whose steps have no principal.
+  /// Returns whether the principal may run all jobs of a requeued flow. Operations need this check
+  /// because their step commands have no principal.
   func mayRepeatFlow(of source: RequeueSource, _ principal: String) -> Bool {
     guard access.isOn, version >= .v9 else { return true }
     let rights = access.rights(of: principal)

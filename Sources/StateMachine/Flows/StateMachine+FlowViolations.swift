@@ -2,7 +2,8 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// What is wrong with the flows between two entries, for tests and the simulator.
+  /// The flow invariants that are currently violated. Tests and the simulator check this between
+  /// entries.
   package var flowViolations: [String] {
     var found = flows.all.sorted { $0.key < $1.key }.flatMap { id, flow in
       violations(of: flow, id).map { "flow \(id): \($0)" }
@@ -14,14 +15,14 @@ extension StateMachine {
         let live = executions[slot]
         if live.blocks.contains(.children), flows[live.id]?.progress.stage ?? .released == .released
         {
-          found.append("\(live.id) is blocked without children to wait for")
+          found.append("\(live.id) is blocked, but has no children to wait for")
         }
-        guard let options = live.options.flow, let index = options.place else { continue }
+        guard let options = live.options.flow, let index = options.memberIndex else { continue }
         let member = flows[options.parent]?.members[index]
         if member?.execution != live.id
           || member?.status != (live.blocks.contains(.needs) ? .held : .open)
         {
-          found.append("\(live.id) is live, and its parent does not wait for it")
+          found.append("\(live.id) is live, but its parent is not waiting for it")
         }
       }
     }
@@ -33,20 +34,21 @@ extension StateMachine {
     let open = flow.members.filter { $0.status == .open }
     for member in open {
       if executions.slot(of: member.execution) == nil, flows[member.execution] == nil {
-        found.append("it waits for \(member.label), which has ended")
+        found.append("the flow is waiting for \(member.label), which has ended")
       }
       let needs = member.needs.map { flow.members[$0] }
       if !needs.allSatisfy({ flow.source.policy == .ignore ? $0.isOver : $0.hasCompleted }) {
-        found.append("\(member.label) runs before its needs")
+        found.append("\(member.label) is running before the steps that it needs")
       }
       if !hasBegunFlow(id), !member.state.isTerminal {
-        found.append("\(member.label) runs too early")
+        found.append("\(member.label) is running before the flow has begun")
       }
     }
     if flow.source.kind == .hosts, let wave = flow.source.options.target?.wave, wave > 0,
       open.count > wave || open.contains(where: { $0.wave != flow.progress.wave })
     {
-      found.append("\(open.count) hosts run in waves of \(wave)")
+      found.append(
+        "\(open.count) hosts are running outside the current wave or beyond its size (\(wave))")
     }
     let parent = executions.slot(of: id).map { executions[$0] }
     if let parent, parent.phase == .waiting, !parent.blocks.contains(.children),
@@ -57,7 +59,7 @@ extension StateMachine {
     let waitsForParent =
       parent.map { $0.blocks != .children || flow.progress.stage == .queued } ?? false
     if flow.progress.wake == .distantFuture, open.isEmpty, !waitsForParent {
-      found.append("nothing will wake it")
+      found.append("nothing will wake the flow")
     }
     return found
   }

@@ -1,11 +1,11 @@
 import Messages
 import Units
 
-/// Moves flows on, at the end of each entry and within a budget. A flow that has more to do stays due.
+/// Advances flows at the end of each entry, within a budget. A flow with work left stays due.
 extension StateMachine {
-  /// About the executions that one entry creates or cancels for flows.
+  /// The approximate maximum number of executions that one entry creates or cancels for flows.
   static let flowWorkPerEntry = 500
-  /// The record ids that flows leave to the rest of an entry.
+  /// The number of record ids that flows leave free for the rest of an entry.
   static let flowMargin = 1_024 + margin
   private static let maxBeginsPerEntry = 100
 
@@ -59,7 +59,7 @@ extension StateMachine {
     }
   }
 
-  /// Tells those who follow the parent, or one above it, with its children.
+  /// Notifies clients that watch the parent, or one of its ancestors, together with its children.
   func noteChange(below parent: RecordID, _ output: inout ApplyOutput) {
     guard let above = flows[parent]?.source.options.parent else { return }
     output.leaderEffects.append(.changed(execution: parent))
@@ -69,7 +69,8 @@ extension StateMachine {
   private mutating func conclude(
     _ slot: Int32, _ source: Flow.Source, hasFailed: Bool, _ output: inout ApplyOutput
   ) {
-    // A handler that still runs has not seen the results. The end of its attempt wakes the flow.
+    // A handler that is still running has not seen the results. The end of its attempt wakes the
+    // flow again.
     guard executions[slot].phase == .waiting else { return }
     if source.kind == .children {
       flows.update(executions[slot].id, &output) { $0.stage = .released }
@@ -104,8 +105,9 @@ extension StateMachine {
     }
   }
 
-  /// Whether the flow was added as a child inside steps that have a limit. It then passes its job's limit
-  /// and line: the flows that fill the limit may be waiting for it. Steps alone form no such cycle.
+  /// Returns whether the flow was added as a child somewhere inside a flow of steps that has a
+  /// concurrency limit. Such a flow bypasses its own job's limit and queue, because the flows that
+  /// fill the limit may be waiting for it. Steps alone cannot form such a cycle.
   private func isAddedBelowLimit(_ id: RecordID) -> Bool {
     var (parent, isAdded) = (flows[id]?.source.options.parent ?? .none, false)
     while let source = flows[parent]?.source {
@@ -119,8 +121,9 @@ extension StateMachine {
     return false
   }
 
-  /// Why a parent of steps or hosts does not begin. It takes no worker, so limits on what runs leave it
-  /// alone; the limit of a job with steps counts its flows.
+  /// Returns why a parent of steps or hosts cannot begin. The parent occupies no worker, so limits
+  /// on running executions do not apply to it. For a job with steps, the concurrency limit counts
+  /// flows instead.
   func waitReason(ofFlow slot: Int32) -> Admission.WaitReason? {
     let job = executions[slot].job
     switch Admission.waitReason(of: slot, in: self) {
@@ -131,7 +134,8 @@ extension StateMachine {
     }
   }
 
-  /// Looks only at the first flow of each job. Those that begin are due, so another entry follows.
+  /// Begins queued flows, checking only the first flow of each job. A flow that begins becomes due,
+  /// which guarantees another entry for the remaining ones.
   private mutating func beginQueuedFlows(_ output: inout ApplyOutput) {
     guard Admission.waitReason(ofAllIn: self) == nil else { return }
     var left = StateMachine.maxBeginsPerEntry
@@ -152,14 +156,15 @@ extension StateMachine {
     }
     guard let kind = flows[id]?.source.kind, kind != .children, let slot = executions.slot(of: id)
     else { return }
-    // This is all the start that such a parent has.
+    // Such a parent never runs on a worker, so the beginning of its flow counts as its start.
     if executions[slot].startBy != .epoch { changeWaiting(slot, &output) { $0.startBy = .epoch } }
     guard kind == .steps else { return }
     jobs[job: executions[slot].job].counts.lastStarted = time
     touch(executions[slot].job)
   }
 
-  /// - Returns: why the flow cannot have its members.
+  /// Turns the plan into members.
+  /// - Returns: the end reason if that is impossible, and otherwise nil.
   private mutating func planMembers(
     _ slot: Int32, _ source: Flow.Source, _ budget: inout Int, _ output: inout ApplyOutput
   ) -> String? {
@@ -188,7 +193,8 @@ extension StateMachine {
     }
   }
 
-  /// A step keeps what it did in the flow before if it is defined alike, and all that it needs is kept.
+  /// Returns the members for the job's steps. A step keeps its result from the earlier flow if its
+  /// definition is unchanged and all the steps that it needs are kept too.
   private func stepMembers(of slot: Int32, after earlier: [FlowMember]) -> [FlowMember] {
     var steps = jobs[version: executions[slot].version].definition.steps
     let job = executions[slot].job
@@ -196,17 +202,17 @@ extension StateMachine {
     {
       steps = newest
     }
-    var (members, places) = ([FlowMember](), [String: Int]())
+    var (members, indexes) = ([FlowMember](), [String: Int]())
     for step in steps {
       var member = FlowMember(kind: .steps, name: step.name, job: step.jobName, input: step.payload)
-      let needs = step.needs.compactMap { places[$0] }
+      let needs = step.needs.compactMap { indexes[$0] }
       if let old = earlier.first(where: { $0.name == step.name }), old.job == member.job,
         old.input == member.input, needs.allSatisfy({ members[$0].isKept })
       {
         member = old.repeated
       }
       member.needs = needs
-      places[step.name] = members.count
+      indexes[step.name] = members.count
       members.append(member)
     }
     return members
@@ -214,12 +220,13 @@ extension StateMachine {
 
   // MARK: Members
 
-  /// The children and steps whose turn has come. Skips the steps whose turn never will.
+  /// Returns the children and steps that can start now, and marks the steps that can never start as
+  /// skipped.
   private mutating func readyMembers(
     of id: RecordID, _ policy: Execution.ChildPolicy, _ output: inout ApplyOutput
   ) -> [Int] {
     var ready: [Int] = []
-    for index in places(in: id, where: { $0.status == .planned || $0.status == .held }) {
+    for index in memberIndexes(in: id, where: { $0.status == .planned || $0.status == .held }) {
       let needs = flows[id].map { flow in flow.members[index].needs.map { flow.members[$0] } } ?? []
       if policy != .ignore, needs.contains(where: { $0.isOver && !$0.hasCompleted }) {
         flows.update(member: index, of: id, &output) { $0.status = .skipped }
@@ -232,17 +239,18 @@ extension StateMachine {
     return ready
   }
 
-  func places(in id: RecordID, where matches: (FlowMember) -> Bool) -> [Int] {
+  func memberIndexes(in id: RecordID, where matches: (FlowMember) -> Bool) -> [Int] {
     let members = flows[id]?.members ?? []
     return members.indices.filter { matches(members[$0]) }
   }
 
   mutating func start(
-    _ places: [Int], of id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput
+    _ indexes: [Int], of id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput
   ) {
-    // One member at a time goes into a full queue: it may be full of parents that wait for theirs.
+    // A flow may always have one open member, even if the queue is full, because the queue may be
+    // full of parents that are waiting for their own members.
     var needsRoom = flows[id]?.members.contains { $0.status == .open } == true
-    for index in places {
+    for index in indexes {
       guard mayWork(budget), let member = flows[id]?.members[index] else { return }
       budget -= 1
       if let slot = executions.slot(of: member.execution) {
@@ -261,11 +269,12 @@ extension StateMachine {
     }
   }
 
-  /// - Returns: whether nothing below the flow is live any more.
+  /// Cancels the flow's members.
+  /// - Returns: true if no descendant of the flow is live any more.
   private mutating func cancelMembers(
     of id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput
   ) -> Bool {
-    let open = places(in: id) { $0.status == .open || $0.status == .held }
+    let open = memberIndexes(in: id) { $0.status == .open || $0.status == .held }
     for index in open where mayWork(budget) {
       guard let child = flows[id]?.members[index].execution, let slot = executions.slot(of: child)
       else { continue }

@@ -1,9 +1,10 @@
 import Messages
 import Units
 
-/// The hosts of a target, and their waves.
+/// Selects the hosts of a fleet run, and runs them in waves.
 extension StateMachine {
-  /// A host is away for many reasons (session, drain, rights, capabilities), so a wave looks this often.
+  /// How often a wave checks its hosts. It polls because a host can be away for many reasons: its
+  /// session, a drain, permissions or capabilities.
   private static let hostCheckInterval = TimeSpan.seconds(5)
 
   private struct TargetHost {
@@ -13,7 +14,8 @@ extension StateMachine {
     var leases = 0
   }
 
-  /// Empty if there are too few hosts. Those that are away come last, so that they hold up no others.
+  /// Returns one member per host, or none if there are too few hosts. Hosts that are away come
+  /// last, so that they do not delay the others.
   func hostMembers(of slot: Int32, _ target: Target, after earlier: [FlowMember]) -> [FlowMember] {
     let before = Dictionary(earlier.map { (Bytes($0.name.utf8), $0) }) { first, _ in first }
     let kept = earlier.filter(\.hasCompleted).map(\.repeated)
@@ -33,7 +35,8 @@ extension StateMachine {
       }
       hosts.removeLast(hosts.count - wanted)
     } else if !earlier.isEmpty {
-      // A requeue must not report success for a host that it has merely forgotten.
+      // A requeue keeps all unfinished hosts, so that it cannot report success for a host that the
+      // cluster has merely forgotten.
       hosts = before.filter { !$0.value.hasCompleted }.map {
         known[$0.key] ?? TargetHost(name: $0.key)
       }
@@ -98,11 +101,12 @@ extension StateMachine {
       flows.update(id, &output) { $0.hostCheck = check }
     }
     flows.wake(id, at: check, &output)
-    start(places(in: id) { $0.status == .planned && $0.wave == wave }, of: id, &budget, &output)
+    start(
+      memberIndexes(in: id) { $0.status == .planned && $0.wave == wave }, of: id, &budget, &output)
   }
 
   func isHostAway(of child: RecordID) -> Bool {
-    // Workers get the time to return to a restored cluster.
+    // After a restore, workers need time to reconnect.
     guard heldSince == nil, let slot = executions.slot(of: child),
       executions[slot].phase == .waiting
     else { return false }
@@ -113,7 +117,7 @@ extension StateMachine {
   private mutating func checkHosts(
     of id: RecordID, wait: TimeSpan, _ budget: inout Int, _ output: inout ApplyOutput
   ) {
-    for index in places(in: id, where: { $0.status == .open }) where mayWork(budget) {
+    for index in memberIndexes(in: id, where: { $0.status == .open }) where mayWork(budget) {
       guard let member = flows[id]?.members[index], let slot = executions.slot(of: member.execution)
       else { continue }
       let since =
@@ -131,7 +135,8 @@ extension StateMachine {
 }
 
 extension PlacementRule {
-  /// A host may have several workers, of which `rule` selects only some.
+  /// Returns a rule that selects the workers on `host` that also match `rule`. A host may have
+  /// several workers, of which `rule` selects only some.
   static func on(host: String, within rule: PlacementRule?) -> PlacementRule? {
     guard let own = on(host: host), let required = rule?.required?.text else {
       return on(host: host)

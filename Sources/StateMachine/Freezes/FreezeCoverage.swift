@@ -24,12 +24,12 @@ extension FreezeState.Scope {
 }
 
 extension FreezeRequest {
-  /// Says where the filter is wrong, which apply does not.
+  /// Validates the filter. Unlike apply, it reports the position of a syntax error.
   public func checkFilter() throws(Failure) { _ = try FreezeState.Scope(scope)?.filter(filter) }
 }
 
-/// What a freeze stops. A schedule is compared with the filters at each due time. Jobs and queues have
-/// the verdict as a flag, so that a grant compares nothing.
+/// Decides what a freeze covers. A schedule is compared with the filters at each scheduled time.
+/// Jobs and queues cache the result in a flag, so that a grant evaluates no filter.
 extension StateMachine {
   func covers(_ freeze: FreezeState, schedule index: Int) -> Bool {
     guard freeze.stopsSchedules, freeze.isPartial else { return freeze.stopsSchedules }
@@ -57,19 +57,20 @@ extension StateMachine {
 
   // MARK: Starts
 
-  /// Of those that keep such an execution waiting, the one that lasts longest.
+  /// Returns the longest-lasting freeze that keeps the job's executions in this queue from
+  /// starting.
   func freeze(stopping job: Int32, in queue: Int32) -> FreezeState? {
     freezes.inForce.filter { covers($0, job: job) || covers($0, queue: queue) }
       .max { $0.end < $1.end }
   }
 
-  /// For a new job or definition.
+  /// Recomputes `isFrozen` for a new job or a new definition.
   mutating func updateFrozen(job: Int32) {
     let isFrozen = freezes.partial.contains { covers($0, job: job) }
     if isFrozen != jobs[job: job].isFrozen { jobs[job: job].isFrozen = isFrozen }
   }
 
-  /// For a new or changed queue.
+  /// Recomputes `isFrozen` for a new or changed queue.
   mutating func updateFrozen(queue: Int32) {
     let isFrozen = freezes.partial.contains { covers($0, queue: queue) }
     queues[queue].isFrozen = isFrozen
@@ -83,17 +84,17 @@ extension StateMachine {
     for queue in queues.queues.indices { updateFrozen(queue: Int32(queue)) }
   }
 
-  // MARK: Due times
+  // MARK: Scheduled runs
 
-  /// The oldest freeze that leaves a due time out.
+  /// Returns the oldest freeze that skips this scheduled run.
   @inline(__always)
   func freeze(leavingOut due: Instant, of index: Int) -> RecordID? {
     guard due < freezes.schedulesEnd else { return nil }
     return freezes.all.first { $0.leavesOut(due) && covers($0, schedule: index) }?.id
   }
 
-  /// The first time after `due` at which a freeze of the schedule begins or ends; `distantFuture` if
-  /// there is none. A `FireCommand` whose range reaches it is void.
+  /// Returns the first time after `due` at which a freeze of the schedule begins or ends, or
+  /// `distantFuture` if there is none. Apply ignores a `FireCommand` whose range reaches that time.
   public func freezeEdge(after due: Instant, of schedule: RecordID) -> Instant {
     var edge = Instant.distantFuture
     guard due < freezes.schedulesEnd, let index = schedules.index(of: schedule) else { return edge }
@@ -105,7 +106,8 @@ extension StateMachine {
 }
 
 extension Filter {
-  /// The arguments after `jobs` take precedence over the job's values.
+  /// Returns whether a job matches. The arguments after `jobs` take precedence over the job's own
+  /// values.
   fileprivate func matches(
     job: Int32, in jobs: JobTable, name: String? = nil, queue: String? = nil,
     ownLabels: () -> [Label] = { [] }

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// A stop of due times, of starts, or of both.
+/// A freeze, which stops scheduled runs, the start of executions, or both.
 struct FreezeState: Hashable, Sendable {
   enum Scope: UInt8, Sendable, CaseIterable {
     case schedules = 1
@@ -15,29 +15,31 @@ struct FreezeState: Hashable, Sendable {
   var note = ""
   var author = ""
   var start = Instant.epoch
-  /// When it ends by itself.
+  /// When the freeze ends automatically.
   var until = Instant.distantFuture
-  /// Nil while it is in force.
+  /// When the freeze ended, or nil while it is active.
   var ended: Instant?
   var endedBy = ""
   var leftOut: UInt64 = 0
   var touches: UInt64 = 0
   var filterText = ""
   var filter = Filter()
-  /// Set once somebody has asked to make up what it left out.
+  /// Whether a user has asked to run the scheduled runs that the freeze skipped.
   var makesUp = false
-  /// Schedules from this id on have yet to make up; `none` if all have.
+  /// The id of the first schedule whose skipped runs have yet to be started, or `none` if all
+  /// schedules are done.
   var makeUpFrom = RecordID.none
   var madeUp: UInt64 = 0
 
   var stopsSchedules: Bool { scope != .queues }
   var stopsQueues: Bool { scope != .schedules }
   var isPartial: Bool { scope == .modules || !filter.isEmpty }
-  /// When it has ended or will end.
+  /// When the freeze ended or will end.
   var end: Instant { ended ?? until }
 
-  /// A due time of its span is left out however late it is decided. While it is in force, older
-  /// ones are too, since catch-up would start them in the middle of it.
+  /// Returns whether the freeze skips a scheduled run. A run whose time falls within the freeze is
+  /// skipped no matter how late it is decided. While the freeze is active, older runs are skipped
+  /// too, because catch-up would start them during the freeze.
   func leavesOut(_ due: Instant) -> Bool {
     stopsSchedules && due < end && (ended == nil || start <= due)
   }
@@ -88,19 +90,19 @@ extension FreezeState {
   }
 }
 
-/// The freezes in force and the last that ended. What every grant and every due time asks is kept
-/// ready.
+/// The active freezes and the most recently ended ones. The values that every grant and every
+/// scheduled run needs are precomputed.
 struct FreezeTable: Sendable {
-  /// Sorted by id.
+  /// All freezes, sorted by id.
   private(set) var all: [FreezeState] = []
-  /// Whether nothing starts.
+  /// Whether an active freeze keeps all executions from starting.
   private(set) var stopsQueues = false
-  /// Those in force that keep only some executions from starting.
+  /// The active freezes that keep only some executions from starting.
   private(set) var partial: [FreezeState] = []
   private(set) var makingUp: RecordID?
-  /// When the first of those in force ends by itself.
+  /// The earliest time at which an active freeze ends automatically.
   private(set) var soonestEnd: Instant?
-  /// No due time from then on is left out.
+  /// No freeze skips a scheduled run at or after this time.
   private(set) var schedulesEnd = Instant.epoch
 
   var inForce: [FreezeState] { all.filter { $0.ended == nil } }
@@ -127,7 +129,8 @@ struct FreezeTable: Sendable {
     schedulesEnd = all.filter(\.stopsSchedules).map(\.end).max() ?? .epoch
   }
 
-  /// Counts due times of a schedule. They may be decided after it had its turn to make up.
+  /// Counts skipped runs of a schedule. They may be decided after the schedule's missed runs were
+  /// already started, so the schedule is visited again.
   mutating func count(_ count: UInt64, of schedule: RecordID, at index: Int) {
     all[index].leftOut += count
     guard all[index].makesUp else { return }

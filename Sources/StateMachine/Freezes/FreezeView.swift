@@ -16,7 +16,7 @@ extension FreezeState {
       endTime: ended, endedBy: endedBy, leftOut: leftOut, touches: touches, madeUp: madeUp)
   }
 
-  /// What an execution that it keeps from starting tells users.
+  /// The wait reason of an execution that this freeze keeps from starting.
   var waiting: Waiting {
     let detail =
       "frozen by \(author)" + (plannedEnd.map { " until \($0)" } ?? "")
@@ -27,9 +27,10 @@ extension FreezeState {
   private var plannedEnd: Instant? { until == .distantFuture ? nil : until }
 }
 
-/// Every viewer sees all freezes, because they are why its own work waits.
+/// Queries for freezes. Every viewer sees all freezes, because a freeze may be the reason why the
+/// viewer's own work is waiting.
 extension StateMachine {
-  /// Newest first.
+  /// The active freezes, newest first.
   public var freezesInForce: [FreezeRecord] { freezes.inForce.reversed().map(\.message) }
 
   func listFreezes(_ request: ListFreezesRequest) throws(Failure) -> QueryStep {

@@ -1,12 +1,13 @@
 import Messages
 import Units
 
-/// Begins and ends freezes. `Admission` and `fire` do what they mean.
+/// Begins and ends freezes. `Admission` and `fire` enforce them.
 extension StateMachine {
   static let maxFreezes = 16
   static let maxEndedFreezes = 100
   static let maxFreeze = TimeSpan.hours(24 * 366)
-  /// In bytes. Every status and every waiting execution shows the note.
+  /// The maximum length of a note in bytes. It is short because every status and every waiting
+  /// execution shows the note.
   static let maxFreezeNote = 1_024
 
   mutating func freeze(
@@ -32,7 +33,7 @@ extension StateMachine {
     return answer(output) { freeze.message.encoded() }
   }
 
-  /// The end of a freeze or of a schedule's pause.
+  /// Validates the end time of a freeze or of a schedule's pause.
   func checkedEnd(_ until: Instant?) throws(Refusal) -> Instant? {
     let latest = time + StateMachine.maxFreeze
     if let until, until <= time || until > latest {
@@ -42,8 +43,8 @@ extension StateMachine {
   }
 
   private func countStopped(by freeze: FreezeState, onProgress: (() -> Void)?) -> Int {
-    func count(_ places: Range<Int>, _ isStopped: (Int) -> Bool) -> Int {
-      places.count { index in
+    func count(_ indexes: Range<Int>, _ isStopped: (Int) -> Bool) -> Int {
+      indexes.count { index in
         if index % 1_024 == 1_023 { onProgress?() }
         return isStopped(index)
       }
@@ -58,7 +59,8 @@ extension StateMachine {
       }
   }
 
-  /// A freeze that has ended keeps its end, and can still be made up.
+  /// Ends a freeze. If it has already ended, it keeps its end time, and its missed runs can still
+  /// be requested.
   mutating func unfreeze(
     _ request: UnfreezeRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -90,7 +92,8 @@ extension StateMachine {
     freeze.endedBy = principal
     put(freeze, "freeze.ended", by: principal, &output)
     let ended = freezes.all.filter { $0.ended != nil }
-    // By its end and not its id, since a long freeze may still have due times to leave out.
+    // The oldest freeze is chosen by end time rather than by id, because a long freeze may still
+    // have scheduled runs to skip.
     if ended.count > StateMachine.maxEndedFreezes, let oldest = ended.min(by: { $0.end < $1.end }) {
       freezes.remove(oldest.id)
       output.delete(Keys.key(.freeze, oldest.id))
@@ -122,7 +125,7 @@ extension StateMachine {
 }
 
 extension FreezeState.Scope {
-  /// As events have it.
+  /// The scope's name in event payloads.
   fileprivate var name: String {
     switch self {
     case .schedules: "SCHEDULES"

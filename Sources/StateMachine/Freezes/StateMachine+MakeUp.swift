@@ -1,15 +1,15 @@
 import Messages
 import Units
 
-/// Makes up what a freeze left out. Apply cannot compute due times, so each schedule keeps those that
-/// its catch-up policy would run.
+/// Starts the scheduled runs that a freeze skipped. Apply cannot compute scheduled times, so each
+/// schedule stores the skipped times that its catch-up policy would run.
 extension StateMachine {
-  /// Of one entry.
+  /// Limits on the work of one entry.
   private static let maxMakeUpVisits = 4_096
   private static let maxMakeUpRuns = 100
 
-  /// Counts due times for each freeze that leaves them out. An entry may have a thousand, so the
-  /// freezes are written at its end.
+  /// Counts skipped runs for each freeze that covers them. One entry may skip a thousand runs, so
+  /// the freezes are written only at its end.
   mutating func countFrozen(_ count: UInt64, of command: FireCommand, _ position: Int) {
     var kept = schedules[position].leftOut
     var covering: [RecordID] = []
@@ -56,8 +56,8 @@ extension StateMachine {
     output.put(Keys.key(.freeze, id), freeze.encoded())
   }
 
-  /// Returns the number of runs. A schedule that is still stopped keeps its due times for another
-  /// request.
+  /// Starts a schedule's missed runs, and returns their number. A schedule that is still stopped
+  /// keeps them for a later request.
   private mutating func makeUp(
     _ item: ScheduleState.LeftOut, _ index: Int, _ output: inout ApplyOutput
   ) -> UInt64 {
@@ -68,7 +68,7 @@ extension StateMachine {
     if schedules[index].catchUp == .all, !item.times.isEmpty {
       runs = item.times.map { ScheduleState.Buffered(due: $0, standsFor: 1) }
     }
-    // Freezes that overlap have the same due times, and none may run twice.
+    // Overlapping freezes record the same scheduled times, and none of these may run twice.
     let dues = Set(runs.map(\.due))
     let others: [ScheduleState.LeftOut] = schedules[index].leftOut.compactMap {
       var other = $0

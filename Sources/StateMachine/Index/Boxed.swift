@@ -1,4 +1,4 @@
-/// A value that takes one word in a struct that is often copied.
+/// A heap-allocated value, which takes only one word in a struct that is often copied.
 final class Boxed<Value: Sendable & Hashable>: Sendable, Hashable {
   let value: Value
 

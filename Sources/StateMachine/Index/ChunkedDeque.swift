@@ -1,13 +1,13 @@
 import DequeModule
 
-/// A deque that grows and shrinks chunk by chunk. A plain one with millions of elements blocks the
-/// event loop for longer than an election timeout when it doubles.
+/// A deque that grows and shrinks one chunk at a time. A plain deque with millions of elements
+/// blocks the event loop for longer than an election timeout when it doubles.
 ///
-/// While it is small it is one `Deque`, and it allocates nothing while it is empty.
+/// While it is small it is a single `Deque`, and it allocates nothing while it is empty.
 struct ChunkedDeque<Element: Sendable>: RandomAccessCollection, MutableCollection, Sendable {
-  /// Empty only if `rest` is, too. It has fewer elements than two chunks.
+  /// The first elements, fewer than two chunks' worth. It is empty only if `rest` is empty too.
   private var head = Deque<Element>()
-  /// All are full, except for the last one, which is not empty.
+  /// The remaining chunks. All are full except the last one, which is never empty.
   private var rest = Deque<Deque<Element>>()
   private(set) var endIndex = 0
 
@@ -16,23 +16,23 @@ struct ChunkedDeque<Element: Sendable>: RandomAccessCollection, MutableCollectio
 
   var startIndex: Int { 0 }
 
-  subscript(place: Int) -> Element {
+  subscript(index: Int) -> Element {
     @inline(__always) get {
-      if place < head.count { return head[place] }
-      let (chunk, offset) = locate(place)
+      if index < head.count { return head[index] }
+      let (chunk, offset) = locate(index)
       return rest[chunk][offset]
     }
     @inline(__always) set {
-      guard place >= head.count else {
-        head[place] = newValue
+      guard index >= head.count else {
+        head[index] = newValue
         return
       }
-      let (chunk, offset) = locate(place)
+      let (chunk, offset) = locate(index)
       rest[chunk][offset] = newValue
     }
   }
 
-  /// Where in `rest` a place behind `head` is.
+  /// Maps an index past `head` to its position in `rest`.
   @inline(__always)
   private func locate(_ index: Int) -> (chunk: Int, offset: Int) {
     ((index - head.count) >> Self.bits, (index - head.count) & (Self.chunkSize - 1))
@@ -45,7 +45,8 @@ struct ChunkedDeque<Element: Sendable>: RandomAccessCollection, MutableCollectio
     rest[rest.count - 1].append(element)
   }
 
-  /// Moves at most one chunk's elements, and one element of each later chunk.
+  /// Inserts an element. This moves at most the elements of one chunk, plus one element of each
+  /// later chunk.
   mutating func insert(_ element: Element, at index: Int) {
     guard index < endIndex else { return append(element) }
     guard index > head.count else {
@@ -57,7 +58,8 @@ struct ChunkedDeque<Element: Sendable>: RandomAccessCollection, MutableCollectio
       return
     }
     let (first, offset) = locate(index)
-    // Each chunk gives its last element to the next one before it takes one, so that none grows.
+    // Each chunk passes its last element to the next chunk before it receives one, so that no chunk
+    // grows.
     var carried = rest[first].removeLast()
     rest[first].insert(element, at: offset)
     for chunk in first + 1..<rest.count {

@@ -1,6 +1,6 @@
 import Units
 
-/// A key that is assigned to one of 256 partitions, evenly. No result depends on the partition.
+/// A key that is spread evenly over 256 partitions. No result may depend on the partition.
 protocol PartitionKey: Hashable, Sendable {
   var partition: Int { get }
 }
@@ -13,10 +13,11 @@ extension RecordID: PartitionKey {
   var partition: Int { Int(truncatingIfNeeded: (rawValue &* 0x9E37_79B9_7F4A_7C15) >> 56) }
 }
 
-/// A dictionary whose 256 partitions grow independently. A single dictionary with a million entries
-/// blocks every node for a tenth of a second when it doubles, at the same entry of the log.
+/// A dictionary whose 256 partitions grow independently. When a single dictionary with a million
+/// entries doubles, it blocks for a tenth of a second, and it does so on every node at the same log
+/// entry.
 ///
-/// A partition gives its memory back when it becomes empty.
+/// A partition releases its memory when it becomes empty.
 struct PartitionedDictionary<Key: PartitionKey, Value: Sendable>: Sendable {
   private var partitions = ContiguousArray<[Key: Value]>(repeating: [:], count: 256)
   private(set) var count = 0
@@ -46,11 +47,11 @@ struct PartitionedDictionary<Key: PartitionKey, Value: Sendable>: Sendable {
     }
   }
 
-  /// In no particular order.
+  /// Returns the matching keys, in no particular order.
   func keys(where isWanted: (Key) -> Bool) -> [Key] {
     partitions.flatMap { $0.keys.filter(isWanted) }
   }
 
-  /// All entries, in no particular order. For tests.
+  /// Returns all entries, in no particular order. For tests.
   func all() -> [(key: Key, value: Value)] { partitions.flatMap { $0.map { ($0.key, $0.value) } } }
 }

@@ -1,5 +1,6 @@
 extension RandomAccessCollection where Index == Int {
-  /// The index of the first element for which `isBefore` is false; the elements are sorted by it.
+  /// Returns the index of the first element for which `isBefore` is false. All elements for which
+  /// it is true must come first.
   @inline(__always)
   func lowerBound(where isBefore: (Element) -> Bool) -> Int {
     var low = startIndex

@@ -1,7 +1,8 @@
 import DequeModule
 import Units
 
-/// Timers that are few and are removed when they change, sorted by time and key.
+/// A small list of timers, sorted by time and key. Unlike in `TimerHeap`, a timer is removed when
+/// it changes.
 struct TimeList<Key: Comparable & Sendable>: Sendable {
   private var items: Deque<(time: Instant, key: Key)> = []
 

@@ -1,10 +1,10 @@
 import Units
 
-/// Times at which something becomes due, soonest first; ids break ties.
+/// A heap of timers, ordered by time and then by id.
 ///
-/// Timers that no longer matter stay in the heap, and its user checks each one. When most are
-/// stale, the heap is rebuilt without them. It is a plain binary heap, because `walk` goes through
-/// it without removing items.
+/// Timers that no longer matter stay in the heap, so the caller must check each one. When most are
+/// stale, the heap is rebuilt without them. It is a plain binary heap, because `walk` has to
+/// traverse it without removing items.
 struct TimerHeap: Sendable {
   struct Item: Hashable, Sendable {
     var when: Instant
@@ -27,7 +27,7 @@ struct TimerHeap: Sendable {
   /// The time of the first item, which may be stale.
   var soonest: Instant? { items.first?.when }
 
-  /// O(log n), but O(1) for a time later than most, which is the usual case.
+  /// O(log n), but O(1) for a time that is later than most others, which is the usual case.
   mutating func insert(_ when: Instant, _ id: RecordID, _ slot: Int32) {
     items.append(Item(when: when, id: id, slot: slot))
     siftUp(from: items.count - 1)
@@ -67,10 +67,10 @@ struct TimerHeap: Sendable {
     items[index] = item
   }
 
-  /// Visits the items that are due at `time`, soonest first, until `body` returns false. O(log k)
-  /// for the k-th.
+  /// Visits the items that are due at `time`, earliest first, until `body` returns false. The k-th
+  /// item costs O(log k).
   func walk(to time: Instant, _ body: (Item) -> Bool) {
-    // Places whose parents were visited; `slot` is the place.
+    // The items whose parents have been visited. Here `slot` holds the item's index in `items`.
     var open = TimerHeap()
     func add(_ index: Int) {
       guard index < items.count, items[index].when <= time else { return }
@@ -86,10 +86,11 @@ struct TimerHeap: Sendable {
     }
   }
 
-  /// Whether so many items are stale that a rebuild pays; `live` is how many should be valid.
+  /// Returns whether enough items are stale to justify a rebuild. `live` is the number of items
+  /// that should still be valid.
   func needsRebuild(live: Int) -> Bool { items.count > 2 * live + 1_024 }
 
-  /// Rebuilds the heap from the items that `keep` accepts. O(n log n) at worst, O(n) as a rule.
+  /// Rebuilds the heap from the items that `keep` accepts. O(n log n) at worst, and usually O(n).
   mutating func rebuild(_ keep: (Item) -> Bool) {
     let old = items
     items = ChunkedDeque()

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The bounds of retries, timeouts and logs, which jobs and single executions share.
+/// Validates the retry, timeout and log settings, which both jobs and individual executions have.
 enum AttemptCheck {
   static let maxTotal = TimeSpan.hours(24 * 366)
   static let maxGrace = TimeSpan.hours(1)
@@ -10,7 +10,7 @@ enum AttemptCheck {
   static let exitCodes: ClosedRange<Int64> = 1...255
   static let logBytes: ClosedRange<Int64> = 1_024...(1 << 30)
 
-  /// - Parameter path: empty, or with a dot at its end.
+  /// - Parameter path: the prefix of the field paths, which is empty or ends with a dot.
   static func check(_ retry: RetryPolicy?, _ timeouts: Timeouts?, _ path: String) throws(Refusal) {
     try JobValidation.check(retry.orEmpty, "\(path)retry")
     _ = try Bounds.check(
@@ -24,7 +24,7 @@ enum AttemptCheck {
     $0.path.hasPrefix("retry.") || $0.path.hasPrefix("timeouts.")
   }
 
-  /// Zero stands for the default.
+  /// Checks that a value is in range. Zero is always accepted, because it selects the default.
   static func check(_ value: some BinaryInteger, in range: ClosedRange<Int64>, _ field: String)
     throws(Refusal)
   {

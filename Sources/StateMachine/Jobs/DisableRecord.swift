@@ -1,10 +1,11 @@
 import Messages
 public import Units
 
-/// Who disabled a job or a module, when and why. It stays disabled, whatever is deployed, until
-/// somebody enables it.
+/// Records who disabled a job or a module, when, and why. The job or module then stays disabled
+/// across deploys until a user enables it.
 public struct DisableRecord: Sendable, Hashable {
-  /// Empty if the machine version of that time did not keep the author.
+  /// The principal who disabled it. Empty if the machine version at that time did not record the
+  /// author.
   public var author = ""
   public var note = ""
   public var since: Instant

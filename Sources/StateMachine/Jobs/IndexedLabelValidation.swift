@@ -1,13 +1,13 @@
 import Messages
 import Units
 
-/// Checks the labels that a job declares for the index, in a request or in a manifest.
+/// Validates the indexed labels that a job declares in a request or in a manifest.
 enum IndexedLabelValidation {
   static let maximum = 4
-  /// In bytes.
+  /// The maximum length of a JSON pointer, in bytes.
   static let maxPointer = 256
 
-  /// - Parameter member: the path of a member of the label at a place of the list.
+  /// - Parameter member: returns the path of a field of the label at the given index.
   static func check(
     _ labels: [IndexedLabel], _ field: String, member: (Int, String) -> String
   ) throws(Refusal) {
@@ -18,7 +18,7 @@ enum IndexedLabelValidation {
       guard (1...Bounds.labelKey).contains(label.key.utf8.count) else {
         throw .badLabelKey(member(index, "key"), key: label.key)
       }
-      // By bytes, because which texts Swift takes as equal depends on its version of Unicode.
+      // Compares bytes, because Swift's string equality depends on its Unicode version.
       guard !labels[..<index].contains(where: { $0.key.utf8.elementsEqual(label.key.utf8) }) else {
         throw .givenTwice(member(index, "key"), name: label.key)
       }

@@ -1,26 +1,32 @@
 public import Messages
 
-/// The checks of a job that need no cluster, for clients that write definitions.
+/// Validates a job without a cluster, for clients that generate job definitions.
 public enum JobCheck {
-  /// Why a cluster would refuse the definition itself.
+  /// Returns the reason why any cluster would reject this definition, or nil if it is valid.
   public static func problem(of job: Job) -> String? {
     do throws(Refusal) {
       _ = try JobValidation.definition(job, "job", at: StateMachine.newestVersion)
       _ = try ScheduleValidation.ofJob(job, "job")
       return nil
     } catch {
-      // The full sentences are in Services, which clients do not link.
+      // The full messages are in `Services`, which clients do not link.
       let reason =
         switch error {
-        case .badLaunch(_, .relativePath, let text): "'\(text)' is no absolute path"
-        case .badLaunch(_, .userName, _): "a user's name has up to 64 letters, digits and '._-@$'"
-        case .badLaunch(_, .variableName, _): "a name has 1 to 255 bytes, and no control characters"
-        case .badName(_, .recipient, let name): "'\(name)' is neither a mail address nor a channel"
-        case .badName(_, _, let name): "'\(name)' is no name of small letters, digits and '._-'"
-        case .textTooLong(_, let bytes, let max): "it has \(bytes) bytes, and may have \(max)"
-        case .tooMany(_, let count, let max): "it has \(count) items, and may have \(max)"
-        case .durationOutOfRange(_, let duration, let max): "\(duration) is more than \(max)"
-        default: "it is not valid (\(error.reason.rawValue))"
+        case .badLaunch(_, .relativePath, let text): "'\(text)' is not an absolute path"
+        case .badLaunch(_, .userName, _):
+          "a user name must consist of at most 64 letters, digits and the characters '._-@$'"
+        case .badLaunch(_, .variableName, _):
+          "a variable name must be 1 to 255 bytes long, without '=' or control characters"
+        case .badName(_, .recipient, let name):
+          "'\(name)' is neither an email address nor a channel name"
+        case .badName(_, _, let name):
+          "invalid name '\(name)': use lowercase letters, digits and the characters '._-'"
+        case .textTooLong(_, let bytes, let max):
+          "too long: \(bytes) bytes, but the limit is \(max)"
+        case .tooMany(_, let count, let max): "too many items: \(count), but the limit is \(max)"
+        case .durationOutOfRange(_, let duration, let max):
+          "the duration \(duration) must be between 0s and \(max)"
+        default: "invalid value (\(error.reason.rawValue))"
         }
       return error.failure(reason).message
     }

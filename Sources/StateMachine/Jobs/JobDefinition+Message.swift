@@ -1,9 +1,10 @@
 import Messages
 import Units
 
-/// The message is the truth about a job. The definition holds what decisions read of it.
+/// Converts between a `Job` message and its definition. The message is the source of truth, and the
+/// definition holds the parts that decisions need.
 extension JobDefinition {
-  /// The definition of a job that `JobValidation` or `Manifest` has checked.
+  /// Creates the definition of a job that `JobValidation` or `Manifest` has validated.
   init(_ job: Job, at version: UInt32) {
     self.init()
     name = job.name
@@ -16,7 +17,7 @@ extension JobDefinition {
     if job.isCommand { (attempts, timeout) = (1, JobDefinition.noTimeout) }
     if let retry = job.retry {
       if let retries = retry.retries { attempts = retries + 1 }
-      // A number of retries alone says nothing about the waits between them.
+      // A policy that sets only the number of retries keeps the default backoff.
       if retry.setsWaits || version < .v9 { backoff = Backoff(retry) }
     }
     if let attempt = job.timeouts?.attempt, attempt > .zero { timeout = attempt }
@@ -29,18 +30,19 @@ extension JobDefinition {
     limits.files = resources.openFiles
     limits.fileSize = resources.fileBytes
     var stored = JobValidation.stored(job)
-    // Builds of earlier versions do not know the field, and drop it.
+    // Builds for earlier machine versions do not know this field, and drop it.
     if version < .v6 { stored.indexedLabels = [] }
-    // The zone waits here for a schedule.
+    // Without a schedule, the zone is kept in the job until one is added.
     if version >= .v9, job.schedule.isEmpty { stored.zone = job.zone }
     resource = stored.encoded()
     policy = JobPolicy(stored)
   }
 
-  /// The stored message. This module wrote it, so it can be read.
+  /// The stored message. This module encoded it, so decoding is not expected to fail.
   var message: Job { (try? Job(decoding: resource[...])) ?? Job() }
 
-  /// The message with every value that is in force, defaults included, so that two can be compared.
+  /// The message with all effective values filled in, including defaults, so that two definitions
+  /// can be compared.
   var effectiveMessage: Job {
     var job = message
     job.name = name

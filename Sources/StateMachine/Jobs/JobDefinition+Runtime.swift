@@ -2,9 +2,9 @@ public import Messages
 import Units
 
 extension JobDefinition {
-  /// What a worker needs to call the handler; nil if the handler is a program.
+  /// The runtime that a worker needs to call the handler, or nil if the handler is a program.
   ///
-  /// It is stored, because only the bundle tells a `.ts` script from a function.
+  /// It is stored, because only the bundle shows whether a `.ts` file is a script or a function.
   var runtime: HandlerRuntime? {
     guard HandlerFunction(named: handler) ?? HandlerFunction(defaultOf: handler) != nil else {
       return nil
@@ -12,13 +12,15 @@ extension JobDefinition {
     return HandlerRuntime(rawValue: message.runtime)
   }
 
-  /// The limits of an attempt, as a lease has them.
+  /// The resource limits of an attempt, in the form that a lease carries.
   public var resourceLimits: ResourceLimits { Rendering.limits(limits) }
 
-  /// Gives a lease that no cluster has granted what the job says about its process.
+  /// Adds the job's process settings to a lease that was built locally rather than granted by a
+  /// cluster.
   public func describeProcess(in lease: inout Lease) { lease.describeProcess(of: message) }
 
-  /// Makes the job run the files of a module, or those of the worker.
+  /// Makes the job run the files in the module's bundle, or the worker's own files if `module` is
+  /// nil.
   mutating func useFiles(of module: ModuleState?) {
     bundle = module?.bundle ?? .zero
     var function = HandlerFunction(named: handler)

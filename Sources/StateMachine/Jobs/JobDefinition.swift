@@ -10,17 +10,19 @@ public struct Backoff: Hashable, Sendable {
   public var kind = Kind.exponential
   public var initial = TimeSpan.seconds(1)
   public var cap = TimeSpan.minutes(5)
-  /// The random deviation of each wait, in percent: 20 means from 80 % to 120 %.
+  /// The random deviation of each delay, in percent: 20 means from 80 % to 120 %.
   public var jitterPercent: UInt32 = 20
-  /// Not in a definition's record: `AttemptRules` sets it.
+  /// The factor by which the delay grows, in thousandths. It is not part of a definition's record;
+  /// `AttemptRules` sets it.
   var multiplierPermille = Backoff.usualMultiplierPermille
 
   static let usualMultiplierPermille: UInt32 = 2_000
 
   public init() {}
 
-  /// The wait after the `used`-th attempt that counted: initial, 2 × initial, 4 × initial, … up to
-  /// the cap, then moved by the jitter. Integers only, so that every node computes the same.
+  /// Returns the delay after the `used`-th counted attempt: initial, 2 × initial, 4 × initial, and
+  /// so on up to the cap, with jitter applied last. It uses only integers, so that every node
+  /// computes the same value.
   func delay(afterAttempt used: Int, _ generator: inout SeededGenerator) -> TimeSpan {
     var wait = initial
     if kind == .exponential && used > 1 { wait = grown(times: used - 1) }
@@ -44,35 +46,38 @@ public struct Backoff: Hashable, Sendable {
   }
 }
 
-/// One version of a job's definition, as far as decisions need it; `resource` has the rest.
+/// One version of a job's definition, with the fields that decisions need. `resource` has all the
+/// others.
 public struct JobDefinition: Hashable, Sendable {
-  /// The timeout of a command that has none. Every lease has a deadline, and this one overflows no clock.
+  /// The timeout of a command job that sets none. Every lease needs a deadline, and this one is
+  /// small enough not to overflow any clock.
   static let noTimeout = TimeSpan.hours(24 * 3_650)
 
   public var name = ""
-  /// The module that declares the handler; empty for a handler that is built into workers.
+  /// The module that declares the handler, or empty for a handler that is built into workers.
   public var module = ""
-  /// Empty for a command.
+  /// The name of the handler, or empty for a command job.
   public var handler = ""
   public var isEnabled = true
   public var queue = "default"
-  /// 1 (highest) to 9.
+  /// The priority, from 1 (highest) to 9.
   public var priority: UInt8 = 5
-  /// Per attempt.
+  /// The timeout of each attempt.
   public var timeout = TimeSpan.milliseconds(300_000)
-  /// EXPIRED if it has not started this long after it was due. Zero means never.
+  /// An execution expires if it has not started this long after it was due. Zero means that it
+  /// never expires.
   public var startWithin = TimeSpan.zero
-  /// The first one included.
+  /// The maximum number of attempts, including the first.
   public var attempts: UInt32 = 4
   public var backoff = Backoff()
-  /// How many run at a time; 0 is no limit.
+  /// The maximum number of concurrent executions, or 0 for no limit.
   public var concurrency: UInt32 = 0
   public var limits = AttemptLimits()
-  /// JSON.
+  /// The job's configuration, as JSON.
   public var config: Bytes = []
-  /// Hash of the module's bundle at this version.
+  /// The hash of the module's bundle at this version.
   public var bundle = ContentHash.zero
-  /// The encoded `carillon.v1.Job` without the fields that change by themselves.
+  /// The encoded `carillon.v1.Job`, without the fields that the cluster maintains.
   public var resource: Bytes = [] {
     didSet { policy = JobPolicy(message) }
   }
@@ -80,7 +85,7 @@ public struct JobDefinition: Hashable, Sendable {
 
   public init() {}
 
-  /// As answers show it.
+  /// The timeout as responses show it: nil if the job has none.
   var statedTimeout: TimeSpan? { timeout == JobDefinition.noTimeout ? nil : timeout }
 
   func write(to record: inout RecordWriter) {

@@ -1,19 +1,19 @@
 public import Messages
 public import Units
 
-/// The fields of a job that its definition's record has no place for. They are read from the stored
-/// message once, so that no decision decodes it.
+/// The fields of a job that the record format of `JobDefinition` lacks. They are extracted from the
+/// stored message once, so that no decision has to decode it.
 public struct JobPolicy: Hashable, Sendable {
-  /// How much longer than its session's time to live an attempt goes on without a renewal.
+  /// How long an attempt keeps running without a renewal, beyond its session's time to live.
   public var withoutContact = TimeSpan.zero
-  /// Whether an attempt that was cut off ends its execution.
+  /// Whether an interrupted attempt fails its execution instead of being retried.
   public var failsOnLost = false
   public var retention: Retention?
   public var secrets: [SecretReference] = []
   public var notify: NotifyPolicy?
   public var masking: MaskingPolicy?
-  /// Whether `clusterctl import` manages the job. False before machine version 10, which added the
-  /// record.
+  /// Whether `clusterctl import` manages the job. Always false before machine version 10, which
+  /// added the import record.
   var isImported = false
   var flow: Boxed<FlowDefinition>?
   var attempts: Boxed<AttemptPolicy>?

@@ -1,70 +1,73 @@
 import Units
 
-/// A job with its newest definition, its counts and its state of service.
+/// A job, with its newest definition, its counters and its service state.
 struct JobState: Sendable {
   var id = RecordID.none
   var name = ""
-  /// The slot of the newest definition; -1 for a free slot of the table.
+  /// The slot of the newest definition, or -1 if this slot of the job table is free.
   var current: Int32 = -1
-  /// Grows with every change.
+  /// The job's version, which increases with every change.
   var number: UInt64 = 1
-  /// The first version with the newest definition, if only the job's schedule has changed since.
+  /// The version that introduced the newest definition, if only the job's schedule has changed
+  /// since then.
   var definedAt: UInt64?
   var created = Instant.epoch
   var updated = Instant.epoch
   var creator = ""
-  /// Set if it belongs to a module: waiting executions then follow the newest definition.
+  /// The module that the job belongs to, if any. The waiting executions of such a job use its
+  /// newest definition.
   var module = RecordID.none
-  /// Set if a request put it into `module`, and not the manifest. No deploy could create it again,
-  /// so it keeps its name and can be changed while the module is disabled.
+  /// Whether a request, rather than the manifest, added the job to `module`. No deploy could
+  /// recreate such a job, so it keeps its name and stays editable while the module is disabled.
   var isAttached = false
-  /// Set by clients that apply many jobs at once; empty for others.
+  /// The owner that a client set when it applied a set of jobs, or empty.
   var owner = ""
   var deletion = Deletion.none
-  /// Set if somebody disabled the job, nil if only its definition does.
+  /// Set if a user disabled the job. Nil if the job is enabled, or disabled only by its definition.
   var disableRecord: DisableRecord?
-  /// The last declaration of a job that its module's manifest leaves out. When the job comes back,
-  /// this distinguishes manual changes from changes of the manifest.
+  /// The last declaration of a job that its module's manifest now omits. When the job returns, it
+  /// is used to distinguish manual changes from changes to the manifest.
   var lastDeclaration: ModuleState.Handler?
-  /// Slots of all versions that are kept, oldest first; few.
+  /// The slots of all retained versions, oldest first. There are usually few.
   var versions: [Int32] = []
   var live = 0
   var running = 0
-  /// Sorted; rebuilt from the schedules.
+  /// The ids of the job's schedules, sorted. The list is rebuilt from the schedules on loading.
   var schedules: [RecordID] = []
   var counts = JobCounts()
   /// Whether the current entry changed `counts`.
   var isTouched = false
-  /// Where in its entry the last start was. It is not stored, since it only orders what a leader
-  /// proposes.
+  /// The position of the job's last start within its entry. It is not stored, because it only
+  /// affects the order of a leader's proposals.
   var startPosition: UInt32 = 0
-  /// The last start of the job's common groups, while later ones were of other groups. Not stored.
+  /// The last start from the job's common groups, if later starts came from other groups. It is not
+  /// stored.
   private var keptTurn: ReadyIndex.LastStart?
-  /// Those of the newest definition; `JobTable` keeps them up to date.
+  /// The limits of the newest definition. `JobTable` keeps them up to date.
   var limits: JobLimits?
-  /// Set while its rate, a hold or a full pool lets nothing start.
+  /// Whether the job's rate limit, a hold or a full pool keeps all its executions from starting.
   var isGated = false
-  /// Set while a freeze of some jobs or modules covers it. Not stored.
+  /// Whether a freeze of selected jobs or modules covers the job. It is not stored.
   var isFrozen = false
 
   /// Whether the job is deleted or out of service, and what happens to its live executions.
   enum Deletion: UInt8, Sendable, Hashable {
     case none = 0
-    /// Deleted, but kept until its last live execution has ended by itself.
+    /// The job is deleted, but is kept until its last live execution has ended normally.
     case orphaning = 1
-    /// Deleted, and its live executions are cancelled step by step.
+    /// The job is deleted, and its live executions are being cancelled in steps.
     case cancelling = 2
-    /// Its module is disabled: no execution of it starts, and it comes back unchanged with the
-    /// module.
+    /// The job's module is disabled. No execution starts, and the job returns unchanged when the
+    /// module is enabled.
     case moduleDisabled = 3
-    /// The manifest of its module leaves it out. Live executions continue; the job, its schedules
-    /// and its history are kept for a version that names it again.
+    /// The module's manifest omits the job. Live executions continue. The job, its schedules and
+    /// its history are kept in case a later version declares it again.
     case omitted = 4
-    /// Deleted with its module: waiting executions are cancelled step by step, running ones end by
-    /// themselves.
+    /// The job was deleted with its module. Waiting executions are cancelled in steps, and running
+    /// ones are allowed to finish.
     case deletedWithModule = 5
 
-    /// Whether executions of the job start.
+    /// Whether the job's executions may start.
     var allowsStarts: Bool {
       switch self {
       case .none, .orphaning, .omitted: true
@@ -72,43 +75,47 @@ struct JobState: Sendable {
       }
     }
 
-    /// Whether executions that end without success are retried.
+    /// Whether unsuccessful attempts are retried.
     var allowsRetries: Bool { self != .cancelling && self != .deletedWithModule }
   }
 
-  /// Not in service: deleted and kept for its last live executions, or suspended.
+  /// Whether the job is out of service: either suspended, or deleted and kept for its last live
+  /// executions.
   var isDeleting: Bool { deletion != .none }
 
-  /// Out of service until its module brings it back.
+  /// Whether the job is out of service until its module restores it.
   var isSuspended: Bool { deletion == .moduleDisabled || deletion == .omitted }
 
-  /// Deleted, and its last execution has ended.
+  /// Whether the job is deleted and its last execution has ended.
   var isRemovable: Bool { isDeleting && !isSuspended && live == 0 }
 
-  /// Suspended without live executions: only its module knows of it, and its name is free.
+  /// Whether the job is suspended and has no live executions. Only its module then knows about it,
+  /// and its name is free.
   var isHidden: Bool { isSuspended && live == 0 && !isAttached }
 
-  /// In service, or attached to a disabled module.
+  /// Whether the job is in service, or attached to a disabled module.
   var isEditable: Bool { deletion == .none || isAttached && deletion == .moduleDisabled }
 
-  /// Whether a manifest of this module created it.
+  /// Returns whether a manifest of this module created the job.
   func isDeclared(by module: RecordID) -> Bool {
     module != .none && self.module == module && !isAttached
   }
 
   /// The bit for `isAttached` in the stored byte of `deletion`.
   private static let attachedBit: UInt8 = 0x80
-  /// The bit that says that `definedAt` follows that byte.
+  /// The bit that indicates that `definedAt` follows the stored byte of `deletion`.
   private static let definedAtBit: UInt8 = 0x40
 
   var lastStart: ReadyIndex.LastStart {
     ReadyIndex.LastStart(time: counts.lastStarted, position: startPosition)
   }
 
-  /// Where the groups of executions without placement and limits of their own stand in the order.
+  /// The position in the dispatch order of the job's common groups, whose executions have no
+  /// placement or limits of their own.
   var turn: ReadyIndex.LastStart { keptTurn ?? lastStart }
 
-  // `JobTable` updates its index after each access that changes a job, so these change it once.
+  // `JobTable` updates its index after every access that changes a job, so these methods make all
+  // their changes in one access.
 
   mutating func recordStart(at time: Instant, position: UInt32, keepsTurn: Bool = false) {
     keptTurn = keepsTurn ? turn : nil
@@ -125,7 +132,7 @@ struct JobState: Sendable {
     counts.lastState = state.rawValue
   }
 
-  /// With the newest definition, whose number is the job's own.
+  /// Encodes the job with its newest definition, whose version number is the job's.
   func encoded(_ definition: borrowing JobDefinition) -> Bytes {
     var record = RecordWriter(capacity: 256)
     record.byte(1)
@@ -140,9 +147,9 @@ struct JobState: Sendable {
         | (definedAt == nil ? 0 : JobState.definedAtBit))
     if let definedAt { record.number(definedAt) }
     definition.write(to: &record)
-    // Up to machine version 2 a record ends here.
+    // Up to machine version 2, the record ends here.
     if disableRecord == nil && lastDeclaration == nil { return record.bytes }
-    // The epoch stands for a job that nobody disabled.
+    // The epoch means that no user has disabled the job.
     (disableRecord ?? DisableRecord(since: .epoch)).write(to: &record)
     if let lastDeclaration {
       lastDeclaration.write(to: &record)
@@ -153,7 +160,7 @@ struct JobState: Sendable {
 
   init() {}
 
-  /// The job and its newest definition; nil if the bytes are not such a record.
+  /// Decodes a job and its newest definition. Returns nil if the bytes are not a valid job record.
   static func decode(
     _ id: RecordID, _ bytes: Bytes
   ) -> (job: JobState, definition: JobDefinition)? {
@@ -183,9 +190,9 @@ struct JobState: Sendable {
   }
 }
 
-/// What happened to a job's executions.
+/// Counters and statistics for a job's executions.
 struct JobCounts: Sendable, Hashable {
-  /// By raw value of the terminal state.
+  /// The number of ended executions, indexed by the raw value of the terminal state.
   var ended: [UInt64] = Array(repeating: 0, count: 10)
   var created: UInt64 = 0
   var lastStarted = Instant.epoch

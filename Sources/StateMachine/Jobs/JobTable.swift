@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// A definition that is the newest one or that live executions use, and its ready executions.
+/// One version of a job's definition, with its ready executions. A version is kept while it is the
+/// newest or live executions use it.
 struct JobVersion: Sendable {
   var job: Int32 = -1
   var number: UInt64 = 0
@@ -18,27 +19,27 @@ struct JobVersion: Sendable {
   }
   /// Caches `definition.runtime`, which every grant reads.
   private(set) var runtime: HandlerRuntime?
-  /// With the placement `movedTo`, if there is one.
+  /// The version's requirements, using the placement `movedTo` if that is set.
   private(set) var requirements: Requirements?
   private var definedRequirements: Requirements?
-  /// As in the definition.
+  /// The placement in the definition.
   private(set) var placement = Placement()
-  /// The placement that the job has been given since this version; see `moveVersions`.
+  /// The placement that the job was given after this version, if it differs. See `moveVersions`.
   private(set) var movedTo: Placement?
   private(set) var runsAtBoot = false
-  /// Whether a lease has to decode the definition.
+  /// Whether the definition has process settings, so that it must be decoded for each lease.
   private(set) var describesProcess = false
   private(set) var limits: JobLimits?
-  /// Decoded from the definition when the first execution needs them.
+  /// The indexed labels, decoded from the definition when the first execution needs them.
   fileprivate var labels: [DeclaredLabel]?
   var queue: Int32 = -1
-  /// Its ready executions in all queues; see `JobTable.countsByVersion`.
+  /// The version's ready executions in all queues. See `JobTable.countsByVersion`.
   fileprivate(set) var ready: ReadyQueue?
-  /// Groups of `JobTable.ready`, one for each queue in which executions of this version are ready.
+  /// The version's groups in `JobTable.ready`, one for each queue in which it has ready executions.
   fileprivate(set) var groups: [Int32] = []
-  /// The groups of executions that have a placement, claims or keys of their own.
+  /// The groups for executions that have their own placement, pool claims or keys.
   fileprivate(set) var placedGroups: [Destination: Int32] = [:]
-  /// Live executions that use it.
+  /// The number of live executions that use this version.
   var live = 0
 
   var allGroups: [Int32] { placedGroups.isEmpty ? groups : groups + placedGroups.values.sorted() }
@@ -48,7 +49,7 @@ struct JobVersion: Sendable {
     requirements = requirements(under: new)
   }
 
-  /// The requirements of an execution of this version, given its own placement.
+  /// Returns the requirements of an execution of this version that has the placement `rule`.
   fileprivate func requirements(with rule: PlacementRule?) -> Requirements? {
     guard let rule else { return requirements }
     if let approved = rule.approved { return .of(requirements(under: approved), rule.requested) }
@@ -68,7 +69,7 @@ struct JobVersion: Sendable {
     var claims: [PoolClaim]
     var hasKeys: Bool
 
-    /// Nil for a common execution.
+    /// Returns nil for an execution that belongs in one of the job's common groups.
     @inline(__always)
     init?(_ live: LiveExecution) {
       guard live.hasOwnGroup else { return nil }
@@ -78,7 +79,7 @@ struct JobVersion: Sendable {
   }
 }
 
-/// Jobs by slot and name, and their versions by slot.
+/// The jobs, indexed by slot and by name, and their versions, indexed by slot.
 struct JobTable: Sendable {
   private(set) var jobs: [JobState] = []
   private(set) var versions: [JobVersion] = []
@@ -86,18 +87,18 @@ struct JobTable: Sendable {
   private var freeVersions: [Int32] = []
   private var names: [String: Int32] = [:]
   private var ids: [RecordID: Int32] = [:]
-  /// Sorted by id: the order in which the scheduler and lists visit the jobs.
+  /// The slots of all jobs, sorted by id. The scheduler and list queries visit jobs in this order.
   private(set) var order: [Int32] = []
   /// The number of jobs that are `isHidden`.
   private(set) var hiddenCount = 0
   private(set) var ready = ReadyIndex()
   private(set) var directory = JobDirectory()
-  /// By pool and job: the claims of its definition and of its waiting executions.
+  /// Counts, by pool and job, the claims of the job's definition and of its waiting executions.
   private var claims: [String: [Int32: Int]] = [:]
-  /// Jobs whose gates have to be looked at again at the end of the entry.
+  /// The jobs whose gates must be re-evaluated at the end of the entry.
   var changedLimits: [(job: Int32, ofKeys: Bool)] = []
-  /// Set up to machine version 2, whose answers count the items of `JobVersion.ready`, stale ones
-  /// included.
+  /// True up to machine version 2, whose responses count the items of `JobVersion.ready`, including
+  /// stale ones.
   var countsByVersion = true {
     didSet {
       guard !countsByVersion && oldValue else { return }
@@ -112,14 +113,14 @@ struct JobTable: Sendable {
   func slot(named name: String) -> Int32? { names[name] }
   func slot(of id: RecordID) -> Int32? { ids[id] }
 
-  /// By name or by the text of an id.
+  /// Looks up a job by its name or by the text form of its id.
   func slot(nameOrID text: String) -> Int32? {
     slot(named: text) ?? RecordID(text: text).flatMap { ids[$0] }
   }
 
   subscript(job slot: Int32) -> JobState {
     @inline(__always) _read { yield jobs[Int(slot)] }
-    // Every change of a job passes here, so the index is never out of date.
+    // Every change to a job goes through this accessor, so the index is never out of date.
     @inline(__always) _modify {
       let before = ReadyInputs(jobs[Int(slot)])
       if before.deletion != .none, jobs[Int(slot)].isHidden { hiddenCount -= 1 }
@@ -158,7 +159,7 @@ struct JobTable: Sendable {
     }
   }
 
-  /// In the order of their ids.
+  /// Returns the jobs that have a claim on the pool, sorted by id.
   func claimants(of pool: String) -> [Int32] {
     claims[pool]?.keys.sorted { jobs[Int($0)].id < jobs[Int($1)].id } ?? []
   }
@@ -222,7 +223,7 @@ struct JobTable: Sendable {
     freeJobs.append(slot)
   }
 
-  /// Adds a version to a job; the caller makes it current if it is the newest.
+  /// Adds a version to a job. If it is the newest version, the caller must make it current.
   mutating func insert(_ version: JobVersion) -> Int32 {
     let slot: Int32
     if let reused = freeVersions.popLast() {
@@ -254,7 +255,8 @@ struct JobTable: Sendable {
     return labels
   }
 
-  /// Figures have no effect on what is ready, so this avoids the checks of the subscript.
+  /// Adds an ended execution to the job's statistics. They do not affect what is ready, so this
+  /// bypasses the checks in the subscript.
   mutating func addStatistics(
     _ id: RecordID, _ ended: borrowing FinishedExecution, to job: Int32, at version: UInt32,
     _ output: inout ApplyOutput
@@ -263,14 +265,14 @@ struct JobTable: Sendable {
     if version >= .v9 { jobs[Int(job)].counts.statistics.history.add(id, ended, &output) }
   }
 
-  // MARK: What is ready
+  // MARK: Ready executions
 
-  /// The version with which waiting executions of `version` start. Those of a module use its newest
-  /// one.
+  /// Returns the version that waiting executions of `version` start with. For a module's job, that
+  /// is the newest version.
   func startingVersion(of version: Int32) -> Int32 {
     let job = Int(versions[Int(version)].job)
     guard jobs[job].module != .none, jobs[job].current != version else { return version }
-    // No worker could run a version that has steps.
+    // The old version is kept if the newest one has steps, because no worker could run that.
     let current = jobs[job].current
     return current < 0 || versions[Int(current)].definition.steps.isEmpty ? current : version
   }
@@ -303,7 +305,7 @@ struct JobTable: Sendable {
     return group
   }
 
-  /// Removes an item. `table` must not list it as ready.
+  /// Removes an execution from the ready index. `table` must no longer list it as ready.
   mutating func removeReady(
     _ version: Int32, in queue: Int32, to own: JobVersion.Destination? = nil, priority: UInt8,
     _ table: ExecutionTable
@@ -316,7 +318,7 @@ struct JobTable: Sendable {
       versions[Int(version)].placedGroups[own] = nil
       return ready.removeGroup(group)
     }
-    // The group in the version's own queue is kept, since it is soon used again.
+    // The group for the version's own queue is kept, because it will soon be needed again.
     guard queue != versions[Int(version)].queue, ready[group: group].items.count == 0 else {
       return
     }
@@ -324,7 +326,7 @@ struct JobTable: Sendable {
     ready.removeGroup(group)
   }
 
-  /// Lets other groups come first, after an execution with a group of its own has started.
+  /// Moves an execution's own group behind the other groups, after the execution has started.
   mutating func endTurn(of started: LiveExecution) {
     guard let group = group(of: started) else { return }
     ready.update(group, statusApart(started.job))
@@ -336,7 +338,7 @@ struct JobTable: Sendable {
 
   func group(of live: LiveExecution) -> Int32? { group(live.version, live.queue, .init(live)) }
 
-  /// How many executions of its group come before a ready one.
+  /// Returns the number of executions ahead of a ready execution in its group.
   func readyBefore(_ execution: LiveExecution, at slot: Int32) -> Int {
     guard let group = group(of: execution) else {
       return 0
@@ -345,7 +347,8 @@ struct JobTable: Sendable {
     return ready[group: group].items.itemsBefore(item, priority: execution.priority)
   }
 
-  /// How many items an execution would displace if it became ready with another priority.
+  /// Returns the number of items that an execution would displace if it became ready with another
+  /// priority.
   func displaced(by execution: borrowing LiveExecution, priority: UInt8) -> Int {
     let item = ReadyQueue.Item(due: execution.due, id: execution.id, slot: 0)
     guard let group = group(of: execution) else {
@@ -374,7 +377,7 @@ struct JobTable: Sendable {
       started: jobs[Int(job)].turn)
   }
 
-  /// For a group with a `Destination` that is new or has just had its turn.
+  /// Returns the status for a group with a `Destination` that is new or has just had its turn.
   private func statusApart(_ job: Int32) -> ReadyIndex.JobStatus {
     ReadyIndex.JobStatus(waitReason: status(job).waitReason, started: jobs[Int(job)].lastStart)
   }
@@ -387,7 +390,8 @@ struct JobTable: Sendable {
         ready.update(group, status)
         if isRenamed { ready.move(group, to: kindName(version, ready[group: group].queue, nil)) }
       }
-      // There may be thousands, so a start moves only its own group back: `endTurn`.
+      // There may be thousands of these groups, so a start moves only its own group to the back.
+      // See `endTurn`.
       guard let any = versions[Int(version)].placedGroups.values.first,
         isRenamed || ready[group: any].jobReason != status.waitReason
       else { continue }

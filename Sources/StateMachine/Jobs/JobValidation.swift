@@ -1,12 +1,13 @@
 import Messages
 import Units
 
-/// Checks job messages for everything that needs no state.
+/// Stateless validation of `Job` messages.
 enum JobValidation {
   static let maxSchemaBytes = 256 << 10
 
-  /// The definition in `job`, with defaults filled in. `ScheduleValidation` reads its schedule. The order
-  /// of the checks is released behaviour; a new field has its check in `FieldTable.job`.
+  /// Validates `job`, and returns its definition with defaults filled in. `ScheduleValidation`
+  /// handles its schedule. The order of these checks is released behaviour and must not change, so
+  /// add the check for a new field to `FieldTable.job`.
   static func definition(
     _ job: Job, _ path: String = "job", at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> JobDefinition {
@@ -37,7 +38,7 @@ enum JobValidation {
     return JobDefinition(job, at: version)
   }
 
-  /// `Services` has checked that the schema is one.
+  /// `Services` has already checked that the schema is valid.
   private static func checkPayloadFields(of job: Job, _ path: String) throws(Refusal) {
     guard job.payloadSchema.count <= maxSchemaBytes else {
       throw .tooLarge(
@@ -49,7 +50,7 @@ enum JobValidation {
     }
   }
 
-  /// 1 to 9; nil for 0, which stands for a default.
+  /// Validates a priority from 1 to 9. Returns nil for 0, which selects the default.
   static func priority(_ value: UInt32, _ field: @autoclosure () -> String) throws(Refusal)
     -> UInt8?
   {
@@ -75,8 +76,8 @@ enum JobValidation {
     }
   }
 
-  /// The message without fields that change by themselves, and without the schedule, which has its
-  /// own record.
+  /// Returns the message without the fields that the cluster maintains, and without the schedule,
+  /// which has its own record.
   static func stored(_ job: Job) -> Job {
     var plain = job
     plain.id = ""
@@ -104,18 +105,19 @@ enum JobValidation {
     return plain
   }
 
-  /// `base` with the fields in `mask` from `new`; all of `new` if the mask is empty.
+  /// Returns `base` with the fields in `mask` taken from `new`. An empty mask takes all fields.
   static func merge(
     _ base: Job, _ new: Job, _ mask: [String], at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> Job {
     var base = base
     let waits = ["retry.backoff", "retry.delay", "retry.max_delay", "retry.jitter_percent"]
-    // A policy that sets any wait has no jitter unless it says so, and a mask keeps what it leaves out.
+    // A policy that sets any backoff field has no jitter by default. A masked update must preserve
+    // the fields that it omits, so the previous defaults are made explicit first.
     if mask.contains(where: waits.contains), !base.retry.orEmpty.setsWaits {
       base.retry.orEmpty.backoff = .exponential
       base.retry.orEmpty.jitterPercent = Backoff().jitterPercent
     }
-    // A command, a handler and steps replace each other.
+    // A command, a handler and steps are mutually exclusive, so setting one clears the others.
     if mask.contains("command"), new.isCommand { (base.handler, base.steps) = ("", []) }
     if mask.contains("handler"), !new.handler.isEmpty { (base.command, base.steps) = ("", []) }
     if mask.contains("steps"), !new.steps.isEmpty { (base.handler, base.command) = ("", "") }
@@ -123,8 +125,8 @@ enum JobValidation {
       try FieldTable.job.merge(base, new, mask, keys: ["name"], of: .job, at: version), at: version)
   }
 
-  /// Reads the schedule `@reboot`, and drops policies that say nothing, so that they ask nothing of a
-  /// worker.
+  /// Converts the schedule `@reboot` to `at_boot`, and removes empty policies so that they place no
+  /// requirements on workers.
   static func normalized(_ job: Job, at version: UInt32) -> Job {
     guard version >= .v9 else { return job }
     var job = job
@@ -140,7 +142,7 @@ enum JobValidation {
     return job
   }
 
-  /// Names of the fields in which two jobs differ.
+  /// Returns the names of the fields in which two jobs differ.
   static func changed(
     _ left: Job, _ right: Job, at version: UInt32 = StateMachine.newestVersion
   ) -> [String] {

@@ -2,12 +2,13 @@ import Messages
 import Units
 
 extension Rendering {
-  /// A job as it was last written, with its schedule. An update starts from it.
+  /// Returns a job as it was last written, including its schedule. Updates are applied to this
+  /// message.
   static func jobSource(_ machine: StateMachine, _ slot: Int32) -> Job {
     let state = machine.jobs[job: slot]
     let definition = machine.jobs[version: state.current].definition
-    // This module stored the message, so it can be read. If a future version wrote it, at least the
-    // name is known.
+    // This module encoded the message, so decoding should succeed. If a future version wrote it, at
+    // least the name is known.
     var job = (try? Job(decoding: definition.resource[...])) ?? Job(name: state.name)
     job.name = state.name
     job.enabled = definition.isEnabled
@@ -45,7 +46,7 @@ extension Rendering {
     if let last = ExecutionState(rawValue: state.counts.lastState) {
       job.lastState = self.state(last)
     }
-    // The due times of a disabled job are skipped.
+    // A disabled job has no next run, because its scheduled runs are skipped.
     let isDue = definition.isEnabled || machine.version < .v9
     for index in state.schedules.compactMap(machine.schedules.index(of:)) where isDue {
       let schedule = machine.schedules[index]
@@ -73,22 +74,34 @@ extension Rendering {
     let definition = machine.jobs[version: state.current].definition
     var warnings = machine.noticeWarnings(for: [definition])
     if logLimit > machine.settings.logLimit {
-      let text = "logs.limit_bytes has no effect: the setting log_bytes_per_attempt is lower"
+      let text = """
+        logs.limit_bytes has no effect, because the cluster setting log_bytes_per_attempt is \
+        lower
+        """
       warnings.append(Warning(.fieldWithoutEffect, about: "logs.limit_bytes", message: text))
     }
     if let text = placementWarning(ofJob: slot, in: machine) {
       warnings.append(Warning(.noWorker, message: text))
     }
+    // clusterctl 0.3.0 recognizes the next two warnings by their prefixes, "its module is disabled"
+    // and "deleted;", so those must not change.
     if state.deletion == .moduleDisabled {
       let text =
         state.live == 0
-        ? "its module is disabled: it runs again when that is enabled"
-        : "its module is disabled; \(state.live) of its executions live, and what waits starts when "
-          + "it is enabled"
+        ? "its module is disabled, so the job will not run until the module is enabled"
+        : """
+        its module is disabled, so the job's waiting executions will not start until the \
+        module is enabled (live executions: \(state.live))
+        """
       warnings.append(Warning(.moduleDisabled, about: definition.module, message: text))
     } else if state.isDeleting {
       warnings.append(
-        Warning(.jobDeleted, message: "deleted; \(state.live) of its executions live"))
+        Warning(
+          .jobDeleted,
+          message: """
+            deleted; the job is listed until its executions have ended (live executions: \
+            \(state.live))
+            """))
     } else if state.module == .none, !definition.module.isEmpty, machine.version >= .v9,
       let text = warning(ofUnattached: definition, machine)
     {
@@ -97,25 +110,35 @@ extension Rendering {
     return warnings
   }
 
-  /// The warning for an update that replaces a disabled job or schedule and has no `enabled`.
+  /// Returns the warning for an update that replaces a disabled job or schedule without setting
+  /// `enabled`.
   static func enabledByOmission(_ kind: String, decision: String = "") -> String {
-    "the \(kind) was disabled\(decision), and this enables it, because the request replaces the whole "
-      + "\(kind) and has no 'enabled': PATCH, or an update mask, leaves it as it is"
+    """
+    the \(kind) was disabled\(decision), but this request enables it, because it replaces the \
+    whole \(kind) and does not set 'enabled'. To keep a \(kind) disabled, use PATCH or an \
+    update mask
+    """
   }
 
-  /// For a job of an earlier release that is out of step with its module.
+  /// Returns the warning for a job from an earlier release that is out of sync with its module.
   private static func warning(ofUnattached job: JobDefinition, _ machine: StateMachine) -> String? {
     guard let index = machine.modules.index(ofName: job.module) else {
       return
-        "its module is deleted, and it runs the files that it had: move it to another, or delete it"
+        """
+        the job's module has been deleted, and the job still runs the module's old files: move \
+        the job to another module, or delete it
+        """
     }
     let module = machine.modules.modules[index]
     guard module.bundle != job.bundle || !module.isEnabled else { return nil }
     let what = module.isEnabled ? "old files of its module" : "although its module is disabled"
-    return "it runs \(what): it follows the module from the next apply, or from its own next update"
+    return """
+      the job runs \(what): it will be in sync again after the module is next applied or the \
+      job is updated
+      """
   }
 
-  /// Counts by state: live executions first, then ended ones.
+  /// Returns the job's execution counts by state, with the live states first.
   private static func counts(of state: JobState) -> [Count] {
     var counts = [
       Count(name: "WAITING", count: UInt64(max(0, state.live - state.running))),
@@ -129,7 +152,7 @@ extension Rendering {
 }
 
 extension StateMachine {
-  /// A job in service, or one out of service that still has live executions.
+  /// Finds a job that is in service, or that is out of service but still has live executions.
   func shownJob(_ text: String) throws(Refusal) -> Int32 {
     guard let slot = jobs.slot(nameOrID: text) else { throw .notFound(.job, name: text) }
     return jobs[job: slot].isHidden ? try job(text, "job") : slot

@@ -1,16 +1,17 @@
 import Messages
 import Units
 
-/// Checks the fields that say how a job's process starts.
+/// Validates the fields that define how a job's process is launched.
 enum LaunchCheck {
-  /// Of a command, of its input, and of all variables together. Linux takes 128 KiB in one argument.
+  /// The maximum size of a command, of its input, and of all environment variables together. Linux
+  /// allows 128 KiB in one argument.
   static let maxTextBytes = 64 << 10
   static let maxPathBytes = 1_024
   static let maxUserBytes = 64
   static let maxVariables = 128
   static let maxWritablePaths = 32
   static let maxSecrets = 32
-  /// A POSIX shell can redirect only descriptors of one digit.
+  /// A POSIX shell can only redirect single-digit file descriptors.
   static let descriptors: ClosedRange<Int64> = 5...9
 
   private static let slash = UInt8(ascii: "/")
@@ -67,7 +68,8 @@ enum LaunchCheck {
     try refuseRepeats(in: paths, field)
   }
 
-  /// A handler's directory and bundle are deleted, so its processes could not go on for long.
+  /// Only command jobs may keep background processes. A handler's directory and bundle are deleted,
+  /// so its processes could not keep running for long.
   static func keepBackground(of job: Job, _ field: String) throws(Refusal) {
     guard job.keepBackground else { return }
     guard job.isCommand else {
@@ -90,7 +92,8 @@ enum LaunchCheck {
     }
   }
 
-  /// Each secret needs a place of its own, which no variable of the job has either.
+  /// Each secret needs its own variable, file or descriptor, which must not clash with the job's
+  /// environment variables either.
   static func secrets(of job: Job, _ field: String) throws(Refusal) {
     guard !job.secrets.isEmpty else { return }
     try check(count: job.secrets.count, field, max: maxSecrets)
@@ -112,7 +115,7 @@ enum LaunchCheck {
         numbers.append("descriptor \(number)")
       }
     }
-    for places in [variables, files, numbers] { try refuseRepeats(in: places, field) }
+    for names in [variables, files, numbers] { try refuseRepeats(in: names, field) }
     for name in files where files.contains(where: { $0.utf8.starts(with: "\(name)/".utf8) }) {
       throw .badLaunch(field, rule: .nestedSecret, text: name)
     }
@@ -127,7 +130,7 @@ enum LaunchCheck {
     }
   }
 
-  /// A decoded message has no NUL, but a manifest can.
+  /// A decoded message never contains NUL, but a manifest can.
   private static func check(_ text: String, _ field: String, max: Int) throws(Refusal) {
     try Bounds.check(text: text, field, max)
     if text.utf8.contains(0) { throw .badLaunch(field, rule: .nul, text: "") }

@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// What a job demands of each new execution, whatever its origin.
+/// The deduplication and approval rules that a job applies to every new execution, whatever its
+/// origin.
 struct RequestRules: Hashable, Sendable {
   let deduplication: Deduplication?
   let approval: Approval?
@@ -14,13 +15,14 @@ struct RequestRules: Hashable, Sendable {
 }
 
 extension StateMachine {
-  /// Part of `createExecution`.
+  /// Applies the job's deduplication and approval rules to a new execution. Called by
+  /// `createExecution`.
   mutating func applyRequestRules(
     to live: inout LiveExecution, _ new: inout NewExecution, _ output: inout ApplyOutput
   ) {
     guard let rules = requestRules(of: new.job) else { return }
-    // An operator has asked for each of these, so they wait for their key and are never dropped. A
-    // listener's execution lacks its key here only in a replay.
+    // An operator explicitly requested these executions, so they wait for their key and are never
+    // dropped. A listener's execution only arrives here without a key during a replay.
     if let rule = rules.deduplication, new.dedupKey.isEmpty,
       new.origin == .requeue || new.origin == .backfill || new.origin == .listener
     {
@@ -31,7 +33,8 @@ extension StateMachine {
     }
   }
 
-  /// Whether an approval of the job, or of one of its steps, may have to know who caused an execution.
+  /// Returns whether an approval of the job, or of one of its steps, may need to know who requested
+  /// an execution.
   @inline(__always)
   func tracksRequester(of job: Int32) -> Bool {
     version >= .v9

@@ -3,25 +3,24 @@ import Units
 /// A deleted job whose live executions are being cancelled.
 struct JobCancellation: Sendable, Hashable {
   var job: RecordID
-  /// Oldest first; some may have ended already.
+  /// The executions that remain to be cancelled, oldest first. Some may have ended already.
   var left: ArraySlice<RecordID>
-  /// Whether `left` has all of them.
+  /// Whether `left` contains all remaining executions.
   var isComplete = true
 
-  /// The most executions that are looked up at a time, so that no entry iterates over all of a very
-  /// large job.
+  /// The maximum number of executions that are looked up at once, so that no entry iterates over
+  /// the whole of a very large job.
   static let maximum = 10_000
 }
 
-/// Cancelling the executions of a deleted job takes many entries, a few executions in each, so that
-/// other commands are handled in between. `jobCancellations` is in the order of the jobs' ids, and has only
-/// those with something left to do.
+/// Cancels the executions of deleted jobs, a few per entry, so that other commands are handled in
+/// between. `jobCancellations` is sorted by job id, and contains only the jobs with work left.
 extension StateMachine {
-  /// The most executions that one entry cancels for deleted jobs.
+  /// The maximum number of executions that one entry cancels for deleted jobs.
   static let sweptPerEntry = 50
-  /// The executions of a job that are still to be cancelled, oldest first: all live ones, or only
-  /// the waiting ones if the job was deleted with its module. Lists `JobCancellation.maximum` at a time; machine
-  /// versions 1 and 2 list all of them at once.
+  /// Lists the executions of a job that remain to be cancelled, oldest first: all live ones, or
+  /// only the waiting ones if the job was deleted with its module. It lists at most
+  /// `JobCancellation.maximum`, except under machine versions 1 and 2, which list all of them.
   func sweep(of job: Int32) -> JobCancellation {
     let maximum = version > Version2.last ? JobCancellation.maximum : .max
     let isWaitingOnly = jobs[job: job].deletion == .deletedWithModule
@@ -36,8 +35,8 @@ extension StateMachine {
     return JobCancellation(job: jobs[job: job].id, left: left[...], isComplete: index == nil)
   }
 
-  /// Adds an execution that waits again, or is new, although its job is deleted. It is cancelled
-  /// like the others.
+  /// Schedules the cancellation of an execution that is new or has returned to its queue although
+  /// its job is deleted.
   mutating func sweep(_ execution: Int32) {
     let id = executions[execution].id
     let job = jobs[job: executions[execution].job].id
@@ -52,7 +51,7 @@ extension StateMachine {
     } else if jobCancellations[position].left.count >= JobCancellation.maximum {
       jobCancellations[position].isComplete = false
     } else if jobCancellations[position].isComplete {
-      // Otherwise executions behind the last one are looked up later.
+      // If the list is incomplete, `refill` finds the execution later instead.
       jobCancellations[position].left.append(id)
     }
   }
@@ -69,7 +68,7 @@ extension StateMachine {
     }
   }
 
-  /// The index of the job's sweep, or the index at which to insert it.
+  /// Returns the index of the job's cancellation, or the index at which to insert it.
   private func cancellationIndex(of job: RecordID) -> Int {
     var (low, high) = (0, jobCancellations.count)
     while low < high {
@@ -79,7 +78,7 @@ extension StateMachine {
     return low
   }
 
-  /// Looks up more executions if a sweep has handled all that it knew.
+  /// Looks up more executions once a cancellation has handled all that it had listed.
   private mutating func refill(_ index: Int) {
     guard jobCancellations[index].left.isEmpty, !jobCancellations[index].isComplete else { return }
     guard let job = jobs.slot(of: jobCancellations[index].job) else {
@@ -89,8 +88,8 @@ extension StateMachine {
     jobCancellations[index] = sweep(of: job)
   }
 
-  /// Continues to cancel the executions of deleted jobs. Those that have ended meanwhile do not
-  /// count for the limit, so that a node that has just loaded its state does the same.
+  /// Continues to cancel the executions of deleted jobs. Executions that have already ended do not
+  /// count towards the limit, so that a node that has just loaded its state behaves identically.
   mutating func advanceJobCancellations(_ output: inout ApplyOutput) {
     var budget = StateMachine.sweptPerEntry
     while budget > 0, entry.room > 1_024, let id = jobCancellations.first?.left.first {
@@ -107,14 +106,15 @@ extension StateMachine {
     }
   }
 
-  /// Notes that an execution of the job has ended, or is asked to end.
+  /// Records that an execution of the job has ended or has been asked to end.
   @inline(__always)
   mutating func noteJobCancellation(of job: RecordID) {
     if !jobCancellations.isEmpty, entry.sweptJobs.last != job { entry.sweptJobs.append(job) }
   }
 
-  /// Removes ended executions from the front of the sweeps that this entry touched. A sweep exists
-  /// only while something is left to do, as after a restart.
+  /// Removes ended executions from the front of the cancellations that this entry touched. A
+  /// cancellation must exist only while it has work left, because that is what a restarted node
+  /// would load.
   mutating func removeFinishedJobCancellations() {
     guard !entry.sweptJobs.isEmpty else { return }
     for job in entry.sweptJobs {

@@ -36,7 +36,7 @@ extension StateMachine {
       fields: StateMachine.jobFields, path: request.module)
     let module =
       modules.index(nameOrID: request.module).map { modules.modules[$0].name } ?? request.module
-    // By a module's name: its id, if the filter has that.
+    // Maps a module's name to the spelling that the filter uses, which may be the module's id.
     var spellings: [String: String] = [:]
     for term in page.filter.terms where term.field == "module" {
       guard let index = modules.index(nameOrID: term.text) else { continue }

@@ -21,7 +21,7 @@ extension StateMachine {
     return answer(output) { Rendering.job(self, slot).encoded() }
   }
 
-  /// The job with its module's name, if it has the module's id.
+  /// Returns the job with its module given by name, if the request gave the module's id.
   func namingModule(_ job: Job) -> Job {
     guard version >= .v9, let index = modules.index(nameOrID: job.module) else { return job }
     var job = job
@@ -29,7 +29,7 @@ extension StateMachine {
     return job
   }
 
-  /// A job may only name a module that exists, because its handler is in that module's bundle.
+  /// Resolves the job's module. The module must exist, because the job's handler is in its bundle.
   func resolveModule(of definition: inout JobDefinition, _ field: String) throws(Refusal) {
     guard !definition.module.isEmpty else {
       if version >= .v9 { definition.useFiles(of: nil) }
@@ -38,7 +38,7 @@ extension StateMachine {
     guard let index = modules.index(nameOrID: definition.module) else {
       throw .unknownReference(field, kind: .module, name: definition.module)
     }
-    // Workers list the handlers that they run under the module's name.
+    // Workers list their handlers under the module's name, not its id.
     definition.module = modules.modules[index].name
     if version >= .v9 {
       definition.useFiles(of: modules.modules[index])
@@ -53,7 +53,8 @@ extension StateMachine {
     guard let new = request.job.map(namingModule) else { throw .required("job") }
     let slot = try editableJob(new.name.isEmpty ? new.id : new.name, "job.name")
     try expect(request.expectedVersion, of: slot)
-    // Versions begin again if a job is deleted and another is created under its name.
+    // The id must match too, because versions start over when a job is deleted and another is
+    // created with the same name.
     if version >= .v9, request.expectedVersion != 0, new.version == request.expectedVersion,
       !new.name.isEmpty,
       let id = RecordID(text: new.id), id != jobs[job: slot].id
@@ -67,7 +68,8 @@ extension StateMachine {
     merged.name = jobs[job: slot].name
     var definition = try JobValidation.definition(merged, at: version)
     definition.bundle = old.bundle
-    // Earlier versions derived these values otherwise, so they only change if the request changes them.
+    // Earlier machine versions derived these values differently, so they are kept unless the
+    // request changes them.
     if merged.retry == before.retry { definition.backoff = old.backoff }
     if merged.resources == before.resources { definition.limits = old.limits }
     let schedule = try ScheduleValidation.ofJob(merged, "job")
@@ -96,7 +98,8 @@ extension StateMachine {
     }
   }
 
-  /// What a request that replaces a whole job does to it by leaving a field out.
+  /// Returns warnings about the side effects of omitting fields from a request that replaces the
+  /// whole job.
   private func omissions(of request: UpdateJobRequest, from before: Job, _ slot: Int32) -> [Warning]
   {
     guard request.updateMask.isEmpty, let new = request.job else { return [] }
@@ -110,8 +113,10 @@ extension StateMachine {
     }
     if !before.schedule.isEmpty, new.schedule.isEmpty {
       let text =
-        "the schedule '\(before.schedule)' is deleted, because the request replaces the whole job "
-        + "and has no 'schedule'"
+        """
+        this request deletes the schedule '\(before.schedule)', because it replaces the whole \
+        job and does not set 'schedule'
+        """
       warnings.append(Warning(.scheduleDeletedByOmission, message: text))
     }
     return warnings

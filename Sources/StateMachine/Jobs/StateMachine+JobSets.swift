@@ -1,9 +1,10 @@
 import Messages
 import Units
 
-/// Applies a set of jobs with one command. It can also delete those of its owner that it leaves out.
+/// Applies a set of jobs in one command. The command can also prune the owner's jobs that are not
+/// in the set.
 extension StateMachine {
-  /// The most jobs in one set.
+  /// The maximum number of jobs in one set.
   static let maxJobs = 1_000
 
   mutating func applyJobs(
@@ -32,7 +33,8 @@ extension StateMachine {
     let records = (plans.count * 2 + pruned.count + schedules) * recordsPerJobChange
     guard entry.room >= StateMachine.margin + records else { throw .entryFull }
     var added = plans.count { $0.schedule != nil && lacksDefaultSchedule($0.slot) }
-    // A schedule may move from one job of the set to another.
+    // Removed schedules free their quota, because a schedule may move from one job in the set to
+    // another.
     added -= plans.count { plan in
       guard plan.schedule == nil, let slot = plan.slot,
         let index = scheduleIndex(of: slot, "default")
@@ -58,7 +60,7 @@ extension StateMachine {
     return answer(output) { response.encoded() }
   }
 
-  /// The jobs that the request deletes.
+  /// Returns the jobs that the request prunes.
   func prunedJobs(_ request: ApplyJobsRequest) -> [Int32] {
     guard request.prune, !request.owner.isEmpty else { return [] }
     let named = Set(request.jobs.map(\.name))
@@ -90,8 +92,7 @@ extension StateMachine {
     if version < .v9 { definition.bundle = old.bundle }
     var message = job
     if job.enabled == nil && !old.isEnabled {
-      // A job that was disabled by hand stays disabled if the set does not say whether it is
-      // enabled.
+      // A job that a user disabled stays disabled unless the set gives a value for `enabled`.
       definition.isEnabled = false
       message.enabled = false
     }
@@ -137,7 +138,10 @@ extension StateMachine {
     item.after?.codedWarnings += moves
     if version >= .v9, !oldOwner.isEmpty, owner != oldOwner {
       let text =
-        "job '\(item.job)' passes from the owner '\(oldOwner)' to '\(owner)', whose prune can delete it"
+        """
+        the owner of job '\(item.job)' changes from '\(oldOwner)' to '\(owner)', so a prune by \
+        the new owner can delete the job
+        """
       item.after?.codedWarnings.append(Warning(.ownerChanged, about: oldOwner, message: text))
     }
     return item

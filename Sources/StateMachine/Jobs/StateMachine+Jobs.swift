@@ -4,7 +4,7 @@ import Units
 extension StateMachine {
   // MARK: Finding
 
-  /// The slot of a job that is in service, by name or id.
+  /// Returns the slot of a job that is in service, given its name or id.
   func job(_ text: String, _ field: @autoclosure () -> String) throws(Refusal) -> Int32 {
     if text.isEmpty { throw .required(field()) }
     guard let slot = jobs.slot(nameOrID: text) else { throw .notFound(.job, name: text) }
@@ -23,14 +23,14 @@ extension StateMachine {
     return try job(text, field)
   }
 
-  /// Like `editableJob`, but also finds a job out of service as long as it has live executions: they
-  /// can be held back or cancelled.
+  /// Like `editableJob`, but also finds a job that is out of service and still has live executions,
+  /// so that they can be paused or cancelled.
   func liveJob(_ text: String, _ field: String) throws(Refusal) -> Int32 {
     if let slot = jobs.slot(nameOrID: text), jobs[job: slot].live > 0 { return slot }
     return try editableJob(text, field)
   }
 
-  /// Empty if the job belongs to no module.
+  /// Returns the name of the job's module, or an empty string if it has none.
   func moduleName(of job: Int32) -> String {
     let id = jobs[job: job].module
     return modules.modules.first { id != .none && $0.id == id }?.name ?? ""
@@ -45,7 +45,7 @@ extension StateMachine {
 
   // MARK: Changing
 
-  /// Why no job can be created from this definition; nil if one can.
+  /// Returns the reason why a job cannot be created from this definition, or nil if it can.
   func refuse(new definition: JobDefinition) -> Refusal? {
     if let known = jobs.slot(named: definition.name), !jobs[job: known].isHidden {
       let job = jobs[job: known]
@@ -58,13 +58,14 @@ extension StateMachine {
     return nil
   }
 
-  /// Creates a job; the caller has checked `refuse(new:)`.
+  /// Creates a job. The caller must have checked `refuse(new:)`.
   @discardableResult
   mutating func create(
     _ definition: JobDefinition, module: RecordID = .none, owner: String = "",
     principal: String, _ output: inout ApplyOutput
   ) -> Int32 {
-    // The name of a suspended job is free. Its module creates another job if it needs one again.
+    // The name of a suspended job is free for reuse. Its module creates a new job if it needs one
+    // again.
     if let suspended = jobs.slot(named: definition.name) {
       deleteSuspended(job: suspended, principal: principal, &output)
     }
@@ -91,10 +92,10 @@ extension StateMachine {
     return slot
   }
 
-  /// Makes `definition` the newest one if it differs. Live executions keep the one that they were
-  /// created with, except for its placement.
+  /// Makes `definition` the job's newest version, if it differs from the current one. Live
+  /// executions keep the version that they were created with, except for its placement.
   ///
-  /// - Parameter event: nil publishes none.
+  /// - Parameter event: the event to publish, or nil for none.
   @discardableResult
   mutating func update(
     _ slot: Int32, to definition: JobDefinition, owner: String? = nil, principal: String,
@@ -112,8 +113,9 @@ extension StateMachine {
     return true
   }
 
-  /// Gives a job a new version because its message shows the expression and the zone of its schedule
-  /// `default`. Else a client could write back an older copy under `expected_version`.
+  /// Gives a job a new version when its `default` schedule changes, because the job's message
+  /// includes that schedule's expression and zone. Otherwise a client could write back an outdated
+  /// copy despite `expected_version`.
   mutating func defaultScheduleChanged(of job: RecordID, _ output: inout ApplyOutput) {
     guard version >= .v9, job != entry.versionedJob, let slot = jobs.slot(of: job) else {
       return
@@ -164,7 +166,7 @@ extension StateMachine {
       jobs[job: slot].encoded(jobs[version: jobs[job: slot].current].definition))
   }
 
-  /// Enables or disables a job by somebody's decision, which holds until the next decision.
+  /// Enables or disables a job at a user's request. The decision holds until a user changes it.
   mutating func setEnabled(
     _ slot: Int32, _ isEnabled: Bool, note: String = "", principal: String,
     _ output: inout ApplyOutput
@@ -181,12 +183,12 @@ extension StateMachine {
       isEnabled ? nil : DisableRecord(author: principal, note: note, since: time)
     let event = isEnabled ? "job.enabled" : "job.disabled"
     guard !update(slot, to: definition, principal: principal, event: event, &output) else { return }
-    // The definition does not change, but somebody's decision is new.
+    // The definition is unchanged, but the user's decision still has to be recorded.
     put(job: slot, &output)
     announceJob(event, slot, principal, &output)
   }
 
-  /// Records that the author of a new definition disabled or enabled the job with it.
+  /// Records who disabled or enabled the job, if a new definition changes `enabled`.
   mutating func recordEnabledChange(_ slot: Int32, to definition: JobDefinition, principal: String)
   {
     let isEnabled = jobs[version: jobs[job: slot].current].definition.isEnabled
@@ -195,7 +197,7 @@ extension StateMachine {
       definition.isEnabled ? nil : DisableRecord(author: principal, since: time)
   }
 
-  /// Deletes a job and its schedules. `deletion` says what happens to its live executions.
+  /// Deletes a job and its schedules. `deletion` determines what happens to its live executions.
   mutating func delete(
     _ slot: Int32, _ deletion: JobState.Deletion, principal: String, _ output: inout ApplyOutput
   ) {

@@ -1,30 +1,33 @@
 public import Messages
 public import Units
 
-/// A job as a request or a record names it.
+/// A reference to a job in a request or a record.
 public enum JobReference: Hashable, Sendable {
   case nameOrID(String)
   case id(RecordID)
 }
 
-/// The version of a job's definition, under which a compiled schema stays valid.
+/// Identifies one version of a job's definition. A compiled schema stays valid while the stamp is
+/// unchanged.
 public struct JobStamp: Hashable, Sendable {
   public var job: RecordID
   public var number: UInt64
 }
 
-/// A command gives a job a payload schema, or a schedule to a job that has one.
+/// A change that needs payload validation: a command gives a job a payload schema, or adds a
+/// schedule to a job that has one.
 public struct SchemaChange: Hashable, Sendable {
   public var name: String
   /// The path of the job in the request.
   public var path: String
-  /// The schema after the command.
+  /// The job's schema after the command.
   public var schema: Bytes
-  /// The job whose schedules have to satisfy the schema; nil if the job is new or keeps its schema.
+  /// The job whose existing schedules must satisfy the schema, or nil if the job is new or its
+  /// schema is unchanged.
   public var changedJob: RecordID?
-  /// Whether the command creates the schedule named `default`, which has no payload then.
+  /// Whether the command creates the schedule named `default`, which starts without a payload.
   public var addsSchedule: Bool
-  /// The schedules whose payloads it replaces, or that it deletes.
+  /// The schedules that the command deletes, or whose payloads it replaces.
   public var replacedSchedules: [String]
   /// The payloads that a manifest gives to schedules.
   public var newPayloads: [SchedulePayload]
@@ -38,8 +41,8 @@ public struct SchedulePayload: Hashable, Sendable {
   public var contentType: String
 }
 
-/// What `Services` needs to check payloads before the log. Apply does not check them: which payloads
-/// satisfy a schema could then never be corrected.
+/// The queries that `Services` needs to validate payloads before they are logged. Apply does not
+/// validate them, because a bug in the validator could then never be fixed.
 extension StateMachine {
   @inline(__always)
   public func stamp(of job: JobReference) -> JobStamp? {
@@ -54,20 +57,20 @@ extension StateMachine {
     return JobStamp(job: jobs[job: slot].id, number: jobs[job: slot].number)
   }
 
-  /// The job's name and its schema; nil if it has none.
+  /// Returns the job's name and payload schema, or nil if it has no schema.
   public func payloadSchema(ofJob id: RecordID) -> (job: String, schema: Bytes)? {
     guard let slot = jobs.slot(of: id) else { return nil }
     let schema = jobs[version: jobs[job: slot].current].definition.message.payloadSchema
     return schema.isEmpty ? nil : (jobs[job: slot].name, schema)
   }
 
-  /// Whether a report is about an attempt that runs. Any other creates no follow-ups.
+  /// Returns whether a report belongs to a running attempt. Only such a report creates follow-ups.
   public func isRunning(_ report: Complete) -> Bool {
     RecordID(text: report.execution).flatMap { lease($0, RecordID(report.token), .none) } != nil
   }
 
-  /// Why apply would now refuse the command to its principal. A check before the log must tell such
-  /// a principal nothing else.
+  /// Returns the refusal that apply would currently give the command's principal for lack of
+  /// permission. Checks that run before the log must reveal nothing else to such a principal.
   public func denial(of command: Command) -> Refusal? {
     guard access.isOn else { return nil }
     let invocation = Invocation(kind: command.header.kind, item: .init(command))
@@ -88,7 +91,8 @@ extension StateMachine {
 
   // MARK: Schedules
 
-  /// The payload that a command gives to a schedule or to its trigger; nil if it gives none.
+  /// Returns the payload that a command sets for a schedule or for a manual trigger of it, or nil
+  /// if it sets none.
   public func schedulePayload(of command: Command) -> SchedulePayload? {
     var given: Schedule?
     var job: RecordID?
@@ -117,7 +121,8 @@ extension StateMachine {
       job: job, name: given.name, payload: given.payload, contentType: given.contentType)
   }
 
-  /// The payloads of at most `limit` schedules of a job from the id `from` on, and the id of the next.
+  /// Returns the payloads of up to `limit` schedules of a job, starting at the id `from`, and the
+  /// id of the next schedule.
   public func schedulePayloads(
     ofJob id: RecordID, from: RecordID, limit: Int
   ) -> (payloads: [SchedulePayload], next: RecordID?) {
@@ -134,7 +139,8 @@ extension StateMachine {
 
   // MARK: Definitions
 
-  /// The changes that a command would make now. Empty also if apply will refuse its form.
+  /// Returns the schema changes that a command would make now. The result is also empty for a
+  /// malformed command, which apply will reject.
   public func schemaChanges(of command: Command) -> [SchemaChange] {
     guard version >= .v6 else { return [] }
     switch command.header.kind {
@@ -144,7 +150,8 @@ extension StateMachine {
     case .updateJob:
       guard let request = try? UpdateJobRequest(decoding: command.body), let new = request.job
       else { return [] }
-      // Without the job the schema is still checked: an earlier command in the log may create it.
+      // The schema is checked even if the job does not exist, because an earlier command in the log
+      // may create it.
       let slot = jobs.slot(nameOrID: new.name.isEmpty ? new.id : new.name)
       let before = slot.map { Rendering.jobSource(self, $0) } ?? Job()
       let merged = try? JobValidation.merge(before, new, request.updateMask)
@@ -152,9 +159,9 @@ extension StateMachine {
     case .applyJobs:
       let all = (try? ApplyJobsRequest(decoding: command.body))?.jobs ?? []
       guard all.count <= StateMachine.maxJobs else { return [] }
-      return all.enumerated().compactMap { place, job in
+      return all.enumerated().compactMap { index, job in
         let slot = jobs.slot(named: job.name).flatMap { jobs[job: $0].isHidden ? nil : $0 }
-        return change(to: job, "jobs[\(place)]", replacing: slot)
+        return change(to: job, "jobs[\(index)]", replacing: slot)
       }
     case .applyModule:
       let request = try? ApplyModuleRequest(decoding: command.body)
@@ -177,7 +184,7 @@ extension StateMachine {
     var module = old
     module.apply(manifest, bundle: old.bundle, bytes: [])
     let items = planRegistration(of: module, since: old).items.prefix(manifest.handlers.count)
-    return items.enumerated().compactMap { place, item in
+    return items.enumerated().compactMap { index, item in
       var (sets, replaced, payloads) = (false, [String](), [SchedulePayload]())
       for change in item.schedules {
         if case .setDefault = change { sets = true } else { replaced.append(change.name) }
@@ -187,7 +194,7 @@ extension StateMachine {
             job: .none, name: new.name, payload: new.payload, contentType: new.contentType))
       }
       return change(
-        item.definition.name, "manifest/capabilities/jobs/handlers/\(place)",
+        item.definition.name, "manifest/capabilities/jobs/handlers/\(index)",
         item.definition.message.payloadSchema, replacing: item.slot, setsSchedule: sets,
         replaced: replaced, payloads: payloads)
     }

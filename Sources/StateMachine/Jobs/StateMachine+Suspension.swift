@@ -1,12 +1,11 @@
 import Messages
 import Units
 
-/// The jobs of a module are not deleted when it is disabled, or when its next manifest leaves them
-/// out. They are suspended, with their schedules and their history, until the module needs them
-/// again.
+/// Suspends and resumes the jobs of modules. A job is not deleted when its module is disabled or
+/// the next manifest omits it. Instead it is suspended, with its schedules and history, until the
+/// module needs it again.
 extension StateMachine {
-  /// The most jobs without live executions that are kept for a module whose manifest leaves them
-  /// out.
+  /// The maximum number of omitted jobs without live executions that are kept for one module.
   static let maxOmitted = 100
 
   /// Takes a job and its schedules out of service.
@@ -23,7 +22,8 @@ extension StateMachine {
     }
   }
 
-  /// Brings a job back into service. Its schedules continue from this time, as after a pause.
+  /// Brings a job back into service. Its schedules continue from the current time, as after a
+  /// pause.
   mutating func resumeJob(_ slot: Int32, _ output: inout ApplyOutput) {
     jobs[job: slot].deletion = .none
     updateWatch(of: slot, isResumed: true, &output)
@@ -40,7 +40,7 @@ extension StateMachine {
     }
   }
 
-  /// Deletes a suspended job for good. Its ended executions stay until retention deletes them.
+  /// Permanently deletes a suspended job. Its ended executions stay until retention deletes them.
   mutating func deleteSuspended(job slot: Int32, principal: String, _ output: inout ApplyOutput) {
     removeSchedules(of: slot, principal: nil, &output)
     if jobs[job: slot].deletion == .moduleDisabled {
@@ -49,7 +49,7 @@ extension StateMachine {
     removeJob(slot, &output)
   }
 
-  /// Deletes the oldest jobs that a module's manifests left out, if there are too many.
+  /// Deletes the oldest omitted jobs of a module, if there are more than `maxOmitted`.
   mutating func deleteOldestOmitted(of module: RecordID, _ output: inout ApplyOutput) {
     let kept = jobs.order.filter {
       jobs[job: $0].module == module && jobs[job: $0].deletion == .omitted

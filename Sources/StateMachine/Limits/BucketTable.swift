@@ -2,18 +2,18 @@ import HeapModule
 import Messages
 import Units
 
-/// What is stored of a gate: how much of its rate is used, and its hold. A gate without a bucket has
-/// its whole burst.
+/// The stored state of a gate: how much of its rate limit is used, and its hold. A gate without a
+/// bucket has its full burst available.
 struct Bucket: Sendable, Hashable {
-  /// The name of the queue or pool that it belongs to.
+  /// The name of the queue or pool that the bucket belongs to.
   var owner = ""
   var rate = Rate()
-  /// When the whole burst is there again. Each start adds one interval.
+  /// When the full burst is available again. Each start adds one interval.
   var refilled = Instant.epoch
   var hold: Boxed<ActiveHold>?
 
   var heldUntil: Instant { hold?.value.until ?? .epoch }
-  /// From then on it is as good as none.
+  /// The time after which the bucket has no effect and can be removed.
   var end: Instant { max(refilled, heldUntil) }
   var nextPermit: Instant { refilled - rate.interval * (rate.burst - 1) }
 
@@ -54,7 +54,7 @@ struct BucketTable: Sendable {
   /// The gates whose holds have not ended.
   private(set) var held: Set<GateID> = []
   private var openings = Heap<Alarm>()
-  /// At least one for each bucket, not after its end.
+  /// The removal timers. Each bucket has at least one, which is no later than the bucket's end.
   private var ends = Heap<Alarm>()
 
   var isEmpty: Bool { buckets.count == 0 }
@@ -84,7 +84,8 @@ struct BucketTable: Sendable {
     removeStaleOpenings()
   }
 
-  /// A gate whose next permit has come, or whose hold has ended.
+  /// Returns the next gate whose permit has become available or whose hold has ended, and removes
+  /// its timer.
   mutating func takeOpened(at time: Instant) -> GateID? {
     guard let first = openings.min, first.when <= time else { return nil }
     openings.removeMin()
@@ -101,7 +102,8 @@ struct BucketTable: Sendable {
     }
   }
 
-  /// Only removals count for the limit, since a restarted node has no outdated alarms.
+  /// Removes buckets that no longer have any effect. Only actual removals count towards `limit`,
+  /// because a restarted node has no outdated timers and must behave identically.
   mutating func removeEnded(at time: Instant, limit: Int, _ output: inout ApplyOutput) {
     var left = limit
     while left > 0, let first = ends.min, first.when <= time {

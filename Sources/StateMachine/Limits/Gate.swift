@@ -1,22 +1,22 @@
 import Messages
 import Units
 
-/// Something that limits starts: by a number that may run, a rate or a hold.
+/// Identifies a gate, which restricts starts through a concurrency limit, a rate limit or a hold.
 struct GateID: Hashable, Comparable, Sendable, PartitionKey {
   enum Kind: UInt64, Sendable {
     case job = 1
     case queue = 2
     case pool = 3
-    /// These two belong to a job.
+    /// Concurrency keys and rate keys belong to a job.
     case concurrencyKey = 4
     case rateKey = 5
-    /// It belongs to a queue.
+    /// Fairness keys belong to a queue.
     case fairnessKey = 6
   }
 
   /// The id of a job, or the hash of the name of a queue or pool.
   var owner: UInt64
-  /// The kind in the highest three bits, then the hash of the key.
+  /// The kind in the highest three bits, followed by the hash of the key.
   var key: UInt64
 
   var kind: Kind? { Kind(rawValue: key >> 61) }
@@ -40,9 +40,9 @@ extension GateID {
   private static func hash(_ text: String) -> UInt64 { Hash128(of: Bytes(text.utf8)).low }
 }
 
-/// A gate with its present limits, and what one start takes of it.
+/// A gate with its current limits, and the number of units that one start takes from it.
 struct Gate {
-  /// Why nothing passes.
+  /// The reason why a gate is closed.
   enum Closure: Int, Sendable, CaseIterable {
     case full = 1
     case rate = 2
@@ -58,7 +58,7 @@ struct Gate {
   var units = 1
 }
 
-/// A `RateLimit` as the time between two starts.
+/// A `RateLimit`, expressed as the interval between two starts.
 struct Rate: Hashable, Sendable {
   var interval = TimeSpan.zero
   var burst: Int64 = 0
@@ -70,7 +70,7 @@ extension Rate {
     let period = max(1, (limit.period ?? .seconds(1)).microseconds)
     let permits = Int64(limit.permits)
     interval = .microseconds((period + permits - 1) / permits)
-    // Without any burst, the time that each grant takes would lower a high rate.
+    // Without a burst, the latency of each grant would keep a high rate from being reached.
     let usual = min(permits, 100_000 / interval.microseconds)
     burst = limit.burst > 0 ? Int64(limit.burst) : max(1, usual)
   }

@@ -1,14 +1,14 @@
 import Units
 
-/// What the pairs of one round of matching will take from gates.
+/// Tracks what the executions matched in one round of dispatch will take from gates.
 struct GatePlan {
   private var planned: [GateID: Int] = [:]
-  /// Pools that were too small for a claim.
+  /// The pools that had too few free units for a claim.
   private var short: Set<GateID> = []
-  /// By root.
+  /// Maps the root of each lane tree to its walk.
   private var walks: [Int32: LaneWalk] = [:]
 
-  /// The next execution of a group with keys whose keys let it start.
+  /// Returns the next execution in a keyed group whose keys allow it to start.
   mutating func next(in group: Int32, priority: UInt8, _ machine: StateMachine) -> Int32? {
     guard let root = machine.gates.lanes.root(of: group, priority: priority) else { return nil }
     if walks.index(forKey: root) == nil {
@@ -17,10 +17,10 @@ struct GatePlan {
     return walks[root]?.next(in: machine, planned: planned)
   }
 
-  /// Whether an execution that has a worker may pass all its gates.
+  /// Returns whether an execution that has found a worker may pass all its gates.
   ///
-  /// The first one that lacks only units of pools reserves its claims for the rest of the round. Its
-  /// group keeps its turn, so that smaller claims do not pass it for ever.
+  /// The first execution that lacks only pool units reserves its claims for the rest of the round.
+  /// Its group keeps its turn, so that smaller claims cannot starve it.
   mutating func pass(_ slot: Int32, _ machine: StateMachine) -> Bool {
     let gates = machine.allGates(of: slot)
     var lacking: [GateID] = []

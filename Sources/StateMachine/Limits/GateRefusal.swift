@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Why a limit refuses an execution or a hold.
+/// The reason why a limit rejects an execution or a hold.
 public struct GateRefusal: Hashable, Sendable {
   public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
     case keyFull = 1
@@ -36,7 +36,8 @@ public struct GateRefusal: Hashable, Sendable {
     case .keyFull: (.resourceExhausted, .queueFull)
     case .tooManyClaimSets: (.resourceExhausted, .quotaExceeded)
     case .notItsOwn: (.invalidArgument, .fieldInvalid)
-    // The worker has to report the end without the hold, instead of trying again.
+    // The status is not retryable, because the worker must report the attempt's end without the
+    // hold instead of trying again.
     case .tooManyHolds: (.invalidArgument, .quotaExceeded)
     }
   }

@@ -1,26 +1,27 @@
 import Messages
 import Units
 
-/// The state of all gates. Only `buckets` is stored; the rest follows from the live executions.
+/// The state of all gates. Only `buckets` is stored. The rest is derived from the live executions.
 struct GateTable: Sendable {
   struct PoolUse: Sendable {
     var inUse = 0
     var holders: Set<RecordID> = []
   }
 
-  /// Each set of claims is a group that every round of matching visits.
+  /// The maximum number of distinct claim sets. Each set forms a group that every round of dispatch
+  /// visits.
   static let maxClaimSets = 1_000
 
   var buckets = BucketTable()
   var lanes = LaneTree()
-  /// By concurrency or fairness key.
+  /// The number of running executions for each concurrency key and fairness key.
   var running = PartitionedDictionary<GateID, Int>()
-  /// By fairness key.
+  /// The number of waiting executions for each fairness key.
   var waiting = PartitionedDictionary<GateID, Int>()
-  /// By fairness key: what pending batches will still create.
+  /// The number of executions that pending batches have yet to create, for each fairness key.
   var uncreated: [GateID: Int] = [:]
   var pools: [String: PoolUse] = [:]
-  /// How many live or uncreated executions have each set of claims of their own.
+  /// The number of live or not yet created executions that request each set of claims.
   var claimSets: [[PoolClaim]: Int] = [:]
 
   static func add(_ change: Int, to count: inout Int?) {
@@ -29,10 +30,11 @@ struct GateTable: Sendable {
   }
 }
 
-/// Which gates an execution has to pass, and whether they are open. These depend on stored state alone,
-/// so apply decides by them.
+/// Determines which gates an execution must pass, and whether they are open. The results depend
+/// only on stored state, so apply can base decisions on them.
 extension StateMachine {
-  /// False for most executions, which then skip all the rest.
+  /// Returns whether any gate applies to the execution. For most executions none does, and they
+  /// skip all other gate checks.
   @inline(__always)
   func hasGates(_ slot: Int32) -> Bool {
     let queue = executions[slot].queue
@@ -49,7 +51,8 @@ extension StateMachine {
   func allGates(of slot: Int32) -> [Gate] {
     let job = executions[slot].job
     var all = [queueGate(executions[slot].queue), jobGate(job)]
-    // What is older than the rate's pointer has no key, and would otherwise start all at once.
+    // Executions created before the rate's key pointer was set have no key. They share one gate,
+    // because otherwise they would all start at once.
     if jobs[job: job].limits?.ratePerKey != nil, executions[slot].options.limits?.rateKey == nil {
       all.append(keyGate(GateID(.rateKey, of: jobs[job: job].id.rawValue, key: ""), owner: job))
     }
@@ -77,7 +80,7 @@ extension StateMachine {
       units: Int(claim.units))
   }
 
-  /// In the order of the levels of `LaneTree`.
+  /// Returns the gates for the execution's keys, in the order of the levels of `LaneTree`.
   func keyGates(of live: LiveExecution) -> [Gate] {
     guard let limits = live.options.limits else { return [] }
     let job = jobs[job: live.job].id.rawValue
@@ -98,7 +101,7 @@ extension StateMachine {
     GateID(.fairnessKey, named: queues[queue].name, key: key)
   }
 
-  /// - Parameter owner: the slot of its queue or job.
+  /// - Parameter owner: the slot of the queue or job that the key belongs to.
   func keyGate(_ id: GateID, owner: Int32, name: String = "") -> Gate {
     if id.kind == .rateKey {
       return Gate(id: id, name: name, rate: jobs[job: owner].limits?.ratePerKey)
@@ -109,7 +112,8 @@ extension StateMachine {
     return Gate(id: id, name: name, limit: limit == 0 ? .max : limit, inUse: gates.running[id] ?? 0)
   }
 
-  /// Its job's and its own. Of two claims on one pool the larger counts.
+  /// Returns the claims of the execution and of its job. If both claim the same pool, the larger
+  /// claim counts.
   func poolClaims(of slot: Int32) -> [PoolClaim] {
     var claims = jobs[job: executions[slot].job].limits?.pools ?? []
     for own in executions[slot].options.limits?.pools ?? [] {
@@ -122,7 +126,8 @@ extension StateMachine {
     return claims
   }
 
-  /// Nil if one more may pass, after `planned` units of others.
+  /// Returns why the gate is closed, or nil if one more execution may pass after others have taken
+  /// `planned` units.
   func closure(of gate: Gate, planned: Int = 0) -> Gate.Closure? {
     let bucket = gates.buckets[gate.id] ?? Bucket()
     if bucket.heldUntil > time { return .held }
@@ -136,12 +141,12 @@ extension StateMachine {
     return nil
   }
 
-  /// The virtual time that one start costs the execution's fair share.
+  /// Returns the virtual time that one start adds to the execution's fair share.
   func shareStep(of live: LiveExecution) -> UInt64 {
     let own = live.options.limits ?? LimitOptions()
     let named = queues[live.queue].weights.first { $0.key == own.fairnessKey }?.weight
     let weight = named ?? (own.weight > 0 ? own.weight : jobs[job: live.job].limits?.weight ?? 0)
-    // All small weights divide this number.
+    // This number is divisible by all small weights.
     return 720_720 / UInt64(max(1, weight))
   }
 }

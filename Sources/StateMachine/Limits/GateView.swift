@@ -4,9 +4,9 @@ import Units
 struct PoolUsage {
   var inUse = 0
   var reserved = 0
-  /// Ready executions with a claim on it.
+  /// The number of ready executions that claim the pool.
   var waiting = 0
-  /// The oldest hundred.
+  /// The oldest 100 executions that hold units of the pool.
   var holders: [RecordID] = []
 }
 
@@ -20,24 +20,24 @@ extension Gate.Closure {
   }
 }
 
-/// What users see of gates.
+/// Describes gates to users: wait reasons and pool usage.
 extension StateMachine {
-  /// Nil if no gate keeps a ready execution back.
+  /// Returns the wait reason of a ready execution that a gate holds back, or nil if no gate does.
   func waitingAtGate(_ slot: Int32) -> Waiting? {
     let all = allGates(of: slot)
     guard let (gate, closure) = firstClosed(of: all) else {
       return all.lazy.filter { $0.id.kind == .pool }.compactMap { waitingBehindLarger(slot, $0) }
         .first
     }
-    let job = "the job '\(jobs[job: executions[slot].job].name)'"
-    let queue = "the queue '\(queues[executions[slot].queue].name)'"
+    let job = "job '\(jobs[job: executions[slot].job].name)'"
+    let queue = "queue '\(queues[executions[slot].queue].name)'"
     let subject =
       switch gate.id.kind {
       case .job: job
       case .queue: queue
-      case .pool: "the pool '\(gate.name)'"
-      case .fairnessKey: "the key '\(gate.name)' of \(queue)"
-      case .concurrencyKey, .rateKey, nil: "the key '\(gate.name)' of \(job)"
+      case .pool: "pool '\(gate.name)'"
+      case .fairnessKey: "key '\(gate.name)' of \(queue)"
+      case .concurrencyKey, .rateKey, nil: "key '\(gate.name)' of \(job)"
       }
     var waiting = Waiting(reason: closure.reason(at: gate.id.kind), on: [gate.name])
     waiting.subject =
@@ -53,12 +53,15 @@ extension StateMachine {
       waiting.detail = "a handler has put \(subject) on hold until \(bucket.heldUntil)"
     case .rate:
       waiting.untilTime = bucket.nextPermit
-      waiting.detail = "the rate of \(subject) allows the next start at \(bucket.nextPermit)"
+      waiting.detail =
+        "\(subject) is at its rate limit; the next start is allowed at \(bucket.nextPermit)"
     case .full where gate.id.kind == .pool:
       waiting.detail =
-        "\(subject) has \(max(0, gate.limit - gate.inUse)) of \(gate.limit) units free, "
-        + "and this needs \(gate.units)"
-    case .full: waiting.detail = "\(subject) has \(gate.inUse) running, as many as may at a time"
+        """
+        \(subject) has too few free units (\(max(0, gate.limit - gate.inUse)) of \(gate.limit) \
+        free, \(gate.units) needed)
+        """
+    case .full: waiting.detail = "\(subject) is at its concurrency limit (\(gate.inUse) running)"
     }
     return waiting
   }
@@ -69,7 +72,8 @@ extension StateMachine {
     guard closure(of: gate, planned: reserved) != nil else { return nil }
     return Waiting(
       reason: .pool,
-      detail: "the free units of the pool '\(gate.name)' are kept for a larger claim",
+      detail:
+        "the free units of pool '\(gate.name)' are reserved for an execution that needs more units",
       on: [gate.name], subject: .sharedPool)
   }
 
@@ -82,7 +86,7 @@ extension StateMachine {
       holders: Array(use.holders.sorted().prefix(100)))
   }
 
-  /// The largest claim of at least this priority that only pools keep back.
+  /// Returns the largest claim, at this priority or a higher one, that is held back only by pools.
   private func reservedUnits(of pool: String, priority: UInt8) -> Int {
     var (largest, work) = (0, 0)
     for head in heads(claiming: pool)
@@ -96,7 +100,7 @@ extension StateMachine {
     return largest
   }
 
-  /// The first ready execution of each group with a claim on the pool.
+  /// Returns the first ready execution of each group that claims the pool.
   private func heads(claiming pool: String) -> [(slot: Int32, units: Int, count: Int)] {
     let versions = jobs.claimants(of: pool).flatMap { jobs[job: $0].versions }
     return versions.flatMap { jobs[version: $0].allGroups }.compactMap { group in

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What a job's definition says about gates.
+/// The gate settings of a job's definition: keys, rate limits and pool claims.
 final class JobLimits: Sendable {
   let perKey: Int
   let rate: Rate?
@@ -12,7 +12,7 @@ final class JobLimits: Sendable {
   let ratePointer: PayloadPointer?
   let fairnessPointer: PayloadPointer?
 
-  /// Nil if it says nothing.
+  /// Returns nil if the job sets no limits.
   init?(_ job: Job) {
     func pointer(_ text: String?) -> PayloadPointer? {
       text.flatMap { $0.utf8.first == UInt8(ascii: "/") ? PayloadPointer($0) : nil }
@@ -33,18 +33,18 @@ final class JobLimits: Sendable {
     }
   }
 
-  /// Whether the gates of keys are open and closed alike under both.
+  /// Returns whether the two definitions have the same per-key limits.
   static func agreeOnKeys(_ left: JobLimits?, _ right: JobLimits?) -> Bool {
     left?.perKey ?? 0 == right?.perKey ?? 0 && left?.ratePerKey == right?.ratePerKey
   }
 }
 
 extension LiveExecution {
-  /// Whether it waits in a `LaneTree` while it is ready.
+  /// Whether the execution has keys, and so waits in a `LaneTree` while it is ready.
   @inline(__always)
   var hasKeys: Bool { !options.isEmpty && options.limits?.hasKeys == true }
 
-  /// Whether it waits apart from the common executions of its job.
+  /// Whether the execution waits in a separate group rather than in one of its job's common groups.
   @inline(__always)
   var hasOwnGroup: Bool {
     placement != nil || hasKeys || !options.isEmpty && options.limits?.pools.isEmpty == false
@@ -52,7 +52,7 @@ extension LiveExecution {
 }
 
 extension StateMachine {
-  /// The options of a request, with the keys that its job takes from the payload.
+  /// Returns a request's limit options, with the keys that the job extracts from the payload added.
   func limitOptions(_ given: LimitOptions?, job: Int32, payload: Bytes) -> LimitOptions? {
     guard version >= .v9, let limits = jobs[job: job].limits else { return given }
     var options = given ?? LimitOptions()

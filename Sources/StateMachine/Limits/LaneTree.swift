@@ -1,15 +1,18 @@
 import Units
 
-/// Ready executions that have keys. Each group and priority has a tree: below its root a lane for each
-/// fairness key, then for each rate key, then for each concurrency key, then the executions.
+/// The ready executions that have keys. There is one tree for each group and priority. Below the
+/// root is a lane for each fairness key, below that a lane for each rate key, then one for each
+/// concurrency key, and finally the executions.
 ///
-/// A lane keeps its open children in a heap. Closing a gate takes its lanes out of their parents' heaps,
-/// however much waits in them. Like `ReadyIndex`, this orders only what a leader proposes.
+/// A lane keeps its open children in a heap. Closing a gate removes its lanes from their parents'
+/// heaps, at a cost that does not depend on how many executions wait in them. Like `ReadyIndex`,
+/// this type only affects the order of a leader's proposals.
 struct LaneTree: Sendable {
   struct Rank: Comparable, Sendable {
-    /// Of a fair share: the virtual time of its next start. Of a root: that of the last start.
+    /// For a fair share, the virtual time of its next start. For a root, the virtual time of the
+    /// last start.
     var turn: UInt64 = 0
-    /// Of the first execution that may start.
+    /// The due time of the first execution that may start.
     var due = Instant.epoch
     var id = RecordID.none
 
@@ -19,24 +22,26 @@ struct LaneTree: Sendable {
     }
   }
 
-  /// Executions that may start at index 0, the others at the raw value of their `Gate.Closure`.
+  /// Execution counts. Index 0 counts those that may start, and the others are indexed by the raw
+  /// value of their `Gate.Closure`.
   typealias Counts = SIMD4<Int32>
 
   struct Lane: Sendable {
     fileprivate(set) var counts = Counts.zero
     fileprivate(set) var rank = Rank()
-    /// Without a kind for a root, an execution, and the share of executions without a fairness key.
+    /// The lane's gate. It has no kind for a root, for an execution, and for the share of
+    /// executions without a fairness key.
     fileprivate(set) var gate = GateID(owner: 0, key: 0)
     fileprivate(set) var open: [Int32] = []
     fileprivate(set) var parent: Int32 = -1
-    /// Its index in the parent's `open`, or -1.
+    /// The lane's index in its parent's `open`, or -1.
     fileprivate(set) var position: Int32 = -1
-    /// Set if it is an execution.
+    /// The execution's slot if the lane is a leaf, or -1.
     fileprivate(set) var slot: Int32 = -1
     fileprivate var indexAtGate: Int32 = -1
     fileprivate var closure: Gate.Closure?
 
-    /// What it adds to its parent's counts.
+    /// The lane's contribution to its parent's counts.
     fileprivate var shown: Counts {
       guard let closure else { return counts }
       var all = Counts.zero
@@ -47,7 +52,7 @@ struct LaneTree: Sendable {
 
   /// The lanes that wait at the gate of a key.
   struct WaitingList: Sendable {
-    /// The slot of its job or queue.
+    /// The slot of the job or queue that the key belongs to.
     var owner: Int32
     var closure: Gate.Closure?
     var lanes: [Int32] = []
@@ -58,11 +63,12 @@ struct LaneTree: Sendable {
   private var chunks: [[Lane]] = []
   private var size: Int32 = 0
   private var free: [Int32] = []
-  /// By parent and key.
+  /// The inner lanes, indexed by parent and key.
   private var children = PartitionedDictionary<GateID, Int32>()
   private var leaves = PartitionedDictionary<RecordID, Int32>()
   private(set) var lists = PartitionedDictionary<GateID, WaitingList>()
-  /// Trees that have got their first execution that may start, or lost their last. The caller empties it.
+  /// The trees that have gained their first startable execution or lost their last. The caller
+  /// clears this list.
   var changedRoots: [(group: Int32, priority: UInt8, isOpen: Bool)] = []
 
   var isEmpty: Bool { leaves.count == 0 }
@@ -84,9 +90,9 @@ struct LaneTree: Sendable {
 
   // MARK: Executions
 
-  /// - Parameters:
-  ///   - path: the gates of its keys, each with the list that it gets if it has none.
-  ///   - step: the virtual time that one start costs its share.
+  /// Adds a ready execution. `path` has the gates of its keys, each with the waiting list to use if
+  /// the gate has none yet. `step` is the virtual time that one start adds to the execution's
+  /// share.
   mutating func insert(
     _ item: ReadyQueue.Item, in group: Int32, path: [(GateID, WaitingList)], step: UInt64
   ) {
@@ -96,7 +102,8 @@ struct LaneTree: Sendable {
     var path = path[...]
     let fair = path.first?.0.kind == .fairnessKey ? path.popFirst() : nil
     lane = child(fair?.0 ?? GateID(owner: 0, key: 0), below: root, fair?.1)
-    // A new share pays first. Else a stream of new keys would keep the virtual time from advancing.
+    // A new share is charged one step in advance. Otherwise a stream of new keys would keep the
+    // virtual time from advancing.
     if self[lane].counts == .zero { self[lane].rank.turn = self[root].rank.turn + step }
     for (gate, list) in path { lane = child(gate, below: lane, list) }
     let leaf = allocate(below: lane)
@@ -116,7 +123,7 @@ struct LaneTree: Sendable {
     if isEmpty, chunks.count > 1 { (chunks, size, free) = ([], 0, []) }
   }
 
-  /// Moves back the share of an execution that starts.
+  /// Charges one start to the execution's share, which moves that share back in the order.
   mutating func charge(_ id: RecordID, step: UInt64) {
     guard var share = leaves[id] else { return }
     while self[self[share].parent].parent >= 0 { share = self[share].parent }
@@ -162,7 +169,7 @@ struct LaneTree: Sendable {
     }
     if self[lane].position < 0 {
       let parent = self[lane].parent
-      // A share saves up no turns while it is closed.
+      // A share does not accumulate turns while it is closed.
       if self[parent].parent < 0 {
         self[lane].rank.turn = max(self[lane].rank.turn, self[parent].rank.turn)
       }
@@ -213,7 +220,7 @@ struct LaneTree: Sendable {
     GateID(owner: UInt64(parent + 1), key: gate.key)
   }
 
-  /// Finds or creates it.
+  /// Returns the child lane for a gate, creating it if necessary.
   private mutating func child(_ gate: GateID, below parent: Int32, _ new: WaitingList? = nil)
     -> Int32
   {

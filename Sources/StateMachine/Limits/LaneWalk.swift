@@ -1,26 +1,28 @@
 import HeapModule
 import Units
 
-/// Visits the executions of one tree in the order in which they would start, without changing it.
+/// Visits the executions of one lane tree in the order in which they would start, without changing
+/// the tree.
 struct LaneWalk {
   private struct Stop: Comparable {
     var rank: LaneTree.Rank
     var lane: Int32
-    /// Of a share that has had a turn: its index in `frontiers`.
+    /// For a share that has already had a turn, its index in `frontiers`.
     var frontier: Int?
 
     static func < (left: Stop, right: Stop) -> Bool { left.rank < right.rank }
   }
 
   private var shares = Heap<Stop>()
-  /// For each share, the lanes whose predecessors in their heaps were visited.
+  /// For each share, the lanes to visit next: those whose heap predecessors have been visited.
   private var frontiers: [Heap<Stop>] = []
 
   init(from root: Int32, in tree: LaneTree) { LaneWalk.add(0...0, of: root, tree, to: &shares) }
 
-  /// The slot of the next execution.
+  /// Returns the slot of the next execution.
   ///
-  /// - Parameter planned: what the executions before it take. A gate that they close is skipped whole.
+  /// - Parameter planned: the units that earlier executions take from each gate. If that closes a
+  ///   gate, all executions behind it are skipped.
   mutating func next(in machine: StateMachine, planned: [GateID: Int]) -> Int32? {
     let tree = machine.gates.lanes
     func isOpen(_ lane: Int32) -> Bool {

@@ -7,22 +7,25 @@ struct LimitOptions: Sendable, Hashable {
   static let maxKeyBytes = 256
   static let maxClaims = 8
 
-  /// Nil if neither the request nor the job names one; empty if the payload lacks it.
+  /// Nil if neither the request nor the job defines the key. Empty if the payload has no value at
+  /// the job's pointer.
   var concurrencyKey: String?
   var rateKey: String?
   var fairnessKey: String?
-  /// 0 is the job's.
+  /// The fairness weight, or 0 to use the job's.
   var weight: UInt32 = 0
-  /// Those of its request.
+  /// The pool claims in the execution's request.
   var pools: [PoolClaim] = []
-  /// What its last attempt took. The job's claims may change while it runs.
+  /// The pool claims that the last attempt took. They are recorded because the job's claims may
+  /// change while the attempt runs.
   var taken: [PoolClaim] = []
-  /// Which keys came from the payload: 1 for concurrency, 2 for fairness. Another payload replaces them.
+  /// Flags for the keys that came from the payload: 1 for concurrency, 2 for fairness. These keys
+  /// are recomputed when the payload is replaced.
   var fromPayload: UInt8 = 0
 
   init() {}
 
-  /// Nil if the request sets none of them.
+  /// Returns nil if the request sets no keys, weight or claims.
   init?(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
     if request.concurrencyKey.isEmpty, request.fairnessKey.isEmpty, request.fairnessWeight == 0,
       request.pools.isEmpty
@@ -84,6 +87,6 @@ struct LimitOptions: Sendable, Hashable {
 }
 
 extension PoolClaim {
-  /// A claim without a number is one unit.
+  /// The claim with its default applied: a claim without a number takes one unit.
   var withUnits: PoolClaim { PoolClaim(pool: pool, units: max(1, units)) }
 }

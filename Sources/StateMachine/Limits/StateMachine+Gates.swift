@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// Takes from gates and gives back, and keeps what waits at a closed one out of matching's sight.
+/// Takes units from gates and returns them, and hides executions that wait at a closed gate from
+/// dispatch.
 extension StateMachine {
   // MARK: Waiting
 
@@ -119,7 +120,8 @@ extension StateMachine {
     }
   }
 
-  /// A job with one pool that is not full stays in sight, so that it can reserve that one.
+  /// Updates the job's `isGated`. A job stays visible to dispatch while at least one of its pools
+  /// is not full, so that it can reserve units of that pool.
   private mutating func refreshGate(ofJob job: Int32) {
     guard jobs[job: job].current >= 0 else { return }
     let claims = jobs[job: job].limits?.pools ?? []

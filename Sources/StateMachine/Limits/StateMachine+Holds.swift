@@ -1,14 +1,14 @@
 import Messages
 import Units
 
-/// A gate that a handler has closed for a while.
+/// A gate that a handler has closed temporarily.
 struct ActiveHold: Sendable, Hashable {
   static let maxCount = 10_000
   static let maxDuration = TimeSpan.hours(24)
 
   var gate: GateID
   var name: String
-  /// Of the execution that asked for it.
+  /// The job and queue of the execution that requested the hold.
   var job: String
   var queue: String
   var execution: RecordID
@@ -63,7 +63,7 @@ extension StateMachine {
     }
   }
 
-  /// Of two holds on one gate, that with the later end counts.
+  /// Places a hold on a gate. If the gate is already held, the hold that ends later wins.
   mutating func hold(_ hold: Hold, by slot: Int32, _ output: inout ApplyOutput) {
     let until = time + (hold.span ?? .zero)
     guard let gate = gate(for: hold, by: slot), until > gates.buckets[gate.id]?.heldUntil ?? .epoch
@@ -84,7 +84,8 @@ extension StateMachine {
     return true
   }
 
-  /// Without a name, that is its only pool, or the first of its concurrency, rate and fairness keys.
+  /// Returns the gate that a hold refers to. Without a name, that is the execution's only pool, or
+  /// the first of its concurrency, rate and fairness keys.
   private func gate(for hold: Hold, by slot: Int32) -> Gate? {
     let scope = hold.scope == .unspecified ? .key : hold.scope
     let own = allGates(of: slot).filter {

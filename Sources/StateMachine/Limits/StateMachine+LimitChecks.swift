@@ -2,7 +2,8 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Checks the claims of new executions, and the depths of their fairness keys.
+  /// Checks the pool claims of new executions, and the queue depth limit for each of their fairness
+  /// keys.
   func checkLimits(of created: [NewExecution]) throws(Refusal) {
     var newSets: Set<[PoolClaim]> = []
     var added: [GateID: Int] = [:]
@@ -30,7 +31,7 @@ extension StateMachine {
     }
   }
 
-  /// Lets an item of a pending batch count for these checks before its execution exists.
+  /// Makes an item of a pending batch count in these checks before its execution exists.
   mutating func countUncreated(_ new: NewExecution, in queue: Int32, _ change: Int) {
     if let claims = new.options.limits?.pools, !claims.isEmpty {
       GateTable.add(change, to: &gates.claimSets[claims])
@@ -38,7 +39,8 @@ extension StateMachine {
     countUncreatedKey(new, in: queue, change)
   }
 
-  /// An item takes its key by the pointer that its job has at its creation.
+  /// Recounts the fairness keys of pending batches. An item gets its key from the pointer that its
+  /// job has when the execution is created.
   mutating func recountUncreatedKeys() {
     gates.uncreated = [:]
     for var batch in batches {
@@ -54,7 +56,7 @@ extension StateMachine {
     GateTable.add(change, to: &gates.uncreated[gate])
   }
 
-  /// The job is empty for a claim of an execution.
+  /// Returns the largest claim on a pool. `job` is empty if the claim is an execution's own.
   func maxClaim(onPool pool: String) -> (units: UInt32, job: String)? {
     var largest: (units: UInt32, job: String)?
     func consider(_ claims: [PoolClaim]?, _ job: String = "") {
@@ -65,7 +67,7 @@ extension StateMachine {
     for job in jobs.claimants(of: pool) {
       consider(jobs[job: job].limits?.pools, jobs[job: job].name)
     }
-    // The order of these does not show in their maximum.
+    // Iterating a dictionary is safe here, because the order does not affect the maximum.
     for claims in gates.claimSets.keys { consider(claims) }
     return largest
   }

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// A channel, stored as its message.
+/// A notification channel, stored as its protobuf message.
 struct ChannelState: StoredResource {
   static let keyKind = Keys.Kind.noticeChannel
   static let kind = Refusal.ResourceKind.noticeChannel
@@ -13,7 +13,7 @@ struct ChannelState: StoredResource {
     "description", "addresses", "url", "url_secret", "format", "signing_secret", "all_jobs",
     "modules", "on",
   ]
-  /// From machine version 10 on.
+  /// The fields that were added in machine version 10.
   private static let newerFields = ["headers", "header_secrets", "body_template", "separate"]
 
   var id = RecordID.none
@@ -32,7 +32,7 @@ struct ChannelState: StoredResource {
 
   func encoded() -> Bytes { message.encoded() }
 
-  /// An empty mask replaces all fields.
+  /// Updates the fields in `mask`, and validates the result. An empty mask replaces all fields.
   mutating func merge(_ new: NoticeChannel, mask: [String], at version: UInt32) throws(Refusal) {
     let fields = ChannelState.fields + (version >= .v10 ? ChannelState.newerFields : [])
     for path in mask.isEmpty ? fields : mask {
@@ -92,7 +92,7 @@ struct ChannelState: StoredResource {
     }
   }
 
-  /// `Services` checks the syntax of headers and of the template.
+  /// Validates the headers and the body template. `Services` checks their syntax.
   private func checkRequest() throws(Refusal) {
     let count = message.headers.count + message.headerSecrets.count
     guard count <= ChannelState.maxHeaders else {
@@ -102,7 +102,7 @@ struct ChannelState: StoredResource {
     for header in message.headers + message.headerSecrets {
       try Bounds.check(text: header.key, "channel.headers", 128)
       try Bounds.check(text: header.value, "channel.headers", 1_024)
-      // Header names ignore case.
+      // Header names are case-insensitive.
       let name = header.key.utf8.map { (0x41...0x5A).contains($0) ? $0 | 0x20 : $0 }
       guard names.insert(name).inserted else {
         throw .givenTwice("channel.headers", name: header.key)
@@ -129,7 +129,8 @@ struct ChannelState: StoredResource {
 }
 
 extension NoticeChannel {
-  /// Whether it gets one request for each notification. A digest has no single action for a pager.
+  /// Whether the channel gets a separate request for each notification. A template with
+  /// `{{action}}` requires that, because a digest has no single action for a pager.
   var sendsSeparately: Bool { separate || bodyTemplate.utf8.contains("{{action}}".utf8) }
 
   func uses(secret name: String) -> Bool {

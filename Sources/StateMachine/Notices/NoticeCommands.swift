@@ -1,14 +1,14 @@
 public import Units
 
-/// Makes a message of a recipient's waiting notices. It brings what apply cannot read, so that every try
-/// by every leader sends the same.
+/// Turns a recipient's waiting notifications into a message. The command carries the data that
+/// apply cannot read, so that every delivery attempt by any leader sends the same content.
 public struct SealNoticesCommand: Hashable, Sendable {
-  /// Which part of an attempt's log a message has.
+  /// The part of an attempt's log that a message includes.
   public enum LogPart: UInt8, CaseIterable, Sendable {
     case end = 0
     /// The last lines of an attempt that is still running.
     case soFar = 1
-    /// The last lines that were stored, of a log whose end was dropped.
+    /// The last stored lines of a log that was truncated at its size limit.
     case beforeLimit = 2
     /// The whole output, or its beginning and its end.
     case output = 3
@@ -22,7 +22,7 @@ public struct SealNoticesCommand: Hashable, Sendable {
     public var logPart = LogPart.end
   }
 
-  /// What a message says about a job's definition. The texts are masked.
+  /// The parts of a job's definition that a message shows. Secrets in these texts are masked.
   public struct JobDetail: Hashable, Sendable {
     /// The job's id.
     public var job: String
@@ -42,8 +42,8 @@ public struct SealNoticesCommand: Hashable, Sendable {
   public var consoleURL = ""
   public var details: [Detail] = []
 
-  // From machine version 10 on, as is `Detail.logPart`.
-  /// The number of the only notification to seal; 0 for a digest.
+  // The following fields, and `Detail.logPart`, exist from machine version 10 on.
+  /// The serial number of the only notification to seal, or 0 for a digest.
   var single: UInt64 = 0
   public var jobs: [JobDetail] = []
 
@@ -99,17 +99,17 @@ public struct SealNoticesCommand: Hashable, Sendable {
   }
 }
 
-/// Records how one try to send a message ended.
+/// Records the result of one attempt to deliver a message.
 public struct SettleNoticesCommand: Hashable, Sendable {
   var recipient: String
   var messageID: String
-  /// The tries before this one, so that a repeated command counts once.
+  /// The number of earlier attempts. It ensures that a repeated command is counted only once.
   var tries: UInt32
-  /// Nil if the receiver took the message.
+  /// The error, or nil if the receiver accepted the message.
   public var error: String?
-  /// What the receiver asked for.
+  /// The delay that the receiver requested before the next attempt.
   public var retryAfter = TimeSpan.zero
-  /// Whether the receiver refused this message in particular, and might take another.
+  /// Whether the receiver rejected this particular message, and might still accept others.
   public var isRejected = false
 
   var retryDelay: TimeSpan { max(.zero, min(retryAfter, .hours(1))) }
@@ -146,11 +146,12 @@ public struct SettleNoticesCommand: Hashable, Sendable {
   }
 }
 
-/// Records how a request to the heartbeat URL ended.
+/// Records the result of a request to the heartbeat URL.
 public struct RecordHeartbeatCommand: Hashable, Sendable {
-  /// The version of the settings that had the URL. The command is void once they have changed.
+  /// The version of the settings that the URL came from. Apply ignores the command if the settings
+  /// have changed since.
   var settingsVersion: UInt64
-  /// Empty if the request succeeded.
+  /// The error, or empty if the request succeeded.
   var error: String
 
   public init(settingsVersion: UInt64, error: String) {

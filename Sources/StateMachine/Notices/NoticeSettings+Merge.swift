@@ -6,7 +6,7 @@ extension NoticeSettings {
     "smtp_url", "sender", "smtp_user", "smtp_password_secret", "allowed_hosts", "console_url",
     "digest_window", "allow_plaintext", "trusted_certificates", "proxy", "timeout",
   ]
-  /// From machine version 10 on.
+  /// The fields that were added in machine version 10.
   private static let newerFields = [
     "mail_domain", "heartbeat_url", "heartbeat_url_secret", "heartbeat_interval",
   ]
@@ -15,12 +15,13 @@ extension NoticeSettings {
 
   public var hasHeartbeat: Bool { !heartbeatUrl.isEmpty || !heartbeatUrlSecret.isEmpty }
 
-  /// The address of a recipient that is not a channel.
+  /// Returns the email address of a recipient that is not a channel.
   public func address(of recipient: String) -> String {
     recipient.utf8.contains(UInt8(ascii: "@")) ? recipient : "\(recipient)@\(mailDomain)"
   }
 
-  /// An empty mask replaces all fields. `Services` checks the form of URLs and hosts.
+  /// Updates the fields in `mask`, and validates the result. An empty mask replaces all fields.
+  /// `Services` checks the syntax of URLs and hosts.
   mutating func merge(_ new: NoticeSettings, mask: [String], at version: UInt32) throws(Refusal) {
     let fields = NoticeSettings.fields + (version >= .v10 ? NoticeSettings.newerFields : [])
     let heartbeat = (heartbeatUrl, heartbeatUrlSecret)
@@ -55,15 +56,16 @@ extension NoticeSettings {
     try NotifyCheck.check(list: allowedHosts, "settings.allowed_hosts", maxCount: 256) {
       $0.utf8.count <= 260 ? nil : .textTooLong($1, bytes: $0.utf8.count, maximum: 260)
     }
-    try NotifyCheck.check(span: digestWindow, "settings.digest_window", max: .hours(24))
-    try NotifyCheck.check(span: timeout, "settings.timeout", max: .minutes(5))
+    try NotifyCheck.check(duration: digestWindow, "settings.digest_window", max: .hours(24))
+    try NotifyCheck.check(duration: timeout, "settings.timeout", max: .minutes(5))
     try checkHeartbeat()
   }
 
   private func checkHeartbeat() throws(Refusal) {
     try Bounds.check(text: heartbeatUrl, "settings.heartbeat_url")
     try NotifyCheck.check(secret: heartbeatUrlSecret, "settings.heartbeat_url_secret")
-    try NotifyCheck.check(span: heartbeatInterval, "settings.heartbeat_interval", max: .hours(24))
+    try NotifyCheck.check(
+      duration: heartbeatInterval, "settings.heartbeat_interval", max: .hours(24))
     if !heartbeatUrl.isEmpty, !heartbeatUrlSecret.isEmpty {
       throw .exclusive("settings.heartbeat_url_secret", other: "heartbeat_url")
     }

@@ -1,15 +1,16 @@
 import Messages
 import Units
 
-/// All that apply knows about notices. A cluster that uses none has no record of it.
+/// The replicated state of notifications. A cluster that does not use notifications stores no
+/// records for them.
 struct NoticeState: Sendable {
   var settings = NoticeSettings(version: 1)
-  /// Whoever changes them calls `indexSubscriptions`.
+  /// The channels. Call `indexSubscriptions` after changing them.
   var channels = ResourceTable<ChannelState>()
   var watches = WatchTable()
   var outboxes = OutboxTable()
-  /// The events of the current entry. They are published at its end, where they cannot take record ids
-  /// that a command has counted on.
+  /// The events of the current entry. They are published at its end, so that they cannot use up
+  /// record ids that a command relies on.
   var events: [(event: NewEvent, origin: EventOrigin)] = []
 
   private var hearsAllJobs = false
@@ -28,7 +29,8 @@ struct NoticeState: Sendable {
     channels.index(named: name).map { channels[$0].message }
   }
 
-  /// Sorted, and each once. A channel for mail stands for its addresses.
+  /// Returns the recipients, sorted and without duplicates. An email channel is expanded to its
+  /// addresses.
   func recipients(
     of policy: NotifyPolicy, module: String, wants: ([NotifyPolicy.Kind]) -> Bool
   ) -> [String] {

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Checks `Job.notify`, and the parts that channels have in common with it.
+/// Validates `Job.notify`, and the fields that channels have in common with it.
 enum NotifyCheck {
   static let maxRecipients = 16
   static let maxLimit = TimeSpan.hours(24 * 400)
@@ -11,7 +11,8 @@ enum NotifyCheck {
     try check(policy, field, requiresRunLimit: false)
   }
 
-  /// These versions derive no limit from a job's recent runs.
+  /// Like `check`, but RAN_TOO_LONG requires `longer_than`, because these machine versions do not
+  /// derive a limit from the job's recent runs.
   static func checkUpToVersion9(_ policy: NotifyPolicy?, _ field: String) throws(Refusal) {
     guard let policy else { return }
     try check(policy, field, requiresRunLimit: true)
@@ -25,13 +26,13 @@ enum NotifyCheck {
         ? nil : .badName(path, kind: .recipient, name: name.prefix(bytes: 256))
     }
     try check(kinds: policy.on, "\(field).on")
-    try check(span: policy.longerThan, "\(field).longer_than", max: maxLimit)
-    try check(span: policy.startWithin, "\(field).start_within", max: maxLimit)
-    try check(span: policy.successWithin, "\(field).success_within", max: maxLimit)
+    try check(duration: policy.longerThan, "\(field).longer_than", max: maxLimit)
+    try check(duration: policy.startWithin, "\(field).start_within", max: maxLimit)
+    try check(duration: policy.successWithin, "\(field).success_within", max: maxLimit)
     if policy.on.contains(.ranTooLong), policy.longerThan == nil, requiresRunLimit {
       throw .required("\(field).longer_than")
     }
-    try check(span: policy.remindEvery, "\(field).remind_every", max: maxLimit)
+    try check(duration: policy.remindEvery, "\(field).remind_every", max: maxLimit)
     if policy.on.contains(.noSuccess), policy.successWithin == nil {
       throw .required("\(field).success_within")
     }
@@ -55,12 +56,13 @@ enum NotifyCheck {
     }
   }
 
-  static func check(span: TimeSpan?, _ field: String, max: TimeSpan) throws(Refusal) {
-    guard let span, span < .seconds(1) || span > max else { return }
-    throw .outOfRange(field, value: span.milliseconds, minimum: 1_000, maximum: max.milliseconds)
+  static func check(duration: TimeSpan?, _ field: String, max: TimeSpan) throws(Refusal) {
+    guard let duration, duration < .seconds(1) || duration > max else { return }
+    throw .outOfRange(
+      field, value: duration.milliseconds, minimum: 1_000, maximum: max.milliseconds)
   }
 
-  /// An empty name stands for no secret.
+  /// Validates the name of a secret. An empty name means that there is no secret.
   static func check(secret name: String, _ field: String) throws(Refusal) {
     if !name.isEmpty, let refusal = Names.refuse(secret: name, field) { throw refusal }
   }
@@ -69,7 +71,8 @@ enum NotifyCheck {
     isAddress(address) ? nil : .badName(field, kind: .address, name: address.prefix(bytes: 256))
   }
 
-  /// RFC 5321's dot-string and domain. Nothing in them can end a header or an SMTP command.
+  /// Returns whether the text is an address made of an RFC 5321 dot-string and domain. Such an
+  /// address cannot terminate a header or an SMTP command.
   static func isAddress(_ text: String) -> Bool {
     func isDotted(_ part: Substring.UTF8View, marks: String) -> Bool {
       part.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).allSatisfy {

@@ -3,7 +3,7 @@ import Units
 
 /// The undelivered notifications of one recipient. Sending one message at a time keeps them in order.
 struct Outbox: Sendable {
-  /// Waiting notices with the same key are folded into one.
+  /// Waiting notifications with the same key are folded into one.
   struct FoldKey: Hashable, Sendable {
     var job: String
     var kind: Int32
@@ -18,20 +18,20 @@ struct Outbox: Sendable {
     var isOutput: Bool { !run.isEmpty }
   }
 
-  /// A storm has ended when no notice has come for this long.
+  /// A burst of notifications is considered over when none has arrived for this long.
   static let quietTime = TimeSpan.seconds(3)
-  /// The messages that may follow each other within one window.
+  /// The number of messages that may be sent in succession within one digest window.
   static let burst: Int64 = 3
 
-  /// Of the waiting notices.
+  /// When the first and the last of the waiting notifications arrived.
   var firstArrival = Instant.epoch
   var lastArrival = Instant.epoch
-  /// When it has its whole burst again. Each message adds a window.
+  /// When the recipient's full burst is available again. Each digest adds one window.
   var rested = Instant.epoch
 
-  /// Of the message under way; empty without one.
+  /// The id of the message being sent, or empty if there is none.
   var messageID = ""
-  /// When its first notice arrived.
+  /// When the first notification of that message arrived.
   var messageSince = Instant.epoch
   var tries: UInt32 = 0
   var lastError = ""
@@ -39,12 +39,13 @@ struct Outbox: Sendable {
   /// Whether the receiver has rejected the full message, so that it is now sent in short form.
   var isShortened = false
 
-  // These come from other records.
+  // The following fields are loaded from other records.
   var seal: SealNoticesCommand?
   var waiting: [FoldKey: UInt64] = [:]
-  /// Ascending.
+  /// The serial numbers of the notifications being sent, in ascending order.
   var sending: [UInt64] = []
-  /// The notifications that were set aside. They delay nothing.
+  /// The notifications that were set aside after the receiver rejected them. They do not delay
+  /// other notifications.
   var rejected: [FoldKey: UInt64] = [:]
 
   init() {}
@@ -55,9 +56,9 @@ struct Outbox: Sendable {
   /// The waiting notifications that a digest may contain, oldest first. Each OUTPUT gets its own message.
   var waitingAlerts: [UInt64] { waiting.filter { !$0.key.isOutput }.values.sorted() }
 
-  /// When the leader has to seal or to send; nil if there is nothing to send.
+  /// Returns when the leader must next seal or send a message, or nil if there is nothing to send.
   ///
-  /// - Parameter isSeparate: whether the recipient gets no digests.
+  /// - Parameter isSeparate: whether the recipient gets separate messages instead of digests.
   func due(window: TimeSpan, isSeparate: Bool) -> Instant? {
     guard sending.isEmpty else { return nextTry }
     guard !waiting.isEmpty else { return nil }
@@ -65,13 +66,14 @@ struct Outbox: Sendable {
     return digestTime(window: window)
   }
 
-  /// When the waiting alerts have been gathered for long enough, and the pace allows another digest.
+  /// Returns when the waiting alerts have been collected for long enough, and the rate limit allows
+  /// another digest.
   func digestTime(window: TimeSpan) -> Instant {
     let gathered = min(lastArrival + Outbox.quietTime, firstArrival + window)
     return max(gathered, rested - .microseconds(window.microseconds * (Outbox.burst - 1)))
   }
 
-  /// Forgets the message under way.
+  /// Forgets the message being sent.
   mutating func clearMessage() {
     (messageID, messageSince, tries, lastError, nextTry) = ("", .epoch, 0, "", .epoch)
     (isShortened, seal, sending) = (false, nil, [])

@@ -1,26 +1,29 @@
 import Messages
 import Units
 
-/// The notices by serial number, and the outboxes of those that are undelivered. At a bound, notices
-/// are folded: they lose details, and the sum of their counts stays.
+/// The notifications, keyed by serial number, and the outboxes that hold the undelivered ones. When
+/// a limit is reached, notifications are folded together: details are lost, but the total count is
+/// preserved.
 struct OutboxTable: Sendable {
   static let maxPerMessage = 1_000
   static let maxWaitingPerRecipient = 2_000
-  /// Beyond this, a job's newest OUTPUT notification is folded into the next.
+  /// Beyond this limit, a job's newest waiting OUTPUT notification is folded into the next one.
   static let maxOutputsPerJob = 100
   static let maxRejectedPerRecipient = 1_000
   static let maxUndelivered = 20_000
-  /// What a recipient may have even when others have used up `maxUndelivered`.
+  /// The number of waiting notifications that a recipient may have even when others have used up
+  /// `maxUndelivered`.
   static let minWaitingPerRecipient = 10
   static let maxRecipients = 2_000
   static let maxEnded = 2_000
-  /// Has the notices for recipients beyond `maxRecipients`. They are listed, and not sent.
+  /// The placeholder recipient for notifications to recipients beyond `maxRecipients`. They are
+  /// listed, but never sent.
   static let otherRecipients = "(others)"
 
   private(set) var notices: [UInt64: JobNotice] = [:]
-  /// Recipients are ASCII, so their order is that of their bytes.
+  /// The outbox of each recipient. Recipients are ASCII, so they sort in byte order.
   private(set) var byRecipient: [String: Outbox] = [:]
-  /// The delivered, discarded and superseded notifications, by their end.
+  /// The delivered, discarded and superseded notifications, ordered by end time.
   private var ended = TimerHeap()
   private var lastSerial: UInt64 = 0
   private(set) var deliveredCount: UInt64 = 0
@@ -48,12 +51,13 @@ struct OutboxTable: Sendable {
     if older == nil, notice.kind == .output {
       older = takeOutput(toFoldInto: notice, of: recipient, capacity: capacity)
     }
-    // Output leaves a part of the capacity to alerts.
+    // OUTPUT notifications leave part of the capacity free for alerts.
     let limit = notice.kind == .output ? capacity * 3 / 4 : capacity
     if older == nil, self[recipient].waiting.count >= limit { notice = notice.withoutJob }
     if self[recipient].waiting.isEmpty { self[recipient].firstArrival = time }
     if notice.kind != .output { self[recipient].lastArrival = time }
-    // The folded notice gets a new number, so that a job's last notice tells how it stands.
+    // The folded notification gets a new number, so that a job's last notification always reflects
+    // its current state.
     lastSerial += 1
     let serial = lastSerial
     older = self[recipient].waiting.updateValue(serial, forKey: Outbox.FoldKey(notice)) ?? older
@@ -66,8 +70,8 @@ struct OutboxTable: Sendable {
     write(recipient, &output)
   }
 
-  /// If the backlog is too long for one more output of this job, removes the job's newest from the
-  /// waiting notifications and returns its number.
+  /// If the backlog is too long for another OUTPUT notification of this job, removes the job's
+  /// newest one from the waiting notifications and returns its number.
   private mutating func takeOutput(
     toFoldInto notice: JobNotice, of recipient: String, capacity: Int
   ) -> UInt64? {
@@ -79,9 +83,9 @@ struct OutboxTable: Sendable {
     return self[recipient].waiting.removeValue(forKey: newest.key)
   }
 
-  /// Does nothing while a message is under way.
+  /// Moves waiting notifications into a message. Does nothing while another message is being sent.
   ///
-  /// - Parameter isSeparate: whether the recipient gets no digests.
+  /// - Parameter isSeparate: whether the recipient gets separate messages instead of digests.
   mutating func seal(
     _ command: SealNoticesCommand, id: String, at time: Instant, window: TimeSpan, isSeparate: Bool,
     _ output: inout ApplyOutput
@@ -107,7 +111,9 @@ struct OutboxTable: Sendable {
     write(command.recipient, &output)
   }
 
-  /// - Parameter delay: until the next try, if this one failed.
+  /// Records the result of a delivery attempt.
+  ///
+  /// - Parameter delay: the time until the next attempt, if this one failed.
   mutating func settle(
     _ command: SettleNoticesCommand, at time: Instant, delay: TimeSpan, _ output: inout ApplyOutput
   ) {
@@ -142,7 +148,7 @@ struct OutboxTable: Sendable {
     removeIdle(at: time, &output)
   }
 
-  /// Keeps a rejected notification as undelivered, outside the line of those that wait.
+  /// Keeps a rejected notification as undelivered, but outside the queue of waiting ones.
   private mutating func setAside(
     _ serial: UInt64, tries: UInt32, _ error: String, _ output: inout ApplyOutput
   ) {
@@ -163,7 +169,7 @@ struct OutboxTable: Sendable {
     self[recipient].rejected[key] = fold(serial, with: self[recipient].rejected[key], &output)
   }
 
-  /// The rejected notifications that the message under way makes obsolete, oldest first.
+  /// Returns the rejected notifications that the message being sent makes obsolete, oldest first.
   private func superseded(in outbox: Outbox) -> [(key: Outbox.FoldKey, value: UInt64)] {
     guard !outbox.rejected.isEmpty else { return [] }
     let sending = Dictionary(grouping: outbox.sending) { notices[$0]?.jobId ?? "" }
@@ -175,14 +181,15 @@ struct OutboxTable: Sendable {
     }.sorted { $0.value < $1.value }
   }
 
-  /// An empty outbox only remembers its pace, which counts for less than room for other recipients.
+  /// Removes empty outboxes. They only remember the rate limit, which matters less than capacity
+  /// for other recipients.
   private mutating func removeIdle(at time: Instant, _ output: inout ApplyOutput) {
     let isCrowded = byRecipient.count > OutboxTable.maxRecipients / 2
     let idle = byRecipient.filter { $0.value.count == 0 && (isCrowded || $0.value.rested <= time) }
     for recipient in idle.keys.sorted() { _ = close(recipient, &output) }
   }
 
-  /// Returns how many notices it had.
+  /// Discards all undelivered notifications of a recipient, and returns how many there were.
   mutating func discard(_ recipient: String, at time: Instant, _ output: inout ApplyOutput) -> Int {
     let serials = close(recipient, &output)
     for serial in serials { end(serial, as: .discarded, tries: 0, at: time, &output) }
@@ -201,7 +208,7 @@ struct OutboxTable: Sendable {
     return serials.count
   }
 
-  /// Gives what has waited under the name of a channel to its addresses.
+  /// Forwards the notifications that were waiting under a channel's name to its email addresses.
   mutating func forward(
     _ channel: String, to addresses: [String], at time: Instant, _ output: inout ApplyOutput
   ) {
@@ -212,10 +219,10 @@ struct OutboxTable: Sendable {
     }
   }
 
-  /// Ends a recipient's backoff and its pace, and queues its rejected notifications again, since what
-  /// caused them may have changed.
+  /// Resets a recipient's backoff and rate limit, and queues its rejected notifications again,
+  /// because the cause of the failures may have been fixed.
   mutating func wake(_ recipient: String, at time: Instant, _ output: inout ApplyOutput) {
-    // A rejected alert must not arrive after the newer one that is already under way.
+    // A rejected alert must not arrive after a newer one that is already being sent.
     let outdated = Set(superseded(in: self[recipient]).map(\.value))
     for (key, serial) in self[recipient].rejected.sorted(by: { $0.value < $1.value })
     where !outdated.contains(serial) {
@@ -228,7 +235,7 @@ struct OutboxTable: Sendable {
     write(recipient, &output)
   }
 
-  /// Breaks up a digest that is under way, for a channel that no longer takes digests.
+  /// Breaks up the digest being sent, for a channel that no longer accepts digests.
   mutating func unsealDigest(_ recipient: String, at time: Instant, _ output: inout ApplyOutput) {
     let serials = self[recipient].sending
     guard serials.count > 1 else { return }
@@ -237,7 +244,7 @@ struct OutboxTable: Sendable {
     for serial in serials { requeue(serial, at: time, &output) }
   }
 
-  /// Lets a notification wait again under its old number, so that it stays in front of newer ones.
+  /// Queues a notification again under its old number, so that it stays ahead of newer ones.
   private mutating func requeue(_ serial: UInt64, at time: Instant, _ output: inout ApplyOutput) {
     guard let notice = notices[serial] else { return }
     let (recipient, key) = (notice.recipient, Outbox.FoldKey(notice))
@@ -256,7 +263,7 @@ struct OutboxTable: Sendable {
     return max(serial, other)
   }
 
-  /// Removes an outbox, and returns its notices in order.
+  /// Removes an outbox, and returns the numbers of its notifications in order.
   private mutating func close(_ recipient: String, _ output: inout ApplyOutput) -> [UInt64] {
     guard let outbox = byRecipient.removeValue(forKey: recipient) else { return [] }
     output.delete(OutboxTable.key(.outbox, recipient))
@@ -295,7 +302,7 @@ struct OutboxTable: Sendable {
     return notices.removeValue(forKey: serial)
   }
 
-  /// Writes an outbox, and the counters.
+  /// Writes an outbox and the counters.
   private func write(_ recipient: String, _ output: inout ApplyOutput) {
     output.put(OutboxTable.key(.outbox, recipient), self[recipient].encoded())
     var record = RecordWriter()
@@ -348,7 +355,7 @@ struct OutboxTable: Sendable {
 }
 
 extension JobNotice {
-  /// What remains of a notification when the backlog is full.
+  /// The reduced form of a notification, which is used when the backlog is full.
   fileprivate var withoutJob: JobNotice {
     JobNotice(
       id: id, kind: kind, time: time, count: count, firstTime: firstTime, recipient: recipient)
@@ -362,7 +369,7 @@ extension JobNotice {
   fileprivate mutating func absorb(_ older: JobNotice) {
     count += older.count
     firstTime = older.firstTime
-    // It is no reminder to a recipient who has not received the first notification.
+    // The result is not a reminder if the recipient has not yet received the original notification.
     reminder = reminder && older.reminder
   }
 }

@@ -1,32 +1,32 @@
 public import Messages
 public import Units
 
-/// A sealed message.
+/// A sealed message that is ready to be sent.
 public struct OutgoingNotices: Hashable, Sendable {
   public var id: String
   public var tries: UInt32
-  /// Whether it has to leave out all text that comes from the job.
+  /// Whether the message must omit all text that comes from the job.
   public var isShortened = false
   public var seal: SealNoticesCommand
-  /// Oldest first.
+  /// The notifications in the message, oldest first.
   public var notices: [JobNotice]
 }
 
-/// The state of delivery, for metrics and the doctor.
+/// The state of notification delivery, for metrics and for `clusterctl doctor`.
 public struct NoticeStatistics: Sendable {
   public var undelivered = 0
   public var delivered: UInt64 = 0
   public var failedTries: UInt64 = 0
-  /// The recipients that cannot be reached or have rejected a message, the one that has waited longest
-  /// first.
+  /// The recipients that are unreachable or have rejected a message, starting with the one that has
+  /// waited longest.
   public var blocked: [(recipient: String, since: Instant, reason: String)] = []
-  /// Why the last request to the heartbeat URL failed; empty if it did not.
+  /// The error of the last request to the heartbeat URL, or empty if it succeeded.
   public var heartbeatError = ""
 
   public init() {}
 }
 
-/// What the leader reads to deliver notices. Apply uses none of it.
+/// The queries that the leader uses to deliver notifications. No decision in apply depends on them.
 extension StateMachine {
   public var noticeSettings: NoticeSettings { noticeState.settings }
 
@@ -34,26 +34,35 @@ extension StateMachine {
     noticeState.channel(named: name)
   }
 
-  /// Why nothing is sent to a recipient, for people; nil if the leader tries.
+  /// Returns a human-readable reason why nothing can be sent to a recipient, or nil if the leader
+  /// will attempt delivery.
   public func noticeObstacle(for recipient: String) -> String? {
-    if heldSince != nil { return "the cluster is held after a restore: clusterctl release" }
+    if heldSince != nil {
+      return "the cluster is on hold after a restore: run 'clusterctl release' to resume it"
+    }
     if recipient == OutboxTable.otherRecipients {
-      return "\(OutboxTable.maxRecipients) other recipients had undelivered notifications"
+      return """
+        the limit of \(OutboxTable.maxRecipients) recipients with undelivered notifications was \
+        reached
+        """
     }
     if !recipient.utf8.contains(UInt8(ascii: "@")) {
       if noticeState.channel(named: recipient)?.addresses.isEmpty == true { return nil }
       if lacksMailDomain(for: recipient) {
         return
-          "there is no channel '\(recipient)' and no mail domain: to mail \(recipient)@DOMAIN, run "
-          + "'clusterctl notice setup --mail-domain DOMAIN', or create the channel with "
-          + "'clusterctl notice channel create'"
+          """
+          there is no channel '\(recipient)' and no mail domain is set: to send email to \
+          \(recipient)@DOMAIN, run 'clusterctl notice setup --mail-domain DOMAIN', or create \
+          the channel with 'clusterctl notice channel create'
+          """
       }
     }
     return noticeState.settings.smtpUrl.isEmpty
-      ? "no mail server is set: run 'clusterctl notice setup --smtp URL --from ADDRESS'" : nil
+      ? "no mail server is configured: run 'clusterctl notice setup --smtp URL --from ADDRESS'"
+      : nil
   }
 
-  /// Whether the recipient is a local user's name, which needs a mail domain, and none is set.
+  /// Returns whether the recipient is a local user name and no mail domain is set to complete it.
   private func lacksMailDomain(for recipient: String) -> Bool {
     !recipient.utf8.contains(UInt8(ascii: "@")) && noticeState.channel(named: recipient) == nil
       && noticeState.settings.mailDomain.isEmpty
@@ -63,7 +72,7 @@ extension StateMachine {
     let recipients = definitions.flatMap { $0.policy.notify?.to ?? [] }
     let warnings = recipients.compactMap { recipient -> Warning? in
       guard let obstacle = noticeObstacle(for: recipient) else { return nil }
-      let text = "notifications will wait, because \(obstacle)"
+      let text = "notifications cannot be sent yet, because \(obstacle)"
       return heldSince == nil && lacksMailDomain(for: recipient)
         ? Warning(.noMailDomain, about: recipient, message: text)
         : Warning(.notificationsBlocked, message: text)
@@ -71,7 +80,8 @@ extension StateMachine {
     return Set(warnings).sorted { $0.message < $1.message }
   }
 
-  /// Most manifests have no notices, and are not parsed for this.
+  /// Returns warnings about a manifest's recipients. Most manifests have no `notify` key, and those
+  /// are not parsed.
   public func noticeWarnings(about request: ApplyModuleRequest) -> [Warning] {
     guard request.manifest.contains("\"notify\"".utf8), let manifest = try? manifest(of: request)
     else { return [] }
@@ -79,7 +89,8 @@ extension StateMachine {
       for: manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition))
   }
 
-  /// Those that have a message to seal or to send, the most overdue first. O(waiting notifications).
+  /// Returns the recipients that have a message to seal or to send, most overdue first. O(waiting
+  /// notifications).
   public func dueRecipients(at now: Instant) -> [String] {
     var found: [(Instant, String)] = []
     for (recipient, outbox) in noticeState.outboxes.byRecipient {
@@ -95,8 +106,9 @@ extension StateMachine {
     outbox.due(window: noticeState.settings.window, isSeparate: sendsSeparately(to: recipient))
   }
 
-  /// The command for a recipient's next message, to which the leader adds the logs and the jobs'
-  /// definitions; nil if one is under way. Alerts that are due at `now` go before output.
+  /// Returns the command for a recipient's next message, or nil if a message is already being sent.
+  /// The leader adds the logs and the job definitions. Alerts that are due at `now` take precedence
+  /// over output.
   public func planMessage(for recipient: String, at now: Instant = .distantFuture)
     -> SealNoticesCommand?
   {
@@ -134,8 +146,9 @@ extension StateMachine {
     return command
   }
 
-  /// Whether a notification is a mail with the run's whole output. A FAILED notification takes the place
-  /// of that run's OUTPUT notification, so it has the output if the recipient is subscribed to it.
+  /// Returns whether a notification is an email that includes the run's whole output. A FAILED
+  /// notification replaces that run's OUTPUT notification, so it includes the output if the
+  /// recipient is subscribed to it.
   private func carriesOutput(_ notice: JobNotice) -> Bool {
     guard noticeState.channel(named: notice.recipient) == nil else { return false }
     guard notice.kind == .failed, !notice.reminder, let job = jobs.slot(nameOrID: notice.jobId),
@@ -145,8 +158,9 @@ extension StateMachine {
       .contains(notice.recipient)
   }
 
-  /// A job's definition for a message, with its zone and with the cluster's masking rules added to its
-  /// own. It is the version `number` if that is still kept, and otherwise the current one.
+  /// Returns a job's definition for use in a message, with its zone, and with the cluster's masking
+  /// rules added to its own. This is version `number` if that is still stored, and otherwise the
+  /// current version.
   public func definitionForNotice(ofJob id: String, version number: UInt64?) -> Job? {
     guard let slot = RecordID(text: id).flatMap(jobs.slot(of:)) else { return nil }
     let state = jobs[job: slot]
@@ -194,7 +208,8 @@ extension StateMachine {
     return statistics
   }
 
-  /// Of the oldest jobs in service; the epoch if a job has had none.
+  /// Returns the time of the last success for the oldest jobs in service. The time is the epoch if
+  /// a job has never succeeded.
   public func lastSuccesses(maxCount: Int) -> [(job: String, time: Instant)] {
     jobs.order.prefix(maxCount).filter { jobs[job: $0].deletion == .none }
       .map { (jobs[job: $0].name, jobs[job: $0].counts.statistics.lastSuccess.time) }

@@ -21,8 +21,9 @@ extension StateMachine {
       ListNoticeChannelsResponse(channels: found.messages, nextPageToken: found.token).encoded())
   }
 
-  /// Everybody who writes jobs needs the names of the channels. The path of a URL is often a credential,
-  /// and a header or a template may contain one.
+  /// Redacts a channel for callers who are not admins. Anyone who writes jobs needs the channel
+  /// names, but the path of a URL is often a credential, and a header or a template may contain
+  /// one.
   private func view(of channel: NoticeChannel, for principal: String?) -> NoticeChannel {
     guard visibility(for: principal, as: .admin).isLimited else { return channel }
     let visibility = visibility(for: principal)

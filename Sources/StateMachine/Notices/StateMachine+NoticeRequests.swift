@@ -78,7 +78,8 @@ extension StateMachine {
     return .success([])
   }
 
-  /// O(jobs) if its subscription has changed.
+  /// Updates outboxes and watches after a channel has changed. O(jobs) if its subscription has
+  /// changed.
   private mutating func channelChanged(
     from old: NoticeChannel, to new: NoticeChannel, _ output: inout ApplyOutput
   ) {
@@ -105,7 +106,8 @@ extension StateMachine {
     _ request: DiscardNoticesRequest, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     guard !request.recipient.isEmpty else { throw .required("recipient") }
-    // Strings compare by Unicode's tables, under which some other texts equal one in ASCII.
+    // Swift compares strings by Unicode equivalence, under which some non-ASCII strings equal an
+    // ASCII one.
     let isASCII = request.recipient.utf8.allSatisfy { $0 < 0x80 }
     var count = 0
     if isASCII, request.rejectedOnly, version >= .v10 {
@@ -120,7 +122,7 @@ extension StateMachine {
     -> CommandOutcome
   {
     guard heldSince == nil else { return .success([]) }
-    // The random part tells the messages of two clusters apart at a receiver.
+    // The random part lets a receiver distinguish the messages of different clusters.
     var generator = entry.generator()
     let id = "\(entry.nextID().text)-\(RecordID(generator.next()).text)"
     let window = noticeState.settings.window
@@ -148,7 +150,7 @@ extension StateMachine {
 
   // MARK: The heartbeat
 
-  /// The result is part of the settings, but does not change their version.
+  /// Stores the result of a heartbeat in the settings, without changing their version.
   mutating func recordHeartbeat(_ command: RecordHeartbeatCommand, _ output: inout ApplyOutput)
     -> CommandOutcome
   {

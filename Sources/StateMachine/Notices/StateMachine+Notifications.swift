@@ -1,10 +1,11 @@
 import Messages
 import Units
 
-/// Queues notifications and publishes their events. Up to machine version 9 this file also decides when
-/// an alert begins and ends; later versions leave that to `Health`.
+/// Queues notifications and publishes their events. Up to machine version 9, this file also decides
+/// when an alert begins and ends. Later versions leave that to `Health`.
 extension StateMachine {
-  /// Nil if neither the job nor a channel asks for its notices. Every execution passes here.
+  /// Returns the job's notification policy, or nil if neither the job nor any channel requests
+  /// notifications for it. This is called for every execution, so it must be fast.
   @inline(__always)
   func notifyPolicy(of job: Int32) -> NotifyPolicy? {
     let current = jobs[job: job].current
@@ -14,7 +15,8 @@ extension StateMachine {
       ? NotifyPolicy() : nil
   }
 
-  /// Call it once the execution has left the tables, and while its job exists.
+  /// Handles the end of an execution. Call it after the execution has left the tables, and while
+  /// its job still exists.
   mutating func noteEnd(
     of execution: LiveExecution, _ ended: FinishedExecution, _ output: inout ApplyOutput
   ) {
@@ -39,7 +41,8 @@ extension StateMachine {
     raise(notice, job, execution, &output)
   }
 
-  /// Returns those from which the job has recovered. To be quick again is not worth a message.
+  /// Ends the alerts that this execution resolves, and returns those whose recovery should be
+  /// reported. A return to normal run times is not worth a message.
   private mutating func endAlerts(
     of job: Int32, _ policy: NotifyPolicy, by ended: FinishedExecution, wasLate: Bool,
     _ output: inout ApplyOutput
@@ -49,7 +52,7 @@ extension StateMachine {
     let over = watch.alerts.filter { kind in
       switch kind {
       case .ranTooLong: !wasLate && policy.longerThan.map { time - ended.last.started < $0 } ?? true
-      // A backlog that is worked off late is one trouble, not one for each execution.
+      // A backlog that is processed late causes one alert, not one for each execution.
       case .didNotStart: maxWait(of: job).map { time - $0.since < policy.startLimit } ?? true
       default: ended.state == .completed
       }
@@ -61,9 +64,9 @@ extension StateMachine {
     return over.filter { $0 != .ranTooLong }
   }
 
-  /// Scheduled times became no execution.
+  /// Records that scheduled runs were skipped.
   ///
-  /// - Parameter count: how many; zero for a trigger.
+  /// - Parameter count: the number of skipped runs, or zero for a manual trigger.
   mutating func noteSkip(
     _ reason: SkipReason, count: UInt64, of index: Int, _ output: inout ApplyOutput
   ) {
@@ -92,7 +95,7 @@ extension StateMachine {
     [host(ofSession: attempt.session), attempt.details.host].first { !$0.isEmpty } ?? attempt.worker
   }
 
-  /// Reports a trouble unless the job already has it.
+  /// Raises an alert, unless the job already has one of this kind.
   mutating func raise(
     _ notice: JobNotice, _ job: Int32, _ execution: LiveExecution?, _ output: inout ApplyOutput
   ) {
@@ -114,7 +117,7 @@ extension StateMachine {
     address(&notice, from: job, execution)
     let recipients = recipients(of: job, policy) { kinds in
       guard kinds.contains(notice.kind) else { return kinds.includes(notice.kind) }
-      // Who chose among the troubles hears only of the end of those.
+      // A recipient who subscribed to specific alerts is notified only when one of those ends.
       return ending.isEmpty || kinds == [.recovered] || ending.contains { kinds.contains($0) }
     }
     for recipient in recipients {
@@ -157,7 +160,8 @@ extension StateMachine {
       }
     event.key = notice.job
     event.payload = text.closed()
-    // With its chain, a listener of these events cannot start itself for ever.
+    // The event carries the execution's chain, so that a listener for these events cannot trigger
+    // itself forever.
     let origin = EventOrigin(
       cause: execution?.id ?? .none, root: execution?.root ?? .none,
       execution: execution?.id ?? .none, chain: execution?.chain ?? [],
@@ -165,8 +169,8 @@ extension StateMachine {
     noticeState.events.append((event, origin))
   }
 
-  /// Publishes the entry's changes, and sets the timers of the jobs that it gave work. Notices need no
-  /// record ids, so an entry that has used up its ids loses only events.
+  /// Publishes the entry's alert events, and sets the timers of the jobs that got new work.
+  /// Notifications need no record ids, so an entry that has used up its ids loses only the events.
   mutating func finishNotices(_ output: inout ApplyOutput) {
     var index = 0
     while index < noticeState.events.count, entry.room >= StateMachine.recordsPerEvent {

@@ -1,14 +1,17 @@
 import Messages
 import Units
 
-/// The problems that come with time. A job has one timer, however many of its executions wait. That
-/// timer may be early but never late: a check computes what is due from the state, and sets it again.
+/// Detects the problems that arise as time passes. A job has one timer, however many of its
+/// executions are waiting. The timer may fire early but never late: each check computes what is due
+/// from the state, and sets the timer again.
 extension StateMachine {
   private static let maxChecksPerEntry = 200
-  /// A job with more schedules never counts as paused, since each check would visit them all.
+  /// A job with more schedules than this never counts as paused, because each check would have to
+  /// visit them all.
   private static let maxPausedSchedules = 1_000
-  /// A freeze or a queue's pause that ended earlier than this before a success was due is no excuse.
-  /// Else a short daily freeze would hide a weekly job's failure for ever.
+  /// A freeze or a queue pause excuses a missing success only if it ended less than this long
+  /// before the success was due. Otherwise a short daily freeze would hide a weekly job's failure
+  /// forever.
   private static let maxExcuseAge = TimeSpan.hours(1)
 
   var soonestNoticeCheck: Instant? {
@@ -34,14 +37,14 @@ extension StateMachine {
 
   // MARK: Setting timers
 
-  /// Follows a change of the job's definition, or of the channels.
+  /// Updates a job's watch after its definition or the channels have changed.
   ///
-  /// - Parameter isResumed: it could not run until this entry.
+  /// - Parameter isResumed: whether the job was unable to run until this entry.
   mutating func updateWatch(of job: Int32, isResumed: Bool = false, _ output: inout ApplyOutput) {
     let id = jobs[job: job].id
     var watch = noticeState.watches[id]
     guard let policy = notifyPolicy(of: job) else {
-      // The job's health is still shown, though nobody is notified.
+      // The job's health is still shown, even though nobody is notified.
       var kept = JobWatch(
         failure: watch.failure, misses: watch.misses, failedPart: watch.failedPart)
       if version >= .v10, jobs[job: job].live > 0 {
@@ -69,7 +72,8 @@ extension StateMachine {
     noticeState.watches.set(JobWatch(), of: job, &output)
   }
 
-  /// Somebody has kept the job's schedule from firing.
+  /// Restarts the period within which a success is expected, after a user has kept the job's
+  /// schedule from firing.
   mutating func expectSuccessAnew(ofJob id: RecordID, _ output: inout ApplyOutput) {
     var watch = noticeState.watches[id]
     guard watch.expectedSince != .epoch else { return }
@@ -99,7 +103,8 @@ extension StateMachine {
     noticeState.watches.set(watch, of: id, &output)
   }
 
-  /// Returns when to check again. What gets ready later cannot be late before `limit` has passed.
+  /// Raises an alert if an execution has waited too long, and returns when to check again. An
+  /// execution that becomes ready later cannot be late until `limit` has passed.
   private mutating func checkStart(
     of job: Int32, within limit: TimeSpan, _ output: inout ApplyOutput
   ) -> Instant {
@@ -112,7 +117,7 @@ extension StateMachine {
     return .distantFuture
   }
 
-  /// Returns when to check again.
+  /// Raises an alert if the job has had no success within `limit`, and returns when to check again.
   private mutating func checkSuccess(
     of job: Int32, within limit: TimeSpan, _ output: inout ApplyOutput
   ) -> Instant {
@@ -127,8 +132,8 @@ extension StateMachine {
     return .distantFuture
   }
 
-  /// From when the time without a success counts; nil if it has run out while somebody has stopped the
-  /// job.
+  /// Returns the start of the period within which a success is expected, or nil if that period has
+  /// run out while a user has the job stopped.
   func successExpectedSince(of job: Int32, within limit: TimeSpan, at now: Instant) -> Instant? {
     let (watch, queue) = (
       noticeState.watches[jobs[job: job].id], jobs[version: jobs[job: job].current].queue
@@ -136,7 +141,7 @@ extension StateMachine {
     let since = max(watch.expectedSince, jobs[job: job].counts.statistics.lastSuccess.time)
     guard since + limit <= now else { return since }
     guard !isStopped(job, in: queue), !areSchedulesStopped(of: job) else { return nil }
-    // A pause after the alert does not end it.
+    // Pausing the job after the alert was raised does not end the alert.
     if version >= .v10, watch.alerts.contains(.noSuccess) { return since }
     let resumed = lastResumption(of: queue) { freeze in
       covers(freeze, job: job) || covers(freeze, queue: queue)
@@ -146,7 +151,7 @@ extension StateMachine {
     return isExcused ? resumed : since
   }
 
-  /// The job's ready executions that are first in their lines.
+  /// Returns the job's first ready execution in each group and priority.
   func firstInLines(of job: Int32) -> [Int32] {
     var slots: [Int32] = []
     for group in jobs[job: job].versions.flatMap({ jobs[version: $0].allGroups }) {
@@ -160,7 +165,7 @@ extension StateMachine {
     return slots
   }
 
-  /// Of the job's executions that are first in their line, the one that has waited longest.
+  /// Returns the execution that has waited longest, among those that `firstInLines` returns.
   func maxWait(of job: Int32) -> (slot: Int32, since: Instant)? {
     let waits = firstInLines(of: job).compactMap { slot -> TimerHeap.Item? in
       let queue = executions[slot].queue
@@ -171,14 +176,14 @@ extension StateMachine {
     return waits.min(by: <).map { ($0.slot, $0.when) }
   }
 
-  /// When the job's executions in a queue were last allowed to start again.
+  /// Returns when the job's executions in a queue were last allowed to start again.
   func lastResumption(of job: Int32, in queue: Int32) -> Instant {
     let thawed = lastResumption(of: queue) { covers($0, job: job) || covers($0, queue: queue) }
     let window = windows.plans[queues[queue].name]?.computed ?? .epoch
     return max(noticeState.watches[jobs[job: job].id].enabled, thawed, window)
   }
 
-  /// Whether somebody has decided that the job does not start.
+  /// Returns whether a user has deliberately kept the job from starting.
   func isStopped(_ job: Int32, in queue: Int32) -> Bool {
     heldSince != nil || freezes.stopsQueues || queues[queue].isPaused
       || queues[queue].isFrozen || jobs[job: job].isFrozen
@@ -201,7 +206,7 @@ extension StateMachine {
       schedules.index(of:))
   }
 
-  /// A queue does not store when it was resumed, so any change of it counts.
+  /// A queue does not store when it was resumed, so any change to the queue counts as a resumption.
   private func lastResumption(of queue: Int32, _ applies: (FreezeState) -> Bool) -> Instant {
     freezes.all.reduce(max(queues[queue].updated, noticeState.watches.released)) {
       applies($1) ? max($0, $1.ended ?? .epoch) : $0
@@ -210,7 +215,7 @@ extension StateMachine {
 
   // MARK: Ran too long, up to machine version 9
 
-  /// The limit is that of the definition which the attempt runs.
+  /// Returns when an attempt reaches `longer_than`, according to the definition that it runs.
   @inline(__always)
   private func overrunTime(of slot: Int32) -> Instant? {
     guard version < .v10 else { return nil }
@@ -218,7 +223,7 @@ extension StateMachine {
       .map { executions[slot].granted + $0 }
   }
 
-  /// For an attempt that starts, or is loaded.
+  /// Sets the timer for an attempt that has just started or has been loaded.
   mutating func watchDuration(of slot: Int32) {
     guard let when = overrunTime(of: slot) else { return }
     let item = TimerHeap.Item(when: when, id: executions[slot].id, slot: slot)
@@ -244,7 +249,8 @@ extension StateMachine {
   private mutating func reportOverrun(_ item: TimerHeap.Item, _ output: inout ApplyOutput) {
     noticeState.watches.markHandled(overrun: item, &output)
     let execution = executions[item.slot]
-    // An attempt from before a restore only waits to be found lost.
+    // An attempt from before a restore is not really running. It is only waiting to be declared
+    // lost.
     guard execution.granted >= noticeState.watches.released else { return }
     let notice = JobNotice(
       kind: .ranTooLong, host: host(ofSession: execution.session),

@@ -1,17 +1,17 @@
 import Messages
 import Units
 
-/// What the health of a job depends on besides its figures, what has been announced about it, and when to
-/// check it again.
+/// The state of a job's health beyond its statistics: past problems, the alerts that have been
+/// announced, and when to check again.
 struct JobWatch: Hashable, Sendable {
   struct Notified: Hashable, Sendable {
     var kind: NotifyPolicy.Kind
     var recipient: String
   }
 
-  /// The kinds that were announced and have not ended, in that order.
+  /// The alerts that have been announced and have not ended, in the order of their announcement.
   var alerts: [NotifyPolicy.Kind] = []
-  /// The time without a success counts from here at the earliest.
+  /// The earliest start of the period within which a success is expected.
   var expectedSince = Instant.epoch
   /// When the job or its module was last enabled.
   var enabled = Instant.epoch
@@ -19,11 +19,12 @@ struct JobWatch: Hashable, Sendable {
 
   // The other fields are set from machine version 10 on.
 
-  /// Who has been sent each of `alerts`.
+  /// The recipients who have been notified of each of `alerts`.
   var notified: [Notified] = []
-  /// The kinds that have ended without a completed run, so that their recovery is still to be announced.
+  /// The alerts that have ended without a completed run, so that their recovery has yet to be
+  /// announced.
   var lapsed: [NotifyPolicy.Kind] = []
-  /// When the last new problem or reminder was sent.
+  /// When the last notification of a new problem, or the last reminder, was sent.
   var lastNotified = Instant.epoch
   var failure: LastFailure?
   var misses: [MissedRuns] = []
@@ -81,12 +82,13 @@ struct JobWatch: Hashable, Sendable {
 /// The watches of jobs, and their timers.
 struct WatchTable: Sendable {
   private var watches: [RecordID: JobWatch] = [:]
-  /// By `nextCheck`. The first is never stale.
+  /// The timers for `nextCheck`. The first item is never stale.
   private(set) var checks = TimerHeap()
-  /// When running attempts reach `longer_than`, up to machine version 9. The loader derives it from the
-  /// executions.
+  /// The times at which running attempts reach `longer_than`, up to machine version 9. The loader
+  /// derives them from the executions.
   var overruns = TimerHeap()
-  /// The last of `overruns` that was handled, so that a restarted node handles none again.
+  /// The last item of `overruns` that was handled. It is stored so that a restarted node does not
+  /// handle any item twice.
   private(set) var lastOverrun = TimerHeap.Item(when: .epoch, id: .none, slot: 0)
   /// When the hold after a restore ended.
   private(set) var released = Instant.epoch
@@ -95,7 +97,7 @@ struct WatchTable: Sendable {
 
   subscript(job: RecordID) -> JobWatch { watches[job] ?? JobWatch() }
 
-  /// A watch with nothing in it has no record.
+  /// Stores a job's watch. An empty watch has no record.
   mutating func set(_ watch: JobWatch, of job: RecordID, _ output: inout ApplyOutput) {
     guard watch != self[job] else { return }
     store(watch, of: job)

@@ -1,9 +1,10 @@
 import Messages
 import Units
 
-/// Finds the events of an operation, for its count and for its steps. Nothing here is part of apply.
+/// Finds the events of an operation, both to count them and to build its steps. Nothing here is
+/// part of apply.
 ///
-/// Records of operations keep their positions as ids. For events these hold offsets.
+/// Operation records store their positions as ids. For events, these ids hold offsets.
 struct EventSearch: Sendable {
   enum Source: Sendable {
     case log(EventScan.Test)
@@ -13,7 +14,8 @@ struct EventSearch: Sendable {
   var selection: EventSelection
   let source: Source
 
-  /// The payloads of a step into a job are in its log entry.
+  /// The size limit of a step that replays into a job. Such a step carries the payloads in its log
+  /// entry.
   private static let bytesPerStep = 256 << 10
 
   func count(after before: Tally, then: @escaping @Sendable (Tally) -> QueryStep) -> QueryStep {
@@ -26,7 +28,7 @@ struct EventSearch: Sendable {
     }
   }
 
-  /// Answers an `OperationStepCommand`.
+  /// Returns a query whose result is the next `OperationStepCommand`.
   func step(of operation: OperationRecord, maxEvents: Int) -> QueryStep {
     let empty = OperationStepCommand(for: operation)
     guard operation.tally.isComplete else {
@@ -47,7 +49,8 @@ struct EventSearch: Sendable {
     }
   }
 
-  /// Continues with the matches and the last offset that was looked at, which is nil at the end.
+  /// Calls `then` with the matches and the last offset that was examined, which is nil at the end
+  /// of the search.
   private func find(
     after position: RecordID, maxMatches: Int, maxBytes: Int,
     then: @escaping @Sendable ([EventRecord], UInt64?) -> QueryStep
@@ -72,7 +75,8 @@ struct EventSearch: Sendable {
 }
 
 extension StateMachine {
-  /// `QueryKind.operationCount` for events. The first one also looks up what the request names.
+  /// Implements `QueryKind.operationCount` for events. The first query also resolves the names in
+  /// the request.
   func countEvents(_ start: StartOperationCommand, _ given: EventSelection, principal: String?)
     throws(Refusal) -> QueryStep
   {
@@ -96,8 +100,8 @@ extension StateMachine {
     }
   }
 
-  /// Why a counted replay may give less than it was asked for: retention has cut into its range of time,
-  /// or its consumer has not got through it.
+  /// Returns the reasons why a counted replay may deliver less than requested: retention has
+  /// removed part of its time range, or its consumer has not yet read all of that range.
   public func shortfall(of spec: OperationSpec) -> (trimmedBefore: UInt64?, unreadFrom: UInt64?) {
     guard spec.kind == .replay, let range = spec.events else { return (nil, nil) }
     let isTrimmed = range.start != .epoch && events.first > 1 && range.first <= events.first
@@ -153,7 +157,8 @@ extension StateMachine {
     } else {
       isWanted = { event, _ in visibility.showsWhole(event) }
     }
-    // The filter only narrows, so it does not hide the runtime's events from who selects them.
+    // The request's filter only narrows the selection, so it must not hide system events that the
+    // target selects.
     var filter = selection.eventFilter
     filter.includeSystem = true
     let matcher = try EventMatcher(filter, field: "filter")
@@ -161,10 +166,10 @@ extension StateMachine {
       selection: selection, source: .log { isWanted($0, &$1) && matcher.matches($0, work: &$1) })
   }
 
-  /// Nil while the consumer's window is full.
+  /// Returns the next work for an operation on events, or nil while the consumer's window is full.
   func eventWork(of operation: OperationRecord, _ selection: EventSelection) -> OperationWork? {
     guard let search = try? search(operation.spec, selection, principal: operation.creator) else {
-      // Apply finds the same obstacle, and ends the operation with it.
+      // Apply hits the same error, and ends the operation with it.
       return .query(.answer(OperationStepCommand(for: operation).encoded()))
     }
     var count = StateMachine.maxPerStep
@@ -178,7 +183,7 @@ extension StateMachine {
 }
 
 extension ConsumerState {
-  /// - Parameter texts: ids of events, or offsets with or without `#`.
+  /// - Parameter texts: event ids, or offsets with or without a leading `#`.
   fileprivate func deadOffsets(named texts: [String]) throws(Refusal) -> [UInt64] {
     var offsets = SortedDeque<UInt64>()
     var byID: [RecordID: UInt64] = [:]

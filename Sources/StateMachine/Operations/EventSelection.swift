@@ -1,26 +1,29 @@
 public import Messages
 public import Units
 
-/// What an operation on events is about: a replay, or a consumer's dead letters.
+/// The events that an operation acts on: the range of a replay, or a consumer's dead letters.
 struct EventSelection: Hashable, Sendable {
   struct Target: Hashable, Sendable {
     var isJob = false
-    /// `none` until the first count has looked up the operation's subject.
+    /// The id of the job or consumer. It is `none` until the first count has resolved the
+    /// operation's subject.
     var id = RecordID.none
   }
 
   var target = Target()
-  /// Of a replay: an encoded `EventFilter`.
+  /// For a replay, an encoded `EventFilter`.
   var filter: Bytes = []
-  /// Of a replay. The first count finds those that the request leaves open.
+  /// For a replay, the first and the last offset. The first count fills in those that the request
+  /// omits.
   var first: UInt64 = 0
   var last: UInt64 = 0
-  /// Of a replay by time. Dead letters from `end` on are left alone: a requeue may have caused them.
+  /// For a replay by time, the time range. For dead letters, those from `end` on are skipped,
+  /// because the requeue itself may have caused them.
   var start = Instant.epoch
   var end = Instant.epoch
-  /// The time from one replayed event to the next.
+  /// The interval between two replayed events.
   var spacing = TimeSpan.zero
-  /// Dead letters as the request names them, and their offsets in ascending order.
+  /// The dead letters as the request names them, and their offsets in ascending order.
   var named: [String] = []
   var offsets: [UInt64] = []
 
@@ -28,7 +31,7 @@ struct EventSelection: Hashable, Sendable {
 
   var eventFilter: EventFilter { (try? EventFilter(decoding: filter)) ?? EventFilter() }
 
-  /// What a replay selects, for people to read. Names are patterns here.
+  /// A human-readable description of what a replay selects. The names in it are patterns.
   var filterText: String {
     let filter = eventFilter
     let terms = [
@@ -62,7 +65,8 @@ struct EventSelection: Hashable, Sendable {
   }
 }
 
-/// Reads the requests, and refuses what is wrong whatever the state is. This is not part of apply.
+/// Builds specs from requests, and rejects requests that are invalid regardless of the state. This
+/// is not part of apply.
 extension OperationSpec {
   public init(replay request: ReplayEventsRequest) throws(Failure) {
     self.init(.replay)
@@ -70,7 +74,9 @@ extension OperationSpec {
     switch request.into {
     case .consumer(let name): subject = name
     case .job(let name): (subject, events.target.isJob) = (name, true)
-    case nil: throw .field("consumer", .fieldInvalid, "name the consumer or the job to replay into")
+    case nil:
+      throw .field(
+        "consumer", .fieldInvalid, "specify the consumer or the job to replay the events into")
     }
     try EventMatcher.check(request.filter, field: "filter")
     events.filter = request.filter?.encoded() ?? []
@@ -78,23 +84,29 @@ extension OperationSpec {
     events.spacing = try OperationSpec.spacing(of: request.rate)
     if let range = request.range, range.startTime != nil || range.endTime != nil {
       guard events.first == 0, events.last == 0 else {
-        throw .field("range", .fieldInvalid, "give offsets or a range of time, not both")
+        throw .field("range", .fieldInvalid, "specify either offsets or a time range, but not both")
       }
       guard let start = range.startTime else {
-        throw .field("range.start_time", .fieldInvalid, "it is required")
+        throw .field("range.start_time", .fieldInvalid, "a time range needs a start time")
       }
-      // The epoch stands for no time.
+      // The epoch itself means that no time is set.
       events.start = max(start, .epoch + .microseconds(1))
       events.end = range.endTime ?? .epoch
       guard range.endTime == nil || events.start < events.end else {
-        throw .field("range.end_time", .fieldInvalid, "it has to be after range.start_time")
+        throw .field("range.end_time", .fieldInvalid, "the end time must be after range.start_time")
       }
     } else if events.first == 0 {
       // An unset variable in a script must not replay everything.
       throw .field(
-        "first_offset", .fieldInvalid, "give it or range.start_time; 1 is the oldest stored event")
+        "first_offset", .fieldInvalid,
+        """
+        specify either first_offset or range.start_time; use offset 1 to start at the oldest \
+        stored event
+        """)
     } else if events.last > 0, events.last < events.first {
-      throw .field("last_offset", .fieldInvalid, "it is before first_offset, \(events.first)")
+      throw .field(
+        "last_offset", .fieldInvalid,
+        "the last offset must not be less than first_offset (\(events.first))")
     }
     self.events = events
   }
@@ -113,23 +125,28 @@ extension OperationSpec {
     guard parsed.isEmpty != events.named.isEmpty, events.named.count <= OperationSpec.maxIDs else {
       throw .field(
         "selection.ids", .fieldInvalid,
-        "give either up to \(OperationSpec.maxIDs) ids or a filter; 'reason:*' selects all dead letters"
+        """
+        specify either a filter or up to \(OperationSpec.maxIDs) ids; the filter 'reason:*' \
+        selects all dead letters
+        """
       )
     }
     self.events = events
   }
 
-  /// The time between two items at a rate; zero without one.
+  /// Returns the interval between two items at the given rate, or zero if there is no rate.
   public static func spacing(of rate: RateLimit?) throws(Failure) -> TimeSpan {
     guard let rate else { return .zero }
     guard rate.burst == 0, rate.keyPointer.isEmpty else {
       throw .field(
         rate.burst == 0 ? "rate.key_pointer" : "rate.burst", .fieldInvalid,
-        "an operation keeps one even pace: give only permits and period")
+        "an operation runs at a single constant rate: set only permits and period")
     }
     let period = rate.period ?? .seconds(1)
     guard rate.permits > 0, period > .zero, period <= .hours(24) else {
-      throw .field("rate", .fieldInvalid, "a rate has at least 1 permit, in a period of up to 24h")
+      throw .field(
+        "rate", .fieldInvalid,
+        "a rate needs at least 1 permit, and a period longer than 0s and at most 24h")
     }
     return .microseconds(period.microseconds / Int64(rate.permits))
   }

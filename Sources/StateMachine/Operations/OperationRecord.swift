@@ -1,6 +1,6 @@
 public import Units
 
-/// An operation: what it is asked to do and how far it is. Any leader can continue from it.
+/// An operation's request and its progress. Any leader can resume the operation from this record.
 public struct OperationRecord: Hashable, Sendable {
   public enum State: UInt8, Hashable, Sendable, CaseIterable {
     case running = 1
@@ -9,7 +9,7 @@ public struct OperationRecord: Hashable, Sendable {
     case cancelled = 4
   }
 
-  /// An execution that it could not handle.
+  /// An execution that the operation could not process.
   public struct ItemError: Hashable, Sendable {
     public let execution: RecordID
     public let refusal: Refusal
@@ -17,24 +17,25 @@ public struct OperationRecord: Hashable, Sendable {
 
   public let id: RecordID
   public let spec: OperationSpec
-  /// It acts with the rights that this principal has at each step.
+  /// The principal who started the operation. Each step uses the permissions that this principal
+  /// has at that time.
   let creator: String
   let created: Instant
   var updated: Instant
   public internal(set) var state = State.running
-  /// Grows with every change. A step names it, so that none is applied twice.
+  /// Increases with every change. Each step names the version, so that no step is applied twice.
   public internal(set) var version: UInt64 = 1
   var tally: Tally
   var done: UInt64 = 0
   var failed: UInt64 = 0
   var skipped: UInt64 = 0
-  /// Executions up to this one are handled.
+  /// The executions up to and including this one have been processed.
   var lastExecution = RecordID.none
-  /// Due times up to this one are handled.
+  /// The scheduled times up to and including this one have been processed.
   public internal(set) var lastDue: Instant
-  /// No step before this time: a rate, or a pause for a full queue.
+  /// The earliest time of the next step, because of a rate limit or a pause for a full queue.
   var notBefore = Instant.epoch
-  /// Why it has failed; while it runs, why it waits.
+  /// The reason why the operation failed or, while it is running, why it is waiting.
   public internal(set) var error: Refusal?
   public private(set) var itemErrors: [ItemError] = []
   var cancelledBy = ""

@@ -1,7 +1,8 @@
 public import Messages
 public import Units
 
-/// What an operation is asked to do. `Services` makes it from the request of each such method.
+/// Describes what an operation should do. `Services` builds it from the request of each method that
+/// starts one.
 public struct OperationSpec: Hashable, Sendable {
   public enum Kind: UInt8, Hashable, Sendable, CaseIterable {
     case cancel = 1
@@ -11,13 +12,14 @@ public struct OperationSpec: Hashable, Sendable {
     case reprioritize = 5
     case backfill = 6
     case replay = 7
-    /// These two are about a consumer's dead letters.
+    /// These two kinds act on a consumer's dead letters.
     case requeueEvents = 8
     case discardEvents = 9
 
     var isAboutEvents: Bool { self == .replay || self == .requeueEvents || self == .discardEvents }
 
-    /// The command that starts it. Each has its own, because rights and audit go by the kind.
+    /// The command that starts the operation. Each kind has its own command, because permissions
+    /// and auditing depend on the command kind.
     public var command: CommandKind {
       switch self {
       case .cancel: .startCancel
@@ -35,33 +37,34 @@ public struct OperationSpec: Hashable, Sendable {
 
   public var kind: Kind
   public var filter = ""
-  /// Instead of a filter, for cancel and discard. They are handled at once.
+  /// An alternative to `filter` for cancel and discard. These executions are processed immediately.
   public var ids: [RecordID] = []
   /// The queue, the consumer, the job, or the schedule as `job/name`.
   public var subject = ""
-  /// Why, in the caller's words.
+  /// The reason that the caller gave.
   public var reason = ""
-  /// Of a cancel: between SIGTERM and SIGKILL.
+  /// For a cancellation, the grace period between SIGTERM and SIGKILL.
   public var grace: TimeSpan?
   public var priority: UInt8 = 0
   public var failedOnly = false
   public var keepsDefinition = false
   public var backfill = Backfill()
-  /// Set for the kinds that are about events.
+  /// Set for the kinds that act on events.
   var events: EventSelection?
 
   public struct Backfill: Hashable, Sendable {
     public var schedule = RecordID.none
-    /// Due times from `start` up to but without `end`.
+    /// The range of scheduled times, including `start` and excluding `end`.
     public var start = Instant.epoch
     public var end = Instant.epoch
     public var overlap = OverlapPolicy.bufferAll
-    /// The time from one due time's execution to the next.
+    /// The interval between the executions of two consecutive scheduled times.
     public var spacing = TimeSpan.zero
-    /// Whether it runs the due times that calendars and windows exclude, instead of the others.
+    /// Whether the backfill runs the scheduled times that calendars and windows exclude, instead of
+    /// the others.
     public var runsExcluded = false
 
-    /// Stored in the byte of `overlap`.
+    /// The bit for `runsExcluded` in the stored byte of `overlap`.
     fileprivate static let excludedMark: UInt8 = 0x80
 
     public init() {}
@@ -71,16 +74,17 @@ public struct OperationSpec: Hashable, Sendable {
 
   public init(_ kind: Kind) { self.kind = kind }
 
-  /// Whether it makes the state larger, which a nearly full disk does not allow.
+  /// Whether the operation makes the state larger, which is not allowed when the disk is nearly
+  /// full.
   public var grows: Bool { kind == .requeue || kind == .backfill || kind == .replay }
 
-  /// The time from one item to the next.
+  /// The interval between two items.
   var spacing: TimeSpan { events?.spacing ?? backfill.spacing }
 
-  /// Refuses a filter that cannot be read.
+  /// Throws if the filter cannot be parsed.
   public func checkFilter() throws(Failure) { _ = try selection(.all) }
 
-  /// The executions that it is about.
+  /// Returns the filter for the executions that the operation acts on.
   func selection(_ visibility: Visibility) throws(Failure) -> ExecutionFilter {
     var selection = ExecutionFilter(
       try Filter(parsing: filter, fields: ExecutionField.all), visibility)
@@ -92,7 +96,7 @@ public struct OperationSpec: Hashable, Sendable {
     case .discard: selection.onlyDeadLetters = true
     case .requeue:
       selection.keepStates { failedOnly ? $0.isFailure : $0.isTerminal }
-      // The same filter, given again, must not run the same work again.
+      // Repeating the request with the same filter must not run the same work again.
       selection.excludesRequeued = true
     case .backfill, .replay, .requeueEvents, .discardEvents: selection.keepStates { _ in false }
     }
@@ -143,14 +147,16 @@ public struct OperationSpec: Hashable, Sendable {
   }
 }
 
-/// How many executions or due times an operation has found. A large count takes several queries.
+/// The number of executions or scheduled times that an operation has found. A large count takes
+/// several queries.
 public struct Tally: Hashable, Sendable {
   public var count: UInt64 = 0
   public var isComplete = false
-  /// Only executions below this id belong to the operation: those that existed when the count began.
-  /// Else a requeue would find its own executions again. `none` before the first query.
+  /// Only executions below this id belong to the operation, namely those that existed when the
+  /// count began. Otherwise a requeue would find the executions that it has created. It is `none`
+  /// before the first query.
   var end = RecordID.none
-  /// Executions up to this one are counted.
+  /// The executions up to and including this one have been counted.
   var counted = RecordID.none
 
   public init() {}
@@ -175,8 +181,8 @@ public struct Tally: Hashable, Sendable {
   }
 }
 
-/// Starts an operation, with as much of its count as the call had time for. It is also the body and
-/// the answer of `QueryKind.operationCount`, which continues the count.
+/// Starts an operation, with as much of its count as the call had time for. It is also the request
+/// and the response of `QueryKind.operationCount`, which continues the count.
 public struct StartOperationCommand: Hashable, Sendable {
   public var spec: OperationSpec
   public var tally: Tally
@@ -194,7 +200,7 @@ public struct StartOperationCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

@@ -1,30 +1,31 @@
 public import Units
 
-/// The next share of an operation. The leader finds it outside of apply, which reads no store and knows
-/// no calendar. It is void if the operation has changed since.
+/// The next step of an operation. The leader prepares it outside apply, because apply cannot read
+/// the store or evaluate calendars. Apply ignores the step if the operation has changed since.
 public struct OperationStepCommand: Hashable, Sendable {
   let operation: RecordID
   let version: UInt64
-  /// Set while the operation is counted.
+  /// Set while the operation is still counting its items.
   var tally: Tally?
   var executions: [RecordID] = []
-  /// The states in which a live execution still matches, as in `LiveBrief.state`. A grant that is
-  /// applied before the step must not turn the cancel of what waits into one of what runs.
+  /// The states in which a live execution still matches, encoded as in `LiveBrief.state`. If a
+  /// grant is applied before this step, an operation that cancels waiting executions must not
+  /// cancel the one that is now running.
   var liveStates: UInt8 = 0
-  /// Instead of `executions`, for a requeue.
+  /// Used instead of `executions` for a requeue.
   var requeues: [Requeue] = []
-  /// Instead of `executions`: events for a job, or for a consumer.
+  /// Used instead of `executions` for events: `events` for a job, and `stubs` for a consumer.
   var events: [EventRecord] = []
   var stubs: [EventStub] = []
-  /// The step covers the executions up to this one, whether they match or not.
+  /// The step covers all executions up to and including this one, whether or not they match.
   var last = RecordID.none
   public var dueTimes: [Instant] = []
   /// The version of the schedule that `dueTimes` were computed from.
   public var scheduleVersion: UInt64 = 0
-  /// Whether nothing comes after this share.
+  /// Whether this is the operation's last step.
   public var isFinal = false
 
-  /// A backfill has no other due times than `dueTimes` up to this one. It is stored in `last`.
+  /// For a backfill, the time up to which `dueTimes` is complete. It is stored in `last`.
   public var searchedThrough: Instant {
     get { Instant(microseconds: Int64(clamping: last.rawValue)) }
     set { last = RecordID(UInt64(clamping: newValue.microseconds)) }
@@ -33,7 +34,8 @@ public struct OperationStepCommand: Hashable, Sendable {
   struct Requeue: Hashable, Sendable {
     var source: RequeueSource
     var jobVersion: UInt64
-    /// If it is none any more, somebody has requeued or discarded it since.
+    /// Whether the execution was a dead letter. If it no longer is one, it has been requeued or
+    /// discarded in the meantime.
     var wasDeadLetter: Bool
   }
 
@@ -71,7 +73,7 @@ public struct OperationStepCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard let format = RequeueSource.Format(rawValue: record.byte()) else { return nil }

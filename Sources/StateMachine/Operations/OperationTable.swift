@@ -1,14 +1,15 @@
 public import Units
 
-/// The operations that run, and the last ones that have ended.
+/// The running operations, and the most recently ended ones.
 public struct OperationTable: Sendable {
-  /// Sorted by id.
+  /// All operations, sorted by id.
   private(set) var all: [OperationRecord] = []
-  /// Sorted.
+  /// The ids of the running operations, sorted.
   public private(set) var running: [RecordID] = []
 
   static let maxRunning = 100
-  /// For a principal with a narrowed role, who must not take all places with slow backfills.
+  /// The limit for a principal with a scoped role, who must not be able to fill all slots with slow
+  /// backfills.
   static let maxRunningOfOne = 10
   static let maxEnded = 1_000
 
@@ -33,7 +34,7 @@ public struct OperationTable: Sendable {
     }
   }
 
-  /// Removes the operation that ended first if there are too many, and returns it.
+  /// If too many operations have ended, removes the one that ended first and returns its id.
   mutating func trim() -> RecordID? {
     guard all.count - running.count > OperationTable.maxEnded else { return nil }
     let ended = all.indices.lazy.filter { [all] in all[$0].state != .running }

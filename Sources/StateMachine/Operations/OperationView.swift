@@ -4,7 +4,7 @@ import Units
 extension OperationSpec.Kind {
   static let names = allCases.filter { $0 == .replay || !$0.isAboutEvents }.map(\.name)
 
-  /// As in `carillon.v1`.
+  /// The name of the kind in `carillon.v1`.
   var name: String {
     switch self {
     case .cancel: "CANCEL"
@@ -19,7 +19,7 @@ extension OperationSpec.Kind {
 }
 
 extension OperationRecord.State {
-  /// As in `carillon.v1`.
+  /// The name of the state in `carillon.v1`.
   var name: String {
     switch self {
     case .running: "RUNNING"
@@ -31,7 +31,7 @@ extension OperationRecord.State {
 }
 
 extension Rendering {
-  /// What an operation would do, without sentences: `Services` adds them.
+  /// Describes what an operation would do. `Services` adds the human-readable text.
   public static func dryRun(_ spec: OperationSpec, _ tally: Tally) -> Operation {
     let kind: Operation.Kind =
       switch spec.kind {
@@ -73,7 +73,7 @@ extension Rendering {
       case .failed: .failed
       case .cancelled: .cancelled
       }
-    // Executions may have come to match since they were counted.
+    // More executions may have started to match since they were counted.
     message.total = max(record.tally.count, record.handled)
     message.done = record.done
     message.failed = record.failed
@@ -103,7 +103,7 @@ extension Rendering {
 }
 
 extension StateMachine {
-  /// A filter may name any job, so who does not see all jobs sees only operations of their own.
+  /// A filter may name any job, so a caller who cannot see all jobs sees only their own operations.
   private func shows(_ operation: OperationRecord, to principal: String?, _ visibility: Visibility)
     -> Bool
   {

@@ -21,15 +21,15 @@ extension StateMachine {
     modules.modules.lazy.filter(\.isEnabled).flatMap(\.listeners).first { $0.job == id }
   }
 
-  /// - Returns: false if events of the step are left for a later one.
+  /// - Returns: false if some events of the step remain for a later step.
   mutating func handleEvents(
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
-    // A step without an end was planned for an obstacle that has gone since.
+    // A step without an end position was planned to report an error that no longer exists.
     guard let selection = operation.spec.events, step.isFinal || step.last != .none else {
       return false
     }
-    // The leader comes a little late for each step, which must not lower the rate.
+    // The leader proposes each step slightly late, and that must not lower the rate.
     operation.notBefore =
       operation.handled == 0 ? time : max(operation.notBefore, time - .milliseconds(50))
     if selection.target.isJob { return replay(step.events, selection, for: &operation, &output) }
@@ -42,7 +42,7 @@ extension StateMachine {
         continue
       }
       consumers.change(index) { [logIndex = entry.index] consumer in
-        // What is pending or after the cursor will be delivered anyway.
+        // Events that are pending or beyond the cursor will be delivered anyway.
         let isSettled =
           event.offset < consumer.progress.next && consumer.window[event.offset] == nil
         if kind == .replay {

@@ -1,30 +1,33 @@
 import Messages
 public import Units
 
-/// What the leader does next for an operation.
+/// The leader's next task for an operation.
 public enum OperationWork: Sendable {
-  /// Answers an `OperationStepCommand`.
+  /// A query whose result is an `OperationStepCommand`.
   case query(QueryStep)
-  /// The scheduler computes at most so many due times. The schedule is nil if it is gone.
+  /// The scheduler should compute at most `maximum` scheduled times. The schedule is nil if it no
+  /// longer exists.
   case dueTimes(ScheduleState?, maximum: Int)
 }
 
-/// Counts what an operation is about, and finds its next step. Nothing here is part of apply.
+/// Counts the items of an operation, and plans its next step. Nothing here is part of apply.
 extension StateMachine {
-  /// The most executions or due times in one step, which takes an event loop about a millisecond.
+  /// The maximum number of executions or scheduled times in one step. A full step occupies the
+  /// event loop for about a millisecond.
   static let maxPerStep = 100
   /// A step ends when its payloads and labels reach this size.
   private static let bytesPerStep = 256 << 10
-  /// About how many items of ready queues one step may move to make room for others.
+  /// The approximate maximum number of ready-queue items that one step may move to insert others.
   private static let maxDisplaced = 2_000_000
 
-  /// Nil while the operation has to wait.
+  /// Returns the operation's next task, or nil while it has to wait.
   public func nextWork(of operation: OperationRecord, now: Instant) -> OperationWork? {
-    // A restored cluster must not repeat what was done after its backup, until somebody has looked.
+    // A restored cluster must not repeat work that was done after its backup until an operator has
+    // released it.
     guard heldSince == nil, operation.notBefore <= now else { return nil }
     if operation.spec.kind == .backfill { return backfillWork(operation.spec.backfill) }
     if let selection = operation.spec.events { return eventWork(of: operation, selection) }
-    // A large batch has its ids before its executions exist.
+    // A large batch reserves its ids before its executions exist.
     if let batch = batches.first, batch.first < operation.tally.end { return nil }
     do throws(Failure) {
       let visibility = visibility(for: operation.creator, as: .operator)
@@ -53,14 +56,15 @@ extension StateMachine {
     return maximum == 0 ? nil : .dueTimes(schedules[index], maximum: maximum)
   }
 
-  /// What a rate allows in 20 ms, since steps cannot follow each other much faster.
+  /// Returns the number of items that a rate allows in 20 ms, because steps cannot follow each
+  /// other much faster than that.
   static func maxPerStep(spacedBy spacing: TimeSpan) -> Int {
     spacing > .zero ? max(1, Int(20_000 / spacing.microseconds)) : .max
   }
 
   // MARK: Counting
 
-  /// `QueryKind.operationCount`.
+  /// Implements `QueryKind.operationCount`.
   func countOperation(_ body: Bytes, principal: String?) throws(Failure) -> QueryStep {
     guard let start = StartOperationCommand(body[...]) else { return .refused(.unreadable("")) }
     let spec = start.spec
@@ -137,7 +141,8 @@ extension StateMachine {
       })
   }
 
-  /// An execution that goes into the middle of a long ready queue moves thousands of others.
+  /// Returns how many executions one step may reprioritize. An execution that is inserted into the
+  /// middle of a long ready queue moves thousands of others.
   private func movable(_ candidates: [Candidate], to priority: UInt8) -> Int {
     let maximum = candidates.prefix(StateMachine.maxPerStep).compactMap {
       executions.slot(of: $0.id)
@@ -160,7 +165,7 @@ extension StateMachine {
         break
       }
       if creation.payload == nil { large.append(step.requeues.count) }
-      // A payload in a record of its own may have megabytes, so a step has two of them at most.
+      // A payload with its own record may be megabytes in size, so a step has at most two of them.
       bytes += creation.payload?.count ?? bytesPerStep / 2
       bytes += creation.labels.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
       step.requeues.append(
@@ -175,7 +180,7 @@ extension StateMachine {
       QueryRun { [step, large] found in
         var step = step
         for (index, records) in zip(large, found).reversed() {
-          // Without its payload the execution has been deleted meanwhile.
+          // If the payload is missing, the execution has been deleted in the meantime.
           guard let payload = records.first?.value else {
             step.requeues.remove(at: index)
             continue
@@ -186,7 +191,8 @@ extension StateMachine {
       })
   }
 
-  /// Reads the flows of the parents among them. The step ends where these get too large.
+  /// Reads the flow archives of the requeued parents. The step is cut short where the archives get
+  /// too large.
   private static func addingArchives(to step: OperationStepCommand) -> QueryStep {
     let reads = step.requeues.map { StoreRead.get(Keys.key(.flowArchive, $0.source.execution)) }
     return .read(reads[...], perRound: 250) { found in

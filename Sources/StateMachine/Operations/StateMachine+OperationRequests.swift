@@ -1,12 +1,12 @@
 import Messages
 import Units
 
-/// Starts, stops and ends operations.
+/// Starts, cancels and ends operations.
 extension StateMachine {
   mutating func startOperation(
     _ start: StartOperationCommand, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    // Rights were checked for the kind of the command.
+    // Permissions were checked for the kind of the command, so the spec must have the same kind.
     guard start.spec.kind.command == command.kind else { throw .unreadable("") }
     try check(start.spec)
     if start.spec.ids.isEmpty { try checkRoom(forOperationOf: command.principal) }
@@ -37,7 +37,8 @@ extension StateMachine {
     guard own < OperationTable.maxRunningOfOne else { throw .quota(.operation, count: own) }
   }
 
-  /// Refuses what an operation names wrongly. A dry run asks this too.
+  /// Validates an operation's arguments and the resources that it names. Dry runs use this check
+  /// too.
   func check(_ spec: OperationSpec) throws(Refusal) {
     try Bounds.check(text: spec.reason, "reason")
     _ = try Bounds.check(span: spec.grace, "grace", AttemptCheck.maxGrace)
@@ -80,7 +81,7 @@ extension StateMachine {
   ) {
     operation.state = state
     operation.updated = time
-    // What was counted and not found again has changed meanwhile.
+    // Items that were counted but not found again have changed in the meantime.
     if state == .succeeded, operation.handled < operation.tally.count {
       operation.skipped += operation.tally.count - operation.handled
     }

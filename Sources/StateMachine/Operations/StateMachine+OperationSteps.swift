@@ -4,7 +4,7 @@ import Units
 /// Applies the steps of operations. Each execution is checked again, because it may have changed
 /// since the leader found it.
 extension StateMachine {
-  /// How long an operation waits for room in a full queue before it tries again.
+  /// How long an operation waits for capacity in a full queue before it tries again.
   private static let pauseForRoom = TimeSpan.seconds(1)
 
   mutating func stepOperation(
@@ -38,7 +38,7 @@ extension StateMachine {
     return .success([])
   }
 
-  /// Why the operation can never continue.
+  /// Returns the reason why the operation can never continue, or nil if it can.
   private func obstacle(of operation: OperationRecord) -> Refusal? {
     do throws(Refusal) { try check(operation.spec) } catch { return error }
     let job = schedules.index(of: operation.spec.backfill.schedule).map { schedules[$0].job }
@@ -73,7 +73,7 @@ extension StateMachine {
     return true
   }
 
-  /// Cancels, discards or reprioritizes one execution; else returns why it cannot.
+  /// Cancels, discards or reprioritizes one execution. Returns a refusal if that is not possible.
   mutating func touch(
     _ id: RecordID, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Refusal? {
@@ -109,7 +109,7 @@ extension StateMachine {
     output.leaderEffects.append(.changed(execution: before.id))
   }
 
-  /// - Returns: false if a full queue has stopped it before the end of the step.
+  /// - Returns: false if a full queue stopped the operation before the end of the step.
   private mutating func requeue(
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
@@ -144,9 +144,9 @@ extension StateMachine {
     return false
   }
 
-  // MARK: Due times
+  // MARK: Backfills
 
-  /// - Returns: false if due times of the step are left for a later one.
+  /// - Returns: false if some scheduled times of the step remain for a later step.
   private mutating func backfill(
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
@@ -174,16 +174,18 @@ extension StateMachine {
     return true
   }
 
-  /// The most live executions of a schedule to which a backfill adds: each end searches them.
+  /// A backfill adds no executions to a schedule that has this many live ones, because the end of
+  /// each execution searches them all.
   private static let maxBackfilled = 1_000
 
-  /// How many executions the overlap policy lets a backfill start at present.
+  /// Returns the number of executions that the overlap policy currently lets a backfill start.
   func room(for backfill: OperationSpec.Backfill, _ index: Int) -> Int {
     let busy = schedules[index].live.count + schedules[index].buffered.count
     return max(0, (backfill.overlap == .allow ? StateMachine.maxBackfilled : 1) - busy)
   }
 
-  /// The schedule's own counts stay, since this is none of its runs.
+  /// Creates one backfill execution. The schedule's counters do not change, because this is not one
+  /// of its regular runs.
   private mutating func makeUp(
     _ due: Instant, of index: Int, _ job: Int32, for operation: OperationRecord,
     _ output: inout ApplyOutput
@@ -202,7 +204,8 @@ extension StateMachine {
     new.schedule = schedules[index].id
     new.scheduleName = schedules[index].name
     new.standsFor = 1
-    // Counted from its due time, it would expire at once.
+    // The start deadline counts from now. Counted from the scheduled time, the execution would
+    // expire immediately.
     let startWithin = jobs[version: jobs[job: job].current].definition.startWithin
     if startWithin > .zero { new.startBy = time + startWithin }
     createExecution(new, &output)

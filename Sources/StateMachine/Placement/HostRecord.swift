@@ -1,7 +1,8 @@
 import Units
 
-/// What the cluster remembers of a host: its last boots, so that `Job.at_boot` runs once for each however
-/// often its workers start, and whether it is listed while it has no worker.
+/// The stored state of a host. It holds the host's recent boots, so that `Job.at_boot` runs once
+/// per boot however often the workers restart, and whether the host stays listed while it has no
+/// worker.
 struct HostRecord: Hashable, Sendable {
   struct Boot: Hashable, Sendable {
     var id: Hash128
@@ -10,11 +11,11 @@ struct HostRecord: Hashable, Sendable {
     var startedJobs: [RecordID] = []
   }
 
-  /// From machine version 10 on.
+  /// A host's entry in the list of hosts, from machine version 10 on.
   struct Listing: Hashable, Sendable {
     var name: String
     var joined: Instant
-    /// Whether the host stays listed until somebody forgets it.
+    /// Whether the host stays listed until a user forgets it.
     var isPermanent = false
     /// When a worker last closed its session, or was declared lost.
     var left = Instant.epoch
@@ -25,7 +26,8 @@ struct HostRecord: Hashable, Sendable {
 
   /// When a worker last reported its boot, or left.
   var seen = Instant.epoch
-  /// Oldest first. More than one is kept, because two machines may use one name.
+  /// The recent boots, oldest first. More than one is kept, because two machines may use the same
+  /// name.
   var boots: [Boot] = []
   var listing: Listing?
 

@@ -4,13 +4,13 @@ import Units
 /// Why a host cannot be forgotten, or an attempt cannot be abandoned.
 public struct HostRefusal: Hashable, Sendable {
   public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
-    /// The host `name` has a worker that is in contact.
+    /// The host `name` has a connected worker.
     case hostOnline = 1
-    /// The host `name` is silent, and `number` attempts still count as running there.
+    /// The host `name` is not responding, but `number` attempts still count as running there.
     case hostHasAttempts = 2
-    /// The execution `name` is waiting.
+    /// The execution `name` is waiting rather than running.
     case notRunning = 3
-    /// The execution `name` is running attempt `number`, and the request names another one.
+    /// The execution `name` is running attempt `number`, but the request names a different attempt.
     case otherAttempt = 4
     /// The cluster has not lost contact with the worker `name`.
     case workerInContact = 5

@@ -1,13 +1,13 @@
 import Units
 
-/// The records of hosts, by the hashes of their names.
+/// The host records, keyed by the hash of the host's name.
 struct HostTable: Sendable {
-  /// Beyond this number, the record that matters least is removed.
+  /// Beyond this limit, the least important record is evicted.
   static let maxHosts = 20_000
   private static let maxExpiriesPerEntry = 1_000
 
   private(set) var records: [UInt64: HostRecord] = [:]
-  /// When the next host leaves the list by itself.
+  /// When the next host expires from the list.
   private(set) var soonestExpiry: Instant?
 
   static func key(_ name: String) -> UInt64 { Hash128(of: Bytes(name.utf8)).low }
@@ -20,7 +20,8 @@ struct HostTable: Sendable {
     set(record, key, &output)
   }
 
-  /// Removes a host from the list. Its boots are kept, so that no `at_boot` job runs twice for one.
+  /// Removes a host from the list. Its boots are kept, so that no `at_boot` job runs twice for the
+  /// same boot.
   mutating func unlist(_ name: String, _ output: inout ApplyOutput) {
     guard var record = self[name], record.listing != nil else { return }
     record.listing = nil
@@ -48,7 +49,8 @@ struct HostTable: Sendable {
     records.sorted { $0.key < $1.key }.map { "host \(Hash128(of: $1.encoded())) \($0)" }
   }
 
-  /// Short-lived hosts go first, so that a stream of containers cannot push a dead server off the list.
+  /// Evicts one record. Short-lived hosts go first, so that a stream of containers cannot push a
+  /// dead server off the list.
   private mutating func evict(_ output: inout ApplyOutput) {
     func rank(_ key: UInt64, _ record: HostRecord) -> (Int, Instant, UInt64) {
       (record.listing.map { $0.isPermanent ? 2 : 1 } ?? 0, record.seen, key)

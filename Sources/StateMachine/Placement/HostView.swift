@@ -1,25 +1,25 @@
 import Messages
 public import Units
 
-/// What decides how a host is listed.
+/// The data from which a host's list entry is built.
 private struct HostEntry {
   var name: String
   var listing: HostRecord.Listing?
-  /// Indexes of its sessions, oldest first.
+  /// The indexes of the host's sessions, oldest first.
   var sessions: [Int] = []
 }
 
 extension StateMachine {
   fileprivate static let maxNamesPerHost = 100
 
-  /// The hosts that ListHosts shows as AWAY, in no order. O(hosts + sessions).
+  /// The hosts that `ListHosts` shows as AWAY, in no particular order. O(hosts + sessions).
   var absentHosts: [AlertReport.AbsentHost] {
     hostEntries().values.compactMap { host in
       awayTime(of: host).map { AlertReport.AbsentHost(name: host.name, since: $0) }
     }
   }
 
-  /// Returns those of the sessions whose host has an alert for being absent.
+  /// Returns the given sessions whose host has an absent-host alert.
   public func sessionsOnAbsentHosts(among ids: [RecordID]) -> Set<RecordID> {
     guard !ids.isEmpty else { return [] }
     let absent = Set(absentHosts.map(\.name))
@@ -50,7 +50,7 @@ extension StateMachine {
       .compactMap(\.self).max()
   }
 
-  /// The host's sessions, or the last ones that it had; the newest comes last.
+  /// Returns the host's current sessions or, if it has none, its last ones. The newest comes last.
   private func workers(of host: HostEntry) -> [SessionState] {
     host.sessions.isEmpty ? flows.departed[host.name] : host.sessions.map { sessions[$0] }
   }
@@ -90,7 +90,7 @@ extension StateMachine {
     return .answer(host.encoded())
   }
 
-  /// The jobs whose required placement asks for the host by its name.
+  /// Returns the jobs whose required placement names the host.
   fileprivate func jobs(naming host: String) -> [Int32] {
     let label = LabelIndex.key(SessionState.hostKey, host)
     return jobs.order.filter { job in
@@ -100,8 +100,8 @@ extension StateMachine {
     }
   }
 
-  /// Every viewer sees every host, as it sees every worker. Hosts have no ids, so a page token holds the
-  /// hash of the last name.
+  /// Lists the hosts. Every viewer sees all hosts, just like all workers. Hosts have no ids, so a
+  /// page token holds the hash of the last name.
   func listHosts(_ request: ListHostsRequest) throws(Failure) -> QueryStep {
     var page = try Page(
       of: "hosts", request.pageSize, request.pageToken, request.filter, "create_time",
@@ -115,7 +115,10 @@ extension StateMachine {
       guard let last = rest.firstIndex(where: { HostTable.key($0.name) == page.after }) else {
         throw .field(
           "page_token", .pageTokenInvalid,
-          "the last host of the previous page has left the list: start again without a token")
+          """
+          the last host on the previous page is no longer listed: start again without a page \
+          token
+          """)
       }
       rest = rest[(last + 1)...]
     }
@@ -148,8 +151,10 @@ extension Rendering {
     let shown = names.prefix(5).joined(separator: ", ")
     let rest = names.count > 5 ? " and \(names.count - 5) more" : ""
     return [
-      "these jobs still name the host '\(host)': \(shown)\(rest). "
-        + "Move each with 'clusterctl job update JOB --on host=NAME'"
+      """
+      the placement of these jobs still names host '\(host)': \(shown)\(rest). Move each job \
+      with 'clusterctl job update JOB --on host=NAME'
+      """
     ]
   }
 }

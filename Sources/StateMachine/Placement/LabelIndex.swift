@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// The sessions that have each label, so that `host = db1` is not compared with a thousand workers.
+/// Maps each label to the sessions that have it, so that `host = db1` does not have to be compared
+/// with a thousand workers.
 struct LabelIndex: Sendable {
   private var sessions: [Hash128: [RecordID]] = [:]
 
@@ -20,7 +21,7 @@ struct LabelIndex: Sendable {
     }
   }
 
-  /// Sorted by id.
+  /// Returns the sessions that have at least one of the labels, sorted by id.
   func sessions(withOneOf keys: [Hash128]) -> [RecordID] {
     if keys.count == 1 { return sessions[keys[0]] ?? [] }
     return Set(keys.flatMap { sessions[$0] ?? [] }).sorted()

@@ -1,17 +1,18 @@
 import Messages
 import Units
 
-/// A filter over the labels of workers, such as `rack = b4 AND cores >= 16`. It compares bytes, so apply
-/// may use it.
+/// A filter over worker labels, such as `rack = b4 AND cores >= 16`. It compares bytes rather than
+/// Unicode characters, so it is safe to use in apply.
 public struct LabelSelector: Sendable {
   let text: String
   private let filter: Filter
-  /// Every match has one of these labels; nil if the selector demands no value.
+  /// Every matching worker has at least one of these labels. Nil if the selector requires no
+  /// specific value.
   let indexedLabels: [Hash128]?
 
   static let maxBytes = 2_048
 
-  /// Nil for a text without terms, which selects all.
+  /// Returns nil for a text without terms, which selects all workers.
   init?(_ text: String, _ field: String) throws(Refusal) {
     try Bounds.check(text: text, field, LabelSelector.maxBytes)
     guard let filter = try? Filter(parsing: text, fields: [.anyLabel]) else {
@@ -31,7 +32,7 @@ public struct LabelSelector: Sendable {
     _ = try PlacementRule(placement, field)
   }
 
-  /// What is wrong with a text, for the sentence of its refusal.
+  /// Returns a description of the syntax error in a selector, or nil if it is valid.
   public static func problem(of text: String) -> String? {
     do {
       _ = try Filter(parsing: text, fields: [.anyLabel])
@@ -41,7 +42,8 @@ public struct LabelSelector: Sendable {
     }
   }
 
-  /// A label that the worker lacks is empty. Only whole numbers have an order.
+  /// Returns whether a worker matches. A missing label counts as empty, and only whole numbers can
+  /// be compared by order.
   func matches(_ session: borrowing SessionState) -> Bool {
     let (labels, host) = (session.labels, session.hostLabel)
     return filter.verdict { term in
@@ -55,7 +57,7 @@ public struct LabelSelector: Sendable {
 extension SessionState {
   static let hostKey = "host"
 
-  /// The label `host`, which each worker has.
+  /// The value of the label `host`, which every worker has.
   public var hostLabel: String {
     let own = labels.value(of: SessionState.hostKey)
     return !own.isEmpty ? own : host.isEmpty ? name : host

@@ -1,17 +1,18 @@
 import Messages
 import Units
 
-/// The parsed `Placement` of a job or an execution. It is a class, so that it takes one word of each
-/// live execution.
+/// The parsed `Placement` of a job or an execution. It is a class, so that it takes only one word
+/// in each live execution.
 final class PlacementRule: Sendable, Hashable {
   let required: LabelSelector?
   let preferred: LabelSelector?
   /// The placement that the job had when the execution was approved. It replaces the job's.
   let approved: Placement?
-  /// Strings that Unicode holds equal select different workers, so rules are compared by these.
+  /// The encoded selectors. Rules are compared by these bytes, because strings that are equivalent
+  /// in Unicode can still select different workers.
   private let bytes: Bytes
 
-  /// Nil if it selects all workers alike.
+  /// Returns nil if the placement neither requires nor prefers any workers.
   init?(_ placement: Placement?, _ field: String = "placement") throws(Refusal) {
     guard let placement else { return nil }
     approved = nil
@@ -29,7 +30,8 @@ final class PlacementRule: Sendable, Hashable {
     bytes = own?.bytes ?? [0, 0]
   }
 
-  /// The rule as the execution's request had it, which is what users see and what children inherit.
+  /// The rule as the execution requested it, without the approved placement. Users see this rule,
+  /// and children inherit it.
   var requested: PlacementRule? { approved == nil ? self : try? PlacementRule(message) }
 
   static func on(host: String) -> PlacementRule? {
@@ -42,10 +44,10 @@ final class PlacementRule: Sendable, Hashable {
     Placement(required: required?.text ?? "", preferred: preferred?.text ?? "")
   }
 
-  /// Writes only the requested part.
+  /// Writes only the requested placement, not the approved one.
   func write(to record: inout RecordWriter) { record.append(bytes) }
 
-  /// For a record that goes on after the place of the rule.
+  /// Writes an empty rule, for a record that has further fields after the rule.
   static func writeNone(to record: inout RecordWriter) { record.append([0, 0] as Bytes) }
 
   static func read(from record: inout RecordReader) -> PlacementRule? {
@@ -69,14 +71,14 @@ final class PlacementRule: Sendable, Hashable {
   }
 }
 
-/// The different placements that live executions have of their own. Each is a kind of work that every
-/// round of matching visits, so their number has a limit.
+/// The distinct placements that live executions have requested. Their number is limited, because
+/// each is a kind of work that every round of dispatch visits.
 struct LivePlacements: Sendable {
   static let maxCount = 10_000
 
   private var users: [PlacementRule: Int] = [:]
 
-  /// Returns the instance that equal rules share.
+  /// Counts one more user of a rule, and returns the instance that all equal rules share.
   mutating func add(_ rule: PlacementRule) -> PlacementRule {
     users[rule, default: 0] += 1
     return users.index(forKey: rule).map { users[$0].key } ?? rule

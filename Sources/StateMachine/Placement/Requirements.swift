@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// What an execution needs of a worker beside its queue, its handler and a runtime.
+/// The requirements that an execution places on a worker, in addition to its queue, its handler and
+/// its runtime.
 final class Requirements: Sendable, Hashable {
   /// The first requirement that a worker does not meet.
   enum Gap: Hashable, Sendable {
@@ -12,10 +13,10 @@ final class Requirements: Sendable, Hashable {
 
   private struct Parts: Hashable, Sendable {
     var features: [WorkerFeature] = []
-    /// Those that a strict job sets.
+    /// The resource limits that the worker must enforce, for a job with strict limits.
     var limits: [WorkerFeature] = []
     var user = ""
-    /// The job's, then the execution's.
+    /// The job's placement rule, followed by the execution's.
     var rules: [PlacementRule] = []
   }
 
@@ -29,7 +30,7 @@ final class Requirements: Sendable, Hashable {
     preferred = parts.rules.compactMap(\.preferred).last
   }
 
-  /// Nil if any worker that has the handler can run the job.
+  /// Returns the job's requirements, or nil if any worker that has the handler can run it.
   static func of(_ job: Job) -> Requirements? {
     var parts = Parts(user: job.user)
     if !job.command.isEmpty { parts.features.append(.commands) }
@@ -53,7 +54,7 @@ final class Requirements: Sendable, Hashable {
     return parts == Parts() ? nil : Requirements(parts)
   }
 
-  /// Those of a job with the placement of one execution.
+  /// Returns a job's requirements combined with the placement of one execution.
   static func of(_ job: Requirements?, _ rule: PlacementRule?) -> Requirements? {
     guard let rule else { return job }
     var parts = job?.parts ?? Parts()
@@ -63,7 +64,7 @@ final class Requirements: Sendable, Hashable {
 
   var isCommand: Bool { parts.features.first == .commands }
 
-  /// Whether it matters to the job's users on which host it runs.
+  /// Whether the job's users care which host it runs on.
   var concernsHost: Bool { isCommand || !parts.rules.isEmpty }
 
   func gap(of session: borrowing SessionState, at version: UInt32) -> Gap? {
@@ -74,8 +75,9 @@ final class Requirements: Sendable, Hashable {
       return .feature(feature)
     }
     for limit in parts.limits where !features.hasBytes(of: limit.rawValue) {
-      // A worker that declares nothing decides by itself, as under earlier releases. Their `clusterd`,
-      // which names `*`, is known to refuse the two limits that it cannot enforce anywhere.
+      // A worker that declares no features decides for itself, as in earlier releases. The
+      // `clusterd` of those releases, which lists the handler `*`, is known to reject the two
+      // limits that it can never enforce.
       let isRefused = session.handlers.contains("*") ? limit == .cpu || limit == .scratch : false
       if !features.isEmpty || isRefused { return .feature(limit) }
     }

@@ -2,22 +2,23 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// What follows from a worker's word about its host's boot.
+  /// The changes that result when a worker reports its host's boot.
   struct BootPlan {
     fileprivate var host: String
     fileprivate var record: HostRecord
     fileprivate var jobs: [Int32]
   }
 
-  /// Finds the jobs with `at_boot` that the session can run, and that no worker of its host has started
-  /// since the boot. Changes nothing.
+  /// Finds the `at_boot` jobs that the session can run, and that no worker on its host has started
+  /// since the boot. It changes no state.
   func planBoot(of session: SessionState) throws(Refusal) -> BootPlan? {
     guard !session.capabilities.bootId.isEmpty else { return nil }
     let id = Hash128(of: Bytes(session.capabilities.bootId.utf8))
     var record = hosts[session.hostLabel] ?? HostRecord()
     record.seen = time
     record.listing = listing(with: session)
-    // A new host may have been up for months. A known one is not asked: its clock may be unset yet.
+    // A new host may have been up for months, so its reported boot time is used. For a known host
+    // the cluster's time is used, because the host's clock may not be set yet.
     let booted = record.boots.isEmpty ? min(session.capabilities.bootTime ?? .epoch, time) : time
     var boot = record.boots.first { $0.id == id } ?? HostRecord.Boot(id: id, time: booted)
     let started = Set(boot.startedJobs)
@@ -33,10 +34,12 @@ extension StateMachine {
     return BootPlan(host: session.hostLabel, record: record, jobs: Array(due))
   }
 
-  /// What one entry has ids for. Further jobs start when a worker of the host next connects.
+  /// The number of boot jobs that one entry has record ids for. Any others start when a worker on
+  /// the host next connects.
   private static let maxBootJobs = 50_000
 
-  /// A full queue refuses none of these executions, since nobody would ask again.
+  /// Creates the executions for a boot. They ignore queue depth limits, because nobody would
+  /// request them again.
   mutating func start(_ plan: BootPlan, _ output: inout ApplyOutput) {
     hosts.put(plan.record, named: plan.host, &output)
     let placement = PlacementRule.on(host: plan.host)

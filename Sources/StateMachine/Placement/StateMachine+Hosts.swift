@@ -2,33 +2,35 @@ import Messages
 import Units
 
 extension SessionState {
-  /// Whether the worker's host stays listed after it has gone. Only `clusterd` reports a boot id. The
-  /// host of a library worker is usually a container that never returns.
+  /// Whether the worker's host stays listed after the worker has gone. Only `clusterd` reports a
+  /// boot id. The host of a library worker is usually a container that never returns.
   var keepsHostListed: Bool {
     !capabilities.bootId.isEmpty && labels.value(of: "ephemeral") != "true"
   }
 
-  /// Whether somebody chose the host's name, as `worker join-command` does.
+  /// Whether a user chose the host's name explicitly, as `worker join-command` does.
   fileprivate var hasNamedHost: Bool { !labels.value(of: SessionState.hostKey).isEmpty }
 }
 
-/// Hosts that come and go. Whether a host is online follows from its sessions; its record says what
-/// to show once it has none.
+/// Tracks hosts as they come and go. A host's sessions determine whether it is online, and its
+/// record determines what to show once it has none.
 extension StateMachine {
-  /// A host without a chosen name stays listed for as long as it was there, within these bounds.
+  /// After it leaves, a host without an explicit name stays listed for as long as it had been
+  /// present, within these bounds.
   private static let timeListedWhileAway = TimeSpan.hours(1)...TimeSpan.hours(7 * 24)
 
-  /// The indexes of the host's sessions, oldest first.
+  /// Returns the indexes of the host's sessions, oldest first.
   func sessions(onHost name: String) -> [Int] {
     guard let rule = PlacementRule.on(host: name), !name.isEmpty else { return [] }
     return sessions.candidates(for: .of(nil, rule))
   }
 
-  /// The host's listing while `session` is one of its workers; nil if the host is not listed.
+  /// Returns the host's listing while `session` is one of its workers, or nil if the host is not
+  /// listed.
   func listing(with session: SessionState) -> HostRecord.Listing? {
     var listing = hosts[session.hostLabel]?.listing
     guard version >= .v10, session.keepsHostListed else { return listing }
-    // A session that is being opened has no time yet.
+    // A session that is still being opened has no opening time yet.
     let joined = session.opened == .epoch ? time : session.opened
     listing = listing ?? HostRecord.Listing(name: session.hostLabel, joined: joined)
     if session.hasNamedHost { listing?.isPermanent = true }
@@ -36,13 +38,13 @@ extension StateMachine {
     return listing
   }
 
-  /// Call it when a session has ended.
+  /// Updates the host's record. Call it when a session has ended.
   mutating func noteDeparture(
     of session: SessionState, isLost: Bool, _ output: inout ApplyOutput
   ) {
     guard version >= .v9 else { return }
     let others = sessions(onHost: session.hostLabel)
-    // A worker that was killed is often back before its old session is lost.
+    // A worker that was killed often reconnects before its old session is declared lost.
     let isBack = others.contains { sessions[$0].id > session.id && sessions[$0].replaces(session) }
     if !isBack { flows.departed.add(session, at: time, &output) }
 
@@ -58,7 +60,7 @@ extension StateMachine {
     hosts.put(record, named: session.hostLabel, &output)
   }
 
-  /// Ends a silent session that has no attempt left to live for.
+  /// Ends a silent session that has no running attempts left.
   mutating func endIfSilentAndIdle(_ session: RecordID, _ output: inout ApplyOutput) {
     guard isSilent(session: session), leases(of: session).isEmpty else { return }
     _ = loseSession(SessionLostCommand(session: session, term: term), &output)

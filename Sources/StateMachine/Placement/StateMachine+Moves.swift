@@ -1,15 +1,19 @@
 import Messages
 import Units
 
-/// Waiting executions follow their job's placement, although they keep the rest of their definition.
+/// Makes waiting executions follow changes to their job's placement, although they keep the rest of
+/// their definition.
 ///
-/// An edit changes the job's older versions and not its executions, so its cost does not grow with the
-/// number that wait, and it also reaches running ones that return to the queue. Two kinds do not follow:
-/// - An execution with a required placement of its own, which was meant to narrow the old placement and
-///   might contradict the new one. The runs of a fleet run and of `at_boot` are of this kind.
-/// - An approved execution. Its approval fixes the placement that the job had at that moment.
+/// An edit changes the job's older versions rather than its executions. Its cost therefore does not
+/// grow with the number of waiting executions, and it also applies to running ones that return to
+/// the queue. Two kinds of execution do not follow:
+/// - An execution with its own required placement, which was meant to narrow the old placement and
+///   might contradict the new one. The host runs of a fleet run and `at_boot` runs are of this
+///   kind.
+/// - An approved execution. Its approval pins the placement that the job had at that moment.
 extension StateMachine {
-  /// Call it before `definition` becomes the job's newest one.
+  /// Gives the job's older versions the placement of `definition`, and returns the versions that
+  /// changed. Call it before `definition` becomes the newest one.
   mutating func moveVersions(of job: Int32, to definition: JobDefinition) -> [Int32] {
     guard version >= .v10, jobs[job: job].live > 0 else { return [] }
     let placement = definition.message.placement.orEmpty
@@ -24,7 +28,8 @@ extension StateMachine {
     return moved.sorted { jobs[version: $0].number < jobs[version: $1].number }
   }
 
-  /// Call it while the execution is still blocked, so that it is in no index.
+  /// Pins the placement of an approved execution. Call it while the execution is still blocked, so
+  /// that it is in no index.
   mutating func fixPlacement(ofApproved slot: Int32) {
     guard version >= .v10 else { return }
     let live = executions[slot]
@@ -38,10 +43,12 @@ extension StateMachine {
 }
 
 extension Rendering {
-  /// Beyond this number of live executions, the answer gives the rule and not its outcome for each.
+  /// Beyond this number of live executions, the warning states the rule instead of examining each
+  /// execution.
   private static let maxExaminedForMove = 1_000
 
-  /// What a new required placement does to the job's live executions. Call it before the change.
+  /// Describes the effect of a new required placement on the job's live executions. Call it before
+  /// the change.
   static func warnings(aboutMoving job: Int32, to new: Job, in machine: StateMachine) -> [Warning] {
     let old = machine.jobs[version: machine.jobs[job: job].current].placement.required
     let required = new.placement?.required ?? ""
@@ -62,13 +69,15 @@ extension Rendering {
     } else {
       let (moved, approved, placed) = waitingRuns(of: job, in: machine)
       if moved > 0 { lines.append(runs(moved, "moves", "move") + " to \(target)") }
-      for (ids, why) in [(approved, "after approval"), (placed, "with its own placement")]
+      for (ids, why) in [(approved, "has been approved"), (placed, "has its own placement")]
       where !ids.isEmpty {
         let shown = ids.prefix(3).map(\.text) + (ids.count > 3 ? ["…"] : [])
         lines.append(
           runs(ids.count, "does", "do")
-            + " not move (\(shown.joined(separator: ", "))), because a run "
-            + "\(why) keeps its hosts. To move such a run, cancel it and run the job again")
+            + """
+             not move (\(shown.joined(separator: ", "))), because a run that \(why) keeps its \
+            hosts. To move such a run, cancel it and run the job again
+            """)
       }
     }
     if running > 0 {
@@ -84,13 +93,13 @@ extension Rendering {
     -> (moved: Int, approved: [RecordID], placed: [RecordID])
   {
     var (moved, approved, placed) = (0, [RecordID](), [RecordID]())
-    // A module's waiting executions use its newest definition as a whole.
+    // The waiting executions of a module's job use its newest definition in full.
     let isInModule = machine.jobs[job: job].module != .none
     var next = machine.executions.first(ofJob: job)
     while let slot = next {
       next = machine.executions.next(after: slot)
       let live = machine.executions[slot]
-      // The parent of a fleet run that has chosen its hosts waits for no worker.
+      // The parent of a fleet run that has already chosen its hosts is not waiting for a worker.
       let flow = machine.flows[live.id]
       let isFleetRun = flow?.source.kind == .hosts
       guard live.phase == .waiting, !isFleetRun || flow?.progress.hasMembers == false else {
@@ -109,7 +118,8 @@ extension Rendering {
 }
 
 extension Placement {
-  /// Strings that Unicode holds equal select different workers.
+  /// Compares bytes, because strings that are equivalent in Unicode can still select different
+  /// workers.
   func hasSameBytes(as other: Placement) -> Bool {
     required.utf8.elementsEqual(other.required.utf8)
       && preferred.utf8.elementsEqual(other.preferred.utf8)

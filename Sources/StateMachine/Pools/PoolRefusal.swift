@@ -1,23 +1,23 @@
 import Messages
 import Units
 
-/// A change after which a claim could never be met.
+/// The reason why a change is rejected: it would leave a pool claim that could never be satisfied.
 public struct PoolRefusal: Hashable, Sendable {
   public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
     case claimTooLarge = 1
     case poolTooSmall = 2
-    /// Against a deletion.
+    /// The pool cannot be deleted while it is claimed.
     case claimed = 3
   }
 
   public let rule: Rule
   public let pool: String
-  /// Of the pool, as it is or as it would be.
+  /// The size of the pool, either as it is or as it would be after the change.
   public let units: UInt32
   public let claim: UInt32
-  /// Whose claim it is; empty for an execution's.
+  /// The job that makes the claim, or empty if the claim is an execution's own.
   public let job: String
-  /// Empty if no field is at fault.
+  /// The path of the offending field, or empty if there is none.
   let field: String
 
   init(

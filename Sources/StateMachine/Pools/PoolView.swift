@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// Every viewer sees the pools, because they are why executions wait.
+/// Queries for pools. Every viewer sees all pools, because a pool may be the reason why an
+/// execution is waiting.
 extension StateMachine {
   func getPool(_ request: GetPoolRequest, _ visibility: Visibility) -> QueryStep {
     do {

@@ -7,7 +7,7 @@ extension StateMachine {
     let page = try Page(
       of: "holds", request.pageSize, request.pageToken, request.filter, "",
       fields: ["scope", "name", "job", "queue"])
-    // Pages follow a hash of the id, which stays while other holds begin and end.
+    // Pages are ordered by a hash of the id, which stays stable while other holds begin and end.
     let shown = holds.compactMap { view(of: $0, visibility) }
       .map { (key: Hash128(of: Bytes($0.id.utf8)).low | 1, hold: $0) }
       .sorted { $0.key < $1.key }
@@ -35,7 +35,7 @@ extension StateMachine {
     return answer(output) { shown.encoded() }
   }
 
-  /// A release needs the role over what is held.
+  /// Releasing a hold requires the role over the job, queue or pool that is held.
   func scope(hold id: String) -> CommandScope {
     var item = CommandScope.Item(kind: .hold, name: id, target: .cluster)
     guard let hold = activeHold(id) else { return CommandScope([item]) }
@@ -52,7 +52,8 @@ extension StateMachine {
     holds.first { $0.id.utf8.elementsEqual(id.utf8) }
   }
 
-  /// Who sees only the queue or the pool does not learn which job holds it.
+  /// Describes a hold. A caller who can see only the queue or the pool is not told which job placed
+  /// the hold.
   private func view(of hold: ActiveHold, _ visibility: Visibility) -> HoldRecord? {
     var record = HoldRecord(
       id: hold.id, scope: hold.scope, name: hold.name, startTime: hold.since, untilTime: hold.until)

@@ -15,7 +15,8 @@ extension FieldTable<Pool> {
   ])
 }
 
-/// Every claim names a pool that is large enough for it, so nothing waits for a pool for ever.
+/// Manages pools. Every claim must name a pool that is large enough for it, so that no execution
+/// waits for a pool forever.
 extension StateMachine {
   func units(ofPool name: String) -> UInt32? {
     pools.index(named: name).map { pools[$0].definition.units }
@@ -104,7 +105,7 @@ extension StateMachine {
     return .success([])
   }
 
-  /// For the audit event of a request that may give an id.
+  /// Returns the scope for the audit event, with the pool's name even if the request gave its id.
   func scope(pool text: String) -> CommandScope {
     .cluster(
       pools.index(nameOrID: text).map { pools[$0].name } ?? text.prefix(bytes: Names.maximum))
