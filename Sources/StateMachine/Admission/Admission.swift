@@ -1,14 +1,14 @@
 import Units
 
-/// Decides which waiting execution may start on which worker, and why not.
+/// Decides whether a waiting execution may start on a worker and, if not, why.
 ///
-/// The leader's matching (`Dispatch`), the check of its grants in apply and the reason that users
-/// see (`Rendering.waiting`) all use these rules, so they cannot disagree. The result depends on
-/// the state alone.
+/// The leader's matching (`Dispatch`), the check of its grants in apply, and the reason that users
+/// see (`Rendering.waiting`) all use these rules, so they cannot disagree. The result depends only
+/// on the replicated state.
 enum Admission {
   /// Why an execution waits.
   enum WaitReason: Hashable, Sendable {
-    /// Its `notBefore` has not come.
+    /// The execution's `notBefore` time is still in the future.
     case notBefore
     /// The cluster was restored from a backup, and no operator has released it.
     case held
@@ -16,30 +16,30 @@ enum Admission {
     case queuePaused
     case window
     case jobDisabled
-    /// Its job is deleted, or the module of its job is disabled.
+    /// The job has been deleted, or its module is disabled.
     case jobOutOfService
     case jobLimit
     case queueLimit
-    /// Only in `ReadyIndex`: a closed `Gate` keeps all of its job back.
+    /// Used only in `ReadyIndex`: a closed `Gate` holds back all executions of the job.
     case gate
-    /// No worker runs it, or those that do drain.
+    /// No worker can run the execution, or all that can are draining.
     case noWorker
     case workersBusy
   }
 
   // MARK: Rules
 
-  // Each grant asks these several times. They are inlined, because a call would first copy the
-  // fields of the table that it gets.
+  // Each grant calls these functions several times. They are inlined because a call would first
+  // copy the fields of the table that is passed in.
 
-  /// Why nothing starts, whatever it is.
+  /// Returns the reason that stops all executions in the cluster, if there is one.
   @inline(__always)
   static func waitReason(ofAllIn machine: StateMachine) -> WaitReason? {
     machine.heldSince != nil ? .held : machine.freezes.stopsQueues ? .frozen : nil
   }
 
-  /// Why no execution of a job starts; nil if the job allows one more than those that run and
-  /// `planned` others.
+  /// Returns the reason why no execution of a job may start, or nil if one more may start in
+  /// addition to the running ones and `planned` others.
   @inline(__always)
   static func waitReason(
     ofJob job: Int32, in table: JobTable, planned: Int = 0
@@ -47,8 +47,8 @@ enum Admission {
     let current = table.jobs[Int(job)].current
     guard current >= 0 else { return .jobOutOfService }
     if !table.versions[Int(current)].definition.isEnabled {
-      // An imported job that was created disabled can be tried by hand, unless somebody has disabled it
-      // too.
+      // An imported job that was created disabled can still be run by hand, unless a user has also
+      // disabled it explicitly.
       guard table.versions[Int(current)].definition.policy.isImported,
         table.jobs[Int(job)].disableRecord == nil
       else { return .jobDisabled }
@@ -59,8 +59,8 @@ enum Admission {
     return limit == 0 || table.jobs[Int(job)].running + planned < limit ? nil : .jobLimit
   }
 
-  /// Why no execution in a queue starts; nil if the queue allows one more than those that run and
-  /// `planned` others.
+  /// Returns the reason why no execution in a queue may start, or nil if one more may start in
+  /// addition to the running ones and `planned` others.
   @inline(__always)
   static func waitReason(
     ofQueue queue: Int32, in table: QueueTable, planned: Int = 0
@@ -74,8 +74,8 @@ enum Admission {
 
   // MARK: One execution
 
-  /// Why a waiting execution would not start even if every worker were free: the first reason that
-  /// applies, in the order of `WaitReason`.
+  /// Returns the reason why a waiting execution would not start even if every worker were free. If
+  /// several apply, returns the first in the order of `WaitReason`.
   @inline(__always)
   static func waitReason(of slot: Int32, in machine: StateMachine) -> WaitReason? {
     if machine.executions[slot].notBefore > machine.time { return .notBefore }
@@ -85,7 +85,7 @@ enum Admission {
     return waitReason(ofJob: machine.executions[slot].job, in: machine.jobs) ?? ofQueue
   }
 
-  /// Whether an execution may start now on the worker whose session is at `place`.
+  /// Whether an execution may start now on the worker whose session is at `index`.
   static func allows(_ slot: Int32, at index: Int, in machine: StateMachine) -> Bool {
     guard machine.executions[slot].phase == .waiting, machine.executions[slot].isReady,
       machine.sessions[index].room > 0, waitReason(of: slot, in: machine) == nil
@@ -104,7 +104,7 @@ enum Admission {
     {
       return canRun(kind(of: slot, in: machine), at: index, in: machine)
     }
-    // Taking single fields avoids a copy of the session and one of the definition.
+    // Reading individual fields avoids copying the session and the definition.
     let queues = machine.sessions[index].queues
     let handlers = machine.sessions[index].handlers
     if let runtime = machine.jobs[version: version].runtime,
@@ -133,7 +133,7 @@ enum Admission {
     machine.sessions[index].canRun(kind, from: machine.queues[kind.queue].name, at: machine.version)
   }
 
-  /// Whether a worker with these rights may get an execution.
+  /// Whether a worker with these rights may run an execution.
   static func permits(_ rights: AccessRights, _ slot: Int32, in machine: StateMachine) -> Bool {
     let version = machine.jobs.startingVersion(of: machine.executions[slot].version)
     return rights.serves(
@@ -142,24 +142,25 @@ enum Admission {
       handler: machine.jobs[version: version].definition.handler)
   }
 
-  /// The workers that run an execution, each list in the order of their sessions.
+  /// The workers that match an execution, by their state. Each list is in session order.
   struct Workers {
     var free: [SessionState] = []
     var busy: [SessionState] = []
     var draining: [SessionState] = []
-    /// Their principals may not serve it.
+    /// Workers whose principals are not allowed to run the execution.
     var forbidden: [SessionState] = []
-    /// They lack the runtime of its handler.
+    /// Workers that lack the handler's runtime.
     var unable: [SessionState] = []
 
-    /// Why none of them takes the execution; nil if one may.
+    /// The reason why no worker can take the execution, or nil if one can.
     var waitReason: WaitReason? {
       if !free.isEmpty { return nil }
       return busy.isEmpty ? .noWorker : .workersBusy
     }
   }
 
-  /// Whether `workers` would find one that is free or busy. Adds to `work` what that cost.
+  /// Whether `workers(for:in:)` would find a free or busy worker. Adds the cost of the search to
+  /// `work`.
   static func hasWorker(for slot: Int32, in machine: StateMachine, work: inout Int) -> Bool {
     let kind = kind(of: slot, in: machine)
     return machine.sessions.candidates(for: kind.requirements).contains { index in
@@ -169,7 +170,7 @@ enum Admission {
     }
   }
 
-  /// O(sessions), so only answers to users call it.
+  /// Takes O(sessions), so it is called only for responses to users.
   static func workers(for slot: Int32, in machine: StateMachine) -> Workers {
     let kind = kind(of: slot, in: machine)
     let queue = machine.queues[kind.queue].name
@@ -198,37 +199,39 @@ enum Admission {
 }
 
 extension SessionState {
-  /// How many more executions its worker may start.
+  /// The number of additional executions that the worker may start.
   @inline(__always)
   var room: Int { isDraining ? 0 : Int(capacity) - leases.count }
 
-  /// Whether its worker will ask for more work: it is neither draining nor silent.
+  /// Whether the worker will request more work, which it does unless it is draining or silent.
   var takesWork: Bool { !isDraining && silentSince == nil }
 
-  /// Whether it runs any execution.
+  /// Whether the worker accepts all queues and all handlers.
   var acceptsAll: Bool { queues.isEmpty && handlers.isEmpty }
 
-  /// Whether it runs a handler from a queue. `*` stands for everything that a bundle can bring. It
-  /// does not cover a handler without a module, which is a file on the worker's own disk.
+  /// Whether the worker accepts a handler from a queue. `*` matches every handler in a module's
+  /// bundle. It does not match a handler without a module, which is a file on the worker's own
+  /// disk.
   public func runs(queue: String, module: String, handler: String) -> Bool {
     SessionState.runs(queues, handlers, queue: queue, module: module, handler: handler)
   }
 
-  /// A command without a module brings all that it needs, so the worker's handlers do not matter.
+  /// A command without a module is self-contained, so the worker's list of handlers does not apply
+  /// to it.
   func runs(_ kind: ReadyIndex.KindName, from queue: String) -> Bool {
     let isLoose = kind.module.isEmpty && kind.requirements?.isCommand == true
     return SessionState.runs(
       queues, isLoose ? [] : handlers, queue: queue, module: kind.module, handler: kind.handler)
   }
 
-  /// Whether it could run such work, if it had room and the right.
+  /// Whether the worker could run this kind of work, given free capacity and permission.
   func canRun(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
     runs(kind, from: queue) && calls(kind.runtime, module: kind.module, handler: kind.handler)
       && kind.requirements?.gap(of: self, at: version) == nil
   }
 
-  /// Whether it can call a handler that needs `runtime`. A worker that names the handler itself has
-  /// its own means.
+  /// Whether the worker can call a handler that needs `runtime`. A worker that lists the handler by
+  /// name is assumed to have its own way of running it.
   func calls(_ runtime: HandlerRuntime?, module: String, handler: String) -> Bool {
     SessionState.calls(runtimes, handlers, runtime, module: module, handler: handler)
   }

@@ -4,24 +4,26 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// For a single round, which has no use for an index.
+  /// Matches a single round, for callers that do not keep a `FreeSessions` index between rounds.
   public func readyWork(for sessions: [FreeSession], limit: Int = 1_000) -> [GrantCommand.Pair] {
     var free = FreeSessions()
     for session in sessions { free[credits: session.session] = session.credits }
     return readyWork(for: &free, limit: limit)
   }
 
-  /// Pairs of executions that may start and sessions that may run them, for a `GrantCommand`.
+  /// Pairs executions that may start with sessions that may run them, for a `GrantCommand`.
   ///
-  /// The order is: priority; then one execution of each job in turn, starting with the job whose
-  /// last start is oldest; within a job fair shares, the first due time, the id. `Admission` and
-  /// gates say what may start. No other grant may be in flight at this call.
+  /// Executions are taken by priority, and then one from each job in turn, starting with the job
+  /// whose last start is oldest. Within a job, they are ordered by fair share, original due time
+  /// and id. `Admission` and the gates decide what may start. No other grant may be in flight
+  /// during this call.
   ///
-  /// - Parameter takesTurns: whether sessions continue after the last grants. Otherwise the oldest
-  ///   come first.
-  /// - Complexity: O(changed sessions + queues with ready work + the groups that serve them + kinds that
-  ///   these may run + pairs), without logarithms. Work that no session may run and jobs at their limit
-  ///   cost nothing. A kind with requirements also passes over the busy sessions that meet them.
+  /// - Parameter takesTurns: Whether to rotate through the sessions, continuing after the last
+  ///   grants. Otherwise the oldest sessions come first.
+  /// - Complexity: O(changed sessions + queues with ready work + the groups that serve them + kinds
+  ///   that these groups may run + pairs), ignoring logarithmic factors. Work that no session may
+  ///   run and jobs at their limit cost nothing. A kind with requirements also has to skip the busy
+  ///   sessions that meet them.
   public func readyWork(
     for free: inout FreeSessions, limit: Int, takesTurns: Bool = false
   ) -> [GrantCommand.Pair] {
@@ -50,24 +52,26 @@ private struct Dispatch {
   private let limit: Int
   private let takesTurns: Bool
   var free = FreeSessions()
-  /// The groups that serve a queue with ready work, and the index here of each one in `free`.
+  /// The groups that serve a queue with ready work, and a map from a group's index in `free` to its
+  /// index in this array.
   private var sessionGroups: [SessionGroup] = []
   private var sessionGroupIndexes: [Int: Int] = [:]
-  /// By the session's place.
+  /// The number of executions in `pairs`, by the session's index.
   private var plannedBySession: [Int: Int] = [:]
-  /// How many executions are in `pairs`, by slot.
+  /// The number of executions in `pairs`, by the slot of the job or queue.
   private var plannedByJob: [Int32: Int] = [:]
   private var plannedByQueue: [Int32: Int] = [:]
   private var matches: [Match] = []
   private var gates = GatePlan()
 
-  /// Takes the free sessions of a group in turn, and looks at none before its turn.
+  /// Iterates over a group's free sessions in round-robin order, and does not look at a session
+  /// before its turn.
   private struct SessionGroup {
     let profile: FreeSessions.Profile
     private let sessions: Deque<RecordID>
-    /// Positions in `sessions`, which wrap around.
+    /// The positions in `sessions` that have not been visited. They wrap around at the end.
     private var unvisited: Range<Int>
-    /// The places of the others, while they have room.
+    /// The indexes of the visited sessions that may still have free capacity.
     private var visited: Deque<Int> = []
 
     init(_ group: FreeSessions.Group, takesTurns: Bool) {
@@ -95,11 +99,12 @@ private struct Dispatch {
   /// A kind of work, and the groups of sessions that may run it.
   private struct Match {
     var kind: Int32
-    /// Indices in `sessionGroups`.
+    /// Indexes into `Dispatch.sessionGroups`.
     var sessionGroups: [Int]
-    /// Whether the kind has requirements. Its sessions are in the cache then, and not in groups.
+    /// Whether the kind has requirements. If so, its sessions come from the placement cache instead
+    /// of the groups.
     var isDemanding = false
-    /// The index in `sessionGroups` of the next one to use.
+    /// The index in `sessionGroups` of the next group to use.
     var position = 0
     /// The index of the kind's next sort key.
     var nextKey = 0
@@ -118,9 +123,9 @@ private struct Dispatch {
 
   private enum Outcome {
     case started
-    /// Nothing more of the group may start.
+    /// No more executions of this group may start.
     case groupIsDone
-    /// No session has capacity for its kind, or its queue is full.
+    /// No session has capacity for this kind of work, or its queue is at its limit.
     case matchIsDone
   }
 
@@ -185,7 +190,7 @@ private struct Dispatch {
     }
   }
 
-  /// Indexes in `sessionGroups`, in the order in which the groups get work.
+  /// Returns indexes into `sessionGroups`, in the order in which the groups get work.
   private mutating func sessionGroups(serving queue: String) -> [Int] {
     let (groups, takesTurns) = (free.groups, takesTurns)
     func rank(_ group: Int) -> (UInt64, RecordID) {
@@ -226,8 +231,8 @@ private struct Dispatch {
     matches.removeAll { $0.sessionGroups.isEmpty }
   }
 
-  /// The kinds that `SessionState.runs` accepts for these handler names, found without a search
-  /// through all kinds.
+  /// Returns the kinds that `SessionState.runs` accepts for these handler names, without searching
+  /// all kinds.
   private func kinds(
     for handlers: [String], in queue: Int32, _ ready: ReadyIndex
   ) -> Set<Int32> {
@@ -250,7 +255,7 @@ private struct Dispatch {
         continue
       }
       insertKinds(module: "", handler: named)
-      // Module names have no slash.
+      // Module names contain no slash, so the first slash ends the module name.
       guard let slash = named.firstIndex(of: "/"), slash > named.startIndex else { continue }
       insertKinds(
         module: String(named[..<slash]), handler: String(named[named.index(after: slash)...]))
@@ -301,7 +306,7 @@ private struct Dispatch {
     guard ofJob == nil else { return .groupIsDone }
     let ofQueue = Admission.waitReason(
       ofQueue: queue, in: machine.queues, planned: plannedByQueue[queue] ?? 0)
-    guard ofQueue == nil, let index = place(for: candidate.match, machine) else {
+    guard ofQueue == nil, let index = nextSession(for: candidate.match, machine) else {
       return .matchIsDone
     }
     if machine.hasGates(slot), !gates.pass(slot, machine) { return .groupIsDone }
@@ -314,8 +319,8 @@ private struct Dispatch {
     return .started
   }
 
-  /// The place of the next session with capacity, in turn.
-  private mutating func place(for match: Int, _ machine: StateMachine) -> Int? {
+  /// Returns the index of the next session with free capacity, in round-robin order.
+  private mutating func nextSession(for match: Int, _ machine: StateMachine) -> Int? {
     if matches[match].isDemanding {
       let kind = matches[match].kind
       let (members, groups, planned) = (free.members, free.groups, plannedBySession)

@@ -2,7 +2,7 @@ import DequeModule
 import Messages
 public import Units
 
-/// A session and the number of further leases that its worker requested.
+/// A session and the number of additional leases that its worker has requested.
 public struct FreeSession: Hashable, Sendable {
   public var session: RecordID
   public var credits: Int
@@ -13,22 +13,23 @@ public struct FreeSession: Hashable, Sendable {
   }
 }
 
-/// The credits of sessions, and those sessions that can take a lease, grouped by what they may run. The
-/// leader keeps it between rounds of matching, so that a round visits only the sessions that have
-/// changed or get work.
+/// Tracks the credits of sessions, and groups the sessions that can take a lease by what they may
+/// run. The leader keeps this index between rounds of matching, so that a round visits only the
+/// sessions that have changed or that get work.
 public struct FreeSessions: Sendable {
-  /// What a session may run, apart from requirements.
+  /// The properties that decide what a session may run, apart from placement requirements.
   struct Profile: Hashable, Sendable {
     var queues: [String]
     var handlers: [String]
     var runtimes: [String]
-    /// Nil if it may serve everything.
+    /// Nil if the session may serve everything.
     var rights: AccessRights?
   }
 
   struct Group: Sendable {
     let profile: Profile
-    /// Ascending. Work goes to the first ones, so most changes are near the front.
+    /// The ids of the free sessions, in ascending order. Work goes to the first sessions, so most
+    /// changes are near the front.
     var free: Deque<RecordID> = []
     var lastGrant = (number: UInt64(0), session: RecordID.none)
   }
@@ -36,20 +37,22 @@ public struct FreeSessions: Sendable {
   struct Member: Sendable {
     let id: RecordID
     var credits = 0
-    /// The leases that both its credits and its capacity allow. If any, it is in its group's `free`.
+    /// The number of leases that both the session's credits and its capacity allow. If it is
+    /// positive, the session is in its group's `free` list.
     var room = 0
     var group: Int?
   }
 
-  /// Sorted by id. After `update` each has the place that it has in the state's table.
+  /// Sorted by id. After `update`, each member has the same index as in the state's session table.
   private(set) var members: [Member] = []
   private(set) var groups: [Group] = []
-  /// The sum of the members' room.
+  /// The sum of the members' `room`.
   private(set) var room = 0
   var placements = PlacementCache()
 
   private var byProfile: [Profile: Int] = [:]
-  /// Groups by the queues that they name; under nil those that serve all.
+  /// Maps a queue name to the groups that list it. The key nil has the groups that serve all
+  /// queues.
   private var byQueue: [String?: [Int]] = [:]
   /// Sessions whose credits have changed since `update`.
   private var changed: Set<RecordID> = []
@@ -58,7 +61,7 @@ public struct FreeSessions: Sendable {
 
   public init() {}
 
-  /// The leases that a session may still be granted.
+  /// The number of leases that a session may still be granted.
   public subscript(credits id: RecordID) -> Int {
     get { index(of: id).map { members[$0].credits } ?? 0 }
     set {
@@ -77,7 +80,7 @@ public struct FreeSessions: Sendable {
     set(room: min(members[index].room, members[index].credits), at: index)
   }
 
-  /// The groups that serve a queue and have a free session.
+  /// Returns the groups that serve a queue and have a free session.
   func groups(serving queue: String) -> [Int] {
     (byQueue[nil, default: []] + byQueue[queue, default: []]).filter {
       !groups[$0].free.isEmpty
@@ -85,8 +88,8 @@ public struct FreeSessions: Sendable {
     }
   }
 
-  /// Catches up with the state. It starts anew if rights have changed, if it has fallen far behind,
-  /// or if most groups are of sessions that have ended.
+  /// Brings the index up to date with the state. The index is rebuilt if rights have changed, if it
+  /// has fallen far behind, or if most groups belong to sessions that have ended.
   mutating func update(_ sessions: SessionTable, _ access: AccessTable) {
     defer { (seen, changed) = ((sessions.changes.count, access.revision), []) }
     guard let seen, seen.access == access.revision, groups.count <= 2 * members.count + 64,
@@ -153,7 +156,7 @@ public struct FreeSessions: Sendable {
     return index < members.count && members[index].id == id ? index : nil
   }
 
-  /// Returns the member's index, also if it was there.
+  /// Adds a member unless it already exists, and returns its index.
   private mutating func insert(_ id: RecordID) -> Int {
     let index = members.lowerBound { $0.id < id }
     if index == members.count || members[index].id != id {
@@ -164,7 +167,7 @@ public struct FreeSessions: Sendable {
 }
 
 extension StateMachine {
-  /// How many of a session's leases were granted after the grant with this number.
+  /// Returns how many of a session's leases were granted after the grant with this number.
   public func leaseCount(of session: RecordID, after grant: UInt64) -> Int {
     guard let index = sessions.index(of: session) else { return 0 }
     var count = 0
@@ -177,7 +180,7 @@ extension StateMachine {
     return count
   }
 
-  /// Whether a session is below its capacity and does not drain.
+  /// Whether a session is below its capacity and is not draining.
   public func hasRoom(_ session: RecordID) -> Bool {
     guard let index = sessions.index(of: session) else { return false }
     return sessions[index].room > 0

@@ -17,13 +17,13 @@ struct ReadyIndex: Sendable {
 
   /// The values that all groups of a job share.
   struct JobStatus: Sendable, Hashable {
-    /// Why no other execution of the job may start; nil if one may.
+    /// The reason why no further execution of the job may start, or nil if one may.
     var waitReason: Admission.WaitReason?
     var started: LastStart
   }
 
-  /// When a job last started an execution. Without the position, the jobs of one entry of grants would
-  /// tie, and the same ones would come first after every entry.
+  /// When a job last started an execution. Without the position, all jobs granted in one entry
+  /// would tie, and the same jobs would come first after every entry.
   struct LastStart: Sendable, Hashable {
     var time = Instant.epoch
     var position: UInt32 = 0
@@ -54,33 +54,34 @@ struct ReadyIndex: Sendable {
     fileprivate(set) var kind: Int32 = -1
     fileprivate(set) var jobReason: Admission.WaitReason?
     fileprivate var sortKey = SortKey(started: LastStart(), job: .none, group: -1)
-    /// One bit for each priority under which the group is in its kind's `sortKeys`.
+    /// A bit set of the priorities at which the group is listed in its kind's `sortKeys`.
     fileprivate var listed: UInt16 = 0
-    /// One bit for each priority at which closed keys hold all of its executions back.
+    /// A bit set of the priorities at which closed keys hold back all of the group's executions.
     fileprivate var closed: UInt16 = 0
-    /// Whether its order is that of a `LaneTree`.
+    /// Whether the group's executions have keys, so that a `LaneTree` orders them.
     fileprivate(set) var hasKeys = false
 
     var started: LastStart { sortKey.started }
   }
 
-  /// Groups that the same sessions may run.
+  /// A set of groups that the same sessions may run.
   struct Kind: Sendable {
     fileprivate(set) var name: KindName
-    /// No other kind has had this number.
+    /// A number that is never reused for another kind.
     let serial: UInt64
-    /// By priority - 1.
+    /// The sort keys of the groups that may start, indexed by priority - 1.
     fileprivate(set) var sortKeys: [Deque<SortKey>]
     fileprivate var groupCount = 0
     fileprivate var listed = 0
-    /// Its index among the kinds of its queue or in `demanding`; -1 if nothing of it may start.
-    fileprivate var place = -1
+    /// The kind's index among the kinds of its queue or in `demanding`, or -1 if none of its
+    /// executions may start.
+    fileprivate var position = -1
   }
 
-  /// The kinds of a queue that may start, and the queue's index in `queues`.
+  /// The kinds in a queue that have executions that may start, and the queue's index in `queues`.
   private struct QueueKinds: Sendable {
     var kinds: [Int32] = []
-    var place = -1
+    var position = -1
   }
 
   private var groups: [Group] = []
@@ -88,28 +89,29 @@ struct ReadyIndex: Sendable {
   private var freeGroups: [Int32] = []
   private var freeKinds: [Int32] = []
   private var names: [KindName: Int32] = [:]
-  /// By the queue's slot.
+  /// Indexed by the queue's slot.
   private var byQueue: [QueueKinds] = []
-  /// Queues with executions that may start, in no order.
+  /// The queues with executions that may start, in no particular order.
   private(set) var queues: [Int32] = []
-  /// Kinds with requirements that may start, in no order. Their queues do not list them.
+  /// The kinds with requirements that have executions that may start, in no particular order. They
+  /// are not listed under their queues.
   private(set) var demanding: [Int32] = []
   private var lastSerial: UInt64 = 0
 
   private var functionKinds = 0
 
-  /// Whether any kind needs a runtime. Without one, matching skips that comparison.
+  /// Whether any kind needs a runtime. If none does, matching skips the comparison of runtimes.
   var hasFunctions: Bool { functionKinds > 0 }
 
   subscript(group group: Int32) -> Group { _read { yield groups[Int(group)] } }
   subscript(kind kind: Int32) -> Kind { _read { yield kinds[Int(kind)] } }
 
-  /// Kinds with executions that may start, in no order.
+  /// Returns the kinds with executions that may start, in no particular order.
   func kinds(in queue: Int32) -> [Int32] { byQueue[Int(queue)].kinds }
 
-  /// Nil if nothing of the kind may start.
+  /// Returns nil if no execution of the kind may start.
   func kind(named name: KindName) -> Int32? {
-    names[name].flatMap { kinds[Int($0)].place < 0 ? nil : $0 }
+    names[name].flatMap { kinds[Int($0)].position < 0 ? nil : $0 }
   }
 
   // MARK: Groups
@@ -137,7 +139,7 @@ struct ReadyIndex: Sendable {
     updateListing(group, Int(priority) - 1)
   }
 
-  /// Removes an item. `table` must not list it as ready.
+  /// Removes an item. `table` must no longer list the item as ready.
   mutating func remove(priority: UInt8, in group: Int32, _ table: ExecutionTable) {
     groups[Int(group)].items.remove(priority: priority, table)
     updateListing(group, Int(priority) - 1)
@@ -149,7 +151,7 @@ struct ReadyIndex: Sendable {
     updateListing(group, Int(priority) - 1)
   }
 
-  /// Applies the job's present status to a group.
+  /// Applies the job's current status to a group.
   mutating func update(_ group: Int32, _ status: JobStatus) {
     if groups[Int(group)].sortKey.started != status.started {
       if groups[Int(group)].jobReason == status.waitReason {
@@ -164,7 +166,8 @@ struct ReadyIndex: Sendable {
     for level in 0..<ReadyQueue.priorities { updateListing(group, level) }
   }
 
-  /// Gives a group its new turn at the priorities at which it is listed. Every grant does that.
+  /// Moves a group to its new position at each priority at which it is listed. This runs for every
+  /// grant.
   private mutating func reorder(_ group: Int32, started: LastStart) {
     let (kind, old) = (Int(groups[Int(group)].kind), groups[Int(group)].sortKey)
     groups[Int(group)].sortKey.started = started
@@ -197,7 +200,7 @@ struct ReadyIndex: Sendable {
 
   // MARK: Sort keys
 
-  /// Adds the group to its kind's sort keys of a priority, or removes it.
+  /// Adds the group to its kind's sort keys for one priority, or removes it from them.
   private mutating func updateListing(_ group: Int32, _ level: Int) {
     let isWanted =
       groups[Int(group)].jobReason == nil
@@ -237,7 +240,8 @@ struct ReadyIndex: Sendable {
     }
   }
 
-  /// The index at which `sortKey` belongs: the end for a job that has just started an execution.
+  /// Returns the index at which `sortKey` belongs. For a job that has just started an execution,
+  /// that is the end.
   private static func index(of sortKey: SortKey, in sortKeys: Deque<SortKey>) -> Int {
     guard let last = sortKeys.last, !(last < sortKey) else { return sortKeys.count }
     return sortKeys.lowerBound(where: { $0 < sortKey })
@@ -279,47 +283,47 @@ struct ReadyIndex: Sendable {
 
   private mutating func addToQueue(_ kind: Int) {
     guard kinds[kind].name.requirements == nil else {
-      kinds[kind].place = demanding.count
+      kinds[kind].position = demanding.count
       return demanding.append(Int32(kind))
     }
     let queue = Int(kinds[kind].name.queue)
     while byQueue.count <= queue { byQueue.append(QueueKinds()) }
-    kinds[kind].place = byQueue[queue].kinds.count
+    kinds[kind].position = byQueue[queue].kinds.count
     byQueue[queue].kinds.append(Int32(kind))
     guard byQueue[queue].kinds.count == 1 else { return }
-    byQueue[queue].place = queues.count
+    byQueue[queue].position = queues.count
     queues.append(Int32(queue))
   }
 
   private mutating func removeFromQueue(_ kind: Int) {
     guard kinds[kind].name.requirements == nil else {
-      demanding.swapAt(kinds[kind].place, demanding.count - 1)
-      kinds[Int(demanding[kinds[kind].place])].place = kinds[kind].place
+      demanding.swapAt(kinds[kind].position, demanding.count - 1)
+      kinds[Int(demanding[kinds[kind].position])].position = kinds[kind].position
       demanding.removeLast()
-      kinds[kind].place = -1
+      kinds[kind].position = -1
       return
     }
     let queue = Int(kinds[kind].name.queue)
     let last = byQueue[queue].kinds.removeLast()
     if last != kind {
-      byQueue[queue].kinds[kinds[kind].place] = last
-      kinds[Int(last)].place = kinds[kind].place
+      byQueue[queue].kinds[kinds[kind].position] = last
+      kinds[Int(last)].position = kinds[kind].position
     }
-    kinds[kind].place = -1
+    kinds[kind].position = -1
     guard byQueue[queue].kinds.isEmpty else { return }
     let other = queues.removeLast()
     if other != queue {
-      queues[byQueue[queue].place] = other
-      byQueue[Int(other)].place = byQueue[queue].place
+      queues[byQueue[queue].position] = other
+      byQueue[Int(other)].position = byQueue[queue].position
     }
-    byQueue[queue].place = -1
+    byQueue[queue].position = -1
   }
 }
 
 extension ReadyIndex {
   /// Ready executions of one queue that wait for the same reason.
   struct Tally {
-    /// One of their groups, and its kind.
+    /// One of the groups that these executions belong to, and that group's kind.
     var group: Int32
     var kind: Int32
     var count: Int
@@ -338,15 +342,16 @@ extension ReadyIndex {
   }
 
   struct QueueTallies {
-    /// Of jobs that let nothing start: one for each reason.
+    /// Executions whose jobs allow no starts, with one tally for each reason.
     var stopped: [Tally] = []
-    /// One for each group that has gates.
+    /// One tally for each group that has gates.
     var gated: [Tally] = []
-    /// Of the other jobs: one for each kind.
+    /// The remaining executions, with one tally for each kind.
     var startable: [Tally] = []
   }
 
-  /// By the queue's slot: the earliest due time of what is ready; the distant future if nothing is.
+  /// Returns the earliest due time of the ready executions in each queue, indexed by the queue's
+  /// slot. The time is the distant future if none is ready.
   func oldestDueTimes(queues count: Int) -> [Instant] {
     var times = Array(repeating: Instant.distantFuture, count: count)
     for group in groups.indices where groups[group].items.count > 0 {

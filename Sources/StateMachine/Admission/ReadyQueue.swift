@@ -1,17 +1,16 @@
 import Units
 
-/// Executions of one job version that wait and may start, sorted by priority, then first due time,
-/// then id.
+/// The ready executions of one job version, sorted by priority, original due time and id.
 ///
 /// There is one sorted deque for each priority. Most items arrive at the end and leave at the
-/// front, so both cost O(1); a retry keeps its place near the front. A cancelled item stays as a
-/// stale item until it reaches the front or half of all items are stale.
+/// front, so both operations cost O(1). A retry keeps its position near the front. A cancelled item
+/// stays in the deque as a stale item until it reaches the front or half of all items are stale.
 struct ReadyQueue: Sendable {
   struct Item: Sendable, Hashable {
     var due: Instant
     var id: RecordID
     var slot: Int32
-    /// Set by `insert`. An item is stale once its execution has another priority.
+    /// Set by `insert`. An item becomes stale when its execution's priority changes.
     var priority: UInt8 = 0
     var hasKeys = false
 
@@ -21,24 +20,24 @@ struct ReadyQueue: Sendable {
     }
   }
 
-  /// By priority - 1.
+  /// Indexed by priority - 1.
   private var levels: [ChunkedDeque<Item>]
-  /// Items that are still ready.
+  /// The number of items that are still ready.
   private(set) var count = 0
-  /// The earliest due time of those items; the distant future if there are none.
+  /// The earliest due time of the ready items, or the distant future if there are none.
   private(set) var oldest = Instant.distantFuture
   private var stored = 0 { didSet { maximum = max(maximum, stored) } }
-  /// The highest value of `stored` since the deques were made.
+  /// The highest value of `stored` since the deques were created.
   private var maximum = 0
 
   static let priorities = 9
 
   init() { levels = Array(repeating: ChunkedDeque(), count: ReadyQueue.priorities) }
 
-  /// O(1) at either end, else see `ChunkedDeque.insert`. An item that returns while its stale
-  /// copy is still stored reuses that copy.
+  /// Takes O(1) at either end. For other positions, see `ChunkedDeque.insert`. An item that returns
+  /// while its stale copy is still stored reuses that copy.
   mutating func insert(_ item: Item, priority: UInt8) {
-    precondition((1...9).contains(priority), "a priority is 1 to 9, this one is \(priority)")
+    precondition((1...9).contains(priority), "priority must be between 1 and 9, but is \(priority)")
     let level = Int(priority) - 1
     var item = item
     item.priority = priority
@@ -55,7 +54,7 @@ struct ReadyQueue: Sendable {
     stored += 1
   }
 
-  /// Removes one item. `table` must not list it as ready.
+  /// Removes one item. `table` must no longer list the item as ready.
   mutating func remove(priority: UInt8, _ table: ExecutionTable) {
     count -= 1
     let level = Int(priority) - 1
@@ -68,7 +67,7 @@ struct ReadyQueue: Sendable {
       oldest = min(oldest, levels[other][0].due)
     }
     if stored == 0, maximum > 1_024 {
-      // A deque keeps its last chunk.
+      // An empty deque keeps its last chunk, so replace the deques to free that memory.
       levels = Array(repeating: ChunkedDeque(), count: ReadyQueue.priorities)
       maximum = 0
     }
@@ -84,27 +83,27 @@ struct ReadyQueue: Sendable {
     stored = levels.reduce(0) { $0 + $1.count }
   }
 
-  /// The first item of a priority. `remove` removes stale items at the front, so it is always
-  /// ready.
+  /// Returns the first item of a priority. It is always ready, because `remove` drops stale items
+  /// from the front.
   func first(priority: UInt8) -> Item? { levels[Int(priority) - 1].first }
 
   /// The item that would start first.
   var first: Item? { levels.first { !$0.isEmpty }?.first }
 
-  /// How many items lie before `item`, stale ones included. O(log n).
+  /// Returns the number of items before `item`, including stale ones. Takes O(log n).
   func itemsBefore(_ item: Item, priority: UInt8) -> Int {
     let level = Int(priority) - 1
     let index = levels[level].lowerBound(where: { $0 < item })
     return index + (0..<level).reduce(0) { $0 + levels[$1].count }
   }
 
-  /// How many items an insertion has to move.
+  /// Returns the number of items that inserting `item` would move.
   func displaced(by item: Item, priority: UInt8) -> Int {
     let index = levels[Int(priority) - 1].lowerBound(where: { $0 < item })
     return min(index, levels[Int(priority) - 1].count - index)
   }
 
-  /// The next ready item of a priority at or after `offset`, which moves behind it.
+  /// Returns the next ready item of a priority at or after `offset`, and advances `offset` past it.
   func next(priority: UInt8, _ offset: inout Int, isReady: (Item) -> Bool) -> Item? {
     let level = Int(priority) - 1
     while offset < levels[level].count {

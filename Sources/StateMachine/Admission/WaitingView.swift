@@ -2,7 +2,8 @@ import Messages
 import Units
 
 extension Rendering {
-  /// Why an execution waits, for users. If nothing keeps it from starting, it waits for its turn.
+  /// Explains to users why an execution is waiting. If no rule keeps it from starting, it is
+  /// waiting for its turn.
   static func waiting(_ machine: StateMachine, _ slot: Int32) -> Waiting {
     let live = machine.executions[slot]
     if live.blocks.contains(.approval) { return waitingForApproval(machine, slot) }
@@ -23,43 +24,47 @@ extension Rendering {
       let backup = machine.heldSince.map { " of \($0)" } ?? ""
       return Waiting(
         reason: .held,
-        detail: "the cluster was restored from a backup\(backup) and is held: clusterctl release")
+        detail: "the cluster was restored from a backup\(backup) and is held: "
+          + "run 'clusterctl release' to let executions start")
     case .frozen:
       return machine.freeze(stopping: live.job, in: live.queue)?.waiting ?? Waiting(reason: .frozen)
     case .window: return machine.waitingForWindow(ofQueue: queue.name)
     case .queuePaused:
       let why = queue.note.isEmpty ? "" : ": \(queue.note)"
       return Waiting(
-        reason: .queuePaused, detail: "the queue '\(queue.name)' is paused\(why)", on: [queue.name],
+        reason: .queuePaused, detail: "queue '\(queue.name)' is paused\(why)", on: [queue.name],
         subject: .queue)
     case .jobDisabled:
       return Waiting(
-        reason: .jobDisabled, detail: "the job '\(job.name)' is disabled", on: [job.name],
+        reason: .jobDisabled, detail: "job '\(job.name)' is disabled", on: [job.name],
         subject: .job)
     case .jobOutOfService:
       let module = machine.moduleName(of: live.job)
       return Waiting(
         reason: .jobDisabled,
         detail: job.deletion == .moduleDisabled
-          ? "the module '\(module)' of the job '\(job.name)' is disabled"
-          : "the job '\(job.name)' is deleted, and this will be cancelled",
+          ? "job '\(job.name)' belongs to module '\(module)', which is disabled"
+          : "job '\(job.name)' has been deleted, so this execution will be cancelled",
         on: [job.name], subject: job.deletion == .moduleDisabled ? .module : .job)
     case .jobLimit:
+      let limit = Int(machine.jobs[version: job.current].definition.concurrency)
       return Waiting(
-        reason: .jobLimit, detail: "\(job.running) of '\(job.name)' run, as many as may at a time",
+        reason: .jobLimit, detail: atLimit("job '\(job.name)'", limit, running: job.running),
         on: [job.name], subject: .job)
     case .queueLimit:
       return Waiting(
         reason: .queueLimit,
-        detail: "\(queue.running) of the queue '\(queue.name)' run, as many as may at a time",
+        detail: atLimit("queue '\(queue.name)'", Int(queue.concurrency), running: queue.running),
         on: [queue.name], subject: .queue)
     case .noWorker:
       return Waiting(reason: .noWorker, detail: noWorker(machine, live, workers))
     case .workersBusy, .gate, nil:
       let behind = machine.jobs.readyBefore(live, at: slot)
       if behind > 0 {
+        let (noun, verb) = behind == 1 ? ("execution", "is") : ("executions", "are")
         return Waiting(
-          reason: .behind, detail: "\(behind) of '\(job.name)' are before it",
+          reason: .behind,
+          detail: "\(behind) \(noun) of job '\(job.name)' \(verb) ahead of this one",
           behind: UInt64(behind))
       }
       return Waiting(reason: .noCapacity, detail: noCapacity(machine, live, workers))
@@ -67,67 +72,91 @@ extension Rendering {
   }
 
   static func waiting(until time: Instant) -> Waiting {
-    Waiting(reason: .notBefore, detail: "not before \(time)", untilTime: time)
+    Waiting(reason: .notBefore, detail: "delayed until \(time)", untilTime: time)
   }
 
-  /// A worker with room would have taken the execution within this time.
+  /// More executions than the limit can be running after the limit has been lowered.
+  private static func atLimit(_ subject: String, _ limit: Int, running: Int) -> String {
+    running > limit
+      ? "\(subject) is over its concurrency limit (\(limit)), with \(running) executions running"
+      : "\(subject) is at its concurrency limit (\(limit))"
+  }
+
+  /// Lists up to three workers, as in `worker 'a'` or `workers 'a', 'b', 'c' and 2 more`.
+  /// - Precondition: `names` is not empty.
+  private static func workerList(_ names: [String]) -> String {
+    guard names.count > 1 else { return "worker \(names[0])" }
+    var shown = Array(names.prefix(3))
+    let last = names.count > 3 ? "\(names.count - 3) more" : shown.removeLast()
+    return "workers \(shown.joined(separator: ", ")) and \(last)"
+  }
+
+  /// A worker with free capacity normally takes an execution within this time.
   private static let usualStartDelay = TimeSpan.seconds(5)
 
   private static func noCapacity(
     _ machine: StateMachine, _ live: LiveExecution, _ workers: Admission.Workers
   ) -> String {
-    let count = workers.free.count + workers.busy.count
+    let busy = workers.busy.count
     if workers.free.isEmpty {
-      return count == 1
-        ? "one worker could run it, and is busy" : "\(count) workers could run it, and are busy"
+      return busy == 1
+        ? "the only worker that can run this execution is busy"
+        : "the \(busy) workers that can run this execution are all busy"
     }
-    // The cluster's time stands still while nothing is written, so the execution may have waited
-    // longer than it seems.
+    // The cluster's time does not advance while nothing is written, so the execution may have
+    // waited longer than it appears to have.
     guard machine.time - max(live.due, live.notBefore) > usualStartDelay else {
-      return "it starts as soon as a worker with room asks for work"
+      return "the execution will start as soon as a free worker requests work"
     }
-    let names = workers.free.prefix(3).map(\.name).joined(separator: ", ")
-    return "\(count) workers could run it; with room, and asking for no work: \(names)"
-      + "\(workers.free.count > 3 ? " and others" : "") (see 'clusterctl worker list' and their logs)"
+    let free = workerList(workers.free.map { "'\($0.name)'" })
+    let (has, verb, logs) =
+      workers.free.count == 1
+      ? ("has", "is", "the worker's log") : ("have", "are", "the workers' logs")
+    let others = busy == 1 ? "1 other worker is" : "\(busy) other workers are"
+    return "\(free) \(has) free capacity but \(verb) not requesting work"
+      + (busy == 0 ? "" : ", and \(others) busy") + ": check 'clusterctl worker list' and \(logs)"
   }
 
-  /// Explains what would have to change for a worker to run it.
+  /// Explains what has to change before a worker can run the execution.
   private static func noWorker(
     _ machine: StateMachine, _ live: LiveExecution, _ workers: Admission.Workers
   ) -> String {
     let draining = workers.draining
     if let first = draining.first {
       return draining.count == 1
-        ? "the worker '\(first.name)' could run it, and drains"
-        : "\(draining.count) workers could run it, and drain"
+        ? "the only worker that can run this execution, '\(first.name)', is draining"
+        : "the \(draining.count) workers that can run this execution are all draining"
     }
     if let first = workers.forbidden.first {
-      return
-        "the worker '\(first.name)' could run it, and no binding of \(first.principal) permits that"
+      return "worker '\(first.name)' could run this execution, "
+        + "but its principal '\(first.principal)' has no binding that permits it"
     }
     let kind = machine.jobs.kindName(live.version, live.queue, live.placement)
     if let unmet = unmet(kind, in: machine) {
       let current = machine.jobs[job: live.job].current
       guard machine.jobs.kindName(current, live.queue, live.placement) != kind else { return unmet }
-      return unmet + ". Its job has changed since: cancel this execution, and run the job again"
+      return unmet + ". The job has changed since this execution was created: "
+        + "cancel the execution and run the job again"
     }
     if machine.sessions.sessions.allSatisfy({ $0.silentSince != nil }) {
-      return "no worker is connected: start one with clusterd --workers 4, or clusterd worker"
+      return "no worker is connected: start one with 'clusterd worker', "
+        + "or start a node with 'clusterd --workers 4'"
     }
     let version = machine.jobs[version: machine.jobs.startingVersion(of: live.version)]
     let definition = version.definition
     if let runtime = version.runtime, !workers.unable.isEmpty {
-      let names = workers.unable.prefix(3).map {
-        $0.name + ($0.version.isEmpty ? "" : " (\($0.version))")
+      let names = workers.unable.map {
+        "'\($0.name)'" + ($0.version.isEmpty ? "" : " (\($0.version))")
       }
       return
-        "'\(definition.handler)' is a \(runtime.rawValue) function, and needs a worker of release "
-        + "0.3.0 or later with \(runtime.programs) in its handlers' PATH; without that: "
-        + names.joined(separator: ", ") + (workers.unable.count > 3 ? " and others" : "")
+        "handler '\(definition.handler)' is a \(runtime.rawValue) function and needs a worker of "
+        + "release 0.3.0 or later with \(runtime.programs) in its handlers' PATH; "
+        + "\(workerList(names)) \(names.count == 1 ? "does" : "do") not meet these requirements"
     }
     let queue = machine.queues[live.queue].name
-    let all = "no worker serves the queue '\(queue)' and runs '\(definition.handler)'"
-    return definition.module.isEmpty
-      ? all + ", which belongs to no module: a worker has to name it, or to have --handlers" : all
+    let all = "no worker both serves queue '\(queue)' and runs handler '\(definition.handler)'"
+    guard definition.module.isEmpty else { return all }
+    return all + ". The handler is not part of a module, "
+      + "so a worker must list it by name or be started with --handlers"
   }
 }

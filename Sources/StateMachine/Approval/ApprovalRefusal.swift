@@ -1,13 +1,14 @@
 import Messages
 import Units
 
-/// Why an execution cannot be approved or refused.
+/// The reason why an approval or rejection of an execution was refused.
 public struct ApprovalRefusal: Hashable, Sendable {
   public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
     case notWanted = 1
     case approved = 2
     case own = 3
-    /// Its own, because callers have no names.
+    /// Like `own`, but the requester and the approver count as the same only because both are
+    /// anonymous.
     case anonymous = 4
     case replaced = 5
     case expired = 6

@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// An execution takes its job's rule at its creation, so a change of the job releases nothing that waits.
+/// An execution copies its job's approval rule when it is created, so changing the job does not
+/// release executions that are already waiting.
 extension StateMachine {
   mutating func askForApproval(
     of live: inout LiveExecution, under rule: Approval, by requester: String,
@@ -17,11 +18,12 @@ extension StateMachine {
     live.blocks.insert(.approval)
     report(JobNotice(kind: .approvalWanted), live.job, live, ending: [], &output)
     notifyFlow(ofApproval: live, &output)
-    // Its listeners must not start in the middle of a creation.
+    // The event is deferred, because its listeners must not start while an execution is being
+    // created.
     noticeState.events.append(approvalEvent("execution.approval_wanted", live, by: requester))
   }
 
-  /// Notes a replaced payload, so that an approval of the earlier one is refused.
+  /// Records that the payload was replaced, so that an approval of the earlier payload is refused.
   func reviseApproval(of live: inout LiveExecution, by requester: String) {
     guard var state = live.options.approval else { return }
     state.revision += 1
@@ -70,7 +72,8 @@ extension StateMachine {
     return answer(output) { answered.encoded() }
   }
 
-  /// The execution that waits for a decision, and its approval as it would be afterwards.
+  /// Returns the slot of the execution that awaits a decision, and its approval state after the
+  /// decision.
   private func decide(
     _ decision: ApprovalState.Decision, _ text: String, _ note: String, _ command: Invocation
   ) throws(Refusal) -> (Int32, ApprovalState) {
@@ -83,7 +86,8 @@ extension StateMachine {
     guard state.decision == .waiting else {
       throw .approval(ApprovalRefusal(.approved, principal: state.by))
     }
-    // One entry ends only so many executions.
+    // An expired approval may still be waiting, because one entry ends only a limited number of
+    // executions.
     if let end = state.expireTime, end <= time { throw .approval(ApprovalRefusal(.expired)) }
     (state.decision, state.by, state.note, state.time) = (decision, command.principal, note, time)
     return (slot, state)
@@ -115,7 +119,8 @@ extension StateMachine {
     ])
   }
 
-  /// Only an admin weakens a job's approval. An operator could otherwise take it off for one run.
+  /// Only an admin may weaken a job's approval rule. Otherwise an operator could remove the rule
+  /// for a single run.
   func approvalItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
     guard let old, let before = RequestRules(old)?.approval else { return [] }
     if let after = RequestRules(new)?.approval, after.by == .admin || before.by != .admin,
@@ -134,7 +139,8 @@ extension LiveExecution {
 }
 
 extension FinishedExecution {
-  /// An execution that is cancelled before a decision has none.
+  /// Copies the approval from the live execution. An execution that is cancelled before a decision
+  /// keeps no approval.
   mutating func keepApproval(of live: LiveExecution) {
     guard var kept = live.options.approval else { return }
     if kept.decision == .waiting {
@@ -151,6 +157,7 @@ extension Rendering {
     let state = machine.executions[slot].options.approval.orEmpty
     let names = state.requesters.map { "'\($0)'" }.joined(separator: " and ")
     let others = state.notSelf && !names.isEmpty ? " other than \(names)" : ""
-    return Waiting(reason: .approval, detail: "an \(state.role.name)\(others) has to approve it")
+    return Waiting(
+      reason: .approval, detail: "the execution needs approval from an \(state.role.name)\(others)")
   }
 }

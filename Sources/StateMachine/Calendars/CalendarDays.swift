@@ -1,14 +1,14 @@
 public import Units
 
-/// The days of a calendar, read from lines such as `2027-12-24` and `12-24..01-02 Winter break`.
+/// The days of a calendar, parsed from lines such as `2027-12-24` and `12-24..01-02 Winter break`.
 public struct CalendarDays: Hashable, Sendable {
   private struct Entry: Hashable, Sendable {
-    /// As the digits of `YYYYMMDD`, with the year 0 for every year.
+    /// Days as numbers of the form `YYYYMMDD`. The year 0 means every year.
     var days: ClosedRange<Int64>
     var name: String
   }
 
-  /// Sorted, and without overlap.
+  /// Sorted and non-overlapping.
   private var entries: [Entry] = []
 
   static let maxCount = 2_000
@@ -42,7 +42,8 @@ public struct CalendarDays: Hashable, Sendable {
 
   public var isEmpty: Bool { entries.isEmpty }
 
-  /// Nil if the date is none of these days, and empty if it has no name.
+  /// Returns the name of the entry that contains the date. The result is empty if the entry has no
+  /// name, and nil if no entry contains the date.
   public func name(of date: CivilDate) -> String? {
     let day = Int64(date.month * 100 + date.day)
     return name(of: date.year * Self.year + day) ?? name(of: day)
@@ -63,7 +64,7 @@ public struct CalendarDays: Hashable, Sendable {
     }
     let (month, day) = (Int(number / 100 % 100), Int(number % 100))
     guard (1...12).contains(month), (1...31).contains(day) else { return nil }
-    // A leap year has every day that comes again.
+    // A recurring day is checked in a leap year, so that February 29 is valid.
     let date = CivilDate(year: text.count == 5 ? 2_000 : number / year, month: month, day: day)
     return date.year > 0 && CivilDate(daysSinceEpoch: date.daysSinceEpoch) == date ? number : nil
   }

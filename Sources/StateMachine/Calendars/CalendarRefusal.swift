@@ -3,9 +3,9 @@ import Units
 
 public struct CalendarRefusal: Hashable, Sendable {
   public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
-    /// `text` is the line.
+    /// `text` is the invalid line.
     case badDay = 1
-    /// `text` is a schedule that names the calendar.
+    /// `text` is a schedule that uses the calendar.
     case inUse = 2
     case shortWindow = 3
   }

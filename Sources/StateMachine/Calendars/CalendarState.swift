@@ -1,12 +1,12 @@
 public import Messages
 public import Units
 
-/// Days and windows that schedules share.
+/// A calendar: a set of days and windows that schedules share.
 public struct CalendarState: StoredResource, Hashable, Sendable {
   static let keyKind = Keys.Kind.calendar
   static let kind = Refusal.ResourceKind.calendar
   static let maxCount = 200
-  /// Of one schedule.
+  /// The maximum number of calendars that one schedule may use.
   static let maxNamed = 8
 
   public internal(set) var id = RecordID.none

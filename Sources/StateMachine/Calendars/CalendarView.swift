@@ -1,14 +1,14 @@
 public import Messages
 import Units
 
-/// Every viewer sees the calendars, because they are why its schedules do not fire.
+/// Every viewer may see all calendars, because they explain why the viewer's schedules do not fire.
 extension StateMachine {
   private static let maxSchedulesShown = 100
 
   func getCalendar(_ request: GetCalendarRequest, _ visibility: Visibility) -> QueryStep {
     do {
       var message = calendars[try calendars.find(request.calendar, field: "calendar")].message
-      message.schedules = places(naming: message.name)
+      message.schedules = scheduleIndexes(naming: message.name)
         .filter { !schedules[$0].isSuspended && visibility.shows(job: schedules[$0].job) }
         .prefix(StateMachine.maxSchedulesShown).map(scheduleKey)
       return .answer(message.encoded())
@@ -34,7 +34,7 @@ extension StateMachine {
       ListCalendarsResponse(calendars: selected.messages, nextPageToken: selected.token).encoded())
   }
 
-  /// Gives a schedule that is only previewed the exclusions and calendars of its message.
+  /// Applies the exclusions and calendars in `message` to a schedule that is only being previewed.
   public func excluding(_ message: Schedule, from schedule: ScheduleState)
     -> Result<ScheduleState, Refusal>
   {

@@ -59,10 +59,10 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let index = try calendars.find(
       request.calendar, field: "calendar", expecting: request.expectedVersion)
-    // Nobody can change a suspended schedule, so one that its manifest has dropped must not hold
-    // the calendar for ever.
+    // A suspended schedule cannot be changed, so one that was removed from its manifest must not
+    // block the calendar's deletion forever.
     let name = calendars[index].name
-    let user = places(naming: name).first { position in
+    let user = scheduleIndexes(naming: name).first { position in
       jobs.slot(of: schedules[position].job).map { jobs[job: $0].deletion != .omitted } ?? false
     }
     if let user { throw .calendar(CalendarRefusal(.inUse, scheduleKey(user), field: "calendar")) }
@@ -84,7 +84,7 @@ extension StateMachine {
     return merged
   }
 
-  /// For the audit event of a request that may give an id.
+  /// Resolves an id in the request to the calendar's name, for the audit event.
   func scope(calendar text: String) -> CommandScope {
     .cluster(
       calendars.index(nameOrID: text).map { calendars[$0].name }
@@ -103,15 +103,16 @@ extension StateMachine {
     schedule.options.calendars.compactMap { calendars.index(named: $0) }.map { calendars[$0] }
   }
 
-  func places(naming calendar: String) -> [Int] {
+  func scheduleIndexes(naming calendar: String) -> [Int] {
     schedules.schedules.indices.filter {
       schedules[$0].storedOptions?.value.calendars.contains(calendar) == true
     }
   }
 
-  /// The new version of each schedule voids what the leader has computed with the old calendar.
+  /// Updates the schedules that use a calendar. Increasing each schedule's version invalidates the
+  /// times that the leader computed with the old calendar.
   private mutating func relink(_ name: String, changesTimes: Bool, _ output: inout ApplyOutput) {
-    for (count, index) in places(naming: name).enumerated() {
+    for (count, index) in scheduleIndexes(naming: name).enumerated() {
       if count % 1_024 == 1_023 { output.onProgress?() }
       let linked = calendars(of: schedules[index])
       schedules[index].calendars = linked

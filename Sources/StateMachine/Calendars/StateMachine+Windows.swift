@@ -1,9 +1,9 @@
 public import Messages
 public import Units
 
-/// Closes queues for their windows: see `WindowPlan`.
+/// Closes queues during their exclusion windows. See `WindowPlan`.
 extension StateMachine {
-  /// The queues that are closed until the leader proposes their next plan.
+  /// Returns the queues that stay closed until the leader proposes their next plan.
   public func queuesToPlan(at now: Instant, limit: Int)
     -> [(name: String, number: UInt64, windows: [ExclusionWindow])]
   {
@@ -27,7 +27,8 @@ extension StateMachine {
     return .success([])
   }
 
-  /// For a change of the queue's windows. One of them may have begun, so it closes at once.
+  /// Called when a queue's windows change. One of the new windows may already have begun, so the
+  /// queue closes immediately.
   mutating func dropWindowPlan(of slot: Int32, _ output: inout ApplyOutput) {
     store(queues[slot].windows.isEmpty ? nil : WindowPlan(), of: slot, &output)
   }
@@ -38,7 +39,8 @@ extension StateMachine {
     }
   }
 
-  /// Closes all of them in this entry, since a grant may follow.
+  /// Closes every queue whose window has begun. This is not split across entries, because a grant
+  /// may follow in the same entry.
   mutating func beginWindows() {
     while let (start, name) = windows.starts.firstDue(at: time) {
       windows.starts.remove(start, name)
@@ -80,7 +82,7 @@ extension StateMachine {
   func waitingForWindow(ofQueue name: String) -> Waiting {
     let (end, note) = (nextWindow(ofQueue: name)?.endTime, windows.plans[name]?.note ?? "")
     let detail =
-      "the queue '\(name)' is closed by a window" + (end.map { " until \($0)" } ?? "")
+      "queue '\(name)' is closed by an exclusion window" + (end.map { " until \($0)" } ?? "")
       + (note.isEmpty ? "" : ": \(note)")
     return Waiting(reason: .window, detail: detail, on: [name], untilTime: end, subject: .queue)
   }

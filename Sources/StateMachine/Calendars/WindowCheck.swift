@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The bounds of exclusion windows. `Services` checks their expressions and zones.
+/// Checks the limits on exclusion windows. `Services` checks their cron expressions and time zones.
 public enum WindowCheck {
   public static let maxCount = 16
   private static let maxDuration = TimeSpan.hours(24 * 366)
@@ -9,10 +9,13 @@ public enum WindowCheck {
 
   static let manifestKeys = [
     ManifestKey(
-      "cron", .text(maximum: ScheduleValidation.maxExpressionBytes), "", "when it begins"),
-    ManifestKey("span", .duration(maximum: maxDuration), "", "how long it lasts"),
-    ManifestKey("timezone", .text(maximum: 255), "the schedule's", "in which `cron` is read"),
-    ManifestKey("note", .text(maximum: maxNoteBytes), "none", "for people"),
+      "cron", .text(maximum: ScheduleValidation.maxExpressionBytes), "",
+      "The cron expression for the start of the window."),
+    ManifestKey("span", .duration(maximum: maxDuration), "", "The duration of the window."),
+    ManifestKey(
+      "timezone", .text(maximum: 255), "the schedule's time zone",
+      "The time zone in which `cron` is evaluated."),
+    ManifestKey("note", .text(maximum: maxNoteBytes), "none", "A note that explains the window."),
   ]
 
   static func check(_ windows: [ExclusionWindow], _ field: String) throws(Refusal) {
@@ -26,8 +29,8 @@ public enum WindowCheck {
       try Bounds.check(text: window.cron, path + "cron", ScheduleValidation.maxExpressionBytes)
       try Bounds.check(text: window.zone, path + "zone", 255)
       try Bounds.check(text: window.note, path + "note", maxNoteBytes)
-      guard let span = try Bounds.check(span: window.span, path + "span", maxDuration),
-        span >= .seconds(1)
+      guard let duration = try Bounds.check(span: window.span, path + "span", maxDuration),
+        duration >= .seconds(1)
       else { throw .calendar(CalendarRefusal(.shortWindow, field: path + "span")) }
     }
   }

@@ -1,11 +1,12 @@
 public import Units
 
-/// The present window of a queue, or else its next one, as the leader has computed it.
+/// A queue's current or next exclusion window, as computed by the leader.
 ///
-/// The queue is closed from `start` until another plan replaces this one. So an outage or a new
-/// leader can open it late, but never inside a later window.
+/// The queue is closed from `start` until another plan replaces this one. An outage or a change of
+/// leader can therefore make the queue open late, but never during a later window.
 public struct WindowPlan: Hashable, Sendable {
-  /// Both are the epoch until the leader has computed them, and `distantFuture` if no window comes.
+  /// `start` and `end` are the epoch until the leader has computed them, and `distantFuture` if
+  /// there is no further window.
   public var start = Instant.epoch
   public var end = Instant.epoch
   public var note = ""
@@ -25,7 +26,8 @@ public struct WindowPlan: Hashable, Sendable {
   }
 }
 
-/// Replaces the plan of a queue. It is void if the queue or the zone data has changed.
+/// Replaces the window plan of a queue. The command is ignored if the queue or the time zone data
+/// has changed since the plan was computed.
 public struct PlanWindowCommand: Hashable, Sendable {
   let queue: String
   let number: UInt64
@@ -46,7 +48,7 @@ public struct PlanWindowCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid encoding of this command.
   init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
@@ -59,7 +61,7 @@ public struct PlanWindowCommand: Hashable, Sendable {
 /// The plans of the queues that have windows.
 struct WindowTable: Sendable {
   private(set) var plans: [String: WindowPlan] = [:]
-  /// Of the queues that are still open.
+  /// The start times of the next windows of the queues that are still open.
   var starts = TimeList<String>()
   private(set) var ends = TimeList<String>()
 

@@ -3,12 +3,12 @@ import Units
 
 extension Deduplication {
   static let maxWindow = TimeSpan.hours(24 * 31)
-  /// Of a job whose rule has no pointer.
+  /// The key that all executions share if the job's rule has no key pointer.
   static let sharedKey = "*"
 
   var hasWindow: Bool { conflict == .throttle || conflict == .debounce }
 
-  /// A request's rule, with the job's values for what it leaves out.
+  /// Returns a request's rule, with the job's values filled in for the fields that it omits.
   func over(_ job: Deduplication?) -> Deduplication {
     guard let job else { return self }
     var rule = self
@@ -38,7 +38,8 @@ extension StateMachine {
     jobs[version: jobs[job: job].current].definition.policy.requests?.value
   }
 
-  /// Refuses a request's rule that its job does not complete.
+  /// Refuses a request's rule if it is invalid or incomplete even when combined with the job's
+  /// rule.
   func checkDedupRule(of new: NewExecution, _ path: String) throws(Refusal) {
     guard version >= .v9, let own = new.options.deduplication else { return }
     let ofJob = requestRules(of: new.job)?.deduplication
@@ -49,17 +50,18 @@ extension StateMachine {
         throw .exclusive("\(path)deduplication.key_pointer", other: "dedup_key")
       }
     } else if new.dedupKey.isEmpty, ofJob == nil {
-      // Earlier releases accept these without a key.
+      // Earlier releases accept these conflict policies without a key.
       guard [.unspecified, .keep, .refuse].contains(own.conflict) else {
         throw .required("\(path)dedup_key")
       }
     }
   }
 
-  /// Gives a new execution its key, and the delay of a debounce.
-  /// - Returns: the rule in force; nil if it has no key.
+  /// Sets a new execution's deduplication key, and its delay if it is debounced.
+  /// - Returns: The effective rule, or nil if the execution has no key.
   func resolveDedupKey(of new: inout NewExecution) -> Deduplication? {
-    // A child could meet the key of another parent's child.
+    // Children are not deduplicated, because a child's key could collide with that of another
+    // parent's child.
     if new.options.isChild { return nil }
     let ofJob = requestRules(of: new.job)?.deduplication
     let rule = (new.options.deduplication ?? Deduplication()).over(ofJob)
@@ -73,7 +75,8 @@ extension StateMachine {
 }
 
 extension NewExecution {
-  /// Empty if the payload lacks the key, so that unrelated work is never dropped.
+  /// Returns the deduplication key. It is empty if the payload lacks the key, so that unrelated
+  /// work is never dropped.
   func key(under rule: Deduplication, isShared: Bool) -> String {
     guard !rule.keyPointer.isEmpty else { return isShared ? Deduplication.sharedKey : "" }
     guard contentType.isEmpty || contentType == "application/json" else { return "" }

@@ -1,8 +1,9 @@
 import Messages
 import Units
 
-/// Of the executions with one key, the lowest id holds it, and the others are BLOCKED. So the order
-/// follows from the live records and the pending batches, and has no record of its own.
+/// Among the executions with the same deduplication key, the one with the lowest id holds the key,
+/// and the others are BLOCKED. The order therefore follows from the live records and the pending
+/// batches, and needs no record of its own.
 extension StateMachine {
   /// Returns whether the execution holds the key. A repeated claim changes nothing.
   @discardableResult
@@ -35,7 +36,8 @@ extension StateMachine {
     throttles.memoryLines + successors.map { "successors \($0.key) \(Array($0.value))" }.sorted()
   }
 
-  /// What deduplication and approval must never allow. O(live executions); for tests.
+  /// The violated invariants of deduplication and approval. Takes O(live executions), and is meant
+  /// for tests.
   package var requestViolations: [String] {
     var found: [String] = []
     var holders: Set<Hash128> = []
@@ -45,7 +47,7 @@ extension StateMachine {
       let isUnapproved = live.options.approval.map { $0.decision != .approved } ?? false
       if isUnapproved, hasStarted { found.append("\(live.id) has started without approval") }
       if isUnapproved != live.blocks.contains(.approval) {
-        found.append("the block of \(live.id) contradicts its approval")
+        found.append("\(live.id) has an approval block that contradicts its approval state")
       }
       if live.blocks.contains(.predecessor) {
         let holder = dedup[live.dedup] ?? live.id
@@ -58,7 +60,11 @@ extension StateMachine {
       } else if live.dedup != .zero,
         !holders.insert(live.dedup).inserted || dedup[live.dedup] != live.id
       {
-        found.append("\(live.id) may run beside another execution with its dedup key")
+        found.append(
+          """
+          \(live.id) may run concurrently with another execution that has the same \
+          deduplication key
+          """)
       }
     }
     return found
@@ -69,7 +75,8 @@ extension Rendering {
   static func waitingForPredecessor(_ machine: StateMachine, _ slot: Int32) -> Waiting {
     let holder = text(machine.dedup[machine.executions[slot].dedup] ?? .none)
     return Waiting(
-      reason: .predecessor, detail: "the execution \(holder) has its dedup key, and has not ended",
+      reason: .predecessor,
+      detail: "execution \(holder) holds the same deduplication key and has not ended yet",
       on: [holder])
   }
 }

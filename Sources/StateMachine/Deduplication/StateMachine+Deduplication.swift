@@ -1,22 +1,23 @@
 import Messages
 import Units
 
-/// What becomes of a request for an execution.
+/// The result of deduplicating a request for an execution.
 struct DedupDecision {
-  /// How far the newest execution with the key has come.
+  /// The progress of the newest execution with the same key.
   enum Stage {
     case replaceable
-    /// It has not started, but its payload belongs to a due time, a requeue, children or a pending batch.
+    /// The execution has not started, but its payload cannot be replaced, because it belongs to a
+    /// scheduled run, a requeue, a parent with children or a pending batch.
     case fixed
-    /// Or approved.
+    /// The execution has started or has been approved.
     case started
   }
 
   var disposition = EnqueueResponse.Disposition.created
-  /// The execution whose key the request has met.
+  /// The existing execution that has the same key as the request.
   var other = RecordID.none
   var isRefused = false
-  /// Of the throttle that its creation begins.
+  /// The length of the throttle window that the new execution opens.
   var window = TimeSpan.zero
 
   var creates: Bool { disposition == .created || disposition == .after }
@@ -27,7 +28,7 @@ struct DedupDecision {
   ) -> EnqueueResponse.Disposition {
     guard conflict == .replace || conflict == .after || conflict == .debounce else { return .kept }
     if stage == .started { return conflict == .replace ? .kept : .after }
-    // Due times must not pile up behind an execution that waits.
+    // Scheduled runs must not pile up behind a waiting execution.
     if new.schedule != .none { return .kept }
     if stage == .fixed || new.hasChildren { return .after }
     return conflict == .debounce ? .debounced : .replaced
@@ -39,7 +40,7 @@ extension NewExecution {
 }
 
 extension StateMachine {
-  /// Gives `new` its key and decides about it. The state does not change.
+  /// Sets the key of `new` and decides what to do with it, without changing the state.
   @inline(__always)
   func deduplicate(_ new: inout NewExecution) -> DedupDecision {
     guard !new.dedupKey.isEmpty || !new.options.isEmpty || hasRequestRules(new.job),
@@ -73,7 +74,7 @@ extension StateMachine {
     return isFixed ? .fixed : .replaceable
   }
 
-  /// Returns the execution that stands for `new`.
+  /// Carries out a decision, and returns the id of the execution that represents `new`.
   @inline(__always)
   mutating func carryOut(
     _ decision: DedupDecision, for new: consuming NewExecution, _ output: inout ApplyOutput
@@ -89,8 +90,9 @@ extension StateMachine {
     return id
   }
 
-  /// Apply cannot read the record of the creation, so it writes a new one. What is not in memory, such as
-  /// the labels and the creator, comes from `new`.
+  /// Replaces the payload of a waiting execution. Apply cannot read the creation record, so it
+  /// writes a new one. Fields that are not in memory, such as the labels and the creator, come from
+  /// `new`.
   mutating func replacePayload(
     as decision: DedupDecision, by new: NewExecution, _ output: inout ApplyOutput
   ) {
@@ -122,7 +124,8 @@ extension StateMachine {
     output.put(Keys.key(.creation, jobs[job: live.job].id.rawValue, id.rawValue), record.bytes)
   }
 
-  /// Leaves indexes and timers alone where it can: each replacement would add another valid timer.
+  /// Stores the replaced execution. Avoids touching indexes and timers where possible, because each
+  /// replacement would otherwise add another valid timer.
   private mutating func store(
     replaced live: LiveExecution, at slot: Int32, _ output: inout ApplyOutput
   ) {
@@ -130,7 +133,8 @@ extension StateMachine {
     (executions[slot].footprint, executions[slot].labelHashes) = (live.footprint, live.labelHashes)
     executions.refreshLabels(of: slot)
     if (live.due, live.notBefore, live.startBy) == (before.due, before.notBefore, before.startBy),
-      // Keys that are equal as strings can differ in their bytes, and so in their gates.
+      // Compare gates instead of keys, because keys that are equal as strings can have different
+      // bytes, and therefore different gates.
       keyGates(of: live).map(\.id) == keyGates(of: before).map(\.id)
     {
       executions[slot].options = live.options
@@ -148,7 +152,8 @@ extension StateMachine {
     if live.approvalEnd != before.approvalEnd { setApprovalTimer(slot) }
   }
 
-  /// Its deadlines move with it, or a long burst would expire it.
+  /// Postpones a debounced execution together with its deadlines. Otherwise a long burst of
+  /// requests would make it expire.
   private func postpone(_ live: inout LiveExecution, for new: inout NewExecution) {
     let due = new.notBefore ?? time
     if let end = live.options.approval?.expireTime {

@@ -1,8 +1,9 @@
 import Units
 
-/// The keys for which nothing is created until a time. A window outlasts the execution that began it.
+/// The throttle windows: keys for which no execution is created until a given time. A window can
+/// outlast the execution that opened it.
 struct ThrottleWindows: Sendable {
-  /// At this number, the window that would end first ends early.
+  /// The maximum number of windows. At this limit, the window that would end first is ended early.
   static let maxCount = 1_000_000
   private static let removedPerEntry = 1_000
 
@@ -10,7 +11,7 @@ struct ThrottleWindows: Sendable {
   private var keys = PartitionedDictionary<RecordID, Hash128>()
   private var ends = TimerHeap()
 
-  /// The execution that began the key's window, while that is open.
+  /// Returns the execution that opened the key's window, or nil if no window is open.
   func opener(of key: Hash128, at time: Instant) -> RecordID? {
     newest[key].flatMap { $0.when > time ? $0.id : nil }
   }
