@@ -1,7 +1,7 @@
 import Units
 
-/// A change of the access table, made on a copy. It takes effect as a whole or not at all, so that
-/// one place can check that it leaves an admin.
+/// A change to the access table, made on a copy. It takes effect entirely or not at all, so that
+/// `commit` alone can check that an admin remains.
 struct AccessChange {
   private(set) var table: AccessTable
   fileprivate var writes: [Change] = []
@@ -20,7 +20,8 @@ struct AccessChange {
     write(.token, token.id, nil)
   }
 
-  /// Lets the sign-ins of a token, and what can still be made with them, end by `end`.
+  /// Makes a token's sign-ins, and any sign-ins later created from them, expire no later than
+  /// `end`.
   mutating func endSignIns(of parent: RecordID, by end: Instant) {
     for var token in table.signIns(of: parent) where (token.signIn?.limit ?? .epoch) > end {
       token.signIn?.limit = end
@@ -46,7 +47,8 @@ struct AccessChange {
 }
 
 extension StateMachine {
-  /// A change must not leave admins less time than this, which is too short to notice a warning.
+  /// A change must leave an admin token that is valid for at least this long. A shorter time would
+  /// not be enough to notice the expiry warning.
   private static let minAdminTerm = TimeSpan.hours(1)
 
   mutating func commit(_ change: AccessChange, _ output: inout ApplyOutput) throws(Refusal) {

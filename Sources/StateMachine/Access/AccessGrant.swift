@@ -1,22 +1,23 @@
 public import Messages
 
-/// What bindings can tell a record by. An attribute that the record lacks is empty.
+/// The attributes of a record that bindings match against. An attribute that the record lacks is
+/// empty.
 public struct AccessTarget: Hashable, Sendable {
   var module = ""
   var queue = ""
   var name = ""
 
-  /// What belongs to no module, queue or name. No narrowed binding covers it.
+  /// The target of records that belong to no module, queue or name. No narrowed binding covers it.
   static let cluster = AccessTarget()
 }
 
-/// What one binding permits: a role over the records that match each list that is not empty.
+/// The permission that one binding gives: a role over the records that match every non-empty list.
 public struct AccessGrant: Hashable, Sendable {
   public internal(set) var binding = ""
   public internal(set) var role: Access.Role
   public internal(set) var modules: [String] = []
   public internal(set) var queues: [String] = []
-  /// Patterns in which `*` stands for any text.
+  /// Name patterns, in which `*` matches any text.
   public internal(set) var names: [String] = []
 
   public var isNarrowed: Bool { !(modules.isEmpty && queues.isEmpty && names.isEmpty) }
@@ -29,7 +30,7 @@ public struct AccessGrant: Hashable, Sendable {
       || !target.name.isEmpty && names.contains { AccessGrant.matches($0, target.name) }
   }
 
-  /// Only the last `*` is ever tried again, so no pattern takes exponential time.
+  /// Backtracks only to the last `*`, so no pattern takes exponential time.
   static func matches(_ pattern: String, _ name: String) -> Bool {
     let star = UInt8(ascii: "*")
     var (pattern, name) = (pattern.utf8[...], name.utf8[...])

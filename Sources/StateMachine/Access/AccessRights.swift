@@ -1,26 +1,27 @@
 public import Messages
 
-/// All that a principal may do: whatever one of its grants permits.
+/// The rights of a principal: the union of its grants.
 public struct AccessRights: Hashable, Sendable {
   public internal(set) var grants: [AccessGrant] = []
 
-  /// Of everybody while access control is off.
+  /// The rights of every caller while access control is off.
   public static let all = AccessRights(grants: [AccessGrant(role: .admin)])
   public static let nothing = AccessRights()
-  /// Of a node's own worker.
+  /// The rights of a node's built-in worker.
   static let node = AccessRights(grants: [AccessGrant(role: .worker)])
-  /// Only calls of hooks are made under such a principal, and each is checked against its route.
+  /// The rights of a hook's signer. This principal only calls hooks, and each call is checked
+  /// against its route.
   static let signer = AccessRights(grants: [AccessGrant(role: .publisher)])
 
-  /// Whether it has the role over some records.
+  /// Whether any grant gives the role, even if only over some records.
   public func has(_ role: Access.Role) -> Bool { grants.contains { $0.role.covers(role) } }
 
-  /// Whether it has the role over all records, and over the cluster itself.
+  /// Whether a grant gives the role over all records and over the cluster itself.
   public func hasEverywhere(_ role: Access.Role) -> Bool {
     grants.contains { $0.role.covers(role) && !$0.isNarrowed }
   }
 
-  /// The first grant that gives the role over a record.
+  /// Returns the first grant that gives the role over a record.
   func grant(_ role: Access.Role, over target: AccessTarget) -> AccessGrant? {
     grants.first { $0.role.covers(role) && $0.covers(target) }
   }
@@ -29,34 +30,35 @@ public struct AccessRights: Hashable, Sendable {
     grant(role, over: target) != nil
   }
 
-  /// Whether its workers may get such executions.
+  /// Whether the principal's workers may run executions with this queue, module and handler.
   func serves(queue: String, module: String, handler: String) -> Bool {
     grants.contains { grant in
-      // The patterns of an admin are about jobs, and say nothing about handlers.
+      // An admin's patterns match job names, so they must not be applied to handler names.
       let name = grant.role == .worker ? handler : ""
       return grant.role.covers(.worker)
         && grant.covers(AccessTarget(module: module, queue: queue, name: name))
     }
   }
 
-  /// The first grant under which its workers may get anything from a queue.
+  /// Returns the first grant that lets the principal's workers run anything from a queue.
   func grant(serving queue: String) -> AccessGrant? {
     grants.first { $0.role.covers(.worker) && ($0.queues.isEmpty || $0.queues.contains(queue)) }
   }
 }
 
-/// Principals that need no binding. Names that users choose have no colon.
+/// Principals that need no binding. User-chosen names cannot contain a colon, so they never collide
+/// with the prefixed names.
 public enum BuiltInPrincipal {
-  /// Whoever has shown no valid credentials.
+  /// A caller that has presented no valid credentials.
   public static let anonymous = "anonymous"
   static let nodePrefix = "node:"
   static let ownerPrefix = "owner:"
   static let signerPrefix = "signer:"
 
-  /// A node's own worker.
+  /// The principal of a node's built-in worker.
   public static func node(_ name: String) -> String { nodePrefix + name }
-  /// Whoever can write to a node's data directory.
+  /// The principal of anyone who can write to a node's data directory.
   public static func owner(_ node: String) -> String { ownerPrefix + node }
-  /// Whoever has signed the call of a hook with this secret.
+  /// The principal of anyone who has signed a hook call with this secret.
   public static func signer(_ secret: String) -> String { signerPrefix + secret }
 }

@@ -1,22 +1,23 @@
 public import Messages
 public import Units
 
-/// Whether access control is on, who can prove to be whom, and what each may do.
+/// The state of access control: whether it is on, which credentials authenticate which principals,
+/// and what each principal may do.
 public struct AccessTable: Sendable {
 
   public internal(set) var isOn = false
-  /// Grows with each change, so that a node notices one with a single comparison.
+  /// Increases with each change, so that a node can detect changes with a single comparison.
   public internal(set) var revision: UInt64 = 0
-  /// Both sorted by id.
+  /// `tokens` and `bindings` are both sorted by id.
   private(set) var tokens: [TokenRecord] = []
   private(set) var bindings: [BindingRecord] = []
-  /// How many of `tokens` are sign-ins, and a time before which none of these ends.
+  /// The number of sign-ins in `tokens`, and a lower bound on their expiry times.
   private(set) var signIns = 0
   private(set) var firstSignInEnd = Instant.distantFuture
   private var tokenIDs: [Credential: RecordID] = [:]
   private var accounts: [String: Account] = [:]
 
-  /// The bindings of one principal, by id.
+  /// The bindings of one principal, sorted by id.
   private struct Account: Sendable {
     var bindings: [BindingRecord] = [] {
       didSet { rights = AccessRights(grants: bindings.map(\.grant)) }
@@ -28,7 +29,7 @@ public struct AccessTable: Sendable {
 
   // MARK: Principals
 
-  /// What a principal may do while access control is on.
+  /// Returns the rights that a principal has while access control is on.
   public func grantedRights(of principal: String) -> AccessRights {
     if let rights = accounts[principal]?.rights { return rights }
     if principal.hasPrefix(BuiltInPrincipal.nodePrefix) { return .node }
@@ -36,7 +37,8 @@ public struct AccessTable: Sendable {
     return principal.hasPrefix(BuiltInPrincipal.ownerPrefix) ? .all : .nothing
   }
 
-  /// What a principal may do at present.
+  /// Returns a principal's current rights. While access control is off, every principal has all
+  /// rights.
   @inline(__always)
   public func rights(of principal: String) -> AccessRights {
     isOn ? grantedRights(of: principal) : .all
@@ -56,13 +58,14 @@ public struct AccessTable: Sendable {
 
   public typealias Holder = (principal: String, end: Instant, ticket: Ticket?)
 
-  /// Whom a credential proves, and until when.
+  /// Returns the principal that a credential authenticates, and when the credential expires.
   public func holder(of credential: Credential) -> Holder? {
     token(credential).map { ($0.principal, $0.end(of: credential), $0.ticket(credential)) }
   }
 
-  /// When the last token of an admin of everything ends; the epoch if there is none. Certificates do
-  /// not count, because the cluster does not know when they end, and neither do sign-ins.
+  /// When the last token of an unrestricted admin expires, or the epoch if there is no such token.
+  /// Certificates do not count, because the cluster does not know when they expire. Sign-ins do not
+  /// count either.
   public var adminsEnd: Instant {
     var end = Instant.epoch
     for token in tokens where token.end > end && token.secretHash != nil && token.signIn == nil {
@@ -107,7 +110,7 @@ public struct AccessTable: Sendable {
     firstSignInEnd = tokens.filter { $0.signIn != nil }.map(\.end).min() ?? .distantFuture
   }
 
-  /// - Precondition: a binding keeps its principal.
+  /// - Precondition: An existing binding does not change its principal.
   mutating func put(_ binding: BindingRecord) {
     func put(into sorted: inout [BindingRecord]) {
       let index = sorted.lowerBound(where: { $0.id < binding.id })
@@ -127,7 +130,7 @@ public struct AccessTable: Sendable {
     if bindings(of: binding.principal).isEmpty { accounts[binding.principal] = nil }
   }
 
-  /// The record `Keys.Kind.access`.
+  /// Encodes the `Keys.Kind.access` record.
   func encodedSwitch() -> Bytes {
     var record = RecordWriter(capacity: 12)
     record.byte(1)

@@ -1,13 +1,13 @@
 import Messages
 import Units
 
-/// Reads tokens and bindings from requests, and checks all that needs no state.
+/// Reads tokens and bindings from requests, and makes all checks that do not depend on the state.
 enum AccessValidation {
   static let defaultLifetime = TimeSpan.hours(24 * 90)
   static let maxLifetime = TimeSpan.hours(24 * 3_660)
-  /// Of modules, queues or patterns in one binding.
+  /// The maximum number of modules, of queues and of patterns in one binding.
   static let maxItems = 64
-  /// Leaves room for the role in the default name of a binding.
+  /// Short enough that the default name of a binding, which appends the role, is still valid.
   private static let maxPrincipal = 100
   private static let byteRates: ClosedRange<UInt64> = 1_024...(1 << 40)
 
@@ -26,7 +26,7 @@ enum AccessValidation {
     return hash
   }
 
-  /// Nil for the default.
+  /// Returns nil if the default lifetime applies.
   static func lifetime(_ duration: TimeSpan?) throws(Refusal) -> TimeSpan? {
     try Bounds.check(span: duration == .zero ? nil : duration, "lifetime", maxLifetime)
   }
@@ -67,7 +67,8 @@ enum AccessValidation {
       guard list.count <= maxItems else {
         throw .tooMany(field, count: list.count, maximum: maxItems)
       }
-      // No event has a queue, and only that of a route has a module: the binding would permit nothing.
+      // Events have no queue, and only a route's event has a module, so such a binding would permit
+      // nothing.
       let fitsEvents =
         field == "binding.names" || field == "binding.modules" && version >= .v9
       if message.role == .publisher, !fitsEvents, !list.isEmpty {
@@ -106,6 +107,7 @@ enum AccessValidation {
 }
 
 extension Credential {
-  /// In bytes. A node adds the subject to the headers of each call that it forwards.
+  /// The maximum length of a certificate subject, in bytes. A node adds the subject to the headers
+  /// of each call that it forwards.
   public static let maxSubject = 1_024
 }

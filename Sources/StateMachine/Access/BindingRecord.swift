@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What a principal may use at each node. Zero sets no limit.
+/// The limits on a principal's use of each node. Zero means no limit.
 public struct QuotaLimits: Hashable, Sendable {
   public var callsPerSecond: UInt64 = 0
   public var streams: UInt64 = 0
@@ -19,7 +19,7 @@ public struct QuotaLimits: Hashable, Sendable {
   }
 }
 
-/// A role of a principal, as stored.
+/// A stored binding, which gives a role to a principal.
 struct BindingRecord: Hashable, Sendable {
   var id = RecordID.none
   var principal: String

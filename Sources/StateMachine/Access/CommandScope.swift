@@ -1,22 +1,23 @@
 import Messages
 import Units
 
-/// The records that a command touches, as they are before it and as they would be after it.
-/// Permission is checked for each, and the audit event names them.
+/// The records that a command touches, both as they are before it and as they would be after it.
+/// Permission is checked for each record, and the audit event names them.
 struct CommandScope {
   struct Item {
     var kind: Refusal.ResourceKind
-    /// As the request has it.
+    /// The name as given in the request.
     var name: String
     var target: AccessTarget
-    /// Whether the request takes it to exist. Who may not see it is then told that it does not.
+    /// Whether the request expects the record to exist. If so, a caller that may not see the record
+    /// gets "not found" instead of "permission denied".
     var isLookedUp = true
-    /// If it needs another role than the command.
+    /// The role needed for this item, if it differs from the command's role.
     var role: Access.Role?
   }
 
   var items: [Item]
-  /// For the audit event; nil if the command gets none.
+  /// The subject of the audit event, or nil if the command is not audited.
   var subject: String?
 
   init(_ items: [Item], subject: String?) {
@@ -24,7 +25,7 @@ struct CommandScope {
     self.subject = subject
   }
 
-  /// The subject is the names of the first items.
+  /// Uses the names of the first three items as the subject.
   init(_ items: [Item]) {
     var names: [String] = []
     for item in items where names.count <= 3 {
@@ -34,10 +35,10 @@ struct CommandScope {
     self.init(items, subject: names.count == 1 ? names[0] : names.joined(separator: ", "))
   }
 
-  /// With further items, which the subject does not name.
+  /// Returns the scope with additional items, which the subject does not name.
   func adding(_ more: [Item]) -> CommandScope { CommandScope(items + more, subject: subject) }
 
-  /// Of a command that no narrowed binding permits.
+  /// The scope of a cluster-wide command, which no narrowed binding permits.
   static func cluster(_ subject: String = "") -> CommandScope {
     CommandScope(
       [Item(kind: .settings, name: "", target: .cluster, isLookedUp: false)], subject: subject)

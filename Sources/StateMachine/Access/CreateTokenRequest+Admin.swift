@@ -2,7 +2,8 @@ public import Messages
 public import Units
 
 extension CreateTokenRequest {
-  /// Makes a principal, by default `admin`, an admin of everything, with a token for a year.
+  /// Returns a request that makes a principal (by default `admin`) an unrestricted admin. By
+  /// default, the token is valid for a year.
   public static func admin(
     _ principal: String = "", hash: Bytes, lifetime: TimeSpan? = nil
   ) -> CreateTokenRequest {

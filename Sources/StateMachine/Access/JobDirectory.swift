@@ -1,7 +1,7 @@
 import Units
 
-/// What bindings know of each job. A query takes it to other threads: unlike `JobTable` it changes
-/// only with definitions, so sharing it rarely costs a copy.
+/// The access target of each job. Queries take the directory to other threads. Unlike `JobTable`,
+/// it changes only when a definition does, so sharing it rarely causes a copy.
 struct JobDirectory: Sendable {
   private var targets: [RecordID: AccessTarget] = [:]
   private var ids: [String: RecordID] = [:]
@@ -17,10 +17,11 @@ struct JobDirectory: Sendable {
     if let target = targets.removeValue(forKey: id) { ids[target.name] = nil }
   }
 
-  /// What is left of a deleted job belongs to the cluster.
+  /// Records left over from a deleted job belong to the cluster.
   func target(of job: RecordID) -> AccessTarget { targets[job] ?? .cluster }
 
-  /// The job that a record names. A job that is newer than the record only has the same name.
+  /// Returns the target of the job that a record names. A job that is newer than the record is a
+  /// different job with the same name, so it does not count.
   func target(named name: String, in record: RecordID) -> AccessTarget {
     guard let id = ids[name], id < record else { return .cluster }
     return target(of: id)

@@ -1,10 +1,10 @@
 public import Messages
 public import Units
 
-/// `SignIn` or `SignOut`, with the credential that the caller has shown. Apply checks it again,
-/// because an earlier command may have revoked it or used it up.
+/// A `SignIn` or `SignOut` request, with the credential that the caller presented. Apply checks the
+/// credential again, because an earlier command may have revoked it or used it up.
 public struct SignInCommand: Hashable, Sendable {
-  /// Nil if the caller is known by no token and no certificate.
+  /// Nil if the caller was not authenticated by a token or a certificate.
   public var credential: Credential?
   /// Empty for `SignOut`.
   public var secretHash: Bytes
@@ -33,7 +33,7 @@ public struct SignInCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid encoding of this command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

@@ -44,8 +44,8 @@ extension StateMachine {
     visibility.shows(module: modules.index(nameOrID: text).map { modules.modules[$0].name } ?? "")
   }
 
-  /// Goes on with a query about an execution only if the principal may see that. Its errors are held
-  /// back too, since they tell the execution's state.
+  /// Continues a query about an execution only if the principal may see the execution. The query's
+  /// errors are withheld too, because they reveal the execution's state.
   func ifVisible(
     execution text: String, to visibility: Visibility, otherwise: QueryStep? = nil,
     _ query: () throws(Failure) -> QueryStep
@@ -63,7 +63,7 @@ extension StateMachine {
       })
   }
 
-  /// A trace begins at an execution or an event that the principal may see.
+  /// A trace must start at an execution or an event that the principal may see.
   func trace(_ request: TraceEventRequest, _ visibility: Visibility) throws(Failure) -> QueryStep {
     let whole = try traceEvent(request)
     guard visibility.isLimited else { return whole }

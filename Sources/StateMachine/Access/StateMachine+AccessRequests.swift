@@ -1,13 +1,14 @@
 import Messages
 import Units
 
-/// The commands that change tokens and bindings, and switch access control.
+/// The commands that change tokens and bindings, and turn access control on or off.
 extension StateMachine {
-  /// The most tokens besides sign-ins, and the most bindings.
+  /// The maximum number of tokens (excluding sign-ins), and also of bindings.
   static let maxAccessRecords = 10_000
-  /// Each call of a principal may be compared with all of its bindings.
+  /// The maximum number of bindings per principal. Each call may have to be compared with all of
+  /// them.
   static let maxBindingsOfOne = 64
-  /// For this long the holder of an ended token is told that it has ended.
+  /// How long an expired token is kept, so that its holder gets an error that says it has expired.
   private static let endedTokenAge = TimeSpan.hours(24 * 30)
 
   mutating func enableAccess(
@@ -47,7 +48,7 @@ extension StateMachine {
   ) throws(Refusal) -> CreateTokenResponse {
     var token = try AccessValidation.token(request, at: time)
     token.creator = command.principal
-    // A certificate's grant is never renewed.
+    // A certificate's record is never renewed, so the flag applies only to bearer tokens.
     token.hasFixedExpiry =
       version >= .v10 && token.secretHash != nil && request.token?.fixedExpiry == true
     var response = CreateTokenResponse()
@@ -58,7 +59,8 @@ extension StateMachine {
       guard known.principal == token.principal, known.signIn == nil else {
         throw .belongsToAnother(.token, principal: known.principal)
       }
-      // The same secret is a repeat. A subject is granted again to change its end.
+      // A request with the same secret is a repeat. A certificate subject can be granted again to
+      // change its expiry.
       if token.secretHash != nil || token.end == known.end {
         token = known
       } else {
@@ -95,14 +97,14 @@ extension StateMachine {
       (token.issued, token.renewed) = (time, nil)
       var change = AccessChange(access)
       change.put(token)
-      // Whoever has stolen the old secret must not keep a sign-in beyond the overlap.
+      // Someone who has stolen the old secret must not keep a sign-in beyond the overlap.
       change.endSignIns(of: token.id, by: min(token.previousEnd, token.end))
       try commit(change, &output)
     }
     return answer(output) { CreateTokenResponse(token: token.message).encoded() }
   }
 
-  /// By the principal that has it, or by its id.
+  /// Finds a bearer token by its principal or by its id.
   private func bearerToken(_ text: String) throws(Refusal) -> TokenRecord {
     var held = access.tokens.filter {
       $0.principal == text && $0.secretHash != nil && $0.signIn == nil
@@ -214,6 +216,7 @@ extension StateMachine {
 }
 
 extension Invocation {
-  /// Nothing in the table may keep the owner of a data directory from becoming an admin.
+  /// Whether the caller owns a node's data directory. No limit or existing binding may prevent the
+  /// owner from becoming an admin.
   fileprivate var isByOwner: Bool { principal.hasPrefix(BuiltInPrincipal.ownerPrefix) }
 }

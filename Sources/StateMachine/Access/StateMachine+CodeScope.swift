@@ -1,15 +1,16 @@
 import Messages
 import Units
 
-/// Whoever decides what a job's process runs can run code on workers. That takes the right to apply the
-/// job's module, and for a job without a module the right to apply any.
+/// Anyone who decides what a job's process runs can run code on workers. Such a change therefore
+/// requires the right to apply the job's module or, for a job without a module, the right to apply
+/// any module.
 extension StateMachine {
   func codeItems(of request: UpdateJobRequest) -> [CommandScope.Item] {
     guard let new = request.job,
       let slot = jobs.slot(nameOrID: new.name.isEmpty ? new.id : new.name)
     else { return [] }
     let old = Rendering.jobSource(self, slot)
-    // The update itself refuses a mask that cannot be merged.
+    // If the mask cannot be merged, the update itself is refused later.
     guard let merged = try? JobValidation.merge(old, new, request.updateMask, at: version) else {
       return []
     }
@@ -23,7 +24,8 @@ extension StateMachine {
     }
   }
 
-  /// The modules that the caller must be able to apply; a job that moves has two.
+  /// Returns the modules that the caller must be allowed to apply. A job that moves between modules
+  /// has two.
   func codeItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
     guard version >= .v9 else { return [] }
     let approval = approvalItems(from: old, to: new)
@@ -39,8 +41,8 @@ extension StateMachine {
 }
 
 extension Job {
-  /// What runs, where and with what; empty for a plain handler. It is encoded, because strings with
-  /// different bytes can be equal.
+  /// The fields that decide what runs, where it runs and with what inputs. Empty for a plain
+  /// handler. The fields are encoded because Swift can consider strings with different bytes equal.
   fileprivate var code: Bytes {
     var code = Job()
     (code.command, code.shell, code.input) = (command, shell, input)
@@ -54,10 +56,11 @@ extension Job {
   fileprivate func isLessProtected(than old: Job) -> Bool {
     let gainsNetwork = resources.orEmpty.network && !old.resources.orEmpty.network
     if old.isolation == .sandbox, isolation != .sandbox || gainsNetwork { return true }
-    // Its processes then outlive its limits, and may see those of other jobs.
+    // Background processes would outlive the job's limits, and might see the processes of other
+    // jobs.
     if keepBackground, !old.keepBackground { return true }
     if masking?.defaults == false, old.masking?.defaults != false { return true }
-    // The cluster may have switched the defaults off.
+    // The cluster's settings may have turned the default patterns off.
     if masking?.defaults == nil, old.masking?.defaults == true { return true }
     return !old.masking.orEmpty.rules.allSatisfy { rule in
       masking.orEmpty.rules.contains { $0.utf8.elementsEqual(rule.utf8) }

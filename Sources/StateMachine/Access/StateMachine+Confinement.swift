@@ -1,14 +1,16 @@
 import Messages
 import Units
 
-/// The setting `confine_roles`. A module has the events and the queue named after it, and what its
-/// manifest names. Adding to that takes a right over the event or queue itself.
+/// Implements the `confine_roles` setting. A module may use the events and the queue that are named
+/// after it, and those that its stored manifest names. Using any other event or queue requires a
+/// right over that event or queue.
 extension StateMachine {
   private typealias Item = CommandScope.Item
 
   var confinesRoles: Bool { settings.confineRoles != 0 && access.isOn }
 
-  /// What a command needs beside `scope`, which its principal has passed.
+  /// Returns the additional scope that a command needs after its principal has passed the check of
+  /// `scope`.
   func confinement(of command: Invocation, within scope: CommandScope) throws(Refusal)
     -> CommandScope
   {
@@ -28,11 +30,12 @@ extension StateMachine {
       items + targets.filter { !$0.name.isEmpty }.flatMap { self.items(placing: $0, rights) })
   }
 
-  /// For a job or an execution that comes into a module or a queue.
+  /// Returns the items needed to place a job or an execution in a module or a queue.
   private func items(placing job: AccessTarget, _ rights: AccessRights) -> [Item] {
     let present = target(ofJob: job.name)
     guard job != present else { return [] }
-    // A grant that covers the job and has such a list names its module or queue.
+    // If a grant covers the job and lists modules or queues, it already names the job's module or
+    // queue.
     let grants = rights.grants.filter { $0.role.covers(.operator) && $0.covers(job) }
     var items: [Item] = []
     if !job.module.isEmpty, job.module != present.module, grants.allSatisfy(\.modules.isEmpty) {
@@ -73,7 +76,8 @@ extension StateMachine {
       }
   }
 
-  /// A job without a module runs its worker's code, so the worker's rights count for it.
+  /// Checks the events that an execution emits. A job without a module runs its worker's code, so
+  /// the worker's rights apply.
   func checkEmitted(_ events: [NewEvent], by execution: LiveExecution, in session: RecordID)
     throws(Refusal)
   {

@@ -1,14 +1,15 @@
 public import Messages
 import Units
 
-/// A principal lacks a role.
+/// The details of a call that was denied because the principal lacks a role.
 public struct Denial: Hashable, Sendable {
   public var principal: String
   public var rights: AccessRights
-  /// `DeleteJob`.
+  /// The name of the API method, such as `DeleteJob`.
   public var method: String
   public var role: Access.Role
-  /// What the role is needed for; the name is empty if that is not one record.
+  /// The resource for which the role is needed. `name` is empty unless the resource is a single
+  /// record.
   public var kind: Refusal.ResourceKind
   public var name: String
 
@@ -25,16 +26,16 @@ public struct Denial: Hashable, Sendable {
   }
 }
 
-/// Decides in apply whether a principal may make a change. At the leader alone the check would race
-/// with earlier commands that move the record or take the right away.
+/// Decides in apply whether a principal may make a change. A check on the leader alone would race
+/// with earlier commands that move the record or revoke the right.
 extension StateMachine {
-  /// Returns the audit event that the command gets if it changes something.
+  /// Checks permission, and returns the audit event to record if the command changes anything.
   func authorize(_ command: Invocation) throws(Refusal) -> AuditRecord? {
-    // Commands that nodes propose by themselves have no principal.
+    // Commands that nodes propose on their own have no principal.
     guard let method = command.kind.method, !command.item.principal.isEmpty else { return nil }
     let principal = command.principal
     let rights = access.rights(of: principal)
-    // A principal without a binding may still sign in, and see that it has none.
+    // A principal without a binding may still sign in, and see that it has no rights.
     let isOpen = method.role == .anyone && principal != BuiltInPrincipal.anonymous
     guard isOpen || rights.has(method.role) else {
       throw .denied(Denial(principal, rights, method: method.name, needs: method.role))
@@ -68,7 +69,7 @@ extension StateMachine {
     }
   }
 
-  /// The grant that gives a role over one record, for `CheckAccess`.
+  /// Returns the grant that gives a role over one record. Used by `CheckAccess`.
   public func grant(
     of rights: AccessRights, _ role: Access.Role, for kind: Refusal.ResourceKind, named name: String
   ) -> AccessGrant? {

@@ -1,12 +1,13 @@
 import Messages
 import Units
 
-/// Finds what a command touches. A name that is not found counts as the cluster's, which no narrowed
-/// binding covers.
+/// Finds the records that a command touches. An unknown name gets the cluster as its target, which
+/// no narrowed binding covers.
 extension StateMachine {
   private typealias Item = CommandScope.Item
 
-  /// The switch has no default, so a new kind does not compile until it is decided here.
+  /// The switch has no default, so a new command kind does not compile until its scope is defined
+  /// here.
   func scope(of command: Invocation) throws(Refusal) -> CommandScope {
     func read<Request: WireMessage>(_: Request.Type) throws(Refusal) -> Request {
       try command.request()
@@ -54,7 +55,8 @@ extension StateMachine {
     case .refuseExecution: return scope(deciding: try read(RefuseExecutionRequest.self).execution)
     case .cancelExecution:
       let text = try read(CancelExecutionRequest.self).execution
-      // What is not live gets the same refusal whoever asks, and whether it ever existed or not.
+      // An execution that is not live gets the same refusal for every caller, whether or not it
+      // ever existed.
       items =
         RecordID(text: text).flatMap { job(ofLive: $0) }.map { [item(execution: text, of: $0)] }
         ?? []
@@ -88,14 +90,14 @@ extension StateMachine {
       return CommandScope(
         isForeign ? [Item(kind: .operation, name: text, target: .cluster)] : [], subject: text)
 
-    // What a worker may do follows from its session: see `StateMachine+SessionOwners`.
+    // A worker's permissions follow from its session. See `StateMachine+SessionOwners`.
     case .openSession:
       return CommandScope([], subject: try read(OpenSessionRequest.self).hello?.name)
     case .claimSession: return CommandScope([], subject: workerName(command.item.session))
     case .closeSession:
       let session = try sessionID(command, try read(CloseSessionRequest.self).session)
       return CommandScope([], subject: workerName(session))
-    // The record of the attempt has its worker and its session.
+    // These need no audit event, because the attempt's record names the worker and the session.
     case .complete, .fail, .appendLogs, .reportProgress, .extendLease:
       return CommandScope([], subject: nil)
     case .setCapabilities: return CommandScope([], subject: nil)
@@ -143,11 +145,12 @@ extension StateMachine {
     case .deleteSecret: return .cluster(secretName(try read(DeleteSecretRequest.self).secret))
     case .resealSecrets:
       return .cluster(try command.decode(ResealCommand.init(decoding:)).key.description)
-    // It needs its own session, and writes an audit event for each secret.
+    // This command requires the caller's own session, and writes its own audit event for each
+    // secret.
     case .resolveSecrets: return CommandScope([], subject: nil)
 
     case .putBundleChunk:
-      // A bundle does nothing until a module names it.
+      // A bundle has no effect until a module refers to it.
       let chunk = try command.decode(BundleChunkCommand.init)
       return CommandScope([], subject: chunk.isLast ? chunk.bundle.description : nil)
     case .applyModule:
@@ -239,7 +242,8 @@ extension StateMachine {
       + replacing(job.name)
   }
 
-  /// The job that has a name. Even its creation may change that one: a suspended job gives way.
+  /// Returns the existing job with this name, if any. Even creating a job can change an existing
+  /// one, because a suspended job is replaced.
   private func replacing(_ name: String) -> [Item] {
     guard jobs.slot(named: name) != nil else { return [] }
     return [Item(kind: .job, name: name, target: target(ofJob: name), isLookedUp: false)]
@@ -273,7 +277,8 @@ extension StateMachine {
     Item(kind: .execution, name: execution, target: jobs.directory.target(of: job ?? .none))
   }
 
-  /// Executions are not listed: each step checks the rights over those that it touches.
+  /// The scope does not list executions, because each step of the operation checks the rights over
+  /// the executions that it touches.
   private func scope(of spec: OperationSpec) -> CommandScope {
     var items: [Item] = []
     if spec.kind == .purge || spec.kind == .reprioritize { items = [item(queue: spec.subject)] }
@@ -287,7 +292,7 @@ extension StateMachine {
   private func scope(schedule text: String, movedTo queue: String = "") -> CommandScope {
     let index = try? scheduleIndex(text)
     let target = jobs.directory.target(of: index.map { schedules[$0].job } ?? .none)
-    // A schedule's own queue takes the same right as an enqueue into it.
+    // Giving a schedule its own queue requires the same right as enqueuing into that queue.
     let named =
       index.map { [schedules[$0].options.queue, version >= .v9 ? queue : ""] } ?? []
     return CommandScope(
@@ -300,8 +305,8 @@ extension StateMachine {
     CommandScope([item(module: text)] + movedJobs(of: text) + others, subject: text)
   }
 
-  /// Jobs that a module has registered and an update has moved to another. They are still suspended
-  /// and deleted with the first one.
+  /// Returns the jobs that a module registered and that an update has since moved to another
+  /// module. They are still suspended and deleted with the original module.
   private func movedJobs(of text: String) -> [Item] {
     guard let index = modules.index(nameOrID: text) else { return [] }
     let (id, name) = (modules.modules[index].id, modules.modules[index].name)
@@ -315,7 +320,7 @@ extension StateMachine {
     return Item(kind: .module, name: text, target: AccessTarget(module: name))
   }
 
-  /// The first request that names a queue creates it.
+  /// A queue is not looked up, because the first request that names it creates it.
   private func item(queue name: String) -> Item {
     Item(kind: .queue, name: name, target: AccessTarget(queue: name), isLookedUp: false)
   }
@@ -329,7 +334,7 @@ extension StateMachine {
       ?? text
   }
 
-  /// `scope=queues for=7200s`.
+  /// Returns an audit subject such as `scope=queues for=7200s`.
   private func subject(_ request: FreezeRequest) -> String {
     let scope = request.scope == .queues ? "queues" : request.scope == .schedules ? "schedules" : ""
     let duration = request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""
@@ -338,7 +343,7 @@ extension StateMachine {
     return "scope=\(scope.isEmpty ? other : scope)\(duration)\(filter)"
   }
 
-  /// `night-shift role=operator modules=datacenter`.
+  /// Returns an audit subject such as `night-shift role=operator modules=datacenter`.
   private func subject(_ binding: Binding?, holder: String? = nil) -> String {
     guard let binding else { return holder ?? "" }
     var text = "\(binding.principal) role=\(binding.role.name)"

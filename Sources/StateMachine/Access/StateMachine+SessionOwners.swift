@@ -1,18 +1,18 @@
 import Messages
 public import Units
 
-/// Whether a principal may speak for a session.
+/// Whether a principal may act in a worker's session.
 public enum SessionStanding: Hashable, Sendable {
   case permitted
-  /// It was opened without credentials, and the principal may make it its own. So a worker keeps its
-  /// leases when its token becomes known, or access control is switched on.
+  /// The session was opened without credentials, and the principal may take it over. This lets a
+  /// worker keep its leases when its token becomes known or access control is turned on.
   case claimable
   case foreign
 }
 
-/// A session belongs to who opened it.
+/// A session belongs to the principal that opened it.
 extension StateMachine {
-  /// A session that does not exist is `permitted`, because there is nothing to do in it.
+  /// Returns `permitted` for a session that does not exist, because nothing can be done in it.
   public func standing(of principal: String, in session: RecordID) -> SessionStanding {
     guard version >= .v5, let index = sessions.index(of: session),
       sessions[index].principal != principal
@@ -46,7 +46,7 @@ extension StateMachine {
     return .success([])
   }
 
-  /// Tells a worker at once that a queue which it names will never give it anything.
+  /// Refuses a worker up front if it names a queue that it is not allowed to serve.
   func checkQueues(of hello: Hello, _ command: Invocation) throws(Refusal) {
     let rights = access.rights(of: command.principal)
     for queue in hello.queues where rights.grant(serving: queue) == nil {
@@ -56,7 +56,7 @@ extension StateMachine {
     }
   }
 
-  /// A worker may start the jobs that it may serve or operate.
+  /// Checks a report's follow-ups. A worker may start the jobs that it may serve or operate.
   func checkJobs(of followUps: [FollowUp], _ command: Invocation) throws(Refusal) {
     let rights = access.rights(of: command.principal)
     guard !rights.hasEverywhere(.worker) else { return }
@@ -80,7 +80,7 @@ extension StateMachine {
     guard version >= .v9 else { return }
     for item in flowItems(of: followUps.map(\.job), followUps.compactMap { $0.draft?.options.flow })
     {
-      // A parent may run in another queue than its job's.
+      // A parent may run in a queue other than its job's queue.
       let parent = item.kind == .execution ? RecordID(text: item.name) : nil
       let queue = parent.flatMap { executions.slot(of: $0) }.map {
         queues[executions[$0].queue].name

@@ -1,11 +1,13 @@
 import Messages
 import Units
 
-/// Short-lived tokens that a principal makes for itself, so that a browser need not keep its own.
+/// Sign-ins are short-lived tokens that a principal creates for itself, so that a browser does not
+/// have to store the principal's long-lived token.
 extension StateMachine {
   static let signInLifetime = TimeSpan.hours(12)
   static let ticketLifetime = TimeSpan.minutes(2)
-  /// Tickets included. Beyond either bound the oldest gives way.
+  /// The maximum number of sign-ins per principal and in total, including tickets. At either limit,
+  /// the oldest sign-in is removed.
   static let maxSignInsOfOne = 32
   static let maxSignIns = 10_000
 
@@ -44,7 +46,7 @@ extension StateMachine {
     if ticket == nil {
       if let oldest = signInThatGivesWay(to: shown) { change.remove(oldest) }
     } else {
-      // The ticket's hash stays known, so that a call whose answer was lost can be repeated.
+      // The ticket's hash is kept, so that a call whose response was lost can be retried.
       change.remove(shown)
       (token.previous, token.previousEnd) = (shown.secretHash, shown.end)
     }
@@ -53,7 +55,7 @@ extension StateMachine {
     return answer(output) { token.message.encoded() }
   }
 
-  /// Nil while there is room for another one.
+  /// Returns the sign-in to remove before adding another, or nil if no limit has been reached.
   private func signInThatGivesWay(to shown: TokenRecord) -> TokenRecord? {
     let own = access.tokens.filter { $0.signIn != nil && $0.principal == shown.principal }
     if own.count >= StateMachine.maxSignInsOfOne { return own.first { $0.id != shown.id } }
@@ -65,7 +67,7 @@ extension StateMachine {
     _ request: SignInCommand, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     guard let credential = request.credential else { throw .signIn(.noSignIn) }
-    // A token that is gone has signed out already.
+    // If the token no longer exists, the caller has already signed out.
     if let token = access.token(credential) {
       guard token.signIn != nil, token.ticket(credential) == nil else { throw .signIn(.noSignIn) }
       var change = AccessChange(access)
@@ -75,14 +77,14 @@ extension StateMachine {
     return answer(output) { Empty().encoded() }
   }
 
-  /// Removes at most 100. The next entry continues.
+  /// Removes at most 100 expired sign-ins. The next entry continues with the rest.
   mutating func removeEndedSignIns(_ output: inout ApplyOutput) {
     guard access.firstSignInEnd <= time else { return }
     var change = AccessChange(access)
     for token in access.tokens.filter({ $0.signIn != nil && $0.end <= time }).prefix(100) {
       change.remove(token)
     }
-    // It cannot be refused, because a sign-in is never the last admin's token.
+    // The commit cannot fail, because a sign-in never counts as the last admin's token.
     try? commit(change, &output)
     access.findFirstSignInEnd()
   }

@@ -19,7 +19,7 @@ public struct RenewTokenCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Returns nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid encoding of this command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

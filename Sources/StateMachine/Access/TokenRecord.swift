@@ -1,7 +1,7 @@
 import Messages
 public import Units
 
-/// What a caller shows to prove a principal.
+/// A credential that a caller presents to authenticate as a principal.
 public enum Credential: Hashable, Sendable {
   /// The SHA-256 of a bearer token.
   case token(ContentHash)
@@ -9,29 +9,29 @@ public enum Credential: Hashable, Sendable {
   case certificate(String)
 }
 
-/// A token for a link, which serves for one sign-in.
+/// The state of a ticket: a token in a link, which is valid for one sign-in.
 public enum Ticket: Hashable, Sendable {
   case unused
-  /// It serves only to repeat the call that used it.
+  /// A used ticket is valid only for retrying the call that used it.
   case used
 }
 
-/// A credential of a principal, as stored.
+/// A stored credential of a principal.
 struct TokenRecord: Hashable, Sendable {
   var id = RecordID.none
   var principal: String
   var credential: Credential
-  /// When it was made or last rotated.
+  /// When the token was created or last rotated.
   var issued: Instant
   var end: Instant
-  /// The hash before the last rotation, which serves until `previousEnd`. Of a sign-in: the hash of
-  /// the ticket that it was made with.
+  /// The hash before the last rotation, which stays valid until `previousEnd`. For a sign-in, the
+  /// hash of the ticket that it was created with.
   var previous: ContentHash?
   var previousEnd = Instant.epoch
   var creator = ""
-  /// Set if `SignIn` made it.
+  /// Set if `SignIn` created the token.
   var signIn: SignIn?
-  /// Use by a connected worker does not extend `end`.
+  /// If true, use by a connected worker does not extend `end`.
   var hasFixedExpiry = false
   /// When `end` was last extended; nil if that has not happened since `issued`.
   var renewed: Instant?
@@ -40,22 +40,24 @@ struct TokenRecord: Hashable, Sendable {
   var lifetime: TimeSpan { end - validSince }
 
   struct SignIn: Hashable, Sendable {
-    /// The token or certificate that it ends with; never another sign-in.
+    /// The token or certificate whose expiry or revocation also ends this sign-in. It is never
+    /// another sign-in.
     var parent: RecordID
     var isTicket: Bool
-    /// The latest end of what is made with it. Only that of a ticket is later than its own end.
+    /// The latest expiry of any sign-in created from this one. Only a ticket's limit is later than
+    /// its own expiry.
     var limit: Instant
   }
 
-  /// Nil for a certificate.
+  /// The hash of the bearer token, or nil for a certificate.
   var secretHash: ContentHash? { if case .token(let hash) = credential { hash } else { nil } }
 
   var credentials: [Credential] { [credential] + (previous.map { [.token($0)] } ?? []) }
 
-  /// - Parameter shown: one of `credentials`.
+  /// Returns the expiry of `shown`, which must be one of `credentials`.
   func end(of shown: Credential) -> Instant { shown == credential ? end : previousEnd }
 
-  /// Nil unless `shown`, one of `credentials`, is a ticket.
+  /// Returns nil unless `shown`, which must be one of `credentials`, is a ticket.
   func ticket(_ shown: Credential) -> Ticket? {
     guard let signIn else { return nil }
     return shown != credential ? .used : signIn.isTicket ? .unused : nil

@@ -1,22 +1,23 @@
 public import Messages
 import Units
 
-/// What a principal may see. A record that it may not see is answered like one that does not exist.
+/// Decides which records a principal may see. A hidden record is treated as if it did not exist.
 ///
-/// A value without the state machine, so that queries can use it on any thread. Do not keep one: the
-/// next change of a job would have to copy the directory.
+/// The value does not refer to the state machine, so queries can use it on any thread. Do not keep
+/// one for long, or the next change to a job has to copy the directory.
 public struct Visibility: Sendable {
   private let rights: AccessRights
   private let jobs: JobDirectory
   private let role: Access.Role
-  /// Whether there are records that it may not see.
+  /// Whether any records are hidden from the principal.
   public let isLimited: Bool
-  /// Whether it sees the ids of sessions and fencing tokens.
+  /// Whether the principal may see session ids and fencing tokens.
   public let showsSessions: Bool
 
   static let all = Visibility(.all, JobDirectory())
 
-  /// - Parameter role: a higher one shows only the records that the principal may change.
+  /// - Parameter role: With a role above viewer, only the records that the principal may change are
+  ///   shown.
   init(_ rights: AccessRights, _ jobs: JobDirectory, role: Access.Role = .viewer) {
     self.rights = rights
     self.role = role
@@ -29,19 +30,19 @@ public struct Visibility: Sendable {
     !isLimited || rights.has(role, over: target())
   }
 
-  /// Schedules, executions and logs are seen with their job.
+  /// Schedules, executions and logs are visible if their job is.
   func shows(job: RecordID) -> Bool { shows(jobs.target(of: job)) }
   func shows(jobNamed name: String, in record: RecordID) -> Bool {
     shows(jobs.target(named: name, in: record))
   }
   func shows(module: String) -> Bool { shows(AccessTarget(module: module)) }
   public func shows(queue: String) -> Bool { shows(AccessTarget(queue: queue)) }
-  /// Consumers and event types are seen by their names.
+  /// The visibility of consumers and event types depends on their names.
   func shows(name: String) -> Bool { shows(AccessTarget(name: name)) }
 
   // MARK: Events
 
-  /// The event as the principal sees it; nil if it does not.
+  /// Returns the event as the principal sees it, or nil if it is hidden.
   public func view(of event: Event) -> Event? {
     guard !isLimited || shows(event) else { return nil }
     guard redacts(event) else { return event }
@@ -50,7 +51,8 @@ public struct Visibility: Sendable {
     return event
   }
 
-  /// Like `view`. Filters get this, so that neither their verdict nor their cost tells what is hidden.
+  /// Like `view`, but for a stored event. Filters run on the result, so that neither their verdict
+  /// nor their cost reveals hidden data.
   public func shown(_ event: EventRecord) -> EventRecord? {
     guard !isLimited || shows(Rendering.event(event)) else { return nil }
     return showsSessions ? event : Visibility.redacted(event) ?? event
@@ -61,7 +63,8 @@ public struct Visibility: Sendable {
     !showsSessions && event.system && Visibility.namesSession(event.name)
   }
 
-  /// The event for those who see no sessions; nil if they see it whole.
+  /// Returns the event as shown to principals that may not see sessions, or nil if it needs no
+  /// redaction.
   public static func redacted(_ event: EventRecord) -> EventRecord? {
     guard event.isSystem, namesSession(event.name) else { return nil }
     var event = event
@@ -77,12 +80,12 @@ public struct Visibility: Sendable {
     return text.closed()
   }
 
-  /// The runtime's own events are seen with what they are about. Others are seen by their name, or
-  /// with the job that is their source.
+  /// A system event is visible if the resource that it describes is visible. Any other event is
+  /// visible if its name or its source job is.
   private func shows(_ event: Event) -> Bool {
     let id = RecordID(text: event.id) ?? .none
     guard event.system else {
-      // By default a publisher's name is the source, and a job may happen to have that name too.
+      // The source defaults to the publisher's name, and a job may happen to have the same name.
       return shows(AccessTarget(name: event.name))
         || event.source != event.creator && shows(jobs.target(named: event.source, in: id))
     }
@@ -97,7 +100,7 @@ public struct Visibility: Sendable {
     }
   }
 
-  /// Leaves of each step that the principal may not see only its place in the tree.
+  /// Reduces each step that the principal may not see to its position in the tree.
   func view(of trace: TraceEventResponse) -> TraceEventResponse {
     var trace = trace
     var seen: Set<String> = []
@@ -126,7 +129,7 @@ public struct Visibility: Sendable {
     return execution
   }
 
-  /// Every viewer sees which workers there are, because that is why executions wait.
+  /// Every viewer sees which workers exist, because that explains why executions wait.
   public func view(of worker: Worker) -> Worker {
     guard !showsSessions else { return worker }
     var worker = worker
@@ -139,7 +142,7 @@ public struct Visibility: Sendable {
 }
 
 extension StateMachine {
-  /// - Parameter principal: nil for the node itself.
+  /// - Parameter principal: Nil for the node itself, which sees everything.
   public func visibility(for principal: String?, as role: Access.Role = .viewer) -> Visibility {
     guard access.isOn, let principal else { return .all }
     return Visibility(access.grantedRights(of: principal), jobs.directory, role: role)

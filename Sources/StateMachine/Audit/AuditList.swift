@@ -1,11 +1,11 @@
 import Messages
 import Units
 
-/// Builds a page of audit events. It reads and filters batches until the page is full, no further
-/// event can match, or the call has used its reads.
+/// Builds a page of audit events. Reads and filters batches until the page is full, no further
+/// event can match, or the call has used up its read budget.
 struct AuditList: Sendable {
   private let page: Page
-  /// No older event matches.
+  /// Events older than this cannot match the filter.
   private let oldest: Instant
   private var response = ListAuditEventsResponse()
   private var scanned: UInt64 = 0
@@ -31,7 +31,7 @@ struct AuditList: Sendable {
     var range = Keys.all(.audit)
     if key > 0, page.isDescending { range.upper = Keys.key(.audit, key) }
     if key > 0, !page.isDescending { range.lower = Keys.key(.audit, key) + [0] }
-    // Records are small, so the count always ends a batch before its bytes do.
+    // Records are small, so a batch always reaches the count limit before the byte limit.
     return .read(
       [.scan(range, reversed: page.isDescending, limit: AuditList.batch, bytes: 4 << 20)],
       QueryRun { found in
@@ -44,7 +44,8 @@ struct AuditList: Sendable {
     var last: UInt64 = 0
     for stored in records {
       guard let id = Keys.id(stored.key), let record = AuditRecord(stored.value) else {
-        return .failure(Failure(.dataLoss, .internalError, "an audit event cannot be read"))
+        return .failure(
+          Failure(.dataLoss, .internalError, "a stored audit event is corrupt and cannot be read"))
       }
       if page.isDescending, record.time < oldest { return answer(next: nil) }
       scanned += 1

@@ -1,25 +1,27 @@
 public import Messages
 public import Units
 
-/// Who did or tried what, and from where. Its key has the entry's index and a place in the entry.
+/// An audit event: who did or attempted what, and from where. Its key consists of the entry's index
+/// and a position in the entry.
 public struct AuditRecord: Hashable, Sendable {
   public var principal: String
   /// The caller's host.
   public var origin: String
-  /// `DeleteJob`.
+  /// The name of the API method, such as `DeleteJob`.
   public var method: String
   public var subject: String
   public var code = StatusCode.ok
   /// The raw value of a refusal's `Reason`, or `requested`.
   public var reason = ""
-  /// The request's own `note` or `reason`; from machine version 9 on.
+  /// The request's `note` or `reason` field. Recorded from machine version 9 on.
   var note = ""
-  /// How many calls it stands for.
+  /// The number of identical calls that this record represents.
   public var count: UInt64 = 1
-  /// Of its entry.
+  /// The timestamp of the entry that wrote the record.
   var time = Instant.epoch
 
-  /// The reason of a record that is written before its change, which may yet fail.
+  /// The `reason` of a record that is written before the change is made, when the change may still
+  /// fail.
   public static let requested = "REQUESTED"
   private static let maxSubject = 512
 
@@ -70,7 +72,8 @@ public struct AuditRecord: Hashable, Sendable {
   }
 }
 
-/// Audit events that a node brings: sums of refusals, and changes that are no commands.
+/// Records audit events that a node submits: aggregated refusals, and changes that are not made
+/// through commands.
 public struct AuditCommand: Hashable, Sendable {
   public static let maxRecords = 64
 

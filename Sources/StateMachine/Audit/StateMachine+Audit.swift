@@ -2,14 +2,15 @@ import Messages
 import OrderedCollections
 import Units
 
-/// The audit events of one entry. Equal ones are summed up, so a stream of enqueues costs one record
-/// an entry.
+/// The audit events of one entry. Identical events are merged, so a stream of enqueues costs one
+/// record per entry.
 struct EntryAudit: Sendable {
   fileprivate var counts: OrderedDictionary<AuditRecord, UInt64> = [:]
 
   var isEmpty: Bool { counts.isEmpty }
 
-  /// Every other command of the entry must find a place for its event.
+  /// Whether `count` more events fit, while leaving a position for the event of every other command
+  /// in the entry.
   func hasRoom(for count: Int) -> Bool {
     counts.count + count + CommandBatch.maxCommands <= UInt16.max
   }
@@ -24,7 +25,7 @@ extension StateMachine {
     return .success([])
   }
 
-  /// Why a principal made a change, in its own words.
+  /// Returns the principal's own explanation for a change.
   func auditNote(of command: Invocation) throws(Refusal) -> String {
     guard version >= .v9 else { return "" }
     let note: String =

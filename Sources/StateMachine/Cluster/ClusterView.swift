@@ -9,12 +9,12 @@ public struct StateTotals: Sendable {
   public var schedules: Int
   public var jobs: Int
   public var workers: Int
-  /// Events ever published.
+  /// The number of events ever published.
   public var events: UInt64
 }
 
 extension StateMachine {
-  /// O(queues).
+  /// The current totals. Takes O(queues).
   public var totals: StateTotals {
     var executions = [
       Count(name: "WAITING", count: counts.waiting), Count(name: "RUNNING", count: counts.running),
@@ -28,23 +28,24 @@ extension StateMachine {
       workers: sessions.sessions.count, events: events.published)
   }
 
-  /// Members, sorted by node.
+  /// All members, sorted by node id.
   public var allMembers: [MemberRecord] { members }
 }
 
-/// Totals over everything, kept as counters and never computed by scanning.
+/// Cluster-wide execution totals. They are kept as counters and never computed by scanning.
 public struct Counts: Hashable, Sendable {
-  /// Executions ever created.
+  /// The number of executions ever created.
   public var created: UInt64 = 0
-  /// Ended executions by raw value of their state; never decreases.
+  /// The number of ended executions, indexed by the raw value of their state. These counts never
+  /// decrease.
   public var ended: [UInt64] = Array(repeating: 0, count: 10)
-  /// Running now.
+  /// The number of executions that are running now.
   public var running: UInt64 = 0
-  /// PENDING and DELAYED together.
+  /// The number of PENDING and DELAYED executions.
   public var waiting: UInt64 = 0
 
   public init() {}
 
-  /// How many executions ended in `state`.
+  /// Returns the number of executions that ended in `state`.
   public func ended(_ state: ExecutionState) -> UInt64 { ended[Int(state.rawValue)] }
 }

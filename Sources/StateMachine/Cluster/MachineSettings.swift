@@ -1,6 +1,7 @@
 public import Units
 
-/// Every limit that apply consults: replicated, never from a node's file.
+/// The settings and limits that apply uses. They are replicated, and never come from a node's
+/// configuration file.
 public struct MachineSettings: Hashable, Sendable {
   public var payloadLimit: UInt64 = 1 << 20
   public var resultLimit: UInt64 = 1 << 20
@@ -12,61 +13,63 @@ public struct MachineSettings: Hashable, Sendable {
   public var jobs: UInt64 = 100_000
   var consumers: UInt64 = 10_000
   public var idempotencyKeys: UInt64 = 8_000_000
-  /// How long a key's answer is kept, in milliseconds; from 2 minutes to 24 hours.
+  /// How long the response to an idempotency key is kept, in milliseconds. Ranges from 2 minutes to
+  /// 24 hours.
   public var idempotencyWindow: UInt64 = 86_400_000
   /// A session's time to live, in milliseconds.
   public var sessionTTL: UInt64 = 10_000
-  /// Between SIGTERM and SIGKILL, in milliseconds.
+  /// The time between SIGTERM and SIGKILL, in milliseconds.
   public var killGrace: UInt64 = 5_000
-  /// A due time counts as missed if it is decided later than this, in milliseconds.
+  /// A scheduled run counts as missed if it is decided more than this many milliseconds late.
   public var lateness: UInt64 = 60_000
-  /// How far back schedules catch up on missed due times, in milliseconds.
+  /// How far back schedules catch up on missed runs, in milliseconds.
   public var catchUpWindow: UInt64 = 86_400_000
-  /// How long ended executions are kept unless their job says otherwise, in milliseconds.
+  /// How long ended executions are kept unless their job overrides it, in milliseconds.
   public var keepCompleted: UInt64 = 7 * 86_400_000
   public var keepFailed: UInt64 = 30 * 86_400_000
-  /// 0 stands for `keepFailed`.
+  /// 0 means the same as `keepFailed`.
   var keepCancelled: UInt64 = 0
-  /// The most that all jobs together keep; 0 sets no limit.
+  /// Limits on the ended executions that all jobs together keep. 0 means no limit.
   var completedBound = Volume()
   var failedBound = Volume()
   var cancelledBound = Volume()
-  /// 0 while nobody has set `keep_last`, for which 0 is a meaningful value.
+  /// `keep_last` plus one, or 0 if it is not set. The offset is needed because 0 is a meaningful
+  /// value of `keep_last`.
   var keepLastPlusOne: UInt64 = 0
   /// How long events are kept, in milliseconds.
   public var keepEvents: UInt64 = 7 * 86_400_000
   var eventBound = Volume()
   /// 1 if only events that have a type may be published.
   var eventsMustBeDeclared: UInt64 = 0
-  /// How deep a chain of causes through listeners and follow-ups may be.
+  /// The maximum depth of a chain of causes through listeners and follow-ups.
   public var chainDepth: UInt64 = 32
   public var deadLetters: UInt64 = 1_000_000
-  /// The most executions that one root may lead to.
+  /// The maximum number of executions that one root cause may lead to.
   public var chainBudget: UInt64 = 10_000
   /// Audit events are kept for at least this long, in milliseconds.
   public var keepAudit: UInt64 = 90 * 86_400_000
-  /// 1 if the default patterns are masked only for jobs that ask for it.
+  /// 1 if the default patterns are masked only for jobs that enable them explicitly.
   var noDefaultMasking: UInt64 = 0
   var redactionRules: [String] = []
-  /// 1 if narrowed roles are kept from the events and queues of others.
+  /// 1 if narrowed roles are denied access to the events and queues of other modules.
   var confineRoles: UInt64 = 0
-  /// The most levels of children, and the most members of one parent.
+  /// The maximum nesting depth of children, and the maximum number of members of one parent.
   var flowDepth: UInt64 = 8
   var flowWidth = UInt64(FlowCheck.maxWidth)
 
-  /// Grows with every change.
+  /// The version of the settings, which increases with every change.
   public var number: UInt64 = 1
   public var updated = Instant.epoch
-  /// Who changed it last.
+  /// The principal that made the last change.
   public var author = ""
 
   public init() {}
 
   private static let unlimited = UInt64.min...UInt64.max
-  /// How many of `fields` the first machine version has.
+  /// The number of `fields` that exist in the first machine version.
   private static let firstFieldCount = 20
 
-  /// Every setting with its name and its least and greatest value, in the order of the record.
+  /// Every numeric setting with its name and its valid range, in the order of the record.
   static let fields:
     [(
       name: String, path: any WritableKeyPath<MachineSettings, UInt64> & Sendable,
@@ -111,7 +114,7 @@ public struct MachineSettings: Hashable, Sendable {
       ("flow_width", \.flowWidth, 1...UInt64(FlowCheck.maxWidth)),
     ]
 
-  /// Names and values, in the order of the record.
+  /// The names and values of all numeric settings, in the order of the record.
   public var all: [(name: String, value: UInt64)] {
     MachineSettings.fields.map { ($0.name, self[keyPath: $0.path]) }
   }
@@ -119,7 +122,8 @@ public struct MachineSettings: Hashable, Sendable {
   func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
-    // Earlier machine versions know neither the later settings nor a way to change them.
+    // Trailing settings that have their default value are omitted. Earlier machine versions do not
+    // know these settings and cannot change them, so their records stay the same.
     let plain = MachineSettings()
     var fields = MachineSettings.fields[...]
     while fields.count > MachineSettings.firstFieldCount, let path = fields.last?.path,

@@ -1,44 +1,47 @@
 public import Units
 
-/// The machine version determines how commands are applied and records written. It is replicated,
-/// so that all nodes of a cluster use the same one at every index.
+/// The machine version determines how commands are applied and how records are written. It is
+/// replicated, so all nodes of a cluster use the same version at every log index.
 ///
-/// A build acts by the version in force, never by the newest that it knows. So while a cluster has
-/// nodes of two releases, the newer ones act like the older ones. Once all members know a higher
-/// version, the leader proposes `RaiseVersionCommand`, and from that entry on all of them act by
-/// it. The version never decreases: a build that does not know the version in force cannot take
-/// part.
+/// A build follows the cluster's current version, not the newest version that it knows. While a
+/// cluster has nodes of two releases, the newer nodes therefore behave like the older ones. Once
+/// all members know a higher version, the leader proposes `RaiseVersionCommand`, and all nodes use
+/// that version from that entry on. The version never decreases, and a build that does not know the
+/// current version cannot take part in the cluster.
 ///
-/// What a released build applies never changes: versions 1 and 2 are `Version2`, which nobody
-/// edits. A later version may change until a build that knows it is released; from then on the next
-/// change takes the next number, and `version >= .v10` guards it where it is applied or encoded. A
-/// new command kind, record or field is proposed only once its version is in force.
+/// The behavior of a released version never changes. Versions 1 and 2 are implemented in
+/// `Version2`, which must not be edited. A later version may change until a build that knows it is
+/// released. After that, the next change takes the next number, and a check such as `version >=
+/// .v10` guards the change wherever it is applied or encoded. A new command kind, record or field
+/// is proposed only after the cluster has reached its version.
 public enum MachineVersion: UInt32, Sendable, CaseIterable {
-  /// Every build knows it, and a new cluster starts with it.
+  /// Every build knows this version, and a new cluster starts with it.
   case v1 = 1
-  /// Attempts record how they ended, so that a repeated report is answered. Release 0.1.0.
+  /// Attempts record how they ended, so that a repeated report can be answered. Release 0.1.0.
   case v2 = 2
-  /// What operators disabled outlasts a deploy, modules have a history, requeues have options, and
-  /// unknown fields are refused.
+  /// Resources that an operator disabled stay disabled after a deploy, modules have a history,
+  /// requeues have options, and unknown fields are refused.
   case v3 = 3
   /// Large batches and removals are applied in steps; queues and schedules have limits.
   case v4 = 4
   /// Tokens, bindings and audit events.
   case v5 = 5
-  /// Indexes of ended executions, operations, figures, payload schemas and skipped due times.
+  /// Indexes of ended executions, operations, statistics, payload schemas and skipping of scheduled
+  /// runs.
   case v6 = 6
-  /// Freezes, sign-ins and the history of skipped due times.
+  /// Freezes, sign-ins and the history of skipped runs.
   case v7 = 7
-  /// The leader may ask for a small step of a large batch. Release 0.2.0.
+  /// The leader may request a smaller step of a large batch. Release 0.2.0.
   case v8 = 8
-  /// Handlers that are functions, the capabilities of workers, and jobs that follow their module.
-  /// Release 0.3.0.
+  /// Function handlers, worker capabilities, and jobs that follow changes to their module. Release
+  /// 0.3.0.
   case v9 = 9
   /// The health of jobs, hosts as resources, and notifications that cannot block each other.
   /// Release 0.4.0.
   case v10 = 10
 
-  // The version in force is a number, since a log may name one that this build does not know.
+  // The cluster's version is a plain number, because a log may contain a version that this build
+  // does not know.
 
   @inlinable
   public static func >= (version: UInt32, since: MachineVersion) -> Bool {
@@ -73,7 +76,7 @@ extension StateMachine {
     return .success([])
   }
 
-  /// The version that is part of the digest. The first one is left out.
+  /// The version that is included in the digest. The digest omits version 1.
   var digestVersion: UInt32 { mutations.contains(.actsAsKnown) ? knownVersion : version }
 }
 
@@ -90,7 +93,7 @@ public struct RaiseVersionCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid encoding of this command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
@@ -103,25 +106,26 @@ public struct RaiseVersionCommand: Hashable, Sendable {
 }
 
 /// The part of an entry that this build cannot apply. The node stops before the entry, because
-/// skipping it would make its state differ from that of the others.
+/// skipping it would make the node's state diverge from that of the other nodes.
 public enum UnknownContent: Hashable, Sendable, CustomStringConvertible {
-  /// The machine version in force from there on, and the release whose leader raised it.
+  /// The machine version that applies from this entry on, and the release of the leader that raised
+  /// it.
   case version(UInt32, source: String)
-  /// The number of a command kind.
+  /// The number of an unknown command kind.
   case kind(UInt16)
 
   public var description: String {
     switch self {
     case .version(let version, let source):
-      "machine version \(version)" + (source.isEmpty ? "" : ", which release \(source) brought")
+      "machine version \(version)" + (source.isEmpty ? "" : " (activated by release \(source))")
     case .kind(let kind): "commands of kind \(kind)"
     }
   }
 
-  /// The release that can continue with the same data.
+  /// Names the release that can continue with the same data.
   public var remedy: String {
     if case .version(_, let source) = self, !source.isEmpty {
-      return "release \(source) or a newer one"
+      return "release \(source) or later"
     }
     return "the cluster's release"
   }

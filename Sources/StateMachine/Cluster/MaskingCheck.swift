@@ -1,8 +1,8 @@
 import Messages
 
-/// The bounds of masking rules. `Services` checks their syntax.
+/// Checks the limits on masking rules. `Services` checks their syntax.
 public enum MaskingCheck {
-  /// For a job, and again for the cluster.
+  /// The maximum number of rules. It applies separately to each job and to the cluster.
   public static let maxRules = 32
   public static let maxRuleBytes = 1_024
 
@@ -17,7 +17,7 @@ public enum MaskingCheck {
 }
 
 extension MachineSettings {
-  /// The policy of a lease: the job's, completed by the cluster's.
+  /// Returns the masking policy for a lease: the job's policy combined with the cluster's settings.
   func masking(with job: MaskingPolicy?) -> MaskingPolicy? {
     guard noDefaultMasking != 0 || !redactionRules.isEmpty else { return job }
     var policy = job ?? MaskingPolicy()

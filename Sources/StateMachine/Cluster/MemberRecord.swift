@@ -1,23 +1,23 @@
 public import Units
 
-/// What is stored about a member besides its vote.
+/// The stored information about a cluster member, apart from whether it votes.
 public struct MemberRecord: Hashable, Sendable {
   public var node: NodeID
   public var name: String
   /// `host:port`, for peers and for clients.
   public var address: String
-  /// Identifies the data directory that the number was given to; zero while the node is only
-  /// announced.
+  /// Identifies the data directory that the node id was assigned to. Zero while the node has been
+  /// announced but has not joined.
   public var incarnation: Incarnation
-  /// As announced: whether it becomes a voter as soon as it has caught up, or stays a learner until
-  /// it is promoted by hand.
+  /// Whether the node becomes a voter as soon as it has caught up, rather than staying a learner
+  /// until it is promoted manually. Set when the node is announced.
   public var promotes: Bool
-  /// As announced: the member that it replaces.
+  /// The member that this node replaces. Set when the node is announced.
   public var replaces: NodeID?
-  /// It was removed from the cluster. Its record stays for a while, so that the node can
-  /// learn that.
+  /// Whether the node was removed from the cluster. Its record is kept for a while, so that the
+  /// node can learn of its removal.
   public var isGone = false
-  /// Timestamp at which the number was given out.
+  /// When the node id was assigned.
   public var since: Instant
 
   public init(
@@ -33,7 +33,7 @@ public struct MemberRecord: Hashable, Sendable {
     self.since = since
   }
 
-  /// Announced, but has not joined yet.
+  /// Whether the node has been announced but has not joined yet.
   public var isAnnounced: Bool { incarnation.rawValue == 0 }
 
   func encoded() -> Bytes {
@@ -88,7 +88,7 @@ public struct MemberCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid encoding of this command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 2 else { return nil }

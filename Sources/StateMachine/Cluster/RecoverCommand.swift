@@ -1,12 +1,12 @@
 public import Units
 
 /// The first entry after a restore or a recovery. It records the state that the log continues from.
-/// The offline restore writes it; it is never proposed.
+/// The offline restore writes this command directly, so it is never proposed.
 public struct RecoverCommand: Hashable, Sendable {
   public enum Cause: UInt8, Hashable, Sendable {
-    /// From a backup.
+    /// The state was restored from a backup.
     case restore = 1
-    /// From the data directory of one node, after the loss of a quorum.
+    /// The state was recovered from one node's data directory after quorum was lost.
     case quorumLoss = 2
   }
 
@@ -16,13 +16,13 @@ public struct RecoverCommand: Hashable, Sendable {
   /// The last entry of that cluster that the state includes.
   public var index: LogIndex
   public var term: Term
-  /// The only member.
+  /// The only member of the new cluster.
   public var member: MemberRecord
-  /// The operator's wall clock and note; the note has at most 1,024 bytes.
+  /// The operator's wall-clock time, and a note of at most 1,024 bytes.
   public var done: Instant
   public var note: String
-  /// Whether schedules do not fire and executions are not granted until an operator releases the
-  /// cluster.
+  /// Whether the cluster is held: no schedule fires and no execution is granted until an operator
+  /// releases it.
   public var holds: Bool
 
   public init(
@@ -56,7 +56,7 @@ public struct RecoverCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid encoding of this command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1, let cause = Cause(rawValue: record.byte()) else { return nil }

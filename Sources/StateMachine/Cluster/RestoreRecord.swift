@@ -1,18 +1,20 @@
 public import Units
 
-/// What the last restore found, and what its release chose.
+/// The state that the last restore found, and the catch-up policy chosen when the cluster was
+/// released.
 public struct RestoreRecord: Hashable, Sendable {
   static let maxRunning = 1_000
 
-  /// The executions that ran at the time of the backup.
+  /// The executions that were running at the time of the backup.
   var running: [RecordID] = []
-  /// Due times before this one count as missed, and follow `choice`; the epoch without a choice.
+  /// Runs scheduled before this time count as missed and follow `choice`. The epoch if no policy
+  /// was chosen.
   public internal(set) var choiceEnd = Instant.epoch
   var choice = CatchUpPolicy.latest
 
   init() {}
 
-  /// Nil if the schedule's own policy applies.
+  /// Returns the catch-up policy for a scheduled time, or nil if the schedule's own policy applies.
   public func catchUp(for due: Instant) -> CatchUpPolicy? { due < choiceEnd ? choice : nil }
 
   func write(_ output: inout ApplyOutput) {

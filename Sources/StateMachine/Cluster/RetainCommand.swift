@@ -2,7 +2,8 @@ public import Units
 
 /// Deletes expired executions and events in bounded steps. The leader finds them outside apply.
 public struct RetainCommand: Hashable, Sendable {
-  /// The most executions in one command: each takes up to 5 deletes and the range of its logs.
+  /// The maximum number of executions in one command. Each takes up to 5 deletes, plus the range of
+  /// its logs.
   public static let maxExecutions = 1_000
 
   /// An ended execution and all keys that are stored for it.
@@ -10,10 +11,11 @@ public struct RetainCommand: Hashable, Sendable {
     public var execution: RecordID
     /// The execution's job, whose id is part of the keys.
     public var job: RecordID
-    /// Keys of its attempts and logs, and of its entry under its root, as the leader read them.
+    /// The keys of the execution's attempts and logs, and of its index entry under its root, as
+    /// read by the leader.
     public var keys: [Bytes]
-    /// Whether `keys` is complete. If not, these keys are deleted first and the execution in a
-    /// later step.
+    /// Whether `keys` is complete. If not, these keys are deleted now and the execution is deleted
+    /// in a later step.
     public var isWhole: Bool
 
     public init(execution: RecordID, job: RecordID, keys: [Bytes], isWhole: Bool = true) {
@@ -25,15 +27,16 @@ public struct RetainCommand: Hashable, Sendable {
   }
 
   public var executions: [Item]
-  /// Events below this offset are deleted; at or below `EventState.first` there are none to delete.
+  /// Events below this offset are deleted. A value at or below `EventState.first` deletes nothing.
   public var firstEvent: UInt64
-  /// Keys of those events in the indexes and under their roots.
+  /// The keys of the deleted events in the indexes and under their roots.
   public var eventKeys: [Bytes]
-  /// Where the next retention step continues; `none` for the beginning. Apply does not use it.
+  /// The id at which the next retention step continues, or `none` to start over. Apply does not use
+  /// it.
   public var next: RecordID
   /// Audit events to delete.
   var audit: [RecordID] = []
-  /// Keys of minutes with outcomes to delete.
+  /// The keys of the per-minute outcome counts to delete.
   var outcomes: [Bytes] = []
 
   public init(
@@ -77,7 +80,7 @@ public struct RetainCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid encoding of this command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

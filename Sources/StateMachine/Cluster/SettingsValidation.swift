@@ -1,13 +1,13 @@
 import Messages
 import Units
 
-/// Reads settings. A value that is 0 or absent stands for the default.
+/// Reads and validates settings. A value that is 0 or absent means the default.
 enum SettingsValidation {
   static func read(
     _ message: Settings, over settings: MachineSettings, _ mask: [String], version: UInt32
   ) throws(Refusal) -> MachineSettings {
-    // The option in proto/ cannot refuse this field: `retention` has fields of the same type, and
-    // release 0.1.0 accepted the value there silently.
+    // A field option in proto/ cannot refuse this field, because `retention` has fields of the same
+    // type and release 0.1.0 silently accepted the value there.
     guard version >= .v9 || message.eventRetention?.bytes ?? 0 == 0 else {
       throw .unsupportedHere("settings.event_retention.bytes", instead: ["event_retention.age"])
     }
@@ -40,7 +40,7 @@ enum SettingsValidation {
     return new
   }
 
-  /// The values that a setting may have, by its path; spans are in milliseconds.
+  /// Returns the valid range of the setting with this path. Durations are in milliseconds.
   static func range(of name: String) -> (values: ClosedRange<UInt64>, isSpan: Bool)? {
     let all =
       values(Settings(), version: StateMachine.newestVersion)

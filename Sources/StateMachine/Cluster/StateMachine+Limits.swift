@@ -1,14 +1,13 @@
-/// Jobs, executions and modules bring queues and schedules along, which count against the same
-/// limits as those that are created by themselves.
+/// Jobs, executions and modules can create queues and schedules implicitly. These count against the
+/// same limits as queues and schedules that are created directly.
 extension StateMachine {
-  /// Refuses a command that would create too many queues or schedules. Its handler calls this before
-  /// it changes anything.
+  /// Refuses a command that would create too many queues or schedules. The command's handler must
+  /// call this before it changes anything.
   ///
-  /// - Parameters:
-  ///   - names: the queues that the command uses; an empty name stands for the queue of a job.
-  ///   - added: by how many the number of schedules grows.
+  /// - Parameter names: The queues that the command uses. An empty name means the job's own queue.
+  /// - Parameter added: The net number of schedules that the command adds.
   func checkLimits(queues names: [String], schedules added: Int = 0) throws(Refusal) {
-    // Earlier versions only check requests that create a queue or a schedule by itself.
+    // Earlier versions check only requests that create a queue or a schedule directly.
     guard version >= .v4 else { return }
     let new = Set(names.filter { !$0.isEmpty && queues.slot(named: $0) == nil })
     guard new.isEmpty || queues.queues.count + new.count <= StateMachine.maxQueues else {
@@ -19,7 +18,7 @@ extension StateMachine {
     }
   }
 
-  /// - Parameter isEnabled: whether the module is enabled once the plan is carried out.
+  /// - Parameter isEnabled: Whether the module is enabled after the plan has been carried out.
   func checkLimits(of plan: ModulePlan, isEnabled: Bool) throws(Refusal) {
     try checkClaims(of: plan)
     // The new jobs of a disabled module are created when it is enabled.
@@ -55,16 +54,16 @@ extension StateMachine {
     try checkLimits(queues: names, schedules: added)
   }
 
-  /// The most records that the event about a job or its schedule makes.
+  /// The maximum number of records that one event about a job or its schedule creates.
   var recordsPerJobChange: Int {
     recordsPerEvent(
       of: "job.created", "job.updated", "job.deleted", "schedule.created", "schedule.updated",
       "schedule.deleted")
   }
 
-  /// Whether `setDefaultSchedule` would create a schedule and not change one.
+  /// Whether `setDefaultSchedule` would create a schedule rather than change an existing one.
   ///
-  /// - Parameter job: nil for a new job.
+  /// - Parameter job: Nil for a new job.
   func lacksDefaultSchedule(_ job: Int32?) -> Bool {
     guard let job else { return true }
     return scheduleIndex(of: job, "default") == nil

@@ -8,7 +8,7 @@ extension StateMachine {
     let wasAnnounced = known.map { members[$0].isAnnounced } ?? false
     if command.isRemoved {
       guard let known else { return .success([]) }
-      // The newest member's record stays, so that its number is never given out again.
+      // The newest member's record is kept, so that its node id is never reused.
       guard known < members.count - 1 else {
         return .refused(.newestMember(member.node))
       }

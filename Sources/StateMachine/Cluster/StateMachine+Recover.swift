@@ -2,11 +2,10 @@ import Messages
 public import Units
 
 extension StateMachine {
-  /// Moves the state to another log, which continues behind `index`. No id, token or event offset
-  /// of the old log is used again. This is not part of apply: the other log begins with the
-  /// resulting state.
+  /// Moves the state to a new log, which continues after `index`. No id, token or event offset of
+  /// the old log is reused. This is not part of apply: the new log begins with the resulting state.
   ///
-  /// - Precondition: `index` and `term` are above those of the state.
+  /// - Precondition: `index` and `term` are greater than those of the state.
   public mutating func continueLog(at index: LogIndex, _ term: Term) {
     precondition(
       index > self.index && term > self.term,
@@ -47,9 +46,9 @@ extension StateMachine {
 
   /// Releases a restored cluster. Repeated calls change nothing.
   ///
-  /// Executions that ran at the time of the backup are LOST by now, or soon, and retried by the
-  /// rules for that. The catch-up policy of each schedule decides the due times since then, unless
-  /// the request has one for all.
+  /// Executions that were running at the time of the backup are LOST by now, or soon will be, and
+  /// are retried under the rules for lost attempts. Each schedule's catch-up policy decides the
+  /// runs missed since the backup, unless the request sets one policy for all schedules.
   mutating func release(
     _ request: ReleaseRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {

@@ -1,13 +1,14 @@
 import Units
 
 extension StateMachine {
-  /// The most ended executions that one retention step examines, and the most that it deletes.
+  /// The maximum number of ended executions that one retention step examines, and the maximum
+  /// number that it deletes.
   static let maxScanned = 1_000
   static let maxDeleted = 250
 
-  /// One bounded step of retention before machine version 9, by age alone. It examines ended executions
-  /// from `start` on, in the order of their creation, and the oldest events, and answers with those
-  /// that may be deleted at `time`.
+  /// Plans one bounded retention step for machine versions before 9, which retain by age only.
+  /// Examines the oldest events, and ended executions from `start` on in creation order, and
+  /// returns those that may be deleted at `time`.
   func retention(from start: RecordID, at time: Instant) -> QueryStep {
     let completed = time - .milliseconds(Int64(settings.keepCompleted))
     let failed = time - .milliseconds(Int64(settings.keepFailed))
@@ -17,7 +18,8 @@ extension StateMachine {
       lower: Keys.key(.finished, start), upper: Keys.all(.finished).upper)
     let events = Keys.Range(
       lower: Keys.key(.event, events.first), upper: Keys.all(.event).upper)
-    // An ended execution's own record shows that it was a dead letter, not whether it still is one.
+    // An ended execution's record shows that it became a dead letter, but not whether it still is
+    // one.
     let letters = Keys.Range(
       lower: Keys.key(.deadLetter, start), upper: Keys.all(.deadLetter).upper)
     let minutes = Keys.Range(
@@ -47,7 +49,8 @@ extension StateMachine {
           guard let id = Keys.id(record.key), let ended = FinishedExecution(record.value) else {
             continue
           }
-          // They are sorted by creation, and none ends before it, so all that follow are younger.
+          // Executions are sorted by creation time and cannot end before they are created, so all
+          // that follow are too young as well.
           isOver = ended.created >= max(completed, failed)
           if isOver || old.count == StateMachine.maxDeleted { break }
           if let edge, id > edge { break }
@@ -70,7 +73,7 @@ extension StateMachine {
             var command = base
             for (id, ended) in wanted {
               guard let item = parts.item(id, ended) else {
-                // Its keys were not read, so the next step starts here.
+                // This execution's keys were not read, so the next step starts here.
                 command.next = id
                 break
               }
@@ -86,14 +89,15 @@ extension StateMachine {
   }
 }
 
-/// The stored parts of ended executions besides their own records, as far as one step read them.
+/// The attempt and log keys of ended executions that one retention step has read.
 struct RetentionReads: Sendable {
-  /// The most keys of each kind that are read at once, and the most bytes.
+  /// The maximum number of keys and of bytes that are read at once for each kind of record.
   static let maxKeys = 2_000
   static let maxBytes = 4 << 20
 
   private var keys: [RecordID: [Bytes]] = [:]
-  /// The execution at which a limit ended the reads. It is the first that may have unread keys.
+  /// The execution at which the reads reached a limit. It is the first execution that may have
+  /// unread keys.
   private var edge: RecordID?
 
   static func parts(from first: RecordID, through last: RecordID) -> [StoreRead] {
@@ -121,7 +125,7 @@ struct RetentionReads: Sendable {
     }
   }
 
-  /// Nil if its keys were not read.
+  /// Returns nil if the execution's keys were not read.
   func item(_ id: RecordID, _ ended: FinishedExecution) -> RetainCommand.Item? {
     if let edge, id > edge { return nil }
     var item = RetainCommand.Item(
@@ -133,7 +137,7 @@ struct RetentionReads: Sendable {
     return item
   }
 
-  /// The events to delete, and the keys that refer to them.
+  /// Returns a command with the events to delete and the keys that refer to them.
   static func events(_ records: [StoreRecord], before oldest: Instant) -> RetainCommand {
     var command = RetainCommand()
     var entry: LogIndex?
@@ -159,7 +163,8 @@ struct RetentionReads: Sendable {
 }
 
 extension StateMachine {
-  /// Deletes what the leader found to be old. Live executions and dead letters stay.
+  /// Deletes the records that the leader found to be expired. Live executions and dead letters are
+  /// kept.
   mutating func retain(_ command: RetainCommand, _ output: inout ApplyOutput) -> CommandOutcome {
     for item in command.executions.prefix(RetainCommand.maxExecutions) {
       deleteRecords(of: item, &output)
@@ -168,14 +173,14 @@ extension StateMachine {
     return .success([])
   }
 
-  /// Deletes the command's events, audit events and minutes with outcomes.
+  /// Deletes the command's events, audit events and per-minute outcome counts.
   mutating func trim(_ command: RetainCommand, maxEvents: UInt64, _ output: inout ApplyOutput) {
     for id in command.audit.prefix(StateMachine.maxScanned) { output.delete(Keys.key(.audit, id)) }
     for key in command.outcomes.prefix(StateMachine.maxScanned)
     where key.first == Keys.Kind.outcomes.rawValue {
       output.delete(key)
     }
-    // A step that was planned before machine version 9 does not keep the sums of types.
+    // A step that was planned before machine version 9 would not update the totals of event types.
     guard eventLedger.position.revision == 0 else { return }
     if command.firstEvent > events.first && command.firstEvent <= events.next {
       let passed = events.trim(below: command.firstEvent, maximum: maxEvents)
@@ -192,12 +197,12 @@ extension StateMachine {
     }
   }
 
-  /// The most events that one command deletes.
+  /// The maximum number of events that one command deletes.
   static let eventsPerRetention: UInt64 = 10_000
-  /// The most attempts and log chunks that are deleted with one execution.
+  /// The maximum number of attempts and log chunks that are deleted with one execution.
   static let keysPerExecution = 10_000
 
-  /// Deletes all that is stored of an ended execution.
+  /// Deletes all stored records of an ended execution.
   mutating func deleteRecords(of item: RetainCommand.Item, _ output: inout ApplyOutput) {
     guard executions.slot(of: item.execution) == nil, deadLetters.job(of: item.execution) == nil
     else { return }

@@ -17,7 +17,7 @@ extension StateMachine {
     if request.validateOnly {
       return answer(output) { Rendering.settings(new, at: version).encoded() }
     }
-    // Which texts Swift takes as equal depends on its version of Unicode.
+    // Compare the encoded bytes, because Swift's string equality depends on its Unicode version.
     if new.encoded() != settings.encoded() {
       new.number += 1
       new.updated = time
@@ -57,7 +57,8 @@ extension Rendering {
     settings.catchUpWindow = duration(own.catchUpWindow)
     settings.chainDepth = UInt32(clamping: own.chainDepth)
     settings.chainBudget = UInt32(clamping: own.chainBudget)
-    // What follows another setting is left out, or a client that sends it back would fix its value.
+    // A value that is inherited from another setting is omitted. Otherwise a client that sent it
+    // back would pin the value.
     func rule(_ age: UInt64, _ bound: Volume) -> Retention.Rule? {
       guard age > 0 || !bound.isZero else { return nil }
       return Retention.Rule(
@@ -68,7 +69,8 @@ extension Rendering {
       failed: rule(own.keepFailed, own.failedBound),
       cancelled: rule(own.keepCancelled, own.cancelledBound), keepLast: own.keepLast)
     settings.eventRetention = rule(own.keepEvents, own.eventBound)
-    // A client that sends back what it has read must not be refused.
+    // Omit settings that the machine version does not have, so that a client can send back what it
+    // has read without being refused.
     if version >= .v5 { settings.auditAge = duration(own.keepAudit) }
     if version >= .v9 {
       settings.consumers = UInt32(clamping: own.consumers)

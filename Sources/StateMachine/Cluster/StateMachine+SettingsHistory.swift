@@ -1,11 +1,11 @@
 import Messages
 import Units
 
-/// The versions of the settings that were replaced.
+/// The history of earlier versions of the settings.
 extension StateMachine {
   static let maxEarlierSettings: UInt64 = 100
 
-  /// Call it before `settings` is replaced.
+  /// Stores the current settings in the history. Call this before replacing `settings`.
   func keepEarlierSettings(_ output: inout ApplyOutput) {
     guard version >= .v9 else { return }
     output.put(Keys.key(.earlierSettings, settings.number), settings.encoded())
@@ -17,7 +17,7 @@ extension StateMachine {
     let page = try Page(of: "settings", request.pageSize, request.pageToken, "", "", fields: [])
     let (current, version) = (settings, version)
     let oldest = current.number - min(current.number, StateMachine.maxEarlierSettings)
-    // One more than the page holds tells whether another follows.
+    // Read one more than the page holds, to find out whether another page follows.
     let numbers = (oldest..<current.number).reversed().filter(page.followsPreviousPage).prefix(
       page.size + 1)
     let run = QueryRun { found throws(Failure) in

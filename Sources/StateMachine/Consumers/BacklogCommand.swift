@@ -1,13 +1,13 @@
 import Units
 
-/// The events of one consumer among those that the leader has read.
+/// The events that match one consumer, among those that the leader has read.
 struct ConsumerMatches: Hashable, Sendable {
   let consumer: RecordID
   let revision: UInt64
   private(set) var offsets: [UInt64] = []
   private(set) var firstTime = Instant.epoch
 
-  /// What a match costs in the log and in apply, in the units of `Filter.maxWork`.
+  /// The cost of a match in the log and in apply, in the units of `Filter.maxWork`.
   private static let work = 50
 
   init(_ consumer: borrowing ConsumerState) {
@@ -34,10 +34,11 @@ struct ConsumerMatches: Hashable, Sendable {
   }
 }
 
-/// Counts the events that consumers have not read, so that their lag is known although no client asks.
-/// The leader does this afterwards, and publishing costs the same with any number of consumers.
+/// Counts the events that consumers have not read yet, so that their lag is known even when no
+/// client is reading. The leader counts after the events are published, so the cost of publishing
+/// does not depend on the number of consumers.
 struct BacklogCommand: Hashable, Sendable {
-  /// The leader has read up to here, from where each consumer was counted.
+  /// The offset up to which the leader has read, starting from each consumer's `counted` offset.
   var end: UInt64
   var matches: [ConsumerMatches]
 
@@ -52,7 +53,7 @@ struct BacklogCommand: Hashable, Sendable {
 }
 
 extension BacklogCommand {
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid encoding of this command.
   init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
@@ -65,8 +66,9 @@ extension BacklogCommand {
 extension StateMachine {
   private static let maxConsumersPerCount = 256
 
-  /// Answers a `BacklogCommand`; nil if all consumers are counted up to `goal`. Those that are nearest
-  /// to it come first, so that one that is far behind does not delay the others.
+  /// Returns a query that produces a `BacklogCommand`, or nil if all consumers are counted up to
+  /// `goal`. The consumers nearest to the goal come first, so that one that is far behind does not
+  /// delay the others.
   func planBacklogCount(upTo goal: UInt64) -> QueryStep? {
     let behind = consumers.resources.all.indices.map { ($0, consumers[$0].progress.counted) }
       .filter { $0.1 < goal }
@@ -100,7 +102,8 @@ extension StateMachine {
       guard progress.revision == matches.revision, progress.counted < command.end else { continue }
       let new = matches.offsets.drop { $0 < progress.counted }
       if progress.backlog == 0 {
-        // Nothing before the first match is the consumer's, so no delivery has to read it again.
+        // No event before the first match belongs to the consumer, so deliveries need not read
+        // those events again.
         progress.advance(to: new.first ?? command.end, over: events.gaps)
         progress.backlogTime = matches.firstTime
       }

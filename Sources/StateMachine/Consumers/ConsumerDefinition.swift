@@ -1,10 +1,11 @@
 import Messages
 import Units
 
-/// What users have set on a consumer. The message is stored, with its defaults filled in.
+/// The user-defined settings of a consumer. The message is stored with its defaults filled in.
 struct ConsumerDefinition: Sendable {
   var message: Consumer
-  /// By id, so that another job that gets the name does not get the events.
+  /// The job that receives the events. It is stored by id, so that a later job with the same name
+  /// does not receive them.
   var job = RecordID.none
   let matcher: EventMatcher
 
@@ -15,7 +16,8 @@ struct ConsumerDefinition: Sendable {
 
   var isPaused: Bool { message.pause != nil }
 
-  /// The default is not stored, because consumers of earlier machine versions do not have it.
+  /// The default is not stored, because consumers created under earlier machine versions do not
+  /// have this field.
   var laggingAfter: TimeSpan {
     message.laggingAfter.flatMap { $0 > .zero ? $0 : nil } ?? ConsumerDefinition.defaultLaggingAfter
   }
@@ -107,7 +109,7 @@ struct ConsumerDefinition: Sendable {
     "description", "job", "coalesce", "reenter", "labels",
   ]
 
-  /// Copies the fields that the mask names, or all that users can set.
+  /// Copies the fields that the mask names. An empty mask copies all fields that users can set.
   static func merge(_ new: Consumer, into old: Consumer, mask: [String], version: UInt32)
     throws(Refusal) -> Consumer
   {
@@ -169,8 +171,8 @@ struct ConsumerDefinition: Sendable {
 
   // MARK: Selection
 
-  /// Whether an event is the consumer's. A job does not get the notes about stopped listeners, since
-  /// it could be stopped for each in turn, without end.
+  /// Tests whether an event belongs to the consumer. A job does not receive `listener.stopped`
+  /// events, because each could stop the job and publish another one, in an endless loop.
   var test: EventScan.Test {
     { [matcher, hasJob = job != .none] event, work in
       !(hasJob && event.isStopNote) && matcher.matches(event, work: &work)

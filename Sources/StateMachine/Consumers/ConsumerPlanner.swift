@@ -1,33 +1,35 @@
 public import Units
 
-/// Picks the leader's next step for consumers: a delivery to a job, or a count of backlogs. The two
-/// take turns. It keeps nothing that the next leader needs.
+/// Picks the leader's next step for consumers, alternating between deliveries to jobs and backlog
+/// counts. The planner has no state that the next leader needs.
 public struct ConsumerPlanner: Sendable {
-  /// Consumers with a job that are left in this round.
+  /// The consumers with a job that have not had their turn in this round.
   private var round: [RecordID] = []
-  /// The entry at which the round began. Without a later one, another round would find nothing.
+  /// The entry at which the round began. Until a later entry is applied, another round would find
+  /// nothing.
   private var roundIndex = LogIndex.zero
   private var countGoal: UInt64 = 0
   private var nextGoalAt = Monotonic.zero
   private var isCounting = false
   private var hasJustCounted = false
 
-  /// How old a consumer's lag may be in lists and metrics.
+  /// The maximum age of a consumer's lag in lists and metrics.
   private static let countInterval = TimeSpan.seconds(1)
 
   public init() {}
 
-  /// When `next` may have a step; nil if only a further entry can lead to one.
+  /// Returns when `next` may have a step, or nil if only a new entry can lead to one.
   public func wakeUp(_ machine: StateMachine) -> Monotonic? {
     if machine.consumers.resources.all.isEmpty { return nil }
     if !round.isEmpty || isCounting || roundIndex != machine.index { return .zero }
-    // Every change of a consumer publishes an event, so this notices a seek too.
+    // Every change to a consumer publishes an event, so this also detects a seek.
     return countGoal < machine.events.next ? nextGoalAt : nil
   }
 
-  /// The query answers the command's body, or nothing.
+  /// Returns the next step. Its query produces the command's body, or no bytes if there is nothing
+  /// to do.
   ///
-  /// - Parameter startsJobs: false while the disks have no room for more executions.
+  /// - Parameter startsJobs: False while the disks are too full for more executions.
   public mutating func next(_ machine: StateMachine, now: Monotonic, startsJobs: Bool)
     -> (kind: CommandKind, query: QueryStep)?
   {

@@ -1,16 +1,18 @@
 import Messages
 import Units
 
-/// How far a consumer is. Apart from its definition, because most entries that concern it change this.
+/// A consumer's position and counters. They are stored separately from its definition, because most
+/// entries that concern the consumer change them.
 struct ConsumerProgress: Hashable, Sendable {
-  /// The cursor. Each earlier event of the consumer is pending, settled, or counted as lost.
+  /// The cursor. Each of the consumer's earlier events is pending, settled, or counted as lost.
   var next: UInt64 = 1
-  /// `backlog` of the events in `next..<counted` are the consumer's.
+  /// The events in `next..<counted` have been counted, and `backlog` of them belong to the
+  /// consumer.
   var counted: UInt64 = 1
   var backlog: UInt64 = 0
-  /// No event of the backlog is older.
+  /// A lower bound on the times of the events in the backlog.
   var backlogTime = Instant.epoch
-  /// Grows when what the leader has read for the consumer becomes invalid.
+  /// Increases whenever the leader's earlier reads for the consumer become invalid.
   var revision: UInt64 = 1
   var lastToken: UInt64 = 0
   /// The highest offset that was ever delivered.
@@ -19,7 +21,7 @@ struct ConsumerProgress: Hashable, Sendable {
   var redeliveries: UInt64 = 0
   var coalesced: UInt64 = 0
   var lost: UInt64 = 0
-  /// What the next client is told.
+  /// The gap to report to the next client.
   var gap = ConsumerGap()
   /// When the latest delivery began. It is recorded from machine version 10 on.
   var lastDelivery: Instant?
@@ -36,7 +38,7 @@ struct ConsumerProgress: Hashable, Sendable {
     if offset < counted, backlog > 0 { backlog -= 1 }
   }
 
-  /// - Parameter unused: the offsets that restores have left out.
+  /// - Parameter unused: The offsets that restores have skipped.
   mutating func advance(to offset: UInt64, over unused: [ClosedRange<UInt64>]) {
     guard offset > next else { return }
     for range in unused where next <= range.lowerBound && range.lowerBound < offset {
@@ -51,7 +53,8 @@ struct ConsumerProgress: Hashable, Sendable {
     gap.add(offset...offset, count: 1)
   }
 
-  /// Tokens start from the log index, so that a later consumer of the same name repeats none.
+  /// Tokens are derived from the log index, so that a later consumer with the same name never
+  /// reuses one.
   mutating func nextToken(at index: LogIndex) -> UInt64 {
     lastToken = max(lastToken, RecordID(index: index, position: 0).rawValue) + 1
     return lastToken
@@ -86,11 +89,12 @@ struct ConsumerProgress: Hashable, Sendable {
   }
 }
 
-/// The offsets among which a consumer has missed events since a client was last told.
+/// The range of offsets in which a consumer has missed events since a gap was last reported to a
+/// client.
 struct ConsumerGap: Hashable, Sendable {
   private var first: UInt64 = 0
   private var last: UInt64 = 0
-  /// 0 for the gap of a restore, where nobody knows.
+  /// The number of missed events. 0 for a gap caused by a restore, where the number is unknown.
   private var count: UInt64 = 0
 
   init() {}

@@ -1,13 +1,14 @@
 import Messages
 import Units
 
-/// A consumer: a cursor in the event log, the events before it that are not settled, and dead letters.
-/// What lies after the cursor takes no memory.
+/// A consumer: a cursor in the event log, the unsettled events before the cursor, and dead letters.
+/// Events after the cursor take no memory.
 struct ConsumerState: StoredResource {
   static let keyKind = Keys.Kind.consumer
   static let kind = Refusal.ResourceKind.consumer
 
-  /// Pending events besides `max_in_flight`: those that wait for their key or their backoff.
+  /// The maximum number of pending events in addition to `max_in_flight`. These wait for their key
+  /// or their backoff.
   static let maxWaiting = 10_000
   static let maxDeadLetters = 10_000
 
@@ -41,10 +42,10 @@ struct ConsumerState: StoredResource {
   var version: UInt64 { definition.message.version }
   var acknowledgedOffset: UInt64 { (window.inOrder.first ?? progress.next) - 1 }
   var lag: UInt64 { UInt64(window.count) + progress.backlog }
-  /// The events that it has in memory.
+  /// The number of events that the consumer holds in memory.
   var size: Int { window.count + deadLetters.count }
 
-  /// How many more may be in flight.
+  /// The number of additional events that may be in flight.
   var credit: Int {
     max(0, (window.mode == .strict ? 1 : Int(definition.message.maxInFlight)) - window.inFlight)
   }
@@ -56,7 +57,7 @@ struct ConsumerState: StoredResource {
 
   // MARK: Pending events
 
-  /// - Precondition: the event is not pending.
+  /// - Precondition: The event is not already pending.
   mutating func admit(
     _ event: EventStub, from origin: PendingEvent.Origin, at index: LogIndex,
     _ output: inout ApplyOutput
@@ -82,7 +83,7 @@ struct ConsumerState: StoredResource {
     output.delete(key(of: item))
   }
 
-  /// - Parameter time: nil under machine versions that do not record it.
+  /// - Parameter time: Nil under machine versions that do not record the delivery time.
   mutating func beginDelivery(
     of item: inout PendingEvent, at index: LogIndex, time: Instant?, _ output: inout ApplyOutput
   ) {
@@ -95,7 +96,7 @@ struct ConsumerState: StoredResource {
     put(item, &output)
   }
 
-  /// A dead letter that a seek or a replay has delivered again is done too.
+  /// Also removes the event's dead letter, in case a seek or a replay delivered the event again.
   mutating func acknowledge(_ item: PendingEvent, _ output: inout ApplyOutput) {
     remove(item, &output)
     removeDeadLetter(item.offset, &output)

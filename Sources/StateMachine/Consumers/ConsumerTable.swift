@@ -1,25 +1,27 @@
 import Messages
 import Units
 
-/// All consumers, with the indexes over them. Every change goes through `change`, which keeps these.
+/// All consumers and the indexes over them. Every change goes through `change`, which keeps the
+/// indexes up to date.
 struct ConsumerTable: Sendable {
   private(set) var resources = ResourceTable<ConsumerState>()
-  /// The soonest timer of each consumer that has one.
+  /// The earliest timer of each consumer that has one.
   private(set) var timers = SortedDeque<DueItem<RecordID>>()
-  /// The deliveries to jobs, by their execution.
+  /// The deliveries to jobs, by execution id.
   var deliveries: [RecordID: (consumer: RecordID, offset: UInt64)] = [:]
-  /// Pending events and dead letters of all consumers.
+  /// The total number of pending events and dead letters of all consumers.
   private var size = 0
-  /// Those that the current entry has changed.
+  /// The consumers that the current entry has changed.
   private var changed = SortedDeque<RecordID>()
 
   private static let maxSize = 2_000_000
-  /// What a consumer may hold however much the others do, so that they cannot stop it.
+  /// The number of events that a consumer may always hold, so that other consumers cannot starve
+  /// it.
   private static let reservedSize = 100
 
   subscript(index: Int) -> ConsumerState { _read { yield resources[index] } }
 
-  /// How many more events may be pending.
+  /// Returns how many more of a consumer's events may be pending.
   func capacity(_ index: Int) -> Int {
     let limit = Int(self[index].definition.message.maxInFlight) + ConsumerState.maxWaiting
     return capacity(used: self[index].window.count, of: limit)
@@ -56,7 +58,7 @@ struct ConsumerTable: Sendable {
     if let after { timers.insert(DueItem(when: after, subject: id)) }
   }
 
-  /// Executions that run for them continue.
+  /// Removes a consumer's pending events. Executions that are running for these events continue.
   mutating func forgetPendingEvents(_ index: Int, _ output: inout ApplyOutput) {
     let items = self[index].window.all
     for item in items where item.execution != .none { deliveries[item.execution] = nil }

@@ -1,7 +1,7 @@
 import Messages
 public import Units
 
-/// What metrics and alerts say about a consumer.
+/// The statistics of a consumer that metrics and alerts use.
 public struct ConsumerStatistics: Hashable, Sendable {
   public var name = ""
   public var lag: UInt64 = 0
@@ -14,14 +14,15 @@ public struct ConsumerStatistics: Hashable, Sendable {
   public var oldestPending: Instant?
   public var cutTime: Instant?
   public var lastDelivery: Instant?
-  /// The job that handles its events; empty if clients fetch them.
+  /// The job that handles the consumer's events. Empty if clients fetch them.
   public var job = ""
   public var laggingAfter = ConsumerDefinition.defaultLaggingAfter
 
   public init() {}
 
-  /// Lagging goes by age, because a count says nothing without the consumer's rate. A pause is somebody's
-  /// decision, and raises no alert.
+  /// Whether the oldest pending event is too old. Age is used because a count means nothing without
+  /// the consumer's rate. A paused consumer never counts as lagging, because the pause is
+  /// deliberate.
   public func isLagging(at now: Instant) -> Bool {
     !isPaused && oldestPending.map { now - $0 > laggingAfter } == true
   }
@@ -55,7 +56,8 @@ extension StateMachine {
     consumers.resources.all.map(statistics)
   }
 
-  /// The newest offset, if a plan that delivers nothing means that the consumer has read all events.
+  /// Returns the newest offset if an empty delivery plan would mean that the consumer has read all
+  /// events. Otherwise returns nil.
   public func liveOffset(ofConsumer id: RecordID) -> UInt64? {
     guard let index = consumers.resources.index(of: id), obstacle(of: consumers[index]) == nil,
       readAhead(index, lacking: consumers[index].credit) > 0
@@ -81,7 +83,8 @@ extension StateMachine {
     statistics.lastDelivery = progress.lastDelivery
     statistics.job = consumer.definition.message.job
     statistics.laggingAfter = consumer.definition.laggingAfter
-    // Replayed events are old by their nature, and would raise an alarm at once.
+    // Replayed events are ignored, because they are old by nature and would raise an alert
+    // immediately.
     statistics.oldestPending =
       window.inOrder.first.flatMap { window[$0]?.event.time }
       ?? (progress.backlog > 0 ? progress.backlogTime : nil)
@@ -107,7 +110,7 @@ extension StateMachine {
     }
   }
 
-  /// Also counts the events since the leader's last count.
+  /// Also counts the events that were published since the leader's last backlog count.
   func getConsumer(_ request: GetConsumerRequest, _ visibility: Visibility, now: Instant)
     -> QueryStep
   {

@@ -1,11 +1,11 @@
 import Messages
 import Units
 
-/// One bounded look for a consumer's dead letters that match a filter.
+/// One bounded search for a consumer's dead letters that match a filter.
 struct DeadEventSearch: Sendable {
   struct Result: Sendable {
     var matches: [(letter: DeadEvent, event: EventRecord)] = []
-    /// The last offset that was looked at; nil if no candidate is left.
+    /// The last offset that was examined, or nil if no candidates remain.
     var resumeAfter: UInt64?
   }
 
@@ -28,7 +28,8 @@ struct DeadEventSearch: Sendable {
     }
   }
 
-  /// Of an event that is gone, or that the caller may not see, only offset, id and time are left.
+  /// Runs the search. If an event has been deleted or the caller may not see it, only its offset,
+  /// id and time are returned.
   func run(_ visibility: Visibility, then: @escaping @Sendable (Result) -> QueryStep) -> QueryStep {
     EventReads.events(at: letters.map(\.event.offset)) { stored in
       var (result, work) = (Result(), 0)

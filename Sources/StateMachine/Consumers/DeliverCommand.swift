@@ -1,23 +1,24 @@
 public import Messages
 public import Units
 
-/// Moves a consumer's cursor over events that the leader has read, and delivers what the order allows.
-/// Apply checks everything again, so commands that were planned at the same time do no harm.
+/// Moves a consumer's cursor past events that the leader has read, and delivers the events that the
+/// ordering mode allows. Apply checks everything again, so commands that were planned concurrently
+/// do no harm.
 struct DeliverCommand: Hashable, Sendable {
   let consumer: RecordID
   let revision: UInt64
-  /// The most deliveries.
+  /// The maximum number of deliveries.
   let count: Int
   /// The consumer's events from its cursor up to `end`.
   var found: [EventStub] = []
   var end: UInt64 = 0
-  /// No event from `end` on is older.
+  /// A lower bound on the times of the events from `end` on.
   var endTime = Instant.epoch
-  /// Pending events that are not in the store.
+  /// The offsets of pending events that are no longer in the store.
   var missing: [UInt64] = []
-  /// The events that the leader has at hand for clients.
+  /// The offsets of the events that the leader has loaded and can send to clients.
   var offered: [UInt64] = []
-  /// Instead of `offered` for a job, whose executions need the payloads.
+  /// Used instead of `offered` for a job, because its executions need the payloads.
   var events: [EventRecord] = []
 
   init(_ consumer: borrowing ConsumerState, count: Int) {
@@ -42,7 +43,7 @@ struct DeliverCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid encoding of this command.
   init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
@@ -54,8 +55,8 @@ struct DeliverCommand: Hashable, Sendable {
   }
 }
 
-/// The answer to `QueryKind.deliveryPlan`: a command, and the events that it offers. These stay at the
-/// leader, so that no payload is replicated a second time.
+/// The result of `QueryKind.deliveryPlan`: a command and the events that it offers. The events stay
+/// on the leader, so that no payload is replicated a second time.
 public struct DeliveryPlan: Sendable {
   /// The body of `CommandKind.deliver`.
   public let command: Bytes
@@ -70,14 +71,14 @@ public struct DeliveryPlan: Sendable {
     return record.bytes
   }
 
-  /// Nil for the empty answer, which means that there is nothing to propose.
+  /// Returns nil for an empty result, which means that there is nothing to propose.
   public init?(_ bytes: Bytes) {
     var record = RecordReader(bytes)
     (command, events) = (record.blob(), record.events())
     if record.isDamaged { return nil }
   }
 
-  /// The answer to the command.
+  /// Encodes the command's result.
   static func receipt(_ delivered: [PendingEvent], _ gap: ConsumerGap) -> Bytes {
     var record = RecordWriter(capacity: 32 + 24 * delivered.count)
     gap.write(to: &record)
@@ -92,7 +93,7 @@ public struct DeliveryPlan: Sendable {
     return record.bytes
   }
 
-  /// Adds the events to the command's answer.
+  /// Builds the client's response by adding the events to the command's result.
   public func response(to receipt: Bytes) -> FetchResponse {
     var record = RecordReader(receipt)
     var response = FetchResponse(gap: ConsumerGap(from: &record).message)

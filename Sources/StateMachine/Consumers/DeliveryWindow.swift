@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// When something about an event or a consumer is due.
+/// A timer for an event or a consumer.
 struct DueItem<Subject: Comparable & Sendable>: Comparable, Sendable {
   let when: Instant
   let subject: Subject
@@ -11,24 +11,24 @@ struct DueItem<Subject: Comparable & Sendable>: Comparable, Sendable {
   }
 }
 
-/// A consumer's pending events, and which of them its mode allows to deliver.
+/// A consumer's pending events, and which of them may be delivered under its mode.
 ///
-/// Events that keep their order share a lane: all of them if the mode is STRICT, those of a key if it is
-/// KEYED. Only a lane's lowest offset can be ready, and only while nothing of the lane is in flight.
-/// So events that are held back are never scanned.
+/// Events that must stay in order share a lane: all events in STRICT mode, and events with the same
+/// key in KEYED mode. Only a lane's lowest offset can be ready, and only while no event of the lane
+/// is in flight. Events that are held back are therefore never scanned.
 struct DeliveryWindow: Sendable {
   private struct Lane: Sendable {
     var offsets = SortedDeque<UInt64>()
-    /// More than one only after a change of the mode.
+    /// Exceeds 1 only after the mode has changed.
     var inFlight = 0
   }
 
   let mode: Consumer.Mode
   private var items: [UInt64: PendingEvent] = [:]
   private var lanes: [Hash128: Lane] = [:]
-  /// Of the events that came by the cursor.
+  /// The offsets of the events that arrived through the cursor.
   private(set) var inOrder = SortedDeque<UInt64>()
-  /// Of the events that were replayed or requeued.
+  /// The offsets of the events that were replayed or requeued.
   private(set) var repeated = SortedDeque<UInt64>()
   private(set) var ready = SortedDeque<UInt64>()
   private(set) var timers = SortedDeque<DueItem<UInt64>>()
@@ -41,7 +41,7 @@ struct DeliveryWindow: Sendable {
 
   var count: Int { items.count }
 
-  /// In an order that is the same on every node.
+  /// All pending events, in an order that is the same on every node.
   var all: [PendingEvent] { (Array(repeated) + inOrder).compactMap { items[$0] } }
 
   subscript(offset: UInt64) -> PendingEvent? {
@@ -73,7 +73,7 @@ struct DeliveryWindow: Sendable {
     }
   }
 
-  /// The newest pending event that a new one would have to wait for.
+  /// Returns the newest pending event that a new event would have to wait for.
   func predecessor(of event: EventStub) -> PendingEvent? {
     lane(of: event).flatMap { lanes[$0]?.offsets.last }.flatMap { items[$0] }
   }

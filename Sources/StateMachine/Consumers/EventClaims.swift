@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Which stored events the consumers still need, for retention to ask on any thread.
+/// Tells retention which stored events the consumers still need. It can be used on any thread.
 struct EventClaims: Sendable {
   private struct Claim: Sendable {
     let noMatches: ConsumerMatches
@@ -26,7 +26,7 @@ struct EventClaims: Sendable {
     }
   }
 
-  /// Sorted by `lowest`, so that consumers which keep up cost an old event nothing.
+  /// Sorted by `lowest`, so that checking an old event skips the consumers that have moved past it.
   private let claims: [Claim]
   let noLosses: ConsumerLosses
 
@@ -54,10 +54,10 @@ struct EventClaims: Sendable {
   }
 }
 
-/// The events that a step of retention takes from consumers. Once they are gone, nobody can tell whose
-/// they were.
+/// The events that a retention step removes although consumers still need them. They are recorded
+/// here because a deleted event can no longer be matched to its consumers.
 struct ConsumerLosses: Hashable, Sendable {
-  /// The stamped time of the state that the leader has read.
+  /// The timestamp of the state that the leader read.
   fileprivate var planned = Instant.epoch
   /// Sorted by consumer.
   fileprivate var matches: [ConsumerMatches] = []
@@ -77,7 +77,8 @@ struct ConsumerLosses: Hashable, Sendable {
 }
 
 extension StateMachine {
-  /// False if a consumer was created, moved or changed since, and may need other events.
+  /// Returns false if a consumer was created, moved or changed after the step was planned, and may
+  /// therefore need other events.
   func isCurrent(_ losses: ConsumerLosses) -> Bool {
     consumers.resources.all.indices.allSatisfy {
       consumers[$0].definition.message.updateTime ?? .epoch <= losses.planned
@@ -88,7 +89,7 @@ extension StateMachine {
     for matches in losses.matches {
       guard let index = consumers.resources.index(of: matches.consumer) else { continue }
       consumers.change(index) { consumer in
-        // The leader may have read these events for a delivery or a count.
+        // Invalidate any delivery or count for which the leader has already read these events.
         consumer.progress.revision += 1
         for offset in matches.offsets { consumer.lose(offset, &output) }
       }
@@ -100,7 +101,8 @@ extension ConsumerState {
   fileprivate mutating func lose(_ offset: UInt64, _ output: inout ApplyOutput) {
     let wasDeadLetter = removeDeadLetter(offset, &output) != nil
     if let item = window[offset] {
-      // Its receiver has it. If it has to be delivered again, the leader finds it missing.
+      // The receiver already has the event. If it must be delivered again, the leader will find
+      // that it is missing.
       if item.phase == .inFlight { return }
       remove(item, &output)
     } else if offset >= progress.next {

@@ -1,14 +1,15 @@
 import Messages
 import Units
 
-/// What a consumer keeps of an event. The rest is read from the store for each delivery.
+/// The part of an event that a consumer keeps in memory. The rest is read from the store for each
+/// delivery.
 struct EventStub: Hashable, Sendable {
   let offset: UInt64
   let id: RecordID
   let time: Instant
-  /// Zero without a key.
+  /// Zero if the event has no key.
   let keyHash: Hash128
-  /// About how many bytes a delivery takes.
+  /// The approximate size of a delivery, in bytes.
   let size: Int
 
   init(_ event: EventRecord) {
@@ -37,9 +38,9 @@ struct EventStub: Hashable, Sendable {
 struct PendingEvent: Hashable, Sendable {
   enum Phase: UInt8, Hashable, Sendable, CaseIterable {
     case waiting = 1
-    /// Until `due`, or until its execution ends.
+    /// The event is in flight until `due`, or until its execution ends.
     case inFlight = 2
-    /// Until `due`.
+    /// The event waits until `due` before its next delivery.
     case backingOff = 3
   }
 
@@ -51,10 +52,11 @@ struct PendingEvent: Hashable, Sendable {
 
   let event: EventStub
   let origin: Origin
-  /// Names its record. It never repeats, so a record that is soon deleted never reaches the disk.
+  /// Identifies the event's record. Serials never repeat, so a record that is deleted soon never
+  /// reaches the disk.
   let serial: UInt64
   var phase = Phase.waiting
-  /// Of its last delivery; `serial` before the first.
+  /// The token of the last delivery, or `serial` before the first delivery.
   var token: UInt64
   var deliveries: UInt32 = 0
   var due: Instant?
@@ -100,7 +102,7 @@ struct PendingEvent: Hashable, Sendable {
 struct DeadEvent: Hashable, Sendable {
   let event: EventStub
   let deliveries: UInt32
-  /// A client's words, or a code.
+  /// The reason that a client gave, or a code.
   let reason: String
   let time: Instant
 

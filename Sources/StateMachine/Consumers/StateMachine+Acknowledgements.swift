@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Ends deliveries: by a client's answer, by the end of an execution, or by their deadline.
+/// Ends deliveries when a client responds, an execution ends, or a deadline passes.
 extension StateMachine {
   mutating func acknowledge(
     _ request: AcknowledgeRequest, _ output: inout ApplyOutput
@@ -31,7 +31,8 @@ extension StateMachine {
     try check(request.marks, of: index)
     let delay = try Bounds.check(span: request.delay, "delay", ConsumerDefinition.maxDuration)
     if request.final, delay != nil { throw .exclusive("delay", other: "final") }
-    // Clients send stack traces here, and a refusal would only cost them the rejection.
+    // Truncate a long reason instead of refusing it. Clients send stack traces here, and a refusal
+    // would only lose the rejection.
     let reason =
       request.reason.isEmpty ? "REJECTED" : request.reason.prefix(bytes: DeadEvent.maxReasonBytes)
     var response = RejectResponse()
@@ -53,7 +54,8 @@ extension StateMachine {
     return index
   }
 
-  /// Refuses marks that no delivery can have had. An outdated one is no fault of its sender.
+  /// Refuses marks that cannot belong to any delivery. An outdated mark is accepted, because it is
+  /// not the sender's fault.
   private func check(_ marks: [DeliveryMark], of index: Int) throws(Refusal) {
     guard !marks.isEmpty else { throw .required("marks") }
     guard marks.count <= DeliveryPlan.maxCount else {
@@ -75,7 +77,8 @@ extension StateMachine {
     guard window.mode == .strict else {
       throw .needsSetting("up_to_offset", setting: "mode = STRICT")
     }
-    // A replayed event counts only at its own offset, or a late repeat of a call would settle it.
+    // A replayed event is acknowledged only by its own offset. Otherwise a late retry of an earlier
+    // call would settle it.
     let offsets =
       window.inOrder.prefix { $0 <= offset } + (window.repeated.contains(offset) ? [offset] : [])
     let items = offsets.compactMap { window[$0] }
@@ -86,7 +89,7 @@ extension StateMachine {
     return items.map { DeliveryMark(offset: $0.offset, token: $0.token) }
   }
 
-  /// Settles the event that an execution was started for, if a consumer has started it.
+  /// Settles the event that an execution was started for, if a consumer started the execution.
   mutating func endDelivery(
     by execution: RecordID, _ state: ExecutionState, _ output: inout ApplyOutput
   ) {
@@ -100,7 +103,7 @@ extension StateMachine {
     fail(item, of: index, reason: reason, delay: nil, isFinal: state == .cancelled, &output)
   }
 
-  /// Ends the deliveries, backoffs and pauses whose time has come.
+  /// Ends the deliveries, backoffs and pauses that have expired.
   mutating func advanceConsumers(_ output: inout ApplyOutput) {
     guard heldSince == nil else { return }
     for _ in 0..<StateMachine.endsPerEntry {
@@ -122,10 +125,10 @@ extension StateMachine {
     }
   }
 
-  /// Makes a dead letter of an event, or lets it wait for its next delivery. Without room among the
-  /// dead letters it stays pending, since it must not be lost.
+  /// Turns an event into a dead letter, or makes it wait for its next delivery. If the dead letters
+  /// are full, the event stays pending, because it must not be lost.
   ///
-  /// - Parameter delay: nil for the consumer's backoff.
+  /// - Parameter delay: Nil to use the consumer's backoff.
   private mutating func fail(
     _ item: PendingEvent, of index: Int, reason: String, delay: TimeSpan?, isFinal: Bool,
     _ output: inout ApplyOutput

@@ -22,7 +22,8 @@ extension StateMachine {
 
     var consumer = ConsumerState(request.validateOnly ? .none : entry.nextID(), definition)
     consumer.progress.restart(at: start)
-    // Its own announcement would show a new consumer as one that is still counted.
+    // Build the response first. Otherwise the consumer's own `consumer.created` event would make it
+    // appear to be still counting.
     let outcome = answer(output) { Rendering.consumer(self, consumer).encoded() }
     if request.validateOnly { return outcome }
     announce("created", consumer: consumers.insert(consumer, &output), command.principal, &output)
@@ -41,7 +42,8 @@ extension StateMachine {
     if request.updateMask.isEmpty, given.start != nil {
       throw .notUpdatable(.consumer, path: "start")
     }
-    // What is in flight to a client has no execution, and what is in flight to a job no deadline.
+    // A consumer cannot switch between clients and a job, because deliveries to a client have no
+    // execution and deliveries to a job have no deadline.
     guard merged.job.isEmpty == old.message.job.isEmpty else {
       throw .notUpdatable(.consumer, path: "job")
     }
@@ -116,7 +118,7 @@ extension StateMachine {
     return commit("moved", consumer: index, command.principal, &output)
   }
 
-  /// The offset at which reading begins; 0 and 1 stand for the oldest event that is stored.
+  /// Returns the offset at which reading begins. 0 and 1 mean the oldest stored event.
   func cursor(at offset: UInt64, _ field: String) throws(Refusal) -> UInt64 {
     guard offset <= 1 || (events.first...events.next).contains(offset) else {
       throw .offsetOutOfRange(field, offset: offset, first: events.first, last: events.next - 1)
@@ -134,7 +136,7 @@ extension StateMachine {
     return definition
   }
 
-  /// Stores a change as the next version, and announces it.
+  /// Stores a change as the consumer's next version, and publishes an event about it.
   private mutating func commit(
     _ change: String, consumer index: Int, _ principal: String, _ output: inout ApplyOutput
   ) -> CommandOutcome {
@@ -160,6 +162,6 @@ extension StateMachine {
 }
 
 extension Consumer {
-  /// How an update names its consumer.
+  /// The name or id by which an update refers to its consumer.
   var reference: String { name.isEmpty ? id : name }
 }

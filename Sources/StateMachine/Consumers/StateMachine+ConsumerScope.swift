@@ -1,8 +1,9 @@
 import Messages
 public import Units
 
-/// Who may do what with a consumer. Its events are not filtered by the rights of whoever asks, since
-/// they would be skipped for the whole group. Instead, one needs the right to see all that it can select.
+/// Access rules for consumers. A consumer's events are not filtered by the caller's rights, because
+/// hidden events would be skipped for the whole group. Instead, the caller needs the right to see
+/// every event that the consumer can select.
 extension StateMachine {
   private typealias Item = CommandScope.Item
 
@@ -27,12 +28,12 @@ extension StateMachine {
       return CommandScope([Item(kind: .consumer, name: text, target: .cluster)])
     }
     var message = consumers[index].definition.message
-    // Its owner must be able to delete a consumer whose job is gone.
+    // The owner must be able to delete a consumer whose job no longer exists.
     if jobs.slot(of: consumers[index].definition.job) == nil { message.job = "" }
     return CommandScope(items(of: message, named: text, exists: true), subject: message.name)
   }
 
-  /// Like the reports of workers, acknowledgements are not audited.
+  /// Acknowledgements are not audited, just like workers' reports.
   func scope(receiving text: String) -> CommandScope {
     CommandScope(scope(consumer: text).items, subject: nil)
   }
@@ -57,21 +58,23 @@ extension StateMachine {
       + (names.isEmpty ? ["**"] : names).map { item(reading: $0, selectsRuntime: selectsRuntime) }
   }
 
-  /// What it takes to get all events that match a pattern.
+  /// Returns the right that is needed to receive all events that match a pattern.
   func item(reading pattern: String, selectsRuntime: Bool) -> CommandScope.Item {
-    // A binding's pattern covers this one as a text only if it covers every name that this one does.
+    // The pattern can be checked like a name: a binding's pattern matches it as text only if the
+    // binding covers every name that the pattern covers.
     var item = Item(
       kind: .event, name: pattern, target: AccessTarget(name: pattern), isLookedUp: false,
       role: .viewer)
     for name in RuntimeEvents.names where selectsRuntime && EventPattern.matches(pattern, name) {
       item.target = .cluster
-      // These name sessions, which viewers do not see.
+      // These events contain session ids, which viewers may not see.
       if name.utf8.starts(with: "worker.".utf8) { item.role = .operator }
     }
     return item
   }
 
-  /// The consumer whose events a principal asks for, or why it may not have them.
+  /// Returns the id of the consumer whose events a principal requests, or the reason why the
+  /// request is refused.
   public func consumer(_ text: String, for principal: String, method: String)
     -> Result<RecordID, Refusal>
   {

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Why a consumer does not advance, as `Consumer.waiting` names it.
+/// The reason why a consumer is not advancing, as reported in `Consumer.waiting`.
 enum ConsumerObstacle: String {
   case paused = "PAUSED"
   case held = "HELD"
@@ -12,9 +12,9 @@ enum ConsumerObstacle: String {
   case windowFull = "WINDOW_FULL"
 }
 
-/// Begins deliveries.
+/// Starts deliveries.
 extension StateMachine {
-  /// What forbids every delivery.
+  /// Returns the obstacle that prevents all deliveries, if there is one.
   func obstacle(of consumer: borrowing ConsumerState) -> ConsumerObstacle? {
     if consumer.definition.isPaused { return .paused }
     if heldSince != nil { return .held }
@@ -56,7 +56,8 @@ extension StateMachine {
     return answer(output) { DeliveryPlan.receipt(delivered, gap) }
   }
 
-  /// Under one revision the cursor only moves forward, so the leader's scan began at or before it.
+  /// Within one revision the cursor only moves forward, so the leader's scan began at or before the
+  /// cursor.
   private mutating func moveCursor(
     _ index: Int, _ command: DeliverCommand, _ output: inout ApplyOutput
   ) {
@@ -93,7 +94,8 @@ extension StateMachine {
     listener.reenter = consumers[index].definition.message.reenter
     guard let execution = start(listener, for: event, isReplay: item.origin == .replay, &output)
     else {
-      // It is a duplicate, or its chain of causes forbids it, which `listener.stopped` has recorded.
+      // The event is a duplicate, or its chain of causes forbids the start, which
+      // `listener.stopped` has recorded.
       return consumers.change(index) { $0.remove(item, &output) }
     }
     item.execution = execution
@@ -105,7 +107,7 @@ extension StateMachine {
 }
 
 extension Listener {
-  /// Lets a job that is no listener start under the rules of listeners.
+  /// Wraps a job that is not a listener, so that it can start under the rules for listeners.
   init(job: RecordID, selecting event: EventRecord, by patterns: [String]) {
     let pattern = patterns.first { EventPattern.matches($0, event.name) }
     self.init(pattern: pattern ?? "**", job: job)

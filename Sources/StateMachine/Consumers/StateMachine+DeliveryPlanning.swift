@@ -3,14 +3,16 @@ import Units
 
 /// Reads the events for a `DeliverCommand`. Nothing here is part of apply.
 extension StateMachine {
-  /// The event that exceeds it is the last, so an answer stays below the 4 MiB of stock clients.
+  /// The event that exceeds this limit is the last one included, so a response stays below the 4
+  /// MiB limit of standard gRPC clients.
   private static let bytesPerDelivery = 1 << 20
-  /// A client that fetches one event at a time should not cause a scan for each.
+  /// Reading ahead avoids a scan per event for a client that fetches one event at a time.
   private static let minReadAhead = 32
-  /// Fewer foreign events are read again, which is cheaper than a log entry that skips them.
+  /// The minimum number of non-matching events to skip. Reading fewer events again is cheaper than
+  /// writing a log entry that skips them.
   private static let minSkip: UInt64 = 256
 
-  /// `QueryKind.deliveryPlan`.
+  /// Answers `QueryKind.deliveryPlan`.
   func planDelivery(_ request: FetchRequest) -> QueryStep {
     guard let index = consumers.resources.index(nameOrID: request.consumer) else {
       return .refused(.notFound(.consumer, name: request.consumer))
@@ -18,7 +20,8 @@ extension StateMachine {
     return planDelivery(index, count: min(Int(request.count), DeliveryPlan.maxCount))
   }
 
-  /// Answers a `DeliveryPlan`, or for a job the command itself; nothing if it would change nothing.
+  /// Returns a query that produces a `DeliveryPlan` or, for a job, the command itself. The result
+  /// is empty if the command would change nothing.
   func planDelivery(_ index: Int, count wanted: Int) -> QueryStep {
     guard obstacle(of: consumers[index]) == nil else { return .answer([]) }
     let hasJob = consumers[index].definition.job != .none
@@ -55,20 +58,22 @@ extension StateMachine {
     }
   }
 
-  /// How many events to move the cursor over, if the ready ones are `lacking` too few.
+  /// Returns how many events to move the cursor past when `lacking` more ready events are needed.
   func readAhead(_ index: Int, lacking: Int) -> Int {
     let waiting = consumers[index].window.count - consumers[index].window.inFlight
     let limit = min(consumers.capacity(index), DeliveryPlan.maxCount)
-    // A later event may replace one that is ready.
+    // When coalescing, a later event may replace one that is ready.
     if consumers[index].definition.message.coalesce { return limit }
     if lacking == 0 || consumers[index].window.mode == .strict && waiting > 0 { return 0 }
-    // The more events wait for their key, the further away the next free one is likely to be.
+    // The more events are waiting for their key, the further away the next deliverable event is
+    // likely to be.
     return min(limit, max(lacking, waiting, StateMachine.minReadAhead))
   }
 }
 
 extension EventReads {
-  /// Continues with an event for each offset; nil for one that is not stored.
+  /// Reads the event at each offset and passes the events to `then`. An event that is not stored is
+  /// nil.
   static func events(
     at offsets: [UInt64], then: @escaping @Sendable ([EventRecord?]) -> QueryStep
   ) -> QueryStep {

@@ -1,53 +1,56 @@
 public import Messages
 public import Units
 
-/// How a command ended. A refusal changed nothing.
+/// The result of a command. A refused command has changed nothing.
 public enum CommandOutcome: Hashable, Sendable {
-  /// The encoded answer; empty if `ApplyOutput.wantsAnswers` is false.
+  /// The encoded response. Empty if `ApplyOutput.wantsAnswers` is false.
   case success(Bytes)
-  /// With a stored sentence: machine versions 1 and 2 only.
+  /// A failure whose message is stored. Apply produces it only under machine versions 1 and 2.
   case failure(Failure)
   case refused(Refusal)
-  /// The request was decided before; its answer is in the store at or below this index.
+  /// The request was decided earlier, and its response is in the store at or below this index.
   case deferred(DeferredOutcome)
 }
 
-/// An outcome whose answer is on disk, which apply does not read. The leader reads it, through the
-/// overlay first, and resolves the outcome. The command changed nothing.
+/// An outcome whose response is on disk, which apply does not read. The leader reads the response,
+/// checking the overlay first, and resolves the outcome. The command has changed nothing.
 public enum DeferredOutcome: Hashable, Sendable {
-  /// A command repeats an idempotency key: it gets the first answer, at this index in its record.
+  /// The command repeats an idempotency key, and gets the original response, which is at this index
+  /// in the record.
   case repeated(RecordID, index: UInt8 = 0)
-  /// A worker reported on a lease that no longer exists. It may repeat the report that ended the
-  /// attempt.
+  /// A worker reported on a lease that no longer exists. The report may be a repeat of the one that
+  /// ended the attempt.
   case ended(execution: RecordID, token: RecordID, kind: CommandKind)
 }
 
-/// What the leader has to do outside of the replicated state after an entry.
+/// An action that the leader must take outside the replicated state after an entry has been
+/// applied.
 public enum LeaderEffect: Hashable, Sendable {
-  /// Push the grant to the session, or answer its poll with it. A grant is much larger than the
-  /// other notices, and each of them would take as much space.
+  /// Push the grant to the session, or answer the session's poll with it. The case is indirect
+  /// because a grant is much larger than the other effects, which would otherwise all take as much
+  /// space.
   indirect case granted(Grant)
-  /// The session's worker is asked to end an attempt.
+  /// Ask the session's worker to end an attempt.
   case cancelRequested(
     session: RecordID, execution: RecordID, token: RecordID, reason: CancelReason, grace: TimeSpan)
-  /// A lease ended without a report of its worker: its slot at the session is free.
+  /// A lease ended without a report from its worker, which frees a slot in the session.
   case leaseEnded(session: RecordID, execution: RecordID, token: RecordID)
-  /// An execution changed: inform those who follow it.
+  /// An execution changed. Notify the calls that follow it.
   case changed(execution: RecordID)
-  /// An execution reached a terminal state: answer the calls that wait for it.
+  /// An execution reached a terminal state. Answer the calls that are waiting for it.
   case finished(execution: RecordID)
-  /// Answer the calls that wait for the operation.
+  /// An operation ended. Answer the calls that are waiting for it.
   case operationEnded(RecordID)
-  /// The calls that wait for its events should look again.
+  /// A consumer changed. The calls that are waiting for its events should check again.
   case consumerChanged(RecordID)
   /// Events with these offsets were published.
   case events(first: UInt64, count: UInt64)
   case logAppended(execution: RecordID, attempt: UInt16)
   case sessionOpened(RecordID)
   case sessionClosed(RecordID)
-  /// The session gets no new work. Its worker has to finish by `deadline`; nil sets no limit.
+  /// The session gets no new work. Its worker must finish by `deadline`, unless that is nil.
   case sessionDrained(RecordID, deadline: Instant?)
-  /// The session takes work again.
+  /// The session accepts work again.
   case sessionResumed(RecordID)
   case settingsChanged
   case zonesChanged
@@ -61,27 +64,29 @@ public enum CancelReason: UInt8, Hashable, Sendable {
   case jobDeleted = 4
 }
 
-/// What applying entries gave: changes, outcomes and notices, all in order.
+/// The result of applying entries: store changes, command outcomes and leader effects, each in
+/// order.
 public struct ApplyOutput: Sendable {
   public var changes = ChangeList()
-  /// One for each command of the entry.
+  /// One outcome for each command of the entry.
   public var outcomes: [CommandOutcome] = []
   public var leaderEffects: [LeaderEffect] = []
-  /// Set if the state after this entry is to be compared with that of the other nodes.
+  /// Set if the state after this entry must be compared with that of the other nodes.
   public var check: CheckCommand?
   /// Set if this build cannot apply the entry.
   public var unknown: UnknownContent?
-  /// Outcomes whose answers name executions that do not exist yet.
+  /// Outcomes whose responses name executions that do not exist yet.
   public var pending: [Pending] = []
   /// False if the entry has no `FireCommand`.
   var mayHaveFired = false
-  /// The largest command by its changes and bytes, or `tick` for timers that expired.
+  /// The entry's largest command, measured by its changes and bytes. Expired timers are counted as
+  /// `tick`.
   public private(set) var maxCommand: (kind: CommandKind, size: Int)?
-  /// Whether outcomes carry their answers. Only a node that answers clients needs them; changes do
-  /// not depend on it.
+  /// Whether outcomes include their responses. Only a node that answers clients needs them. The
+  /// changes do not depend on this flag.
   public var wantsAnswers: Bool
-  /// Called after every `progressInterval` changes or a few commands, so that a node can send
-  /// heartbeats meanwhile.
+  /// Called after every `progressInterval` changes and every `commandInterval` commands, so that
+  /// the node can send heartbeats during a long entry.
   public var onProgress: (@Sendable () -> Void)?
 
   public init(wantsAnswers: Bool = true) { self.wantsAnswers = wantsAnswers }
@@ -97,24 +102,25 @@ public struct ApplyOutput: Sendable {
     unknown = nil
   }
 
-  /// - Parameter bytes: the size of the command. A KiB of it takes about as long as one change.
+  /// - Parameter bytes: The size of the command. One KiB takes about as long to apply as one
+  ///   change.
   mutating func recordSize(of kind: CommandKind?, since before: Int, bytes: Int = 0) {
     let size = changes.count - before + bytes / 1_024
     if let kind, size > (maxCommand?.size ?? 0) { maxCommand = (kind, size) }
   }
 
-  /// An answer that has to wait until `StateMachine.isCreating` is false for its batch.
+  /// A response that must be held back until `StateMachine.isCreating` is false for its batch.
   public struct Pending: Hashable, Sendable {
     /// The index in `outcomes`.
     public var outcome: Int
     public var batch: RecordID
   }
 
-  /// Changes, or items of a request, between two calls of `onProgress`. They take far less time
-  /// than a heartbeat interval, even if each is large and the machine is slow.
+  /// The number of changes, or items of a request, between two calls of `onProgress`. They take far
+  /// less time than a heartbeat interval, even if each is large and the machine is slow.
   public static let progressInterval = 64
 
-  /// Commands of one entry between two calls of `onProgress`.
+  /// The number of commands between two calls of `onProgress`.
   static let commandInterval = 16
 
   // MARK: Changes
@@ -152,7 +158,8 @@ public struct ApplyOutput: Sendable {
     write(.delete, key: { $0.key(kind, group, id) })
   }
 
-  // For records that are seldom written: their callers allocate key and value.
+  // These variants are for rarely written records, because their callers allocate the key and the
+  // value.
 
   mutating func put(_ key: Bytes, _ value: Bytes) {
     write(.put, key: { $0.append(key) }, value: { $0.append(value) })

@@ -3,10 +3,10 @@ public import Units
 /// A write to the store.
 public struct Change: Hashable, Sendable {
   public var key: Bytes
-  /// Nil deletes the key.
+  /// The new value, or nil to delete the key.
   public var value: Bytes?
-  /// Whether `key` never had a value before. If a later delete meets this put while it is still in
-  /// the overlay, neither has to be written.
+  /// Whether `key` has never had a value. If the key is deleted while this put is still in the
+  /// overlay, neither change has to be written.
   public var isFresh: Bool
 
   public init(key: Bytes, value: Bytes?, isFresh: Bool) {
@@ -22,8 +22,9 @@ public struct Change: Hashable, Sendable {
   }
 }
 
-/// Changes in the order in which apply made them. Keys and values are encoded straight into one arena,
-/// so a change allocates nothing. A node reads `rows`; the collection copies each change out.
+/// Changes in the order in which apply made them. Keys and values are encoded directly into one
+/// arena, so a change needs no allocation. A node reads `rows`, whereas the collection interface
+/// copies each change out of the arena.
 public struct ChangeList: Sendable, RandomAccessCollection {
   public enum Action: UInt8, Sendable {
     case put
@@ -32,7 +33,7 @@ public struct ChangeList: Sendable, RandomAccessCollection {
     case delete
   }
 
-  /// Where a change lies in its arena. The value follows the key.
+  /// The location of a change in the arena. The value directly follows the key.
   public struct Row: Sendable {
     public let start: Int
     public let keySize: UInt32
@@ -48,7 +49,7 @@ public struct ChangeList: Sendable, RandomAccessCollection {
   public private(set) var rows: [Row] = []
   private var writer = RecordWriter(capacity: 0)
 
-  /// The memory of a larger entry is not kept for the next one.
+  /// A buffer that has grown larger than this is freed instead of being reused for the next entry.
   private static let maxKeptBytes = 2 << 20
 
   public init() {}

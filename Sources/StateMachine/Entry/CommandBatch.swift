@@ -11,16 +11,17 @@ public import Units
 /// Little-endian. Flags of the entry: 1 small step.
 /// Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin, 16 ttl.
 public struct CommandBatch: Sendable {
-  /// A batch grows no further than this many bytes, unless its first command is larger.
+  /// The size at which a batch stops growing, in bytes. A batch's first command may exceed it.
   public static let softLimit = 1 << 20
-  /// The largest batch, in bytes.
+  /// The maximum size of a batch, in bytes.
   public static let hardLimit = 8 << 20
-  /// The most commands of one batch: each may make several records, and an entry has 65,535 ids.
+  /// The maximum number of commands in a batch. Each may create several records, and an entry has
+  /// only 65,535 ids.
   public static let maxCommands = 8_192
 
   static let headerSize = 22
 
-  /// The encoding; time and seed are zero until `stamp`.
+  /// The encoded batch. Its time and seed are zero until `stamp` is called.
   public private(set) var bytes: Bytes
   public private(set) var count: Int
 
@@ -34,7 +35,7 @@ public struct CommandBatch: Sendable {
 
   public var isEmpty: Bool { count == 0 }
 
-  /// Whether another command of `size` bytes may join.
+  /// Whether another command of `size` bytes fits into the batch.
   public func hasRoom(for size: Int) -> Bool {
     count < CommandBatch.maxCommands
       && (count == 0
@@ -70,10 +71,10 @@ public struct CommandBatch: Sendable {
     bytes.append(contentsOf: body)
   }
 
-  /// Writes the leader's time and seed; the batch is then ready to be proposed.
+  /// Writes the leader's time and seed. The batch is then ready to be proposed.
   ///
-  /// - Parameter takesSmallStep: only if `StateMachine.mayTakeSmallStep`, since older builds cannot
-  ///   read such an entry.
+  /// - Parameter takesSmallStep: May be true only if `StateMachine.mayTakeSmallStep` is, because
+  ///   older builds cannot read such an entry.
   public mutating func stamp(time: Instant, seed: UInt64, takesSmallStep: Bool = false) {
     bytes[1] = takesSmallStep ? 1 : 0
     replace(at: 2, with: UInt64(bitPattern: time.microseconds))
@@ -97,12 +98,12 @@ public struct CommandBatch: Sendable {
   }
 }
 
-/// Reads a batch back, command by command.
+/// Decodes a batch, one command at a time.
 public struct CommandBatchReader: Sendable {
   public let time: Instant
   public let seed: UInt64
   public let count: Int
-  /// Whether the leader has asked that this entry create fewer executions of a large batch.
+  /// Whether the leader has requested that this entry create fewer executions of a large batch.
   public let takesSmallStep: Bool
   private var reader: ByteReader
   private let batch: Bytes
@@ -110,12 +111,12 @@ public struct CommandBatchReader: Sendable {
 
   /// A command as encoded in its batch.
   public struct Item: Sendable {
-    /// The number in the log. It is not a `CommandKind`, so that a kind that this build does not
-    /// know can be reported.
+    /// The kind's number in the log. It is not a `CommandKind`, so that a kind that is unknown to
+    /// this build can be reported.
     public var kind: UInt16
     public var session = RecordID.none
     public var idempotency: CommandHeader.Idempotency?
-    // Ranges instead of slices, each of which would count a reference.
+    // These are ranges because each slice would cost a reference count operation.
     fileprivate var batch: Bytes
     fileprivate var principalRange: Range<Int>
     fileprivate var traceRange = 0..<0
@@ -129,7 +130,7 @@ public struct CommandBatchReader: Sendable {
     var bodySize: Int { bodyRange.count }
   }
 
-  /// Nil if the bytes are not a batch of a version that this build knows.
+  /// Returns nil if the bytes are not a batch in a format that this build knows.
   public init?(_ bytes: Bytes) {
     var reader = ByteReader(bytes)
     guard reader.littleEndian(UInt8.self) == 1, let flags = reader.littleEndian(UInt8.self),
@@ -146,7 +147,8 @@ public struct CommandBatchReader: Sendable {
     batch = bytes
   }
 
-  /// The next command; nil after the last one, and if bytes are missing (`isDamaged`).
+  /// Returns the next command. Returns nil after the last command, and also if the batch is
+  /// truncated (see `isDamaged`).
   public mutating func next() -> Item? {
     guard left > 0 else { return nil }
     guard let kind = reader.littleEndian(UInt16.self), let flags = reader.littleEndian(UInt8.self),
@@ -174,7 +176,7 @@ public struct CommandBatchReader: Sendable {
       traceRange: trace, originRange: origin, bodyRange: body)
   }
 
-  /// Whether `next` ended before the last command.
+  /// Whether `next` returned nil before the last command.
   public var isDamaged: Bool { left > 0 }
 
   private mutating func short() -> Range<Int>? {
@@ -190,7 +192,7 @@ public struct CommandBatchReader: Sendable {
 }
 
 extension CommandBatchReader.Item {
-  /// What access control reads of a command that is in no batch yet.
+  /// Wraps a command that is not in a batch yet, with the fields that access control reads.
   init(_ command: Command) {
     let bytes = command.body + command.header.principal.utf8
     self.init(

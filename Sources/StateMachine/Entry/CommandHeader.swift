@@ -1,27 +1,30 @@
 public import Units
 
-/// What the leader adds to the bytes of a client's request: the caller, the session and the keys.
+/// The metadata that the leader adds to a client's request: the caller, the session and the
+/// idempotency key.
 public struct CommandHeader: Hashable, Sendable {
   public var kind: CommandKind
-  /// The caller; longer names are shortened to 255 bytes of UTF-8.
+  /// The caller. A name longer than 255 bytes of UTF-8 is truncated.
   public var principal: String
-  /// The worker's session, for the kinds that need one; else `none`.
+  /// The worker's session, or `none` for kinds that do not need one.
   public var session: RecordID
   public var idempotency: Idempotency?
-  /// A W3C `traceparent`, empty if none came; at most 255 bytes.
+  /// A W3C `traceparent` of at most 255 bytes. Empty if the request had none.
   public var trace: String
-  /// The caller's host, for the audit event; at most 255 bytes. It has to be empty before
-  /// `MachineVersion.v5`, because older builds cannot read an entry that has one.
+  /// The caller's host, for the audit event, in at most 255 bytes. It must be empty before
+  /// `MachineVersion.v5`, because older builds cannot read an entry that has an origin.
   public var origin = ""
 
-  /// Identifies one request of one principal, so that a repeat is recognized.
+  /// Identifies one request of one principal, so that a retry can be recognized.
   public struct Idempotency: Hashable, Sendable {
-    /// Hash of principal, method and key: `Idempotency.init(principal:method:key:body:)`.
+    /// The hash of the principal, method and key. See
+    /// `Idempotency.init(principal:method:key:body:)`.
     public var scope: Hash128
-    /// Hash of the request's bytes.
+    /// The hash of the request's bytes.
     public var body: Hash128
-    /// For how many seconds the client needs the key; 0 for as long as the cluster keeps keys. It has
-    /// to be 0 before `MachineVersion.v9`, because older builds cannot read an entry that has one.
+    /// How many seconds the client needs the key to be kept, or 0 for the cluster's setting. It
+    /// must be 0 before `MachineVersion.v9`, because older builds cannot read an entry that has a
+    /// TTL.
     public var ttl: UInt16 = 0
 
     public init(scope: Hash128, body: Hash128) {
@@ -33,7 +36,7 @@ public struct CommandHeader: Hashable, Sendable {
       self.init(principal: principal, method: method, key: key, hash: Hash128(of: body))
     }
 
-    /// - Parameter hash: hash of the request's bytes.
+    /// - Parameter hash: The hash of the request's bytes.
     public init(principal: String, method: String, key: String, hash: Hash128) {
       var named = ByteArena(
         capacity: 12 + principal.utf8.count + method.utf8.count + key.utf8.count)
@@ -46,7 +49,7 @@ public struct CommandHeader: Hashable, Sendable {
       self.init(scope: named.hash(of: 0..<named.count), body: hash)
     }
 
-    /// The body of `QueryKind.keyedAnswer`.
+    /// Encodes the body of `QueryKind.keyedAnswer`.
     public func encoded() -> Bytes {
       var record = RecordWriter(capacity: 32)
       record.hash(scope)
@@ -77,14 +80,14 @@ public struct Command: Hashable, Sendable {
     self.body = body
   }
 
-  /// An upper bound for its size in a batch, in bytes.
+  /// An upper bound on the command's size in a batch, in bytes.
   public var size: Int {
     64 + header.principal.utf8.count + header.trace.utf8.count + header.origin.utf8.count
       + body.count
   }
 
-  /// About how many records the command makes. For a command with many items it is estimated from
-  /// the size.
+  /// The approximate number of records that the command creates. For a command with many items, it
+  /// is estimated from the size.
   public var weight: Int {
     switch header.kind {
     case .enqueueItems: max(1, EnqueueItemsCommand.count(in: body))

@@ -38,7 +38,7 @@ extension CommandKind {
     case .deleteExecution: Spec("DeleteExecution", .operator, nil, [])
     case .requeue: Spec("RequeueExecutions", .operator, RequeueExecutionsResponse.rules, .grows)
     case .discardExecutions: Spec("DiscardExecutions", .operator, Operation.rules, [])
-    // `BatchAnswer` writes nothing that the rules would remove.
+    // This kind needs no rules, because `BatchAnswer` writes nothing that they would remove.
     case .enqueueItems:
       Spec("EnqueueBatch", .operator, nil, [.grows, .floods, .namesNewExecutions])
 

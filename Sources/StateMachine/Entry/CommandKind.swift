@@ -1,7 +1,8 @@
-/// The kind of a command. Its number is in the log and never changes its meaning.
+/// The kind of a command. Its number is stored in the log, so the meaning of a number never
+/// changes.
 ///
-/// The body is the request that the client sent, byte for byte, unless the case names a type of
-/// this module: the server creates those, and they encode themselves.
+/// The body of a command is the client's request, byte for byte, unless the case's comment names a
+/// type of this module. The server creates those types, and they have their own encoding.
 public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   // Jobs.
   case createJob = 1
@@ -19,9 +20,9 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case pauseSchedule = 23
   case resumeSchedule = 24
   case triggerSchedule = 25
-  /// `FireCommand`, by the leader.
+  /// `FireCommand`, proposed by the leader.
   case fire = 26
-  /// `NextDueCommand`, by the leader.
+  /// `NextDueCommand`, proposed by the leader.
   case setNextDue = 27
   case skipDueTimes = 28
 
@@ -29,30 +30,31 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case enqueue = 40
   case enqueueBatch = 41
   case cancelExecution = 42
-  /// `RetainCommand`, by Services after it has read what is stored: `QueryKind.deletion`.
+  /// `RetainCommand`, proposed by `Services` after it has read the stored records with
+  /// `QueryKind.deletion`.
   case deleteExecution = 43
-  /// `RequeueCommand`, by Services after it has read what is requeued.
+  /// `RequeueCommand`, proposed by `Services` after it has read the executions to requeue.
   case requeue = 44
   case discardExecutions = 45
-  /// `EnqueueItemsCommand`, by Services: a batch from machine version 4 on.
+  /// `EnqueueItemsCommand`, proposed by `Services`. Used for batches from machine version 4 on.
   case enqueueItems = 46
 
-  // Leases, by the leader.
+  // Leases. The leader proposes these.
   /// `GrantCommand`.
   case grant = 60
-  /// `ReturnCommand`: grants that never arrived.
+  /// `ReturnCommand`, which takes back grants that never reached their worker.
   case returnLeases = 61
   /// `TimeoutCommand`.
   case timeoutAttempts = 62
   /// `RetainCommand`.
   case retain = 63
-  /// No body: advances the stamped time, so that what became due is ready.
+  /// Has no body. Advances the cluster's time, so that expired timers are processed.
   case tick = 64
 
-  // Workers. All but the first carry their session in the header.
+  // Workers. All except the first carry their session in the header.
   case openSession = 80
   case closeSession = 81
-  /// `SessionLostCommand`, by the leader.
+  /// `SessionLostCommand`, proposed by the leader.
   case sessionLost = 82
   case complete = 83
   case fail = 84
@@ -60,11 +62,11 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case reportProgress = 86
   case extendLease = 87
   case drainWorker = 88
-  /// No body: a session that was opened without credentials becomes the principal's.
+  /// Has no body. The principal takes over a session that was opened without credentials.
   case claimSession = 89
-  /// The message `Capabilities`, from a worker's stream.
+  /// The `Capabilities` message from a worker's stream.
   case setCapabilities = 90
-  /// The worker of the header's session, which was silent, has renewed it. The body is empty.
+  /// Has no body. Records that a silent worker has renewed the session in the header.
   case endSilence = 99
 
   // Events.
@@ -76,7 +78,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case callHook = 111
 
   // Modules.
-  /// `BundleChunkCommand`, by Services.
+  /// `BundleChunkCommand`, proposed by `Services`.
   case putBundleChunk = 120
   case applyModule = 121
   case enableModule = 122
@@ -92,16 +94,16 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
 
   // The cluster.
   case updateSettings = 160
-  /// `ZonesCommand`, by Services or at the founding.
+  /// `ZonesCommand`, proposed by `Services` or when the cluster is founded.
   case setZones = 161
-  /// `MemberCommand`: what is stored about a member besides its vote.
+  /// `MemberCommand`, which stores everything about a member except its vote.
   case setMember = 162
-  /// `RecoverCommand`: the first entry of a log that continues another one.
+  /// `RecoverCommand`, the first entry of a log that continues another log.
   case recover = 163
   case release = 164
-  /// `CheckCommand`: changes nothing.
+  /// `CheckCommand`, which changes nothing.
   case check = 165
-  /// `RaiseVersionCommand`, by the leader.
+  /// `RaiseVersionCommand`, proposed by the leader.
   case raiseVersion = 166
 
   // Access control.
@@ -112,15 +114,15 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case deleteBinding = 184
   case enableAccess = 185
   case disableAccess = 186
-  /// `AuditCommand`, by any node.
+  /// `AuditCommand`, proposed by any node.
   case recordAudit = 187
-  /// Both are a `SignInCommand`, by Services.
+  /// Both `signIn` and `signOut` are a `SignInCommand`, proposed by `Services`.
   case signIn = 188
   case signOut = 189
-  /// `RenewTokenCommand`, by the leader.
+  /// `RenewTokenCommand`, proposed by the leader.
   case renewToken = 190
 
-  // Operations. Each start is a `StartOperationCommand`, by Services.
+  // Operations. Each `start…` kind is a `StartOperationCommand`, proposed by `Services`.
   case startCancel = 200
   case startDiscard = 201
   case startRequeue = 202
@@ -128,16 +130,16 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case startReprioritize = 204
   case startBackfill = 205
   case cancelOperation = 206
-  /// `OperationStepCommand`, by the leader.
+  /// `OperationStepCommand`, proposed by the leader.
   case operationStep = 207
   case startReplay = 208
   case startRequeueEvents = 209
   case startDiscardEvents = 210
 
-  /// `CleanCommand`, by the leader: retention from machine version 9 on.
+  /// `CleanCommand`, proposed by the leader. Used for retention from machine version 9 on.
   case clean = 220
 
-  // Consumers. `Services` replaces a time in a creation or a seek by its offset.
+  // Consumers. In a creation or a seek, `Services` replaces a time with the corresponding offset.
   case createConsumer = 230
   case updateConsumer = 231
   case deleteConsumer = 232
@@ -146,29 +148,29 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case seekConsumer = 235
   case acknowledge = 236
   case reject = 237
-  /// `DeliverCommand`, by the leader.
+  /// `DeliverCommand`, proposed by the leader.
   case deliver = 238
-  /// `BacklogCommand`, by the leader.
+  /// `BacklogCommand`, proposed by the leader.
   case countBacklog = 239
 
-  // Secrets. `Services` seals the value of a creation or an update.
+  // Secrets. In a creation or an update, `Services` encrypts the value first.
   case createSecret = 240
   case updateSecret = 241
   case deleteSecret = 242
   case resolveSecrets = 243
-  /// `ResealCommand`, by Services.
+  /// `ResealCommand`, proposed by `Services`.
   case resealSecrets = 244
 
-  // Notices.
+  // Notifications.
   case updateNoticeSettings = 250
   case createNoticeChannel = 251
   case updateNoticeChannel = 252
   case deleteNoticeChannel = 253
   case discardNotices = 254
-  /// `SealNoticesCommand` and `SettleNoticesCommand`, by the leader.
+  /// `SealNoticesCommand` and `SettleNoticesCommand`, proposed by the leader.
   case sealNotices = 255
   case settleNotices = 256
-  /// `RecordHeartbeatCommand`, by the leader, from machine version 10 on.
+  /// `RecordHeartbeatCommand`, proposed by the leader from machine version 10 on.
   case recordHeartbeat = 257
 
   // Pools and holds.

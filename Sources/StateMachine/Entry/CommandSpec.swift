@@ -1,15 +1,16 @@
 import Messages
 
-/// What is known about a kind of command, apart from its handler (`dispatch`) and the records that it
+/// The properties of a command kind, apart from its handler (`dispatch`) and the records that it
 /// touches (`scope(of:)`). `CommandKind.describe` has a row for each kind.
 struct CommandSpec: Sendable {
-  /// The method that becomes this command, and its least role; nil if only nodes propose it.
+  /// The API method that produces this command, and the minimum role that it requires. Nil if only
+  /// nodes propose the command.
   ///
-  /// It repeats the roles in `proto/`, which a test compares. Apply must not read them there: an
-  /// edit of that file would change how old logs are applied.
+  /// The roles duplicate those in `proto/`, and a test compares the two. Apply must not read them
+  /// from there, because editing a proto file would then change how old logs are applied.
   let method: (name: String, role: Access.Role)?
-  /// Which fields of the answer each machine version knows; nil if the answer is empty or no client
-  /// receives it.
+  /// The fields of the response that each machine version knows. Nil if the response is empty or no
+  /// client receives it.
   let answerRules: MessageRules?
   let traits: CommandTraits
 
@@ -32,27 +33,31 @@ public struct CommandTraits: OptionSet, Sendable {
 
   public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-  /// It makes the state larger, so a leader with little disk refuses it. Commands that end, delete,
-  /// pause or repair something do not count, however many bytes their records have.
+  /// The command makes the state larger, so a leader that is low on disk space refuses it. Commands
+  /// that end, delete, pause or repair something do not have this trait, however large their
+  /// records are.
   public static var grows: Self { Self(rawValue: 1) }
-  /// Programs send it in floods: work, its reports, and events. It cannot use the reserve of
-  /// idempotency keys.
+  /// Programs send the command in high volume, as with work, reports and events. It cannot use the
+  /// reserve of idempotency keys.
   public static var floods: Self { Self(rawValue: 2) }
-  /// It is about the cluster itself, which no narrowed binding covers.
+  /// The command affects the cluster itself, which no narrowed binding covers.
   public static var clusterWide: Self { Self(rawValue: 4) }
-  /// It is audited even while access control is off.
+  /// The command is audited even while access control is off.
   public static var changesAccess: Self { Self(rawValue: 8) }
-  /// The leader paces it. Pausing and disabling do not count, since an operator may need them at once.
+  /// The leader paces the command. Pausing and disabling do not have this trait, because an
+  /// operator may need them to take effect immediately.
   public static var changesDefinitions: Self { Self(rawValue: 16) }
-  /// It changes the cluster's identity or the rules by which executions are created, so accepted
-  /// batches are created first. No client's command has this trait, since that may take long.
+  /// The command changes the cluster's identity or the rules for creating executions, so accepted
+  /// batches are finished first. Because that may take a long time, ordinary client commands must
+  /// not have this trait.
   public static var needsFinishedBatches: Self { Self(rawValue: 32) }
-  /// Its answer may name executions that do not exist yet.
+  /// The command's response may name executions that do not exist yet.
   public static var namesNewExecutions: Self { Self(rawValue: 64) }
 }
 
 extension CommandKind {
-  /// By the kind's number, so that a command costs one load. Unused numbers hold an empty row.
+  /// Indexed by the kind's number, so that a lookup costs one load. Unused numbers have an empty
+  /// row.
   private static let specs: [CommandSpec] = (0...(allCases.map(\.rawValue).max() ?? 0)).map {
     CommandKind(rawValue: $0)?.describe() ?? CommandSpec(proposedByNodes: [])
   }
@@ -64,7 +69,8 @@ extension CommandKind {
     CommandKind.specs[Int(rawValue)].traits.contains(trait)
   }
 
-  /// The first kind that calls of a method become, by the method's name; nil if they become none.
+  /// Finds the first kind that the API method with this name produces. Returns nil if the method
+  /// produces no command.
   public init?(method name: Substring) {
     guard let kind = CommandKind.allCases.first(where: { $0.method?.name[...] == name }) else {
       return nil

@@ -16,12 +16,12 @@ extension DeferredOutcome {
     }
   }
 
-  /// Finds the outcome from the results of `reads`.
+  /// Determines the outcome from the results of `reads`.
   ///
-  /// A repeated command gets its first answer again. A worker's report on a lease that has ended is
-  /// answered with the result of the attempt, if that very report ended the attempt of that token.
-  /// If anything else ended it (the session's end, a timeout, another report, another token),
-  /// nothing of the report was applied, and it is refused with FAILED_PRECONDITION.
+  /// A repeated command gets its original response. A worker's report on a lease that has ended
+  /// gets the attempt's result if that same report ended the attempt with that token. If anything
+  /// else ended the attempt (the end of the session, a timeout, another report or another token),
+  /// no part of the report was applied, and it is refused with FAILED_PRECONDITION.
   public func resolve(_ found: QueryRun.Found) -> CommandOutcome {
     switch self {
     case .repeated(let record, let index):
@@ -29,7 +29,10 @@ extension DeferredOutcome {
         let outcome = StoredAnswer.decode(stored.value, index: index)
       else {
         return .failure(
-          Failure(.dataLoss, .internalError, "the first answer, under \(record), is not there"))
+          Failure(
+            .dataLoss, .internalError,
+            "the stored response for this idempotency key (record \(record)) is missing or corrupt")
+        )
       }
       return outcome
     case .ended(let execution, let token, let kind):
@@ -51,13 +54,17 @@ extension DeferredOutcome {
     if let finished {
       return refuse(
         execution, .tokenStale,
-        "this token holds no lease: the execution is \(finished.state.name) by another one")
+        """
+        this token does not hold a lease: the execution ended as \(finished.state.name) under \
+        another token
+        """)
     }
     return refuse(
-      execution, .tokenStale, "this token holds no lease on the execution: another came after it")
+      execution, .tokenStale,
+      "this token does not hold a lease on the execution: a newer token has replaced it")
   }
 
-  /// - Parameter state: the execution's state after `attempt` ended.
+  /// - Parameter state: The execution's state after `attempt` ended.
   private func resolve(
     _ execution: RecordID, _ attempt: AttemptRecord, _ kind: CommandKind, _ state: ExecutionState
   ) -> CommandOutcome {
@@ -65,18 +72,19 @@ extension DeferredOutcome {
     let outcome = attempt.outcome.name
     let cause: String =
       switch attempt.end {
-      case .complete: "the attempt was completed before, and is \(outcome)"
-      case .fail: "the attempt was failed before, and is \(outcome)"
+      case .complete: "the attempt was already reported as complete (outcome \(outcome))"
+      case .fail: "the attempt was already reported as failed (outcome \(outcome))"
       case .unknown, .cluster:
         switch attempt.outcome {
-        case .lost: "the lease was lost when its session was"
-        case .interrupted: "the lease was handed back when its session was closed"
-        default: "the attempt was ended before, without its worker, and is \(outcome)"
+        case .lost: "the lease ended because its session was lost"
+        case .interrupted: "the lease was returned when its session was closed"
+        default: "the cluster has already ended the attempt (outcome \(outcome))"
         }
       }
     let rest =
-      state.isTerminal ? "the execution is \(state.name)" : "the execution goes on elsewhere"
-    return refuse(execution, .leaseLost, "\(cause); \(rest), and nothing of this was taken")
+      state.isTerminal
+      ? "the execution is \(state.name)" : "the execution continues with another attempt"
+    return refuse(execution, .leaseLost, "this report was ignored: \(cause), and \(rest)")
   }
 
   private func refuse(
@@ -90,11 +98,13 @@ extension DeferredOutcome {
 }
 
 extension AttemptRecord {
-  /// Whether a report of this kind ended the attempt, or gets the same answer as if it had:
-  /// progress on an attempt that is over is answered with the request to end it. If the cause of
-  /// the end was not recorded, only an outcome that no other kind of report produces counts. A
-  /// refused repeat costs the worker nothing, but a report that is answered without being applied
-  /// loses its work.
+  /// Whether a report of this kind ended the attempt, or should get the same response as if it had.
+  /// For example, a progress report on an ended attempt is answered with a request to end the
+  /// attempt.
+  ///
+  /// If the cause of the end was not recorded, only an outcome that no other kind of report
+  /// produces counts. Refusing a repeat costs the worker nothing, whereas accepting a report
+  /// without applying it would lose the worker's work.
   func wasEnded(by kind: CommandKind) -> Bool {
     switch (kind, end) {
     case (.complete, .complete), (.fail, .fail): true

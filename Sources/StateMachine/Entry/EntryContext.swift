@@ -5,32 +5,32 @@ struct EntryContext: Sendable {
   var index = LogIndex.zero
   var seed: UInt64 = 0
   var takesSmallStep = false
-  /// The position of the next record id; 0 is never used.
+  /// The position of the next record id. Position 0 is never used.
   var position: UInt32 = 1
   /// The next event offset at the beginning of the entry.
   var firstEvent: UInt64 = 1
-  /// Generators made so far; each gets its own seed.
+  /// The number of random generators created so far, so that each gets its own seed.
   var draws: UInt64 = 0
   /// Slots of jobs whose counts changed, in the order of their first change.
   var touchedJobs: [Int32] = []
-  /// The job that got a new version last in the current command.
+  /// The job that most recently got a new version in the current command.
   var versionedJob = RecordID.none
-  /// Jobs whose sweeps may be complete.
+  /// Jobs whose `JobCancellation` may be complete.
   var sweptJobs: [RecordID] = []
   /// Roots of chains whose counts changed, in the order of their first change.
   var touchedRoots: [RecordID] = []
-  /// Freezes that have left out due times.
+  /// Freezes that have skipped scheduled runs.
   var touchedFreezes: [RecordID] = []
-  /// The state of the execution that ended last.
+  /// The state of the execution that ended most recently.
   var lastState = ExecutionState.completed
-  /// The principal of the current command, if that triggers a schedule.
+  /// The principal of the current command, if the command triggers a schedule.
   var triggeredBy = ""
   var audit = EntryAudit()
 
-  /// How many more record ids the entry has.
+  /// The number of record ids that the entry has left.
   var room: Int { 65_535 - Int(position) + 1 }
 
-  /// The id of the next record. Callers check `room` before they change anything.
+  /// Returns the next record id. Callers must check `room` before they change anything.
   mutating func nextID() -> RecordID {
     precondition(position <= 65_535, "entry \(index) is out of record ids")
     defer { position += 1 }
@@ -39,7 +39,7 @@ struct EntryContext: Sendable {
 
   /// Reserves `count` record ids and returns the first one.
   mutating func reserve(_ count: Int) -> RecordID {
-    precondition(count <= room, "entry \(index) has no \(count) record ids left")
+    precondition(count <= room, "entry \(index) has fewer than \(count) record ids left")
     defer { position += UInt32(count) }
     return RecordID(index: index, position: UInt16(position))
   }

@@ -2,30 +2,31 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Whether a request is a repeat that the stored answer can answer. At least half of the key's life
-  /// must be left, so that it does not expire before the command is applied.
+  /// Whether a request is a repeat that can be answered from the stored response. At least half of
+  /// the key's lifetime must remain, so that the key does not expire before the command is applied.
   public func isAnswered(_ key: CommandHeader.Idempotency) -> Bool {
     guard let known = idempotency.find(key.scope), known.body == key.body else { return false }
     let life = known.lane.life(within: keyWindow)
     return Instant(seconds: Int64(known.seconds)) > time - .microseconds(life.microseconds / 2)
   }
 
-  /// Whether the key is stored for this very request.
+  /// Whether the key is stored and was used for exactly this request.
   public func knows(_ key: CommandHeader.Idempotency) -> Bool {
     idempotency.find(key.scope)?.body == key.body
   }
 
   private var keyWindow: TimeSpan { .milliseconds(Int64(settings.idempotencyWindow)) }
 
-  /// The expired keys that one entry removes from a lane, rounded up to whole records. That is more
-  /// than an entry usually adds, so that they do not pile up.
+  /// The maximum number of expired keys that one entry removes from a lane, rounded up to whole
+  /// records. This is more than an entry usually adds, so expired keys do not pile up.
   static let expiredKeysPerEntry = 600
 
-  /// The most keys of one life that a full table admits. Each life has its own reserve, so that a
-  /// program with long-lived keys cannot use up that of `clusterctl`.
+  /// The maximum number of keys per lifetime that a full table still admits. Each lifetime has its
+  /// own reserve, so that a program with long-lived keys cannot use up the reserve of `clusterctl`.
   static let maxReservedKeys = 20_000
 
-  /// The lane for a new key; nil if it has no room. Keys are never removed early to make room.
+  /// Returns the lane for a new key, or nil if the table is full. Keys are never evicted early to
+  /// make space.
   func lane(for key: CommandHeader.Idempotency, of kind: CommandKind) -> KeyLane? {
     guard version >= .v9 else { return keyUsage.isFull ? nil : KeyLane() }
     let lane = KeyLane(ttl: key.ttl)
@@ -35,8 +36,8 @@ extension StateMachine {
     return lane.reserve
   }
 
-  /// When a leader writes an entry only to remove expired keys, which a quiet cluster would go on
-  /// counting. It waits some seconds, so that one entry removes many.
+  /// When the leader should write an entry just to remove expired keys, which an idle cluster would
+  /// otherwise keep counting. It waits a few seconds, so that one entry removes many keys.
   var keyCleanupTime: Instant? {
     guard version >= .v9, let end = idempotency.soonestEnd(within: keyWindow) else {
       return nil
@@ -58,12 +59,13 @@ extension StateMachine {
         execution.waiting?.behind = 0
         bytes = execution.encoded()
       }
-      // All builds store the same, even if they answer with newer fields or other wording.
+      // All builds store the same bytes, even if their responses have newer fields or different
+      // wording.
       answer = .success(kind.answerRules?.kept(bytes, at: version) ?? bytes)
     case .refused(let refusal):
-      // Clients repeat such a call under the same key, and the next attempt may succeed.
+      // Clients retry such a call with the same key, and the retry may succeed.
       if splitsLongWork && refusal.retryAfter != nil { return }
-      // The right may be granted a moment later.
+      // A denial is not stored, because the permission may be granted a moment later.
       if refusal.reason == .permissionDenied { return }
       answer = .failure(refusal)
     case .failure, .deferred: return
@@ -72,12 +74,13 @@ extension StateMachine {
     if !keyRecords.hasRoom(for: answer, in: lane) { keyRecords.write(at: time, &output) }
     let stored = keyRecords.add(key, answer, in: lane, id: entry.nextID())
     idempotency.insert(key.scope, stored, at: time)
-    // A refusal's encoding does not tell where it ends, so nothing may follow it.
+    // A refusal's encoding has no length, so nothing may follow it in the record.
     if case .success = answer, version >= .v9 { return }
     keyRecords.write(at: time, &output)
   }
 
-  /// The stored answer to an idempotency key, for a repeat whose target no longer exists.
+  /// Looks up the stored response for an idempotency key, for a retry whose target no longer
+  /// exists.
   func keyedAnswer(_ body: Bytes) -> QueryStep {
     var record = RecordReader(body)
     let scope = record.hash()
@@ -112,7 +115,7 @@ extension StateMachine {
   }
 }
 
-/// The stored answer to a command with an idempotency key.
+/// The stored response to a command with an idempotency key.
 enum StoredAnswer {
   static func write(_ answer: Result<Bytes, Refusal>, to record: inout RecordWriter) {
     switch answer {
@@ -131,7 +134,7 @@ enum StoredAnswer {
     return record.bytes
   }
 
-  /// - Parameter index: how many answers come before it in the record.
+  /// - Parameter index: The number of responses that precede this one in the record.
   static func decode(_ bytes: Bytes, index: UInt8 = 0) -> CommandOutcome? {
     var record = RecordReader(bytes)
     for _ in 0..<index {
@@ -149,7 +152,7 @@ enum StoredAnswer {
     }
   }
 
-  /// Decodes a failure with its sentence, as stored up to machine version 2.
+  /// Decodes a failure with its message, as stored up to machine version 2.
   private static func decodeFailure(_ record: inout RecordReader) -> CommandOutcome? {
     guard let code = StatusCode(rawValue: record.byte()),
       let reason = Reason(rawValue: record.text())

@@ -1,44 +1,48 @@
 import Units
 
-/// Keys that are kept equally long, and so expire in the order of their arrival. A few fixed lives
-/// keep expiry at O(1) for each key.
+/// A queue of keys that have the same lifetime, and therefore expire in order of arrival. Allowing
+/// only a few fixed lifetimes keeps expiry at O(1) per key.
 struct KeyLane: Hashable, Sendable {
-  /// The lives that a client can ask for, in seconds. They are part of apply and never change.
+  /// The lifetimes that a client can request, in seconds. They are part of apply and must never
+  /// change.
   static let shortLifetimes: [UInt16] = [120, 300, 900, 3_600, 21_600]
   static let all = (0..<2 * UInt8(1 + shortLifetimes.count)).map { KeyLane(number: $0) }
 
-  /// As stored: twice the place of its life, which is 0 for the cluster's setting, and 1 for a reserve.
+  /// The stored form: twice the index of the lifetime, plus 1 for a reserve lane. Index 0 is the
+  /// cluster's setting.
   var number: UInt8 = 0
 
-  /// The lane with the same life for the keys that a full table has admitted.
+  /// The lane with the same lifetime for keys that were admitted while the table was full.
   var reserve: KeyLane { KeyLane(number: number | 1) }
 
-  /// - Parameter window: the cluster's setting, which bounds every life.
+  /// - Parameter window: The cluster's setting, which caps every lifetime.
   func life(within window: TimeSpan) -> TimeSpan {
     number < 2 ? window : min(window, .seconds(Int64(KeyLane.shortLifetimes[Int(number / 2) - 1])))
   }
 }
 
 extension KeyLane {
-  /// The first lane that keeps a key for at least so many seconds; 0 asks for the cluster's setting.
+  /// Picks the first lane that keeps a key for at least `ttl` seconds. 0 selects the cluster's
+  /// setting.
   init(ttl: UInt16) {
     let index = ttl == 0 ? nil : KeyLane.shortLifetimes.firstIndex { ttl <= $0 }
     self.init(number: index.map { 2 * UInt8($0 + 1) } ?? 0)
   }
 }
 
-/// The idempotency keys of recent requests. A repeat gets the first answer and changes nothing.
+/// The idempotency keys of recent requests. A repeated request gets the original response and
+/// changes nothing.
 struct IdempotencyWindow: Sendable {
-  /// It has 32 bytes, since there may be millions.
+  /// Kept to 32 bytes, because there may be millions of keys.
   struct StoredKey: Sendable, Hashable {
-    /// Hash of the request's body.
+    /// The hash of the request's body.
     var body: Hash128
-    /// The id under which the answer is stored.
+    /// The id under which the response is stored.
     var record: RecordID
     var lane = KeyLane()
-    /// Among the keys that share the record.
+    /// The key's index among the keys that share the record.
     var index: UInt8 = 0
-    /// When the first request came, in whole seconds. Apply does not read it.
+    /// When the first request arrived, in whole seconds. Apply does not read this value.
     var seconds: UInt32 = 0
   }
 
@@ -49,9 +53,9 @@ struct IdempotencyWindow: Sendable {
   }
 
   private var known = PartitionedDictionary<Hash128, StoredKey>()
-  /// By lane, oldest first.
+  /// The keys of each lane, oldest first.
   private var ages = KeyLane.all.map { _ in ChunkedDeque<Aged>() }
-  /// A bit for each lane that has keys, so that an entry visits only those.
+  /// A bit set of the lanes that have keys, so that an entry visits only those lanes.
   private var used: UInt16 = 0
 
   init() {}
@@ -70,7 +74,8 @@ struct IdempotencyWindow: Sendable {
     used |= 1 << entry.lane.number
   }
 
-  /// Removes the keys of a lane's oldest record if they came before `time`, and returns its id.
+  /// Removes the keys of a lane's oldest record if they arrived before `time`, and returns the
+  /// record's id.
   mutating func popFirst(before time: Instant, in lane: KeyLane = KeyLane()) -> RecordID? {
     let index = Int(lane.number)
     guard let oldest = ages[index].first, oldest.time < time else { return nil }
@@ -91,7 +96,7 @@ struct IdempotencyWindow: Sendable {
     }
   }
 
-  /// When the first key's life ends; nil if there is none.
+  /// Returns when the next key expires, or nil if there are no keys.
   func soonestEnd(within window: TimeSpan) -> Instant? {
     var soonest: Instant?
     for lane in lanes {
@@ -101,6 +106,6 @@ struct IdempotencyWindow: Sendable {
     return soonest
   }
 
-  /// By lane and in the order of their age, for tests.
+  /// The keys of each lane, oldest first. Used by tests.
   var records: [[StoredKey?]] { ages.map { $0.map { known[$0.scope] } } }
 }

@@ -13,7 +13,7 @@ struct Invocation {
 }
 
 extension Invocation {
-  /// Decodes the body as the client's request. The leader validated it before it logged it.
+  /// Decodes the body as the client's request. The leader validated the request before logging it.
   @inline(__always)
   func request<Request: WireMessage>() throws(Refusal) -> Request {
     do throws(Failure) {

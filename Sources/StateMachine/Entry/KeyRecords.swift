@@ -1,11 +1,13 @@
 import Units
 
-/// The two records of idempotency keys: one with their hashes, and one with their answers.
+/// Writes the two records that store idempotency keys: one with their hashes, and one with their
+/// responses.
 ///
-/// Keys that follow each other in an entry and a lane expire together, so from machine version 9 on they
-/// share these records. The store's cost depends far more on the number of records than on their size.
+/// Consecutive keys in the same entry and lane expire together, so from machine version 9 on they
+/// share these records. The cost of the store depends far more on the number of records than on
+/// their size.
 struct KeyRecords: Sendable {
-  /// A repeat reads all answers of its record.
+  /// These limits keep records small, because a retry reads all responses in its record.
   static let maxKeys = 64
   static let maxAnswerBytes = 4 << 10
 
@@ -16,14 +18,14 @@ struct KeyRecords: Sendable {
   private var keys: [(scope: Hash128, body: Hash128)] = []
   private var answers = RecordWriter()
 
-  /// Whether a key with this answer may join the ones that are not written yet.
+  /// Whether a key with this response can be added to the keys that have not been written yet.
   func hasRoom(for answer: Result<Bytes, Refusal>, in lane: KeyLane) -> Bool {
     guard case .success(let bytes) = answer else { return false }
     return lane == self.lane && keys.count < KeyRecords.maxKeys
       && answers.count + bytes.count <= KeyRecords.maxAnswerBytes
   }
 
-  /// - Parameter id: names the records, if this is their first key.
+  /// - Parameter id: The id of the records. It is used only if this is their first key.
   mutating func add(
     _ key: CommandHeader.Idempotency, _ answer: Result<Bytes, Refusal>, in lane: KeyLane,
     id: RecordID
@@ -35,7 +37,7 @@ struct KeyRecords: Sendable {
       body: key.body, record: self.id, lane: lane, index: UInt8(keys.count - 1))
   }
 
-  /// Writes the pending keys and their answers.
+  /// Writes the pending keys and their responses.
   mutating func write(at time: Instant, _ output: inout ApplyOutput) {
     guard let first = keys.first else { return }
     let format: Format = keys.count == 1 ? .oneKey : .severalKeys

@@ -1,10 +1,11 @@
 /// How full the table of idempotency keys is.
 public struct KeyUsage: Hashable, Sendable {
-  /// From this share on, status, doctor and an alarm warn. A table that fills within a day then has
-  /// seven hours left.
+  /// At this percentage, status, doctor and an alarm start to warn. A table that would fill within
+  /// a day then has seven hours left.
   public static let warningPercent: UInt64 = 70
 
-  /// It exceeds `limit` by the keys in the reserve, and after the limit was lowered.
+  /// The number of keys. It can exceed `limit` because of the reserve, or after the limit has been
+  /// lowered.
   public var count: UInt64
   public var limit: UInt64
 

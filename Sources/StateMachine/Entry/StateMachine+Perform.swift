@@ -2,13 +2,12 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// The most records that a command may make besides those that it asks for: the end of an
-  /// execution with its event, the executions that this starts, and a due time that waited for the
-  /// end.
+  /// The maximum number of records that a command may create in addition to those that it requests:
+  /// the end of an execution with its event, the executions that this starts, and a scheduled run
+  /// that was waiting for the end.
   static let margin = 4 * recordsPerEvent
 
-  /// Applies one command by its kind, under machine version 3 and later. A refused command changes
-  /// nothing.
+  /// Applies one command under machine version 3 and later. A refused command changes nothing.
   mutating func perform(_ command: Invocation, _ output: inout ApplyOutput) -> CommandOutcome {
     guard entry.room >= StateMachine.margin else { return .refused(.entryFull) }
     entry.versionedJob = .none
@@ -165,12 +164,12 @@ extension StateMachine {
     }
   }
 
-  /// Builds the answer only if a client waits for it.
+  /// Builds the response only if a client is waiting for it.
   func answer(_ output: borrowing ApplyOutput, _ make: () -> Bytes) -> CommandOutcome {
     .success(output.wantsAnswers ? make() : [])
   }
 
-  /// Asks for a comparison of the state after this entry with that of the other nodes.
+  /// Requests that the state after this entry be compared with that of the other nodes.
   private func check(_ command: CheckCommand, _ output: inout ApplyOutput) -> CommandOutcome {
     output.check = command
     return .success([])

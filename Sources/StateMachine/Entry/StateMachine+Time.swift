@@ -1,6 +1,7 @@
 public import Units
 
-/// What waits for the stamped time. An entry handles them in this order, which is part of the digest.
+/// The sources of timers that run on the cluster's time. An entry processes them in this order,
+/// which affects the digest.
 private enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, throttles, delayedEvents,
     consumers,
@@ -9,18 +10,18 @@ private enum TimerSource: CaseIterable {
   static let ordered = allCases
 }
 
-/// What becomes due by itself, and what ends an entry.
+/// Timers, and the work at the end of each entry.
 extension StateMachine {
-  /// The time between two entries that a leader writes only to continue work that is split over
-  /// several entries.
+  /// The interval between entries that the leader writes only to continue work that is split across
+  /// entries.
   static let pauseBetweenSteps = TimeSpan.milliseconds(5)
 
-  /// Whether work that is split over several entries is unfinished.
+  /// Whether any work that is split across entries is unfinished.
   var hasUnfinishedSteps: Bool {
     !jobCancellations.isEmpty || !batches.isEmpty || !removals.isEmpty
   }
 
-  /// The soonest time at which something becomes due by itself; nil if nothing waits for time. O(1).
+  /// The earliest time at which a timer expires, or nil if there are no timers. Takes O(1).
   public var soonestWakeUp: Instant? {
     let soonest = min(
       nextTick, (heldSince == nil ? schedules.due.soonest : nil) ?? .distantFuture,
@@ -28,8 +29,8 @@ extension StateMachine {
     return soonest == .distantFuture ? nil : soonest
   }
 
-  /// Whether a `tick` is due at `now`: something waits for its time, and no other command would
-  /// advance the stamped time.
+  /// Whether a `tick` is needed at `now`, because a timer has expired and no other command would
+  /// advance the cluster's time.
   public func needsTick(at now: Instant) -> Bool { nextTick <= now }
 
   private var nextTick: Instant {
@@ -44,7 +45,7 @@ extension StateMachine {
     case .steps: hasUnfinishedSteps ? time + StateMachine.pauseBetweenSteps : nil
     case .flows: soonestFlowWork
     case .keys: keyCleanupTime
-    // These count for nothing once they have ended, so their removal waits for the next entry.
+    // These have no effect once they have expired, so their removal can wait for the next entry.
     case .signIns, .hookCalls, .throttles: nil
     case .delayedEvents: heldSince == nil ? delayedEvents.soonest : nil
     case .consumers: heldSince == nil ? consumers.timers.first?.when : nil
@@ -60,7 +61,7 @@ extension StateMachine {
     }
   }
 
-  /// Does what is due at the timestamp of an entry.
+  /// Processes the timers that have expired by the entry's timestamp.
   mutating func advanceTime(_ output: inout ApplyOutput) {
     for source in TimerSource.ordered {
       switch source {
@@ -71,7 +72,7 @@ extension StateMachine {
         advanceJobCancellations(&output)
         advanceBatches(&output)
         advanceRemovals(&output)
-      // They follow the commands, in `finishEntry`.
+      // Flows advance after the commands, in `finishEntry`.
       case .flows: break
       case .keys: removeExpiredKeys(&output)
       case .signIns: removeEndedSignIns(&output)
@@ -91,7 +92,8 @@ extension StateMachine {
     }
   }
 
-  /// The most executions that one entry ends, or asks to end. The next entry continues.
+  /// The maximum number of executions that one entry ends or asks workers to end. The next entry
+  /// continues with the rest.
   static let endsPerEntry = 1_000
 
   private mutating func endDelays() {
@@ -104,10 +106,10 @@ extension StateMachine {
     }
   }
 
-  /// Attempts exceed their timeout, and executions that did not start in time expire.
+  /// Times out attempts that have run too long, and expires executions that did not start in time.
   private mutating func enforceDeadlines(_ output: inout ApplyOutput) {
     for _ in 0..<StateMachine.endsPerEntry {
-      // Stale timers must not count, because a node that has restarted lacks them.
+      // Stale timers must not count toward the limit, because a restarted node does not have them.
       while version >= .v9, let item = deadlines.first, !executions.isDue(item) {
         deadlines.removeFirst()
       }
@@ -137,7 +139,8 @@ extension StateMachine {
     removeStaleLimitTimers()
   }
 
-  /// Writes what is collected during an entry: counts of jobs, audit events, the range of its events.
+  /// Writes the data collected during an entry, such as job counts, audit events and the range of
+  /// the entry's events.
   mutating func finishEntry(_ output: inout ApplyOutput) {
     keyRecords.write(at: time, &output)
     advanceFlows(&output)

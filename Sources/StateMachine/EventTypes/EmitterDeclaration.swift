@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What an item of a manifest's `emitters` says about its event besides name and description.
+/// The fields of an item in a manifest's `emitters`, apart from the event's name and description.
 struct EmitterDeclaration: Sendable, Hashable {
   var schema: Bytes = []
   var retention: Retention.Rule?
@@ -10,14 +10,17 @@ struct EmitterDeclaration: Sendable, Hashable {
   static let keys = [
     ManifestKey(
       "schema", .json(maximum: JobValidation.maxSchemaBytes), "none",
-      "a JSON Schema that the event's payloads have to satisfy, whoever publishes it",
+      """
+      A JSON Schema that the event's payloads must satisfy, regardless of who publishes the \
+      event.
+      """,
       since: .v9),
     ManifestKey(
-      "retention", .object(.retentionRule), "the cluster's",
-      "how long these events are kept, and how many", since: .v9),
+      "retention", .object(.retentionRule), "the cluster's retention",
+      "How long these events are kept, and how many of them.", since: .v9),
     ManifestKey(
-      "owner", .text(maximum: EventTypeValidation.maxOwnerBytes), "the module",
-      "whom to ask about it",
+      "owner", .text(maximum: EventTypeValidation.maxOwnerBytes), "the module's name",
+      "The person or team to contact about the event.",
       since: .v9),
   ]
 
@@ -51,10 +54,12 @@ struct EmitterDeclaration: Sendable, Hashable {
 }
 
 extension ModuleState {
-  /// The events of its emitters and then those of its routes. A name may repeat.
+  /// The event names of the module's emitters, followed by those of its routes. A name may appear
+  /// more than once.
   var declaredEvents: [String] { emitters.map(\.key) + routes.map(\.event) }
 
-  /// What the manifest says about an event; nil if it does not declare it.
+  /// Returns the manifest's declaration of an event, or nil if the manifest does not declare the
+  /// event.
   func eventType(_ name: String) -> EventType? {
     var type = EventType(name: name, module: self.name, creator: appliedBy)
     guard let index = emitters.firstIndex(where: { $0.key == name }) else {

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What is declared about the events of a name or a pattern.
+/// An event type: the declared properties of the events that match a name or a pattern.
 struct EventTypeState: StoredResource, Hashable {
   static let keyKind = Keys.Kind.eventType
   static let kind = Refusal.ResourceKind.eventType
@@ -11,9 +11,9 @@ struct EventTypeState: StoredResource, Hashable {
   var version: UInt64 = 1
   /// The name and the fields that users set.
   var definition: EventType
-  /// The module that it comes from; empty if a request has created it.
+  /// The module that declared the type. Empty if a request created it.
   var module = ""
-  /// Whether a request has changed it. It then outlives its module.
+  /// Whether a request has changed the type. An edited type outlives its module.
   var isEdited = false
   var creator: String
   var created: Instant
@@ -27,16 +27,17 @@ struct EventTypeState: StoredResource, Hashable {
 
   var name: String { definition.name }
 
-  /// Whether its events are exempt from the cluster's retention.
+  /// Whether the type's events are exempt from the cluster's retention.
   var hasRule: Bool { definition.retention != nil || definition.consumersWin }
 
-  /// Nil unless consumers win.
+  /// The hard cap in bytes, or nil unless `consumers_win` is set.
   var hardCap: UInt64? {
     guard definition.consumersWin else { return nil }
     return definition.hardCapBytes == 0 ? EventTypeState.defaultHardCap : definition.hardCapBytes
   }
 
-  /// Stays below the hard cap, or a type would remain full after its consumers have caught up.
+  /// The retention limits. They stay below the hard cap, or else a type would remain full after its
+  /// consumers have caught up.
   var bound: Volume {
     var bound = Volume(
       count: definition.retention?.count ?? 0, bytes: definition.retention?.bytes ?? 0)

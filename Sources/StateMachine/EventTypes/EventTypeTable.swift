@@ -1,25 +1,28 @@
 import Messages
 import Units
 
-/// The event types, and which of them apply to an event.
+/// The event types, with lookups for the types that apply to an event.
 struct EventTypeTable: Sendable {
-  /// Requests create no more. Manifests may, since they have limits of their own.
+  /// The maximum number of types that requests can create. Manifests may exceed it, because they
+  /// have their own limits.
   static let maxCount = 10_000
-  /// Each event is compared with all of them.
+  /// The maximum number of types with a wildcard. Each event is compared with all of them.
   static let maxPatterns = 256
 
   private(set) var resources = ResourceTable<EventTypeState>()
-  /// Of the types with a wildcard, and of those with a rule; the most specific first.
+  /// The patterns of the types that have a wildcard, and of the types that have a retention rule.
+  /// Both lists start with the most specific.
   private(set) var patterns: [TypePattern] = []
   private(set) var rules: [TypePattern] = []
-  /// False until `adoptEmitters` has found nothing to do. It only saves that search, so it is not stored.
+  /// False until `adoptEmitters` has found nothing to do. The flag only avoids repeating that
+  /// search, so it is not stored.
   var hasAllEmitters = false
 
   var isEmpty: Bool { resources.all.isEmpty }
 
   subscript(name: String) -> EventTypeState? { resources.index(named: name).map { resources[$0] } }
 
-  /// The index of the most specific type of an event among those that satisfy `isWanted`.
+  /// Returns the index of an event's most specific type among those that satisfy `isWanted`.
   func index(
     for name: String, where isWanted: (EventTypeState) -> Bool = { _ in true }
   ) -> Int? {
@@ -33,12 +36,14 @@ struct EventTypeTable: Sendable {
     return nil
   }
 
-  /// The index of the type whose rule keeps an event; nil if the cluster's does.
+  /// Returns the index of the type whose retention rule applies to an event, or nil if the
+  /// cluster's rule applies.
   func ruleIndex(for name: String) -> Int? {
     rules.isEmpty ? nil : index(for: name) { $0.hasRule }
   }
 
-  /// The types that count an event: the most specific one, and the one whose rule keeps it.
+  /// Returns the types that count an event: the most specific type, and the type whose retention
+  /// rule applies.
   func counting(_ name: String) -> [RecordID] {
     guard let own = index(for: name) else { return [] }
     guard !resources[own].hasRule, let other = ruleIndex(for: name) else {

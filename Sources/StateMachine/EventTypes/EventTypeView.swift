@@ -1,11 +1,12 @@
 import Messages
 import Units
 
-/// Renders event types with those of their emitters, listeners and consumers that a principal may see.
+/// Renders event types, together with the emitters, listeners and consumers that a principal may
+/// see.
 struct EventTypeView {
   private typealias Party = (name: String, pattern: TypePattern)
 
-  /// The most names in each list of a type.
+  /// The maximum number of names in each list of a type.
   static let maxNames = 100
 
   private let ledger: EventLedger
@@ -31,10 +32,10 @@ struct EventTypeView {
     }
   }
 
-  /// How many patterns `message` compares.
+  /// The number of patterns that `message` compares.
   var work: Int { consumers.reduce(emitters.count + listeners.count) { $0 + $1.patterns.count } }
 
-  /// Without `first_offset`, which needs a read.
+  /// Renders a type without `first_offset`, which requires a read from the store.
   func message(_ type: EventTypeState) -> EventType {
     let pattern = TypePattern(type.name)
     var message = type.definition

@@ -1,10 +1,11 @@
 import Units
 
-/// Describes the runtime's own events for people. Only queries read it, so a build may reword it.
+/// The descriptions and schemas of system events. Only queries read the catalog, so the
+/// descriptions can be reworded freely.
 enum RuntimeCatalog {
   struct Entry: Sendable {
     var description: String
-    /// The members of the payload. Those that end with `?` may be absent.
+    /// The fields of the payload. Those that end with `?` are optional.
     var members: [String]
     var schema: Bytes
   }
@@ -24,73 +25,76 @@ enum RuntimeCatalog {
 
   private static let rows: [(name: String, description: String, members: String)] = [
     ("cluster.recovered", "The cluster was rebuilt from one node's data", recovery),
-    ("cluster.released", "An operator ended the hold after a restore", "snapshot_time"),
+    ("cluster.released", "An operator released the cluster after a restore", "snapshot_time"),
     ("cluster.restored", "The cluster was restored from a backup", recovery),
     ("consumer.created", "A consumer was created", consumer),
     ("consumer.deleted", "A consumer was deleted", consumer),
-    ("consumer.moved", "A seek moved a consumer", consumer),
+    ("consumer.moved", "A consumer's position was changed by a seek", consumer),
     ("consumer.paused", "A consumer was paused", consumer),
-    ("consumer.resumed", "A consumer's pause ended", consumer),
+    ("consumer.resumed", "A consumer was resumed", consumer),
     ("consumer.updated", "A consumer's definition changed", consumer),
-    ("execution.approval_wanted", "An execution waits for approval", "execution job principal?"),
+    (
+      "execution.approval_wanted", "An execution is waiting for approval",
+      "execution job principal?"
+    ),
     ("execution.approved", "An execution was approved", decision),
     ("execution.cancelled", "An execution was cancelled", execution),
     ("execution.completed", "An execution succeeded", execution),
     ("execution.expired", "An execution did not start in time", execution),
-    ("execution.failed", "An execution failed and is not retried", execution),
-    ("execution.late", "An execution has not ended by its finish_by_time", execution),
-    ("execution.refused", "An execution was refused its approval", decision),
-    ("execution.timeout", "An execution timed out and is not retried", execution),
+    ("execution.failed", "An execution failed and will not be retried", execution),
+    ("execution.late", "An execution did not end by its finish_by_time", execution),
+    ("execution.refused", "An approver rejected an execution", decision),
+    ("execution.timeout", "An execution timed out and will not be retried", execution),
     ("freeze.ended", "A freeze ended", "\(freeze) left_out"),
-    ("freeze.started", "A freeze began", freeze),
+    ("freeze.started", "A freeze started", freeze),
     ("job.created", "A job was created", job),
     ("job.deleted", "A job was deleted", job),
     ("job.disabled", "A job was disabled", job),
     ("job.enabled", "A job was enabled", job),
-    ("job.failing", "A job with notices began to fail", "job execution reason"),
-    ("job.late", "A job with notices did not start", "job execution? reason"),
-    ("job.recovered", "A job with notices succeeded after a trouble", "job execution"),
-    ("job.slow", "A job with notices runs for too long", "job execution"),
-    ("job.stale", "A job with notices has had no success for too long", "job"),
+    ("job.failing", "A job with notifications started failing", "job execution reason"),
+    ("job.late", "A job with notifications did not start on time", "job execution? reason"),
+    ("job.recovered", "A job with notifications succeeded after an alert", "job execution"),
+    ("job.slow", "A job with notifications has been running for too long", "job execution"),
+    ("job.stale", "A job with notifications has not succeeded for too long", "job"),
     ("job.updated", "A job's definition changed", job),
     (
-      "listener.stopped", "An event did not start a listener",
+      "listener.stopped", "A listener was prevented from starting for an event",
       "listener event reason left_out? chain"
     ),
     ("module.applied", "A module's manifest was applied", module),
     ("module.deleted", "A module was deleted", module),
     ("module.disabled", "A module was disabled", module),
     ("module.enabled", "A module was enabled", module),
-    ("node.added", "A node became a member", node),
+    ("node.added", "A node joined the cluster", node),
     ("node.announced", "A node is expected to join", node),
-    ("node.removed", "A node left the cluster", node),
-    ("node.updated", "A member's record changed", node),
+    ("node.removed", "A node was removed from the cluster", node),
+    ("node.updated", "A node's membership record changed", node),
     ("operation.ended", "An operation ended", operation),
-    ("operation.started", "An operation began", operation),
+    ("operation.started", "An operation started", operation),
     ("queue.paused", "A queue was paused", queue),
-    ("queue.resumed", "A queue's pause ended", queue),
+    ("queue.resumed", "A queue was resumed", queue),
     ("queue.updated", "A queue's definition changed", queue),
     ("schedule.created", "A schedule was created", "\(schedule) principal?"),
     ("schedule.deleted", "A schedule was deleted", "\(schedule) principal?"),
-    ("schedule.fired", "A due time became an execution", "\(schedule) execution due stands_for"),
+    ("schedule.fired", "A schedule created an execution", "\(schedule) execution due stands_for"),
     (
-      "schedule.missed", "Due times were decided too late to run",
+      "schedule.missed", "Scheduled runs were missed",
       "\(schedule) first last count reason"
     ),
     ("schedule.paused", "A schedule was paused", "\(schedule) principal?"),
     (
-      "schedule.resumed", "A schedule's pause ended",
+      "schedule.resumed", "A schedule was resumed",
       "\(schedule) principal? paused_from paused_until"
     ),
-    ("schedule.skipped", "Due times were left out", "\(schedule) due reason on? first? count?"),
-    ("schedule.unreadable", "The next due time cannot be computed", "\(schedule) problem"),
+    ("schedule.skipped", "Scheduled runs were skipped", "\(schedule) due reason on? first? count?"),
+    ("schedule.unreadable", "A schedule's next run cannot be computed", "\(schedule) problem"),
     ("schedule.updated", "A schedule's definition changed", "\(schedule) principal?"),
     ("settings.updated", "The cluster's settings changed", "version principal"),
     ("worker.connected", "A worker opened a session", worker),
     ("worker.disconnected", "A worker closed its session", worker),
-    ("worker.draining", "A worker gets no more work", worker),
+    ("worker.draining", "A worker started draining and receives no new work", worker),
     ("worker.lost", "A worker crashed or was silent for too long", worker),
-    ("worker.resumed", "A drained worker gets work again", worker),
+    ("worker.resumed", "A drained worker receives work again", worker),
     ("zones.updated", "The time zone data changed", "hash replaces schedules"),
   ]
 

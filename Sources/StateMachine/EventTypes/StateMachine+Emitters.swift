@@ -1,7 +1,8 @@
 import Messages
 public import Units
 
-/// Keeps a type for every event that a module declares, enabled or not.
+/// Maintains an event type for every event that a module declares, whether or not the module is
+/// enabled.
 extension StateMachine {
   private static let maxAdoptedPerEntry = 1_000
 
@@ -30,9 +31,9 @@ extension StateMachine {
     }
   }
 
-  /// Carries the differences between two manifests over to the types, so that what an operator has set
-  /// stays until the manifest changes that field.
-  /// - Parameter module: an empty one if `old` is deleted.
+  /// Applies the differences between two manifests to the event types, so that a value set by an
+  /// operator is kept until the manifest changes that field.
+  /// - Parameter module: An empty module if `old` is being deleted.
   mutating func declareEventTypes(
     of module: ModuleState, since old: ModuleState, _ output: inout ApplyOutput
   ) {
@@ -64,8 +65,8 @@ extension StateMachine {
     }
   }
 
-  /// Creates the types that are missing: of modules from earlier machine versions, and those for which
-  /// an entry had no ids left.
+  /// Creates missing types: those of modules from earlier machine versions, and those for which an
+  /// entry had no ids left.
   mutating func adoptEmitters(_ output: inout ApplyOutput) {
     guard !eventTypes.hasAllEmitters, version >= .v9 else { return }
     let missing = modules.modules.flatMap(\.declaredEvents).filter { eventTypes[$0] == nil }
@@ -75,7 +76,7 @@ extension StateMachine {
     for name in names where eventTypes[name] == nil { adopt(declared[name] ?? [], &output) }
   }
 
-  /// Creates a type from what modules say about it, unless the entry has no id to spare.
+  /// Creates a type from the modules' declarations, unless the entry has no id to spare.
   private mutating func adopt(_ declared: [EventType], _ output: inout ApplyOutput) {
     guard entry.room > StateMachine.margin, let first = declared.first else {
       eventTypes.hasAllEmitters = false
@@ -88,7 +89,7 @@ extension StateMachine {
     replaceEventType(nil, with: type, &output)
   }
 
-  /// What the other modules say about these events, by name and in the order of the modules.
+  /// Returns the other modules' declarations of these events, by event name and in module order.
   private func declarations(of names: [String], besides module: String) -> [String: [EventType]] {
     guard !names.isEmpty else { return [:] }
     let wanted = Set(names)
@@ -101,7 +102,8 @@ extension StateMachine {
     return found
   }
 
-  /// The emitters to which a manifest gives a schema or a retention that the last one did not.
+  /// Returns the emitters whose schema or retention is new or changed compared with the previous
+  /// manifest.
   private func newRules(in manifest: Manifest) -> [(index: Int, name: String, schema: Bytes)] {
     let old = modules.index(ofName: manifest.name).map { modules.modules[$0] }
     return zip(manifest.emitters, manifest.declarations).enumerated().compactMap { index, pair in
@@ -113,12 +115,14 @@ extension StateMachine {
     }
   }
 
-  /// Such rules act on everybody's events of that name, so the right to the module is not enough.
+  /// A schema or retention rule affects all events of that name, whoever publishes them, so the
+  /// right to apply the module is not enough.
   func scopeItems(emittersOf manifest: Manifest) -> [CommandScope.Item] {
     newRules(in: manifest).flatMap { scopeItems(eventType: $0.name) }
   }
 
-  /// The schemas that a command gives to event types, which `Services` has to be able to enforce.
+  /// Returns the schemas that a command sets on event types. `Services` must be able to enforce
+  /// them.
   public func eventSchemas(definedBy command: Command) -> [(field: String, source: Bytes)] {
     var found: [(field: String, source: Bytes)] = []
     switch command.header.kind {
@@ -144,8 +148,10 @@ extension StateMachine {
 }
 
 extension EventType {
-  /// Takes the fields that a module has changed. One that it gives up falls back to another module's.
-  /// - Parameter isOwner: other modules only fill in a description or an owner that is missing.
+  /// Applies the fields that a module has changed. A field that the module no longer sets falls
+  /// back to another module's value.
+  /// - Parameter isOwner: Whether the type belongs to this module. Other modules can only fill in a
+  ///   missing description or owner.
   fileprivate mutating func follow(
     from old: EventType?, to new: EventType?, others: [EventType], isOwner: Bool
   ) {

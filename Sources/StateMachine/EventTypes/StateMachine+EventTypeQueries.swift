@@ -7,7 +7,8 @@ extension StateMachine {
     .init("count", .number), .init("bytes", .number), "labels.",
   ]
 
-  /// Stand for the runtime's own events until somebody creates a type of the same name.
+  /// Placeholder types for the system events. Each is shown until a user creates a type with the
+  /// same name.
   private static let builtInTypes = RuntimeEvents.names.map { name in
     var type = EventTypeState(name: name, creator: "", at: .epoch)
     type.version = 0
@@ -34,7 +35,7 @@ extension StateMachine {
       fields: StateMachine.eventTypeFields)
     let view = EventTypeView(self, visibility)
     page.size = min(page.size, max(1, Filter.maxWork / max(1, view.work)))
-    // The built-in types count as the oldest, and their keys are below all ids.
+    // The built-in types sort as the oldest, with keys below all ids.
     let (builtIn, stored) = (StateMachine.builtInTypes, eventTypes.resources.all)
     func item(_ index: Int) -> EventTypeState {
       index < 0 ? builtIn[-index - 1] : stored[index]
@@ -66,7 +67,7 @@ extension StateMachine {
     }
   }
 
-  /// Adds the wording, which the stored answer of a command must not have.
+  /// Adds the descriptions and warnings, which a command's stored response must not contain.
   private func described(_ type: EventTypeState, _ view: EventTypeView) -> EventType {
     var message = view.message(type)
     if let entry = RuntimeCatalog.entries[type.name] {

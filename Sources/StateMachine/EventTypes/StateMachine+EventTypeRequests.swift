@@ -70,7 +70,8 @@ extension StateMachine {
     return CommandScope(items, subject: name)
   }
 
-  /// A rule over the runtime's own events removes the history of everybody's jobs.
+  /// A rule that covers system events requires a cluster-wide right, because it can remove the
+  /// history of everyone's jobs.
   func scopeItems(eventType name: String) -> [CommandScope.Item] {
     let targets: [AccessTarget] =
       [AccessTarget(name: name)] + (TypePattern(name).runtimeNames.isEmpty ? [] : [.cluster])

@@ -1,7 +1,7 @@
 import Messages
 public import Units
 
-/// The schema that the payloads of some events have to satisfy.
+/// The schema that the payloads of an event type must satisfy.
 public struct EventSchema: Sendable {
   public var type: String
   public var id: RecordID
@@ -9,9 +9,10 @@ public struct EventSchema: Sendable {
   public var source: Bytes
 }
 
-/// What event types mean for publishers, consumers and retention.
+/// The effects of event types on publishers, consumers and retention.
 extension StateMachine {
-  /// Why a client or a handler cannot publish the event; nil if it can. `Services` checks the schema.
+  /// Returns the reason why a client or a handler cannot publish the event, or nil if it can.
+  /// `Services` checks the schema.
   func refuseByType(_ new: NewEvent, at path: @autoclosure () -> String) -> Refusal? {
     if settings.eventsMustBeDeclared != 0, eventTypes.index(for: new.name) == nil {
       return .undeclaredEvent("\(path()).name", name: new.name)
@@ -34,8 +35,8 @@ extension StateMachine {
       type: type.name, id: type.id, version: type.version, source: type.definition.schema)
   }
 
-  /// The pairs of this type and another, in which the more specific one's retention takes events from
-  /// the one whose consumers win.
+  /// Returns the pairs of this type and another in which the narrower type's retention can delete
+  /// events that the wider type protects with `consumers_win`.
   public func unprotectedTypes(beside name: String, consumersWin: Bool) -> [(
     narrow: String, wide: String
   )] {
@@ -48,7 +49,8 @@ extension StateMachine {
     }
   }
 
-  /// The shortest age at which retention removes such events; nil if consumers win for all of them.
+  /// Returns the lowest age at which retention removes matching events, or nil if `consumers_win`
+  /// protects all of them.
   func eventAge(of matcher: EventMatcher) -> TimeSpan? {
     guard !eventTypes.rules.isEmpty else { return settings.eventAge }
     var ages: [TimeSpan] = []
@@ -65,7 +67,8 @@ extension StateMachine {
     return ages.min()
   }
 
-  /// Creates, changes or deletes a type. Types that gain or lose stored events by it are counted again.
+  /// Creates, changes or deletes a type. Types that gain or lose stored events as a result are
+  /// recounted.
   mutating func replaceEventType(
     _ old: EventTypeState?, with new: EventTypeState?, _ output: inout ApplyOutput
   ) {
@@ -102,7 +105,8 @@ extension EventMatcher {
 }
 
 extension Refusal {
-  /// A worker repeats a report for as long as it is asked to, and these may stay full for days.
+  /// The refusal to send for a worker's report. A worker retries for as long as a refusal is
+  /// temporary, and these limits may be reached for days, so they become final.
   var forReport: Refusal {
     switch self {
     case .eventTypeFull(let name, let cap, _): .eventTypeFull(name, cap: cap, isFinal: true)

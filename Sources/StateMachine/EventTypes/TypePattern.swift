@@ -1,7 +1,7 @@
 import Units
 
-/// A valid name or pattern of events, split for comparisons with others. The more specific one sorts
-/// first: at the first part in which they differ, a word comes before `*`, and that before `**`.
+/// A valid event name or pattern, split into parts for comparison. More specific patterns sort
+/// first: at the first part that differs, a word comes before `*`, and `*` comes before `**`.
 struct TypePattern: Sendable, Hashable, Comparable {
   private enum Part: Hashable, Comparable {
     case word(String)
@@ -28,13 +28,14 @@ struct TypePattern: Sendable, Hashable, Comparable {
 
   var hasWildcard: Bool { parts.contains { $0 == .one || $0 == .rest } }
 
-  /// The names of the runtime's own events that it matches.
+  /// The names of the system events that the pattern matches.
   var runtimeNames: [String] { TypePattern.runtime.filter(overlaps).map(\.text) }
 
-  /// Whether it is about the runtime's own events. One that begins with a wildcard is about everybody's.
+  /// Whether the pattern is specifically for system events. A pattern that begins with a wildcard
+  /// is for all events.
   var isSystem: Bool { parts.first != .one && parts.first != .rest && !runtimeNames.isEmpty }
 
-  /// Whether some name matches both.
+  /// Whether any name matches both patterns.
   func overlaps(_ other: TypePattern) -> Bool {
     for (own, theirs) in zip(parts, other.parts) {
       if own == .rest || theirs == .rest { return true }
@@ -43,7 +44,7 @@ struct TypePattern: Sendable, Hashable, Comparable {
     return parts.count == other.parts.count
   }
 
-  /// Whether it matches every name that `other` matches.
+  /// Whether this pattern matches every name that `other` matches.
   func includes(_ other: TypePattern) -> Bool {
     for (own, theirs) in zip(parts, other.parts) {
       if own == .rest { return true }

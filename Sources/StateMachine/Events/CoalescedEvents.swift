@@ -1,8 +1,8 @@
 import Units
 
-/// The events that came while their coalescing listener had a live execution for their key.
+/// The events that arrived while their coalescing listener had a live execution for their key.
 struct CoalescedEvents: Sendable {
-  /// What the next execution for one key is made from.
+  /// The input of the next execution for one key.
   struct Run: Sendable {
     var newest: EventRecord
     var isReplay: Bool
@@ -11,7 +11,7 @@ struct CoalescedEvents: Sendable {
 
   static let maxBytes = 64 << 20
 
-  /// By the live execution that each waits for.
+  /// Keyed by the live execution that each run is waiting for.
   private var runs = PartitionedDictionary<RecordID, Run>()
   private(set) var bytes = 0
 
@@ -50,14 +50,15 @@ extension CoalescedEvents.Run {
 }
 
 extension StateMachine {
-  /// Keeps an event for the run after `holder`. Returns false if there is no room for it.
+  /// Keeps an event for the run that follows `holder`. Returns false if that would exceed the size
+  /// limit.
   mutating func coalesce(
     _ event: EventRecord, isReplay: Bool, behind holder: RecordID, _ output: inout ApplyOutput
   ) -> Bool {
     let before = coalesced[holder]
     var run = CoalescedEvents.Run(newest: event, isReplay: isReplay)
     if let before {
-      // A replay must not replace a later change.
+      // A replayed event must not replace a newer one.
       if before.newest.offset >= event.offset { run = before }
       run.count = before.count + 1
     }
@@ -70,8 +71,8 @@ extension StateMachine {
     return true
   }
 
-  /// Creates the run that waited for an execution's end. Like a retry it takes that one's place, so
-  /// neither a full queue nor a disabled module loses it.
+  /// Creates the run that was waiting for an execution to end. Like a retry, the run replaces the
+  /// ended execution, so it is not lost to a full queue or a disabled module.
   mutating func startCoalesced(after ended: LiveExecution, _ output: inout ApplyOutput) {
     guard let run = coalesced[ended.id] else { return }
     coalesced[ended.id] = nil

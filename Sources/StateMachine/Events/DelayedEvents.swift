@@ -1,13 +1,14 @@
 import Units
 
-/// The events that wait for their time. Apply cannot read the store, so they are in memory whole.
+/// The events that are waiting for their publication time. Apply cannot read the store, so they are
+/// kept in memory in full.
 struct DelayedEvents: Sendable {
   static let maxCount = 100_000
   static let maxBytes = 64 << 20
   static let maxDelay = TimeSpan.hours(24 * 366)
 
   private var events = PartitionedDictionary<RecordID, EventRecord>()
-  /// Its first item is never stale.
+  /// The first timer is never stale.
   private var timers = TimerHeap()
   private(set) var bytes = 0
 
@@ -16,7 +17,7 @@ struct DelayedEvents: Sendable {
 
   subscript(id: RecordID) -> EventRecord? { events[id] }
 
-  /// The next event that is due: by time, then in the order of their arrival.
+  /// Returns the next event that is due, ordered by time and then by arrival.
   func first(dueAt time: Instant) -> EventRecord? {
     timers.first.flatMap { $0.when <= time ? events[$0.id] : nil }
   }

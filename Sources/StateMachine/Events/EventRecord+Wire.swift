@@ -2,8 +2,8 @@ import Messages
 public import Units
 
 extension EventRecord {
-  /// The `SubscribeResponse` with `Rendering.event(self)`. History is read by the million, so this builds
-  /// no message first.
+  /// Encodes a `SubscribeResponse` that contains `Rendering.event(self)`. Subscribers read millions
+  /// of historical events, so this writes the bytes without building a message first.
   public func subscribeResponse() -> Bytes {
     var event = RecordWriter(capacity: 256 + payload.count)
     event.field(1, id.text)
@@ -31,7 +31,7 @@ extension EventRecord {
   }
 }
 
-/// Records write numbers and lengths as Protocol Buffers do.
+/// Records encode numbers and lengths in the same way as Protocol Buffers.
 extension RecordWriter {
   fileprivate mutating func field(_ tag: Int, _ value: UInt64) {
     guard value != 0 else { return }

@@ -1,7 +1,7 @@
 public import Messages
 public import Units
 
-/// An event as stored.
+/// A stored event.
 public struct EventRecord: Hashable, Sendable {
   public var offset: UInt64 = 0
   public var id = RecordID.none
@@ -11,35 +11,36 @@ public struct EventRecord: Hashable, Sendable {
   public var key = ""
   public var payload: Bytes = []
   public var contentType = ""
-  /// The event or execution that caused it.
+  /// The event or execution that caused this event.
   public var cause = RecordID.none
   /// The first record of the chain of causes.
   public var root = RecordID.none
-  /// The execution that emitted it, or that it describes.
+  /// The execution that emitted this event, or that the event describes.
   public var execution = RecordID.none
   public var principal = ""
   public var headers: [Label] = []
-  /// The listeners that led to it; stored from machine version 9 on.
+  /// The listeners that led to this event. Stored from machine version 9 on.
   var chain: [RecordID] = []
-  /// Set if it is or was delayed.
+  /// Set if the event is or was delayed.
   public var notBefore: Instant?
-  /// Of a delayed event; zero while it waits.
+  /// The entry that published a delayed event. Zero while the event is waiting.
   var publishingEntry = LogIndex.zero
-  /// Set for the completion of a root, whose `FinishedExecution` leads to the event in place of a
-  /// `TraceRecord`. It is stored as an event without a root.
+  /// Set for the completion event of a root execution, whose `FinishedExecution` refers to the
+  /// event instead of a `TraceRecord`. Such an event is stored without a root.
   var isNamedByRoot = false
 
   public init() {}
 
   var hasTraceRecord: Bool { root != id && !isNamedByRoot }
 
-  /// The entry that gave it its offset. A delayed event has the id of an earlier one.
+  /// The entry that assigned the event's offset. A delayed event's id comes from an earlier entry.
   var entry: LogIndex { notBefore == nil ? id.index : publishingEntry }
 
-  /// The record that leads from a delayed event's id to its offset.
+  /// The key of the record that maps a delayed event's id to its offset.
   var offsetKey: Bytes? { notBefore == nil ? nil : Keys.key(.eventOffset, id) }
 
-  /// About what it takes in memory. Bounds in apply count it, so the formula never changes.
+  /// The approximate size in memory. Limits in apply depend on this value, so the formula must
+  /// never change.
   var memorySize: Int {
     let texts = [name, source, key, contentType, principal].reduce(0) { $0 + $1.utf8.count }
     let labels = headers.reduce(0) { $0 + 32 + $1.key.utf8.count + $1.value.utf8.count }

@@ -1,13 +1,13 @@
 import Units
 
-/// One bounded look for matching events in a range of offsets.
+/// One bounded search for matching events in a range of offsets.
 struct EventScan: Sendable {
   typealias Test = @Sendable (EventRecord, _ work: inout Int) -> Bool
 
   private(set) var matches: [EventRecord] = []
-  /// The offsets that were not looked at.
+  /// The offsets that have not been examined.
   private(set) var rest: Range<UInt64>
-  /// No event in `rest` is older.
+  /// A lower bound on the times of the events in `rest`.
   private(set) var time = Instant.epoch
   private let maxMatches: Int
   private var bytesLeft: Int
@@ -17,7 +17,7 @@ struct EventScan: Sendable {
   static let pageSize = 1_000
   private static let maxPages = 4
 
-  /// - Parameter maxBytes: the match that exceeds it is the last.
+  /// - Parameter maxBytes: The match that exceeds this limit is the last one included.
   init(_ range: Range<UInt64>, maxMatches: Int, maxBytes: Int = 1 << 20, where test: @escaping Test)
   {
     rest = range
@@ -32,7 +32,8 @@ struct EventScan: Sendable {
 
   func run(page: Int = 0, then: @escaping @Sendable (EventScan) -> QueryStep) -> QueryStep {
     guard !rest.isEmpty, !isFull, page < EventScan.maxPages else { return then(self) }
-    // Often all events match, so the first page is hardly larger than what is wanted.
+    // Often all events match, so the first page is only slightly larger than the number of matches
+    // wanted.
     let limit = page == 0 ? min(maxMatches, EventScan.pageSize) + 1 : EventScan.pageSize
     return .read(
       [EventScan.read(rest, limit: limit)],

@@ -1,12 +1,12 @@
 public import Units
 
-/// Finds events by time. Times never decrease with offsets, so no index is needed.
+/// Finds events by time. Times never decrease as offsets increase, so no index is needed.
 enum EventSeek {
-  /// Reads for each round. A billion events take ten rounds.
+  /// The number of reads per round. Searching a billion events takes ten rounds.
   private static let probes: UInt64 = 8
 
-  /// Continues with an offset that divides the range: its events before it are older than `time`, and
-  /// the others are not.
+  /// Finds the offset that splits the range so that exactly the events before it are older than
+  /// `time`, and passes the offset to `then`.
   static func offset(
     at time: Instant, in range: Range<UInt64>, then: @escaping @Sendable (UInt64) -> QueryStep
   ) -> QueryStep {

@@ -9,7 +9,7 @@ struct EventState: Sendable {
   /// Offsets that were never used, in ascending order. Each recovery or restore leaves one gap
   /// (`StateMachine.continueLog`). Gaps below `first` are removed.
   private(set) var gaps: [ClosedRange<UInt64>] = []
-  /// How many offsets lie in gaps, removed gaps included.
+  /// The number of offsets in gaps, including gaps that have been removed.
   private(set) var skipped: UInt64 = 0
   /// Listeners by their exact event name, each list in the order of registration.
   private var exact: [String: [Listener]] = [:]
@@ -18,15 +18,16 @@ struct EventState: Sendable {
 
   init() {}
 
-  /// How many events were ever published.
+  /// The number of events ever published.
   var published: UInt64 { next - 1 - skipped }
 
-  /// How many events were published from `first` on. Retention by type may have removed some.
+  /// The number of events published from `first` on. Retention by event type may have removed some
+  /// of them.
   var kept: UInt64 { gaps.reduce(next - first) { $0 - ($1.upperBound - $1.lowerBound + 1) } }
 
-  /// Makes `offset` the next one; the offsets before it become a gap.
+  /// Makes `offset` the next offset. The unused offsets before it become a gap.
   mutating func skip(to offset: UInt64) {
-    precondition(offset > next, "offset \(offset) is not behind \(next)")
+    precondition(offset > next, "offset \(offset) is not greater than \(next)")
     gaps.append(next...(offset - 1))
     skipped += offset - next
     next = offset
@@ -85,7 +86,7 @@ struct EventState: Sendable {
     }
   }
 
-  /// The listeners of an event, in the order of their ids.
+  /// Returns the listeners of an event, sorted by job id.
   func listeners(of name: String) -> [Listener] {
     guard !(exact.isEmpty && patterns.isEmpty) else { return [] }
     let found = (exact[name] ?? []) + patterns.items(for: name)

@@ -4,13 +4,14 @@ public import Units
 extension StateMachine {
   /// The offset that the next event will get.
   public var nextEvent: UInt64 { events.next }
-  /// The first offset that was not trimmed.
+  /// The first offset that has not been trimmed.
   public var firstEvent: UInt64 { events.first }
 
-  /// Answers `EventRange`: consecutive events from an offset on, as a `ListEventsResponse`.
+  /// Answers an `EventRange` query with a `ListEventsResponse` of consecutive events that start at
+  /// the requested offset.
   func eventRange(_ body: Bytes) throws(Failure) -> QueryStep {
     guard let range = EventRange(body) else {
-      throw Failure(.invalidArgument, .messageMalformed, "the range of events cannot be read")
+      throw Failure(.invalidArgument, .messageMalformed, "the requested event range is malformed")
     }
     let response = ListEventsResponse(firstOffset: events.first, lastOffset: events.next - 1)
     let from = max(range.from, events.first)
@@ -32,7 +33,7 @@ extension StateMachine {
 /// The body of `QueryKind.eventRange`.
 public struct EventRange: Hashable, Sendable {
   public var from: UInt64
-  /// At most 1,000.
+  /// The maximum number of events to return, which is at most 1,000.
   public var limit: UInt32
 
   public init(from: UInt64, limit: UInt32) {
@@ -57,12 +58,13 @@ public struct EventRange: Hashable, Sendable {
 }
 
 extension EventRecord {
-  /// Whether it is one of the runtime's own.
+  /// Whether this is a system event, which Carillon itself publishes.
   public var isSystem: Bool { source == StateMachine.systemSource }
 }
 
 extension Rendering {
-  /// `EventRecord.subscribeResponse` writes the same fields.
+  /// Renders an event. Keep this in sync with `EventRecord.subscribeResponse`, which writes the
+  /// same fields.
   static func event(_ record: EventRecord) -> Event {
     var event = Event(id: record.id.text, offset: record.offset, name: record.name)
     event.payload = record.payload

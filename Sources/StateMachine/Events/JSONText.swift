@@ -1,9 +1,9 @@
 import Units
 
-/// Writes small JSON objects, with their members in the order of the calls. They are the payloads
-/// of the runtime's own events, and of the executions that listeners start.
+/// Writes small JSON objects, with their members in the order of the calls. These objects are the
+/// payloads of system events and of the executions that listeners start.
 struct JSONText {
-  /// Most objects fit, and never move to a larger buffer.
+  /// Most objects fit into this capacity, so the buffer rarely has to grow.
   private var bytes = ByteArena(capacity: 224)
 
   init() { bytes.append(UInt8(ascii: "{")) }
@@ -26,7 +26,7 @@ struct JSONText {
 
   mutating func member(_ name: String, _ value: RecordID) { member(name, word: value.text) }
 
-  /// - Parameter word: text without a character that JSON escapes.
+  /// - Parameter word: Text that needs no JSON escaping.
   mutating func member(_ name: String, word: String) {
     self.name(name)
     bytes.append(UInt8(ascii: "\""))
@@ -39,7 +39,7 @@ struct JSONText {
     JSONText.quote(value, into: &bytes)
   }
 
-  /// - Parameter value: a value that is already JSON.
+  /// - Parameter value: A value that is already encoded as JSON.
   mutating func raw(_ name: String, _ value: Bytes) {
     self.name(name)
     bytes.append(value)
@@ -58,13 +58,13 @@ struct JSONText {
   /// Closes the object and returns it.
   consuming func closed() -> Bytes { close() }
 
-  /// Unlike `closed`, this never works on a copy.
+  /// Closes the object and returns it. Unlike `closed`, this never copies the writer.
   mutating func close() -> Bytes {
     bytes.append(UInt8(ascii: "}"))
     return bytes.bytes
   }
 
-  /// Names are constants of this program, and none has a character that JSON escapes.
+  /// Names are constants in this program, and none needs JSON escaping.
   private mutating func name(_ name: String) {
     if bytes.count > 1 { bytes.append(UInt8(ascii: ",")) }
     bytes.append(UInt8(ascii: "\""))
@@ -77,7 +77,7 @@ struct JSONText {
     JSONString.append(text, style: .minimal, to: &bytes)
   }
 
-  /// Writes `Instant.description`, without the many texts from which that is put together.
+  /// Writes the same text as `Instant.description`, without allocating its intermediate strings.
   private static func quote(_ time: Instant, into bytes: inout ByteArena) {
     let seconds = time.seconds
     let day = seconds.flooredQuotient(dividingBy: 86_400)
@@ -102,7 +102,7 @@ struct JSONText {
     bytes.append(UInt8(ascii: "\""))
   }
 
-  /// Appends a number with zeros before it. It has at most `digits` digits.
+  /// Appends a number, padded with leading zeros. The number must have at most `digits` digits.
   private static func append(_ value: UInt64, _ digits: Int, to bytes: inout ByteArena) {
     if digits > 1 { append(value / 10, digits - 1, to: &bytes) }
     bytes.append(UInt8(ascii: "0") + UInt8(value % 10))

@@ -1,9 +1,10 @@
 import Messages
 public import Units
 
-/// A handler of a module that an event starts.
+/// A module's handler that is started by events.
 public struct Listener: Sendable, Hashable {
-  /// `vm.created`, `vm.*` (one part) or `vm.**` (one or more).
+  /// The events to listen to, such as `vm.created`, `vm.*` (one more part) or `vm.**` (one or more
+  /// parts).
   public var pattern: String
   /// The job that runs the handler. Its id identifies the listener in chains.
   public var job: RecordID
@@ -28,23 +29,26 @@ public struct Listener: Sendable, Hashable {
   }
 }
 
-/// What a manifest says about a listener besides its events and its job.
+/// A listener's options in a manifest, apart from its events and its job.
 struct ListenerOptions: Sendable, Hashable {
-  /// Has only a predicate; nil without a filter.
+  /// A matcher that has only a predicate, or nil if the listener has no filter.
   private(set) var matcher: EventMatcher?
   var coalesces = false
-  /// How often a chain that has passed the listener may start it again.
+  /// How many times a chain that has already passed through the listener may start it again.
   var reenter: UInt32 = 0
 
   static let keys = [
     ManifestKey(
       "filter", .text(maximum: Filter.maxBytes), "all events",
-      "which of the events start it: `payload.size > 10`", since: .v9),
-    ManifestKey(
-      "coalesce", .flag, "`false`", "at most one live execution for each key of the events",
+      "A filter that selects the events that start the listener, such as `payload.size > 10`.",
       since: .v9),
     ManifestKey(
-      "reenter", .number(0...1_000), "0", "how often its own chain of causes may start it again",
+      "coalesce", .flag, "`false`",
+      "Whether to keep at most one live execution for each event key.",
+      since: .v9),
+    ManifestKey(
+      "reenter", .number(0...1_000), "0",
+      "How many times a chain of causes that already includes the listener may start it again.",
       since: .v9),
   ]
 
@@ -60,14 +64,14 @@ struct ListenerOptions: Sendable, Hashable {
 
   var predicate: String { matcher?.filter.predicate ?? "" }
 
-  /// The keys of the manifest that differ.
+  /// Returns the manifest keys whose values differ.
   func differences(from old: ListenerOptions) -> [String] {
     (predicate.utf8.elementsEqual(old.predicate.utf8) ? [] : ["filter"])
       + (coalesces == old.coalesces ? [] : ["coalesce"])
       + (reenter == old.reenter ? [] : ["reenter"])
   }
 
-  /// Returns false if the text is no filter.
+  /// Returns false if the text is not a valid filter.
   private mutating func setPredicate(_ text: String) -> Bool {
     guard !text.isEmpty else { return true }
     matcher = try? EventMatcher(EventFilter(predicate: text, includeSystem: true), field: "")

@@ -1,39 +1,39 @@
 import Messages
 import Units
 
-/// An event that a worker or a client asks to publish.
+/// An event that a worker or a client wants to publish.
 struct NewEvent: Sendable, Hashable {
   var name = ""
-  /// Empty: the publisher's own name.
+  /// If empty, the publisher's name is used.
   var source = ""
   var key = ""
   var payload: Bytes = []
   var contentType = ""
   var headers: [Label] = []
-  /// `none`: as the publisher's place in a chain determines.
+  /// If `cause` or `root` is `none`, it is taken from the publisher's position in its chain.
   var cause = RecordID.none
   var root = RecordID.none
-  /// After the time of the entry; nil publishes it at once.
+  /// A time after the entry's timestamp, or nil to publish the event immediately.
   var notBefore: Instant?
 }
 
 /// The origin of a published event.
 struct EventOrigin: Sendable {
-  /// The event or execution that caused it.
+  /// The event or execution that caused the event.
   var cause = RecordID.none
-  /// The first record of its chain; `none` if that is the event itself.
+  /// The first record of the event's chain, or `none` if that is the event itself.
   var root = RecordID.none
   var execution = RecordID.none
-  /// The listeners in its chain.
+  /// The listeners in the event's chain.
   var chain: [RecordID] = []
-  /// The source of events that name none.
+  /// The source for events that do not specify one.
   var source = ""
   var principal = ""
   var isNamedByRoot = false
 }
 
 extension EventRecord {
-  /// The event without its offset.
+  /// Creates an event that does not have an offset yet.
   init(_ new: borrowing NewEvent, _ origin: borrowing EventOrigin, id: RecordID, at time: Instant) {
     self.init()
     fill(new, origin, id: id, at: time)

@@ -3,14 +3,14 @@ import Units
 /// Finds the patterns that match a name, as `EventPattern.matches` does, without comparing every
 /// pattern.
 public struct PatternIndex<Item: Hashable & Sendable>: Sendable {
-  /// By the next part of the name, or `*`.
+  /// The subtrees, keyed by the next part of the name or by `*`.
   private var parts: [String: PatternIndex] = [:]
   /// Items whose pattern ends here.
   private var items: [Item] = []
   /// Items whose pattern ends here with `**`.
   private var open: [Item] = []
 
-  /// Longer patterns are ignored, since no name is that long.
+  /// The maximum length of a pattern. Longer patterns are ignored, because no name is that long.
   static var longest: Int { 1_024 }
 
   public init() {}
@@ -28,7 +28,8 @@ public struct PatternIndex<Item: Hashable & Sendable>: Sendable {
     remove(item, PatternIndex.split(pattern)[...])
   }
 
-  /// Returns items in no order. An item appears once for each of its patterns that match.
+  /// Returns the items whose patterns match a name, in no particular order. An item appears once
+  /// for each matching pattern.
   public func items(for name: String) -> [Item] {
     guard !isEmpty, name.utf8.count <= PatternIndex.longest else { return [] }
     var found: [Item] = []
@@ -43,7 +44,7 @@ public struct PatternIndex<Item: Hashable & Sendable>: Sendable {
   private mutating func insert(_ item: Item, _ pattern: ArraySlice<String>) {
     guard let part = pattern.first else { return items.append(item) }
     if part == "**" {
-      // `**` is a wildcard at the end only.
+      // `**` is a wildcard only at the end of a pattern.
       if pattern.count == 1 { open.append(item) }
       return
     }

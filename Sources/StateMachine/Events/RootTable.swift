@@ -1,16 +1,16 @@
 import Units
 
-/// Counts the executions that each chain of causes has led to, as long as one of them lives. The
-/// limit on this count ends chains that a limit on their depth would not.
+/// Counts the executions that each chain of causes has led to, for as long as one of them is live.
+/// The limit on this count stops runaway chains that the depth limit would not stop.
 struct RootTable: Sendable {
   struct Root: Sendable, Hashable {
-    /// Executions created under the root, itself not counted.
+    /// The number of executions created under the root, not counting the root itself.
     var created: UInt64 = 0
-    /// How many of them live, and how many of its events wait; not stored.
+    /// The number of those executions that are live, plus the chain's waiting events. Not stored.
     var live = 0
-    /// Whether the store has its record.
+    /// Whether the store has a record for this root.
     var isStored = false
-    /// Whether the current entry changed it.
+    /// Whether the current entry has changed this root.
     var isTouched = false
   }
 
@@ -55,15 +55,16 @@ struct RootTable: Sendable {
 }
 
 extension StateMachine {
-  /// Marks a chain in which an execution was created or ended. The end of the entry writes its
-  /// record.
+  /// Marks a chain in which an execution was created or ended. Its record is written at the end of
+  /// the entry.
   mutating func touch(root: RecordID) {
     guard let known = roots[root], !known.isTouched else { return }
     roots[root]?.isTouched = true
     entry.touchedRoots.append(root)
   }
 
-  /// Keeps the count of a chain while one of its events waits, or each wait would renew its budget.
+  /// Keeps a chain's count while one of its events is waiting. Otherwise each wait would reset the
+  /// chain's budget.
   mutating func holdChain(of event: EventRecord) {
     guard event.root != event.id else { return }
     roots.hold(for: event)

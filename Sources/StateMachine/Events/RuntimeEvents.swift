@@ -1,8 +1,9 @@
 import Units
 
-/// Keeps the events of clients and handlers from passing for the runtime's own.
+/// The names of the system events. They are used to keep the events of clients and handlers from
+/// passing for system events.
 enum RuntimeEvents {
-  /// The last parts of the names that the runtime publishes, by their first part.
+  /// Maps the first part of a system event's name to the possible last parts.
   private static let endings: [String: [String]] = [
     "cluster": ["recovered", "released", "restored"],
     "consumer": ["created", "deleted", "moved", "paused", "resumed", "updated"],
@@ -29,7 +30,7 @@ enum RuntimeEvents {
     "zones": ["updated"],
   ]
 
-  /// Sorted.
+  /// The names of all system events, sorted.
   static let names: [String] = endings.flatMap { first, last in last.map { "\(first).\($0)" } }
     .sorted()
 
@@ -41,14 +42,15 @@ enum RuntimeEvents {
 }
 
 extension StateMachine {
-  /// Whether a listener is for the runtime's own events, and this one only has the name of one. A
-  /// pattern that begins with a wildcard is for the events of everybody.
+  /// Whether the listener is meant for system events, and this event merely has the name of one. A
+  /// pattern that begins with a wildcard is meant for all events.
   func isImitation(_ event: EventRecord, for listener: Listener) -> Bool {
     version >= .v9 && event.source != StateMachine.systemSource
       && listener.pattern.utf8.first != UInt8(ascii: "*") && RuntimeEvents.contains(event.name)
   }
 
-  /// The source of an event that names none. A job or a principal may have the runtime's name.
+  /// Returns the source for an event that does not specify one. A job or a principal may have the
+  /// same name as the system source, in which case the name gets a prefix.
   func defaultSource(_ name: String, kind: String) -> String {
     version >= .v9 && name == StateMachine.systemSource ? "\(kind):\(name)" : name
   }

@@ -1,9 +1,11 @@
 import Messages
 import Units
 
-/// A delayed event gets its id when it is accepted, and its offset and listeners at its time.
+/// A delayed event gets its id when it is accepted. It gets its offset and starts its listeners
+/// when it is published.
 extension StateMachine {
-  /// An entry stops publishing delayed events at the first of these bounds, and the next continues.
+  /// An entry stops publishing delayed events when it reaches any of these limits. The next entry
+  /// continues with the rest.
   private static let maxDueRecords: UInt32 = 500
   private static let maxDueBytes = 1 << 20
   private static let maxDueWork = 100_000
@@ -27,7 +29,7 @@ extension StateMachine {
       remove(delayed: event, &output)
       event.time = time
       event.publishingEntry = entry.index
-      // It keeps its id but uses one up, so that no entry has more events than ids.
+      // The event keeps its id but consumes a new one, so that no entry has more events than ids.
       _ = entry.nextID()
       var offset = RecordWriter(capacity: 10)
       offset.number(events.next)

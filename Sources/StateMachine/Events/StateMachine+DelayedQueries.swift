@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Finds an event that is or was delayed: its id does not tell which entry has published it.
+  /// Finds an event that is or was delayed. Its id does not identify the entry that published it.
   func findDelayed(
     _ text: String, otherwise: QueryStep, then next: @escaping @Sendable (EventRecord) -> QueryStep
   ) -> QueryStep {
@@ -19,7 +19,7 @@ extension StateMachine {
       })
   }
 
-  /// Like `getEvent`, for delayed events too.
+  /// Like `getEvent`, but also finds delayed events.
   func getAnyEvent(_ request: GetEventRequest, _ visibility: Visibility) throws(Failure)
     -> QueryStep
   {
@@ -29,7 +29,8 @@ extension StateMachine {
     }
   }
 
-  /// Reads the store, which has them by id, so that the filter does not run on the event loop.
+  /// Lists delayed events from the store, where they are sorted by id, so that the filter does not
+  /// run on the event loop.
   func listDelayedEvents(_ request: ListEventsRequest, _ visibility: Visibility) throws(Failure)
     -> QueryStep
   {
@@ -53,11 +54,11 @@ private struct DelayedList: Sendable {
   let request: ListEventsRequest
   let page: Page
   let visibility: Visibility
-  /// Empty for any.
+  /// The sources to match. Empty matches any source.
   let sources: [String]
   let empty: ListEventsResponse
 
-  /// The next records, and the last of all.
+  /// Reads the next records, and the very last record to detect the end of the list.
   var reads: [StoreRead] {
     var range = Keys.all(.delayedEvent)
     if page.after > 0 {

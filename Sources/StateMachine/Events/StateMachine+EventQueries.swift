@@ -5,22 +5,26 @@ extension StateMachine {
   func getEvent(_ request: GetEventRequest, _ visibility: Visibility) throws(Failure) -> QueryStep {
     if request.event.hasPrefix("#") {
       guard let offset = UInt64(request.event.dropFirst()), offset > 0 else {
-        throw .field("event", .idInvalid, "'\(request.event)' is no offset, as '#42'")
+        throw .field(
+          "event", .idInvalid,
+          "invalid event offset '\(request.event)': use '#' and a positive number, such as '#42'")
       }
       guard offset >= events.first else {
         throw Failure(
-          .outOfRange, .offsetTrimmed, "events before #\(events.first) were trimmed",
+          .outOfRange, .offsetTrimmed,
+          "events before #\(events.first) have been deleted by retention",
           metadata: [Failure.Entry("first_offset", "\(events.first)")])
       }
       let wasPublished = offset < events.next && !events.gaps.contains { $0.contains(offset) }
-      // Who sees only some events must not be able to tell a hidden one from a removed one.
+      // A caller that sees only some events must not be able to tell a hidden event from a deleted
+      // one.
       let tellsRemoval = wasPublished && !visibility.isLimited
       return .read(
         [.get(Keys.key(.event, offset))],
         QueryRun { [first = events.first] found throws(Failure) in
           if found[0].isEmpty, tellsRemoval {
             throw Failure(
-              .outOfRange, .offsetTrimmed, "event #\(offset) was trimmed by retention",
+              .outOfRange, .offsetTrimmed, "event #\(offset) has been deleted by retention",
               metadata: [Failure.Entry("first_offset", "\(first)")])
           }
           guard let record = found.first?.first,
@@ -72,16 +76,16 @@ extension StateMachine {
   }
 }
 
-/// A list of events that is being read.
+/// The state of an event listing in progress.
 private struct EventList: Sendable {
   var request: ListEventsRequest
   var page: Page
   var visibility: Visibility
   var first: UInt64
   var last: UInt64
-  /// Those that can match.
+  /// The offsets that can match the filter.
   var offsets: Range<UInt64>
-  /// Empty for any.
+  /// The sources to match. Empty matches any source.
   var sources: Set<String> = []
   var delayedCount: UInt64 = 0
   private var found: [Event] = []
@@ -112,7 +116,7 @@ private struct EventList: Sendable {
   }
   private var limit: Int { isFiltered ? 1_000 : page.size }
 
-  /// `after` is the offset of the last event that was examined, 0 for none.
+  /// `after` is the offset of the last event that was examined, or 0 at the start.
   func step(from after: UInt64) -> QueryStep {
     var offsets = offsets
     if after > 0 {
@@ -176,9 +180,9 @@ private struct EventList: Sendable {
   }
 }
 
-/// Reads of events.
+/// Helpers for reading events from the store.
 enum EventReads {
-  /// The scan of an entry's events, from the index record of that entry.
+  /// Returns the scan for an entry's events, given that entry's index record.
   static func range(_ found: [StoreRecord]?) -> StoreRead? {
     guard let record = found?.first else { return nil }
     var reader = RecordReader(record.value)

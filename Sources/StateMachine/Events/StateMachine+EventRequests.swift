@@ -2,7 +2,8 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Publishes events and starts the jobs that listen to them: all or nothing.
+  /// Publishes events and starts the jobs that listen to them. Either all events are published or
+  /// none.
   mutating func publishEvents(
     _ request: PublishEventsRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -24,7 +25,8 @@ extension StateMachine {
     return answer(output) { response.encoded() }
   }
 
-  /// Of the event that was published last. The executions of its listeners have the ids after its own.
+  /// Returns the response item for the event that was just published. Its listeners' executions
+  /// have the ids that follow the event's id.
   func publishedItem(_ id: RecordID, offset: UInt64) -> PublishEventsResponse.Item {
     guard UInt32(id.position) + 1 < entry.position else {
       return .init(id: id.text, offset: offset)
@@ -35,7 +37,7 @@ extension StateMachine {
     return PublishEventsResponse.Item(id: id.text, offset: offset, executions: started.map(\.text))
   }
 
-  /// The most events in one request.
+  /// The maximum number of events in one request.
   static let maxEvents = ReportRules.maxEvents
 
   func events(_ drafts: [EventDraft], _ path: String) throws(Refusal) -> [NewEvent] {

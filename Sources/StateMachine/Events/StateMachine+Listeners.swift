@@ -2,9 +2,9 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Starts a listener's handler for an event that it matches. Takes at most one record id.
-  /// - Returns: the execution; nil if the listener was stopped, or the event was coalesced or
-  /// a duplicate.
+  /// Starts a listener's handler for a matching event. Uses at most one record id.
+  /// - Returns: The new execution, or nil if the listener was stopped or the event was coalesced or
+  ///   a duplicate.
   @discardableResult
   mutating func start(
     _ listener: Listener, for event: EventRecord, isReplay: Bool, _ output: inout ApplyOutput
@@ -44,7 +44,8 @@ extension StateMachine {
     return roots.created(under: event.root) >= settings.chainBudget ? "CHAIN_BUDGET" : nil
   }
 
-  /// - Parameter count: how many events it stands for, if the listener coalesces.
+  /// - Parameter count: The number of events that the execution represents, if the listener
+  ///   coalesces.
   func execution(of job: Int32, for event: EventRecord, isReplay: Bool, count: UInt64?)
     -> NewExecution
   {
@@ -60,8 +61,8 @@ extension StateMachine {
     return new
   }
 
-  /// Records that listeners were not started. The record itself starts no listener, since that one
-  /// could be stopped in turn, without end.
+  /// Publishes a `listener.stopped` event. That event starts no listeners, because they could be
+  /// stopped in turn, in an endless loop.
   mutating func recordStop(
     _ listener: Listener, _ event: EventRecord, _ reason: String, leftOut: Int = 1,
     _ output: inout ApplyOutput
@@ -83,6 +84,7 @@ extension StateMachine {
 }
 
 extension EventRecord {
-  /// Of a coalescing listener's execution. Events without a key share one.
+  /// The deduplication key of a coalescing listener's execution. All events without a key share one
+  /// deduplication key.
   fileprivate var dedupKey: String { "event:\(key)" }
 }

@@ -2,26 +2,29 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// The most listeners that one event starts.
+  /// The maximum number of listeners that one event starts.
   static let maxListeners = 16
-  /// The most records that one of the runtime's own events makes: the event, an execution and an
-  /// event about it for each listener, and an event about the listeners beyond the limit.
+  /// The maximum number of records that one system event creates: the event itself, an execution
+  /// and an event about that execution for each listener, and one event about any listeners beyond
+  /// the limit.
   static let recordsPerEvent = 2 + 2 * maxListeners
-  /// The most records that one of these events makes with its present listeners.
+  /// Returns the maximum number of records that any of these events creates with its current
+  /// listeners.
   func recordsPerEvent(of names: String...) -> Int {
     let maximum = names.map { events.listeners(of: $0).count }.max() ?? 0
     return 2 + 2 * min(maximum, StateMachine.maxListeners)
   }
 
-  /// The source of the runtime's own events; others may not use it.
+  /// The source of system events. Other publishers may not use it.
   static let systemSource = "carillon"
 
   // MARK: Checks
 
-  /// What the filters of listeners may cost for one request: about 16 MB of payloads read.
+  /// The maximum cost of evaluating listeners' filters for one request, which equals reading about
+  /// 16 MB of payloads.
   static let maxFilterWork = 1_000_000
 
-  /// What the events of a request take together.
+  /// The total resources that the events of one request need.
   private struct Needs {
     var records = StateMachine.recordsPerEvent + 8
     var work = 0
@@ -29,7 +32,7 @@ extension StateMachine {
     var delayedBytes = 0
   }
 
-  /// Why these events and follow-ups cannot be published; nil if they can.
+  /// Returns the reason why these events and follow-ups cannot be published, or nil if they can.
   func refuse(
     events newEvents: [NewEvent], followUps: [FollowUp] = [], from origin: EventOrigin,
     path: (Int) -> String = { "events[\($0)]" }
@@ -103,8 +106,8 @@ extension StateMachine {
 
   // MARK: Publishing
 
-  /// Publishes an event and starts its listeners in this entry, or keeps it for its time. The caller has
-  /// checked `refuse`.
+  /// Publishes an event and starts its listeners in this entry, or stores it until its `notBefore`
+  /// time. The caller must have checked `refuse`.
   @discardableResult
   mutating func publish(
     _ new: NewEvent, _ origin: EventOrigin, _ output: inout ApplyOutput
@@ -116,7 +119,7 @@ extension StateMachine {
     return id
   }
 
-  /// Gives an event its offset, and starts its listeners.
+  /// Assigns an event its offset and starts its listeners.
   mutating func append(_ event: inout EventRecord, work: inout Int, _ output: inout ApplyOutput) {
     appendWithoutListeners(&event, &output)
     let listeners = events.listeners(of: event.name)
@@ -125,7 +128,8 @@ extension StateMachine {
     where listener.passesFilter(event, work: &work) {
       start(listener, for: event, isReplay: false, &output)
     }
-    // `refuse` rejects an event with more listeners, unless it is the runtime's or they came later.
+    // `refuse` rejects events with too many listeners, so this happens only for system events or
+    // for listeners that were added later.
     for listener in listeners.dropFirst(StateMachine.maxListeners).prefix(1) {
       recordStop(
         listener, event, "TOO_MANY_LISTENERS",
@@ -148,7 +152,7 @@ extension StateMachine {
 
   // MARK: The runtime's own events
 
-  /// Publishes one of the runtime's own events. The caller has reserved `recordsPerEvent` records.
+  /// Publishes a system event. The caller must have reserved `recordsPerEvent` records.
   mutating func announce(
     _ name: String, key: String, _ text: JSONText, principal: String = "",
     _ output: inout ApplyOutput
@@ -160,7 +164,7 @@ extension StateMachine {
     publish(new, EventOrigin(source: StateMachine.systemSource, principal: principal), &output)
   }
 
-  /// Publishes `execution.completed` or the event of another state.
+  /// Publishes the event for an execution's state, such as `execution.completed`.
   @discardableResult
   mutating func announce(
     _ execution: LiveExecution, job: String, _ state: ExecutionState, as name: String? = nil,
@@ -209,8 +213,9 @@ extension EventRecord {
   /// The event's record in the index of its root's descendants.
   var traceRecord: Bytes { TraceRecord(cause: cause, name: name, offset: offset).encoded() }
 
-  /// The payload of a listener's handler.
-  /// - Parameter count: how many events it stands for, if the listener coalesces.
+  /// Returns the payload that a listener's handler receives.
+  /// - Parameter count: The number of events that the payload represents, if the listener
+  ///   coalesces.
   func envelope(isReplay: Bool = false, count: UInt64? = nil) -> Bytes {
     var text = JSONText()
     text.member("event", name)

@@ -1,8 +1,9 @@
 import Messages
 public import Units
 
-/// The answer to `QueryKind.storedEvents`: what became of each of some consecutive offsets. Events are
-/// passed on as they are stored, and the reader decodes them one by one, on any thread.
+/// The result of `QueryKind.storedEvents`: for each offset in a consecutive range, the event or the
+/// reason why it is missing. Events are passed on in their stored form, and the reader decodes them
+/// one at a time, on any thread.
 public struct StoredEvents: Sequence, IteratorProtocol, Sendable {
   public enum Item: Hashable, Sendable {
     indirect case event(EventRecord)
@@ -17,20 +18,20 @@ public struct StoredEvents: Sequence, IteratorProtocol, Sendable {
   }
 
   public enum Cause: UInt8, Hashable, Sendable {
-    /// Before the first stored event.
+    /// The offsets are before the first stored event.
     case trimmed = 1
-    /// Retention has kept older events of other types.
+    /// Retention has deleted these events but kept older events of other types.
     case hole
-    /// The last hole of this answer.
+    /// The last hole in this result.
     case lastHole
-    /// Skipped by a restore or a recovery.
+    /// A restore or a recovery skipped these offsets.
     case unused
     case damaged
   }
 
-  /// The offset after the items that were taken so far.
+  /// The offset after the items that have been read so far.
   public private(set) var position: UInt64
-  /// Of the log, or of the requested range if that ends earlier.
+  /// The end of the log, or of the requested range if that ends earlier.
   public let end: UInt64
   private var reader: RecordReader
 
@@ -76,7 +77,7 @@ public struct StoredEvents: Sequence, IteratorProtocol, Sendable {
       QueryRun { [answer] found in
         var answer = answer
         for record in found[0] { answer.add(record) }
-        // Only an empty scan proves that nothing follows.
+        // Only an empty scan proves that no events follow.
         if found[0].isEmpty { answer.addMissing(before: end) }
         return .answer(answer.bytes)
       })
@@ -87,7 +88,7 @@ private struct StoredEventsWriter: Sendable {
   private(set) var position: UInt64
   private let unused: [ClosedRange<UInt64>]
   private var record = RecordWriter()
-  /// Where the cause of the last hole is written.
+  /// The byte position at which the cause of the last hole is written.
   private var lastHole: Int?
 
   init(from: UInt64, end: UInt64, unused: [ClosedRange<UInt64>]) {

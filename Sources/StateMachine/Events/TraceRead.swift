@@ -3,32 +3,34 @@ import Units
 
 /// Reads everything that a root caused, from the records that its descendants stored under it.
 ///
-/// These records and the states are read one after the other. An execution that ends in between
-/// would be shown as ended but without its events. So the records are read again after the states,
-/// and if there are new ones, the states are read again too.
+/// These records and the executions' states are read one after the other, so an execution that ends
+/// in between would be shown as ended but without its events. The records are therefore read again
+/// after the states, and if there are new records, the states are read again too.
 struct TraceRead: Sendable {
-  /// The most nodes in one answer besides the root. The node's event loop builds the answer.
+  /// The maximum number of nodes in one response, not counting the root. It is limited because the
+  /// response is built on the event loop.
   static let maximum = 1_000
-  /// The most records beyond the limit that are counted.
+  /// The maximum number of records beyond the limit that are counted.
   private static let maxCounted = 5_000
   private static let maxBytes = 8 << 20
-  /// If a chain still grows after this many rounds, its newest records are only counted as left out.
+  /// If a chain is still growing after this many rounds, its newest records are only counted as
+  /// omitted.
   private static let maxRounds = 4
-  /// Errors may have thousands of characters, so an answer shows only the first ones.
+  /// Errors can have thousands of characters, so the response truncates them.
   private static let maxErrorBytes = 200
 
   private var root = RecordID.none
   private var completion: (id: RecordID, offset: UInt64)?
-  /// Retention has removed the events before it.
+  /// Retention has removed the events before this offset.
   private let firstOffset: UInt64
   private let limit: Int
-  /// Deeper nodes are only counted; 0 sets no bound.
+  /// Deeper nodes are only counted. 0 means no limit.
   private let maxDepth: UInt32
   private var rounds = 0
   private var recordCount = 0
   private var response = TraceEventResponse()
-  /// Indexes of the nodes that are executions or may be: the root first.
-  private var places: [Int] = []
+  /// The indexes of the nodes that are or may be executions, starting with the root.
+  private var executionNodes: [Int] = []
 
   init(_ request: TraceEventRequest, firstOffset: UInt64) {
     limit = request.limit == 0 ? 200 : Int(min(request.limit, UInt32(TraceRead.maximum)))
@@ -36,7 +38,7 @@ struct TraceRead: Sendable {
     self.firstOffset = firstOffset
   }
 
-  /// - Parameter event: the one that was asked about, which may have outlived its root's record.
+  /// - Parameter event: The requested event, which may have outlived its root's record.
   func begin(root: RecordID, from event: EventRecord? = nil) -> QueryStep {
     var trace = self
     trace.root = root
@@ -58,7 +60,8 @@ struct TraceRead: Sendable {
     ]
   }
 
-  /// The stored records, and in its place among them one for the event that the root's record names.
+  /// Returns the stored records, plus a record for the completion event that the root's own record
+  /// names, in key order.
   private func descendants(in found: QueryRun.Found) -> [StoreRecord] {
     let ended = found[1].first.flatMap { FinishedExecution($0.value) }
     guard let (id, offset) = completion ?? ended.map({ ($0.event, $0.eventOffset) }),
@@ -79,7 +82,7 @@ struct TraceRead: Sendable {
     recordCount = records.count
     response = TraceEventResponse(nodes: [TraceEventResponse.Node(id: root.text)])
     response.more = UInt64(max(0, records.count - limit))
-    places = [0]
+    executionNodes = [0]
     var depths: [RecordID: UInt32] = [root: 0]
     for record in records.prefix(limit) {
       guard let id = Keys.secondID(record.key), let descendant = TraceRecord(record.value) else {
@@ -95,7 +98,7 @@ struct TraceRead: Sendable {
       node.depth = depth
       if descendant.offset == 0 {
         node.kind = .execution(TraceEventResponse.TracedExecution(job: descendant.name))
-        places.append(response.nodes.count)
+        executionNodes.append(response.nodes.count)
       } else {
         node.kind = .event(
           TraceEventResponse.TracedEvent(name: descendant.name, offset: descendant.offset))
@@ -103,7 +106,7 @@ struct TraceRead: Sendable {
       response.nodes.append(node)
     }
     return .read(
-      places.flatMap { index -> [StoreRead] in
+      executionNodes.flatMap { index -> [StoreRead] in
         guard let id = RecordID(text: response.nodes[index].id) else { return [] }
         return [.get(Keys.key(.finished, id)), .get(Keys.key(.live, id))]
       },
@@ -116,7 +119,7 @@ struct TraceRead: Sendable {
   /// Adds the states of the executions.
   private mutating func addStates(_ found: QueryRun.Found) -> QueryStep {
     var rootJob: RecordID?
-    for (number, index) in places.enumerated() {
+    for (number, index) in executionNodes.enumerated() {
       guard let id = RecordID(text: response.nodes[index].id), found.count > 2 * number + 1 else {
         continue
       }
@@ -157,7 +160,7 @@ struct TraceRead: Sendable {
       })
   }
 
-  /// Names the root, if it is an event that its entry has published.
+  /// Fills in the root node if the root is an event that was published by the entry in its id.
   private func addRootEvent() -> QueryStep {
     .read(
       [.get(Keys.key(.eventIndex, root.index.rawValue))],
@@ -169,7 +172,7 @@ struct TraceRead: Sendable {
             var response = response
             if let event = found[0].lazy.compactMap(EventReads.event).first(where: { $0.id == root }
             ) {
-              // The key of a runtime event names a record, which the caller may not see.
+              // A system event's key names a record that the caller might not be allowed to see.
               let key = event.source == StateMachine.systemSource ? "" : event.key
               response.nodes[0].kind = .event(
                 TraceEventResponse.TracedEvent(name: event.name, offset: event.offset, key: key))
@@ -179,7 +182,7 @@ struct TraceRead: Sendable {
       })
   }
 
-  /// Completes the root with the record of its creation, if it is an execution.
+  /// Fills in the root node from its creation record, if the root is an execution.
   private func answer(_ creation: NewExecutionRecord?) -> TraceEventResponse {
     guard let creation, case .execution(var traced)? = response.nodes[0].kind else {
       return response
@@ -199,9 +202,9 @@ struct TraceRead: Sendable {
 /// The record that each descendant stores under the root of its chain.
 struct TraceRecord {
   var cause: RecordID
-  /// The event's name, or the execution's job.
+  /// The name of the event, or of the execution's job.
   var name: String
-  /// 0 for an execution.
+  /// The event's offset, or 0 for an execution.
   var offset: UInt64
 
   func encoded() -> Bytes {
@@ -234,7 +237,7 @@ struct TraceRecord {
 }
 
 extension StateMachine {
-  /// The chain of causes that an event or an execution belongs to.
+  /// Returns the chain of causes that an event or an execution belongs to.
   func traceEvent(_ request: TraceEventRequest) throws(Failure) -> QueryStep {
     let id = try queriedID(request.id, "id", "record")
     let read = TraceRead(request, firstOffset: events.first)
@@ -265,7 +268,7 @@ extension StateMachine {
               .first { $0.id == id }
             let trace = read.begin(root: event?.root ?? id, from: event)
             guard event == nil else { return trace }
-            // Retention has removed the record. What it caused may still be there.
+            // Retention has removed the record, but its descendants may still exist.
             return .read(
               [
                 .scan(

@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// What a worker says about an attempt besides its outcome; from machine version 9 on.
+/// The details that a worker reports about an attempt, apart from its outcome. Stored from machine
+/// version 9 on.
 struct AttemptDetails: Hashable, Sendable {
   var signal: UInt32 = 0
   var reason = ""
@@ -12,17 +13,19 @@ struct AttemptDetails: Hashable, Sendable {
   var unenforced: [String] = []
   var logBytes: UInt64 = 0
   var logDroppedBytes: UInt64 = 0
-  /// Whether the log has only messages of the worker; from machine version 10 on.
+  /// Whether the log contains only the worker's own messages. Stored from machine version 10 on.
   var hasNoOutput = false
   var host = ""
   var retryDelay = TimeSpan.zero
 
-  /// A bit in the byte of an attempt's outcome: the details follow at the end of the attempt.
+  /// A bit in the attempt's outcome byte. If it is set, the details follow at the end of the
+  /// attempt.
   static let mark: UInt8 = 0x80
-  /// Longer texts and lists are cut, because a refused report would lose the attempt's outcome.
+  /// Longer texts and lists are truncated, because refusing the report would lose the attempt's
+  /// outcome.
   static let maxTextBytes = 256
   static let maxUnenforced = 16
-  /// A bit above the signal: the host follows the other fields.
+  /// Flag bits above the signal number. `hostMark` means that the host follows the other fields.
   private static let hostMark: UInt64 = 1 << 32
   private static let delayMark: UInt64 = 1 << 33
   private static let noOutputMark: UInt64 = 1 << 40

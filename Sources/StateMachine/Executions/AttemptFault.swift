@@ -1,18 +1,19 @@
 import Units
 
-/// Why the cluster ended an attempt, or did not accept its result. Stored as a value; queries make
-/// the sentence from it.
+/// The reason why the cluster ended an attempt or did not accept its result. It is stored as a
+/// value, from which `Rendering.error(of:)` builds the message.
 public enum AttemptFault: Hashable, Sendable {
   case timeout
-  /// It exceeded its timeout, and its worker did not report the end in the time that ending it may
-  /// take.
+  /// The attempt exceeded its timeout, and its worker did not report the end within the time
+  /// allowed for stopping it.
   case endNotReported
   case resultTooLarge(bytes: UInt64, maximum: UInt64)
   case logTooLarge(max: UInt64)
-  /// An operator ended it without its worker.
+  /// An operator ended the attempt without its worker.
   case abandoned(by: String, reason: String)
 
-  /// A bit in the byte of an attempt's outcome: a fault follows instead of the worker's error.
+  /// A bit in the attempt's outcome byte. If it is set, a fault is stored instead of the worker's
+  /// error.
   static let mark: UInt8 = 0x40
 
   func write(to record: inout RecordWriter) {
@@ -33,7 +34,8 @@ public enum AttemptFault: Hashable, Sendable {
     }
   }
 
-  /// Nil if the number is unknown; the reader then reports that the record is damaged.
+  /// Returns nil for an unknown fault number, in which case the reader reports the record as
+  /// damaged.
   init?(from record: inout RecordReader) {
     switch record.byte() {
     case 1: self = .timeout

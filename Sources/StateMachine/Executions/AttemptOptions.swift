@@ -1,22 +1,23 @@
 import Messages
 import Units
 
-/// An execution's own retries and timeouts, and the times that follow from them and from its job's.
+/// An execution's own retry policy and timeouts, and the deadlines that follow from them and from
+/// its job's settings.
 struct AttemptOptions: Sendable, Hashable {
   var retry: RetryPolicy?
   var timeouts: Timeouts?
-  /// When it is late; the epoch is never.
+  /// The time at which the execution counts as late. The epoch means never.
   var finishBy = Instant.epoch
-  /// When its total time is over; the epoch is never.
+  /// The time at which the total timeout expires. The epoch means never.
   var endBy = Instant.epoch
-  /// Those two times are acted on up to this one.
+  /// `finishBy` and `endBy` have already been handled if they are at or before this time.
   var handled = Instant.epoch
-  /// From a client's request to cancel it.
+  /// The grace period from a client's request to cancel the execution.
   var cancelGrace: TimeSpan?
 
   init() {}
 
-  /// Nil if the request sets none of them.
+  /// Returns nil if the request sets none of these options.
   init?(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
     if case (nil, nil, nil) = (request.retry, request.timeouts, request.finishByTime) { return nil }
     (retry, timeouts) = (request.retry, request.timeouts)

@@ -1,6 +1,6 @@
 public import Units
 
-/// An attempt that ended.
+/// An attempt that has ended.
 public struct AttemptRecord: Hashable, Sendable {
   public var number: UInt16 = 0
   public var token = RecordID.none
@@ -10,15 +10,17 @@ public struct AttemptRecord: Hashable, Sendable {
   public var ended = Instant.epoch
   public var outcome = AttemptOutcome.none
   public var end = AttemptEnd.unknown
-  /// As the worker reported it.
+  /// The error that the worker reported.
   public var error = ""
-  /// Why the cluster ended it, in place of `error`; from machine version 3 on.
+  /// The reason why the cluster ended the attempt, stored instead of `error` from machine version 3
+  /// on.
   public var fault: AttemptFault?
   public var exitCode: Int32 = 0
   public var logged: UInt64 = 0
   public var logDropped: UInt64 = 0
   var details = AttemptDetails()
-  /// What a failed attempt brought. It is not stored here, but with the execution if that ends.
+  /// The result that a failed attempt returned. It is not stored in this record, but with the
+  /// execution if the attempt ends the execution.
   var result: Boxed<FailureResult>?
 
   public init() {}

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The rules for attempts that few jobs set. A span of zero is no limit.
+/// The attempt settings that few jobs use. A duration of zero means no limit.
 struct AttemptPolicy: Hashable, Sendable {
   var multiplierPermille = Backoff.usualMultiplierPermille
   var lostLimit: UInt32 = 3
@@ -11,7 +11,7 @@ struct AttemptPolicy: Hashable, Sendable {
   var killGrace: TimeSpan?
   var logs = LogPolicy()
 
-  /// Nil if the job sets none of them.
+  /// Returns nil if the job uses none of these settings.
   static func of(_ job: Job) -> Boxed<AttemptPolicy>? {
     var policy = AttemptPolicy(logs: job.logs.orEmpty)
     policy.override(job.retry.orEmpty, job.timeouts.orEmpty)
@@ -28,7 +28,7 @@ struct AttemptPolicy: Hashable, Sendable {
   }
 }
 
-/// What holds for the attempts of one execution: its own values, and else its job's.
+/// The effective attempt settings of one execution: its own values, falling back to its job's.
 struct AttemptRules {
   var attempts: UInt32
   var backoff: Backoff
@@ -73,14 +73,16 @@ extension StateMachine {
       ?? settings.killGracePeriod
   }
 
-  /// A job can only lower the cluster's limit, which protects the nodes' disks.
+  /// Returns the log limit. A job can only lower the cluster's limit, which protects the nodes'
+  /// disks.
   @inline(never)
   func logLimit(of slot: Int32) -> UInt64 {
     let own = logPolicy(of: slot)?.limitBytes ?? 0
     return own == 0 ? settings.logLimit : min(own, settings.logLimit)
   }
 
-  /// Why the attempt may not complete. Not every worker ends a handler whose log is too long.
+  /// Returns the fault that prevents the attempt from completing, if any. The cluster checks this
+  /// because not every worker stops a handler whose log is too long.
   func logFault(of slot: Int32) -> AttemptFault? {
     guard executions[slot].logDropped > 0, logPolicy(of: slot)?.overflow == .fail else {
       return nil

@@ -1,20 +1,22 @@
 import Messages
 import Units
 
-/// An encoded `EnqueueBatchResponse`, written item by item. Every node makes it in apply if the
-/// request has an idempotency key, and 10,000 messages would block their event loops for milliseconds.
+/// An encoded `EnqueueBatchResponse`, written item by item. If the request has an idempotency key,
+/// every node builds the response in apply, where creating 10,000 messages would block the event
+/// loop for milliseconds.
 ///
-/// It writes only fields that every machine version knows and keeps.
+/// Only fields that every machine version knows and stores are written.
 struct BatchAnswer {
   private(set) var bytes = Bytes()
 
-  /// One element of `responses`, with the id, the disposition and the state left out.
+  /// A template for one element of `responses`, with zeros for the id, the disposition and the
+  /// state.
   private static let item: Bytes =
     [0x0A, 19, 0x0A, 13] + Bytes(repeating: 0, count: 13) + [0x10, 0, 0x18, 0]
 
   init(expecting count: Int) { bytes.reserveCapacity(count * BatchAnswer.item.count) }
 
-  /// - Precondition: neither value is `unspecified`, which an encoder would leave out.
+  /// - Precondition: Neither value is `unspecified`, which an encoder would omit.
   mutating func add(
     _ id: RecordID, _ disposition: EnqueueResponse.Disposition, _ state: Execution.State
   ) {

@@ -2,7 +2,7 @@ import Messages
 import Units
 
 /// The fields of a `NewExecutionRecord` that differ between executions that are enqueued together.
-/// `NewExecution` has them too, so a creation encodes them without building that record.
+/// `NewExecution` also has them, so they can be encoded without building that record.
 protocol CreationFields {
   var startBy: Instant { get }
   var trace: String { get }
@@ -18,7 +18,7 @@ protocol CreationFields {
   var placement: PlacementRule? { get }
   var options: ExecutionOptions { get }
   var labels: [Label] { get }
-  /// Nil if the payload has a record of its own.
+  /// Nil if the payload is stored in a separate record.
   var inlinePayload: Bytes? { get }
 }
 
@@ -31,7 +31,7 @@ extension NewExecution: CreationFields {
 }
 
 extension CreationFields {
-  /// - Parameter labels: already encoded, used instead of `self.labels`.
+  /// - Parameter labels: Labels that are already encoded, which are used instead of `self.labels`.
   func writeTail(to record: inout RecordWriter, labels encoded: ArraySlice<UInt8> = []) {
     let payload = inlinePayload
     let mask: UInt8 =

@@ -1,6 +1,6 @@
 public import Units
 
-/// An execution that failed or timed out and waits until somebody requeues or discards it.
+/// An execution that failed or timed out, and is kept until it is requeued or discarded.
 public struct DeadLetterRecord: Hashable, Sendable {
   public var id: RecordID
   public var job: RecordID
@@ -49,7 +49,7 @@ struct DeadLetterTable: Sendable, Equatable {
     counts[job] = count == 1 ? nil : count - 1
   }
 
-  /// By id, for comparisons: O(n log n).
+  /// Returns the dead letters sorted by id, for comparisons. Takes O(n log n).
   func sorted() -> [DeadLetterRecord] {
     jobs.map { DeadLetterRecord(id: $0.key, job: $0.value) }.sorted { $0.id < $1.id }
   }

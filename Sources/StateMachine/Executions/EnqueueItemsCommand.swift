@@ -1,8 +1,8 @@
 public import Messages
 public import Units
 
-/// The executions of a batch. The node that received the request parses and validates them, which
-/// leaves less work for apply: every node repeats that, and it delays all other commands.
+/// The executions of a batch. The node that received the request parses and validates them. That
+/// leaves less work for apply, which runs on every node and delays all other commands.
 ///
 /// ```
 /// version u8 = 1 | number of items | number of shapes, shape × … | item × …
@@ -21,7 +21,7 @@ public struct EnqueueItemsCommand: Sendable {
     var contentType = ""
     /// 0 for the job's priority.
     var priority: UInt8 = 0
-    /// Encoded as in a record; empty if there are none.
+    /// The labels, encoded as in a record. Empty if there are none.
     var labels: ArraySlice<UInt8> = []
     var placement: PlacementRule?
 
@@ -40,7 +40,7 @@ public struct EnqueueItemsCommand: Sendable {
     var options = ExecutionOptions()
     var payload: ArraySlice<UInt8> = []
 
-    /// - Parameter time: the time of the request.
+    /// - Parameter time: The time of the request.
     func due(from time: Instant) -> Instant { notBefore ?? delay.map { time + $0 } ?? time }
   }
 
@@ -57,10 +57,11 @@ public struct EnqueueItemsCommand: Sendable {
 
   private(set) var shapes: [Shape] = []
   let count: Int
-  /// Positioned at the first item.
+  /// A reader that is positioned at the first item.
   private let start: RecordReader
 
-  /// Nil if the bytes are not such a command. The items are only checked when a cursor reads them.
+  /// Returns nil if the bytes are not a valid encoding of this command. The items are checked only
+  /// when a cursor reads them.
   init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
@@ -79,15 +80,16 @@ public struct EnqueueItemsCommand: Sendable {
     if record.isDamaged || shapes.contains(where: { $0.priority > 9 }) { return nil }
   }
 
-  /// The number of executions that a command's body creates. It reads only the start of the body.
+  /// Returns the number of executions that a command's body creates. Reads only the start of the
+  /// body.
   static func count(in body: Bytes) -> Int {
     var record = RecordReader(body)
     _ = record.byte()
     return record.items()
   }
 
-  /// Decodes one item at a time: thousands of decoded items take many times the memory of their
-  /// bytes.
+  /// Decodes one item at a time, because thousands of decoded items would take many times the
+  /// memory of their bytes.
   struct Cursor {
     /// The index of the next item.
     private(set) var place = 0
@@ -101,7 +103,8 @@ public struct EnqueueItemsCommand: Sendable {
       self.shapes = shapes
     }
 
-    /// Nil after the last item, and if the bytes cannot be read; `isDamaged` tells which.
+    /// Returns nil after the last item, and also if the bytes cannot be read. `isDamaged`
+    /// distinguishes the two cases.
     mutating func next() -> Item? {
       guard place < count, !record.isDamaged else { return nil }
       var item = Item()
@@ -138,7 +141,7 @@ public struct EnqueueItemsCommand: Sendable {
     return found
   }
 
-  /// - Parameter time: the time of the request.
+  /// - Parameter time: The time of the request.
   @inline(__always)
   func execution(_ item: Item, of job: Int32, at time: Instant) -> NewExecution {
     let shape = shapes[item.shape]
@@ -161,14 +164,15 @@ public struct EnqueueItemsCommand: Sendable {
   /// Builds the command from the requests of a batch.
   public struct Writer {
     private var known: [Shape: Int] = [:]
-    /// The shape of the last request: most have the same, and hashing labels takes long.
-    private var last: (shape: Shape, place: Int)?
+    /// The shape of the previous request. It is cached because most requests have the same shape,
+    /// and hashing labels is slow.
+    private var last: (shape: Shape, index: Int)?
     private var labels: ArraySlice<UInt8> = []
     private var shapes = RecordWriter()
     private var items: RecordWriter
     private var count = 0
 
-    /// - Parameter size: the size of the requests in bytes.
+    /// - Parameter size: The total size of the requests, in bytes.
     public init(requests: Int, size: Int) throws(Refusal) {
       guard (1...StateMachine.maxEnqueued).contains(requests) else {
         throw .outOfRange(
@@ -177,9 +181,9 @@ public struct EnqueueItemsCommand: Sendable {
       items = RecordWriter(capacity: size)
     }
 
-    /// Adds a request, or refuses it if it is invalid whatever the state is.
+    /// Adds a request, or refuses it if it is invalid regardless of the state.
     ///
-    /// - Parameter repeatsLabels: whether its labels are those of the request before.
+    /// - Parameter repeatsLabels: Whether the request has the same labels as the previous one.
     public mutating func add(
       _ request: EnqueueRequest, repeatsLabels: Bool = false
     ) throws(Refusal) {
@@ -203,10 +207,10 @@ public struct EnqueueItemsCommand: Sendable {
     }
 
     private mutating func index(of shape: Shape) -> Int {
-      if let last, last.shape == shape { return last.place }
-      let place = known[shape] ?? add(shape)
-      last = (shape, place)
-      return place
+      if let last, last.shape == shape { return last.index }
+      let index = known[shape] ?? add(shape)
+      last = (shape, index)
+      return index
     }
 
     private mutating func add(_ shape: Shape) -> Int {
@@ -229,7 +233,7 @@ public struct EnqueueItemsCommand: Sendable {
       if draft.startBy != .epoch { mask.insert(.startBy) }
       if draft.root != .none { mask.insert(.chain) }
       var options = draft.options
-      // The mask says this in a form that every machine version reads.
+      // The mask already expresses this rule, in a form that every machine version can read.
       if draft.refusesDuplicate, options.deduplication == Deduplication(conflict: .refuse) {
         options.deduplication = nil
       }
@@ -246,7 +250,7 @@ public struct EnqueueItemsCommand: Sendable {
       if mask.contains(.options) { options.write(to: &items) }
     }
 
-    /// The command's body.
+    /// Returns the command's body.
     public func finished() -> Bytes {
       var record = RecordWriter(capacity: 32 + shapes.count + items.count)
       record.byte(1)

@@ -1,17 +1,17 @@
 import Units
 
-/// What a handler is told about why it runs. A requeue passes it on, so that a report for 10 March
-/// is still made for 10 March.
+/// The information that a handler receives about why it is running. A requeue inherits it, so that
+/// a report for 10 March is still generated for 10 March.
 struct ExecutionCause: Hashable, Sendable {
   var due = Instant.epoch
-  /// `due`, unless jitter or a late decision delayed it.
+  /// Equal to `due`, unless jitter or a late decision delayed the run.
   var jittered = Instant.epoch
   var fired = Instant.epoch
   var schedule = RecordID.none
   var scheduleName = ""
   var standsFor: UInt64 = 0
   var backfill = RecordID.none
-  /// The event that a listener answers.
+  /// The event that started a listener.
   var event = RecordID.none
 }
 
@@ -40,7 +40,8 @@ extension ExecutionCause {
 }
 
 extension NewExecutionRecord {
-  /// Its own cause or, after any number of requeues, that of the first execution.
+  /// The execution's own cause or, after any number of requeues, the cause of the original
+  /// execution.
   var firstCause: ExecutionCause {
     inherited
       ?? ExecutionCause(

@@ -9,11 +9,11 @@ struct ExecutionDraft {
   /// Nil for the job's priority.
   var priority: UInt8?
   var dedupKey = ""
-  /// Whether the request is refused while another execution holds the key.
+  /// Whether the request is refused while another execution holds the deduplication key.
   var refusesDuplicate = false
   var labels: [Label] = []
   var notBefore: Instant?
-  /// Counts from the entry's time.
+  /// The delay, counted from the entry's timestamp.
   var delay: TimeSpan?
   var startBy = Instant.epoch
   var cause = RecordID.none
@@ -70,7 +70,7 @@ struct ExecutionDraft {
 }
 
 extension NewExecution {
-  /// - Parameter time: the time from which a delay counts.
+  /// - Parameter time: The time from which a delay is counted.
   mutating func apply(_ draft: ExecutionDraft, at time: Instant) {
     contentType = draft.contentType
     priority = draft.priority

@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// The values that few executions have. Those without any pay one word for them.
+/// The options that few executions have. An execution without any of them spends only one word of
+/// memory on them.
 struct ExecutionOptions: Sendable, Hashable {
   private struct Sections: Sendable, Hashable {
     var limits: LimitOptions?
@@ -45,13 +46,13 @@ struct ExecutionOptions: Sendable, Hashable {
     set { change { $0.flow = newValue.map(Boxed.init) } }
   }
 
-  /// The rule of its request. The creation removes it.
+  /// The request's deduplication rule. It is removed when the execution is created.
   var deduplication: Deduplication? {
     get { sections?.value.deduplication?.value }
     set { change { $0.deduplication = newValue.map(Boxed.init) } }
   }
 
-  /// Only in the live record, so that no requeue inherits it.
+  /// Stored only in the live record, so that a requeue does not inherit it.
   var approval: ApprovalState? {
     get { sections?.value.approval?.value }
     set { change { $0.approval = newValue.map(Boxed.init) } }
@@ -91,7 +92,8 @@ struct ExecutionOptions: Sendable, Hashable {
 }
 
 extension EnqueueRequest {
-  /// Whether it sets any field that `ExecutionOptions` reads. Asking each section would copy it.
+  /// Whether the request sets any field that `ExecutionOptions` reads. Asking each section instead
+  /// would copy the request.
   @inline(__always)
   var hasOptions: Bool {
     guard case .none = retry, case .none = timeouts, case .none = finishByTime, case .none = target,

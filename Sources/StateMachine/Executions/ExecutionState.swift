@@ -6,11 +6,11 @@ public enum ExecutionState: UInt8, Hashable, Sendable, CaseIterable {
   case failed = 4
   case timeout = 5
   case cancelled = 6
-  /// Waits for its `notBefore`, or for the next attempt.
+  /// Waiting for its `notBefore` time or for the next attempt.
   case delayed = 7
-  /// Waits for parents or an approval.
+  /// Waiting for an approval or for other executions. See `Blocks`.
   case blocked = 8
-  /// Did not start by its `start_by`.
+  /// Did not start by its `start_by` time.
   case expired = 9
 
   public var isTerminal: Bool {
@@ -20,10 +20,10 @@ public enum ExecutionState: UInt8, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether it ended without success, although nobody cancelled it.
+  /// Whether the execution ended unsuccessfully without being cancelled.
   public var isFailure: Bool { self == .failed || self == .timeout || self == .expired }
 
-  /// As in `carillon.v1`, without its prefix.
+  /// The name in `carillon.v1`, without its prefix.
   public var name: String {
     switch self {
     case .pending: "PENDING"
@@ -41,22 +41,22 @@ public enum ExecutionState: UInt8, Hashable, Sendable, CaseIterable {
 
 /// How an attempt ended.
 public enum AttemptOutcome: UInt8, Hashable, Sendable, CaseIterable {
-  /// It still runs.
+  /// The attempt is still running.
   case none = 0
   case completed = 1
   case failed = 2
   case timeout = 3
   case cancelled = 4
-  /// Its worker's session was lost, or the grant never arrived.
+  /// The worker's session was lost, or the grant never arrived.
   case lost = 5
-  /// Killed by its memory limit.
+  /// The attempt was killed at its memory limit.
   case memory = 6
-  /// Returned by a draining worker: never counts.
+  /// A draining worker returned the attempt. This never uses up an attempt.
   case interrupted = 7
-  /// The handler asked to be called again later: never counts.
+  /// The handler asked to be called again later. This never uses up an attempt.
   case snoozed = 8
 
-  /// As in `carillon.v1`, without its prefix.
+  /// The name in `carillon.v1`, without its prefix.
   var name: String {
     switch self {
     case .none: "UNSPECIFIED"
@@ -71,7 +71,7 @@ public enum AttemptOutcome: UInt8, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether it uses up one of the execution's attempts.
+  /// Whether this outcome uses up one of the execution's attempts.
   var counts: Bool {
     switch self {
     case .failed, .timeout, .completed, .cancelled: true
@@ -83,14 +83,14 @@ public enum AttemptOutcome: UInt8, Hashable, Sendable, CaseIterable {
 /// What ended an attempt. It distinguishes a worker's late report from a repeat of the report that
 /// ended the attempt.
 public enum AttemptEnd: UInt8, Hashable, Sendable, CaseIterable {
-  /// Not recorded: machine version 1.
+  /// Not recorded, as under machine version 1.
   case unknown = 0
-  /// The cluster, without a report of the worker: its session ended, it was silent after the
-  /// timeout, or the grant never reached it.
+  /// The cluster ended the attempt without a report from the worker: the session ended, the worker
+  /// stayed silent after the timeout, or the grant never reached it.
   case cluster = 1
   case complete = 2
   case fail = 3
 
-  /// The first machine version that records it.
+  /// The first machine version that records how an attempt ended.
   static let firstVersion = MachineVersion.v2.rawValue
 }

@@ -1,39 +1,41 @@
 import Units
 
-/// All live executions, in chunks of slots. They are found by id, and those of one job are linked
-/// in the order of their ids. An empty chunk releases its memory if a chunk before it has room.
+/// All live executions, stored in chunks of slots. Executions are looked up by id, and those of one
+/// job form a linked list in id order. An empty chunk releases its memory if an earlier chunk has a
+/// free slot.
 struct ExecutionTable: Sendable {
   private struct Chunk: Sendable {
     var slots: ContiguousArray<LiveExecution> = []
-    /// Free places within the chunk.
+    /// The free indexes within the chunk.
     var free: [Int32] = []
     var used = 0
     var summary = LiveSummary()
   }
 
-  /// Slots of a chunk, as a power of two.
+  /// The base-2 logarithm of the number of slots in a chunk.
   private static let bits = 12
   private static let size = 1 << bits
 
   private var chunks: ContiguousArray<Chunk> = []
   /// Every chunk before this one is full.
   private var open = 0
-  private var places = IndexTable()
+  private var slotsByID = IndexTable()
   private(set) var placements = LivePlacements()
-  /// By slot of the job: its oldest and its newest execution.
+  /// The oldest and the newest execution of each job, indexed by the job's slot.
   private var ends: ContiguousArray<(first: Int32, last: Int32)> = []
 
   init() {}
 
-  var count: Int { places.count }
+  var count: Int { slotsByID.count }
 
-  func slot(of id: RecordID) -> Int32? { places.index(of: id) }
+  func slot(of id: RecordID) -> Int32? { slotsByID.index(of: id) }
 
   subscript(slot: Int32) -> LiveExecution {
     @inline(__always) _read {
       yield chunks[Int(slot) >> ExecutionTable.bits].slots[Int(slot) & (ExecutionTable.size - 1)]
     }
-    // Every change of an execution passes here, so its brief is never out of date.
+    // Every change to an execution goes through this accessor, so the chunk's summary is never out
+    // of date.
     @inline(__always) _modify {
       let (chunk, index) = (Int(slot) >> ExecutionTable.bits, Int(slot) & (ExecutionTable.size - 1))
       let before = chunks[chunk].slots[index].briefState
@@ -67,7 +69,7 @@ struct ExecutionTable: Sendable {
     let isOnly = chunks[open].used == 1
     chunks[open].summary.insert(execution, at: index, isOnly: isOnly)
     let slot = ExecutionTable.slot(chunk: open, place: index)
-    places.set(execution.id, to: slot)
+    slotsByID.set(execution.id, to: slot)
     if let rule = execution.placement { self[slot].placement = placements.add(rule) }
     link(slot)
     return slot
@@ -85,7 +87,7 @@ struct ExecutionTable: Sendable {
 
   mutating func remove(_ slot: Int32) {
     if let rule = self[slot].placement { placements.remove(rule) }
-    places.remove(self[slot].id)
+    slotsByID.remove(self[slot].id)
     unlink(slot)
     self[slot] = LiveExecution()
     let chunk = Int(slot) >> ExecutionTable.bits
@@ -99,8 +101,8 @@ struct ExecutionTable: Sendable {
     releaseIfEmpty(chunk)
   }
 
-  /// Keeps the chunk that takes the next execution: it would be released and allocated again and
-  /// again.
+  /// Keeps the chunk that receives the next execution, which would otherwise be released and
+  /// allocated repeatedly.
   private mutating func releaseIfEmpty(_ chunk: Int) {
     guard chunk > open, chunk < chunks.count, chunks[chunk].used == 0 else { return }
     chunks[chunk] = Chunk()
@@ -108,7 +110,8 @@ struct ExecutionTable: Sendable {
 
   // MARK: Of one job
 
-  /// The oldest execution of a job, and the next one after a slot; nil behind the last.
+  /// Returns a job's oldest execution. `next(after:)` returns the following ones, and nil after the
+  /// last.
   func first(ofJob job: Int32) -> Int32? {
     guard Int(job) < ends.count, ends[Int(job)].first >= 0 else { return nil }
     return ends[Int(job)].first
@@ -116,14 +119,15 @@ struct ExecutionTable: Sendable {
 
   func next(after slot: Int32) -> Int32? { self[slot].next < 0 ? nil : self[slot].next }
 
-  /// Ids grow, so the new execution nearly always goes behind the last one.
+  /// Links an execution into its job's list. Ids increase, so a new execution nearly always goes at
+  /// the end.
   private mutating func link(_ slot: Int32) {
     let (id, job) = (self[slot].id, Int(self[slot].job))
     guard job >= 0 else { return }
     while ends.count <= job { ends.append((-1, -1)) }
     var previous = ends[job].last
     if previous >= 0, id < self[previous].id,
-      let neighbour = places.index(of: RecordID(id.rawValue - 1)), self[neighbour].job == job
+      let neighbour = slotsByID.index(of: RecordID(id.rawValue - 1)), self[neighbour].job == job
     {
       // A large batch is created in steps, while newer executions of the job already exist.
       previous = neighbour
@@ -144,7 +148,7 @@ struct ExecutionTable: Sendable {
     if next < 0 { ends[job].last = previous } else { setPrevious(previous, of: next) }
   }
 
-  // Links are no part of a brief, so these avoid the checks of the subscript.
+  // Links are not part of the summary, so these setters bypass the checks in the subscript.
 
   private mutating func setNext(_ next: Int32, of slot: Int32) {
     chunks[Int(slot) >> Self.bits].slots[Int(slot) & (Self.size - 1)].next = next
@@ -154,7 +158,7 @@ struct ExecutionTable: Sendable {
     chunks[Int(slot) >> Self.bits].slots[Int(slot) & (Self.size - 1)].previous = previous
   }
 
-  /// In the order of their ids. O(n log n); for tests.
+  /// Returns all slots in id order. Takes O(n log n), and is meant for tests.
   func sortedSlots() -> [Int32] {
     chunks.indices.flatMap { chunk in
       chunks[chunk].slots.indices.lazy.filter { chunks[chunk].slots[$0].phase != .free }
@@ -163,8 +167,8 @@ struct ExecutionTable: Sendable {
   }
 }
 
-/// Ready queues and timers keep the items of ended executions until they reach the front. These
-/// functions tell which items are still valid.
+/// Ready queues and timers keep the items of ended executions until those items reach the front.
+/// These functions determine which items are still valid.
 extension ExecutionTable {
   /// Whether a slot still holds the execution with this id.
   @inline(__always)
@@ -181,14 +185,14 @@ extension ExecutionTable {
       && self[item.slot].hasKeys == item.hasKeys
   }
 
-  /// Whether a timer of `StateMachine.delays` still refers to an execution that waits for its time.
+  /// Whether a timer in `StateMachine.delays` still refers to a delayed execution.
   @inline(__always)
   func isDelayed(_ item: TimerHeap.Item) -> Bool {
     holds(item.slot, item.id) && self[item.slot].phase == .waiting && !self[item.slot].isReady
       && self[item.slot].notBefore == item.when && self[item.slot].blocks.isEmpty
   }
 
-  /// Whether a timer of `StateMachine.deadlines` still has to end something.
+  /// Whether a timer in `StateMachine.deadlines` still has an execution or an attempt to end.
   @inline(__always)
   func isDue(_ item: TimerHeap.Item) -> Bool {
     guard holds(item.slot, item.id) else { return false }

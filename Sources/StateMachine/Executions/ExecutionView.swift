@@ -4,7 +4,7 @@ public import Units
 extension Rendering {
   // MARK: Live
 
-  /// A live execution as it is in memory: without payload, labels and earlier attempts.
+  /// Renders a live execution from memory, without its payload, labels and earlier attempts.
   static func live(_ machine: StateMachine, _ id: RecordID) -> Execution {
     guard let slot = machine.executions.slot(of: id) else { return Execution(id: id.text) }
     let live = machine.executions[slot]
@@ -50,7 +50,7 @@ extension Rendering {
     execution.cancelling = live.cancelling != nil
     execution.cancelReason = live.cancelNote ?? ""
     execution.createTime = live.created
-    // Only the record of its creation has the due time of a backfilled run.
+    // The scheduled time of a backfilled run is stored only in its creation record.
     if !live.role.isBackfill { execution.dueTime = live.due }
     execution.startByTime = self.time(live.startBy)
     execution.requeuedFrom = text(live.requeuedFrom)
@@ -139,7 +139,9 @@ extension Rendering {
     execution.logDroppedBytes = ended.last.logDropped
   }
 
-  /// The error for people: the worker's own message, or what the cluster found.
+  /// Returns the error message for users: the worker's own message, or a description of the
+  /// cluster's fault. These messages are part of stored responses and are matched by filters, so
+  /// they must not be reworded.
   static func error(of attempt: AttemptRecord) -> String {
     switch attempt.fault {
     case nil: attempt.error
@@ -212,7 +214,7 @@ extension Rendering {
     }
   }
 
-  /// The answer to a repeated report whose first copy ended the attempt.
+  /// Returns the response to a repeated report whose first copy ended the attempt.
   static func answerToRepeat(of kind: CommandKind, _ state: ExecutionState) -> CommandOutcome {
     switch kind {
     case .complete: .success(CompleteExecutionResponse(state: self.state(state)).encoded())
@@ -221,24 +223,25 @@ extension Rendering {
     default:
       .failure(
         Failure(
-          .failedPrecondition, .leaseLost, "the attempt has ended, and its lease with it"))
+          .failedPrecondition, .leaseLost, "the attempt has ended, so its lease is no longer valid")
+      )
     }
   }
 }
 
 extension StateMachine {
-  /// The state of a live execution; nil if it has ended or never existed.
+  /// Returns the state of a live execution, or nil if it has ended or never existed.
   public func liveState(of execution: RecordID) -> ExecutionState? {
     executions.slot(of: execution).map { executions[$0].state(at: time) }
   }
 
-  /// The reason that a client gave for cancelling a running execution.
+  /// Returns the reason that a client gave for cancelling a running execution.
   public func cancelNote(of execution: RecordID) -> String? {
     executions.slot(of: execution).flatMap { executions[$0].cancelNote }
   }
 
-  /// A live execution as it is in memory, with the reason why it waits or the worker that runs it.
-  /// Nil once it has ended.
+  /// Returns a live execution from memory, with its wait reason or its worker. Returns nil once the
+  /// execution has ended.
   public func liveExecution(_ id: RecordID) -> Execution? {
     executions.slot(of: id) == nil ? nil : Rendering.live(self, id)
   }

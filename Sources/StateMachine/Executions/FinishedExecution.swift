@@ -5,14 +5,15 @@ public import Units
 public struct FinishedExecution: Hashable, Sendable {
   public var job = RecordID.none
   public var state = ExecutionState.completed
-  /// `POISONED`, `OUT_OF_RETRIES`, …; empty if the state says enough.
+  /// A code such as `POISONED` or `OUT_OF_RETRIES`. Empty if the state needs no explanation.
   public var reason = ""
   public var created = Instant.epoch
   public var ended = Instant.epoch
-  /// The first record of its chain of causes; `none` if that is the execution itself.
+  /// The first record of the execution's chain of causes, or `none` if that is the execution
+  /// itself.
   public var root = RecordID.none
   public var used: UInt16 = 0
-  /// The last attempt; its number is 0 if the execution never started.
+  /// The last attempt. Its number is 0 if the execution never started.
   public var last = AttemptRecord()
   public var isDeadLetter = false
   var cancelNote = ""
@@ -23,16 +24,18 @@ public struct FinishedExecution: Hashable, Sendable {
   static let inlineLimit = 4_096
   public var resultSize: UInt64 = 0
   public var resultType = ""
-  /// Nil if it has a record of its own (`Keys.Kind.result`), or if there is none (`resultSize` 0).
+  /// Nil if the result is stored in a separate record (`Keys.Kind.result`), or if there is no
+  /// result (`resultSize` is 0).
   public var result: Bytes?
-  /// Its last priority; 0 if it ended before machine version 6.
+  /// The execution's final priority, or 0 if it ended before machine version 6.
   var priority: UInt8 = 0
   var labelHashes: [UInt64] = []
-  /// The event of its completion, if that has no `TraceRecord`; else `none` and 0.
+  /// The id and offset of the completion event, if that event has no `TraceRecord`. Otherwise
+  /// `none` and 0.
   var event = RecordID.none
   var eventOffset: UInt64 = 0
 
-  /// Whether it has keys in `ExecutionIndex`.
+  /// Whether the execution has keys in `ExecutionIndex`.
   var isIndexed: Bool { priority != 0 }
 
   public init() {}
@@ -75,10 +78,10 @@ public struct FinishedExecution: Hashable, Sendable {
     }
   }
 
-  /// The format, the job and the state.
+  /// The maximum size of the first fields: the format, the job and the state.
   static let maxHeadBytes = 12
 
-  /// The first fields of a record, which is cheaper than to decode it.
+  /// Reads only the first fields of a record, which is cheaper than decoding all of it.
   static func head(of bytes: Bytes) -> (job: RecordID, state: ExecutionState)? {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

@@ -1,16 +1,17 @@
 public import Messages
 
-/// A position in the stream of `FollowExecution`: `state.attempt.skip.logs`. It is valid at every node.
+/// A position in the `FollowExecution` stream, written as `state.attempt.skip.logs`. It is valid on
+/// every node.
 ///
-/// A log only grows at its end, so a page that is read again begins with the same lines. Once an
-/// attempt has ended and its log was read to the end, the position moves to the next attempt.
+/// A log grows only at its end, so a page that is read again begins with the same lines. Once an
+/// attempt has ended and its log has been read to the end, the position moves to the next attempt.
 public struct FollowPosition: Sendable {
-  /// The last state of the execution that was sent.
+  /// The execution state that was sent most recently.
   public var lastState = ""
   public var attempt: UInt32 = 1
-  /// How many lines were sent from the beginning of the page `logs` on.
+  /// The number of lines already sent, counted from the start of the page `logs`.
   public var skip: UInt32 = 0
-  /// The token of a page of the attempt's log, read forwards and with all streams.
+  /// A page token for reading the attempt's log forwards, with all streams.
   public var logs = ""
 
   init(attempt: UInt32, logs: String) {
@@ -18,7 +19,7 @@ public struct FollowPosition: Sendable {
     self.logs = logs
   }
 
-  /// The empty text is the beginning.
+  /// Parses a position. The empty string is the start of the stream.
   public init(_ text: String) throws(Failure) {
     if text.isEmpty { return }
     let parts = text.split(separator: ".", maxSplits: 3, omittingEmptySubsequences: false)
@@ -26,7 +27,11 @@ public struct FollowPosition: Sendable {
       attempt > 0, let skip = UInt32(parts[2])
     else {
       throw Failure.field(
-        "position", .pageTokenInvalid, "'\(text.prefix(40))' is no position of a follow stream")
+        "position", .pageTokenInvalid,
+        """
+        invalid position '\(text.prefix(40))': use a position from an earlier response, or \
+        omit it
+        """)
     }
     lastState = String(parts[0])
     self.attempt = attempt

@@ -1,13 +1,13 @@
 import Messages
 import Units
 
-/// An execution that has not ended: the few fields that decisions need, in memory and, encoded,
-/// in the store. Everything else about it is in its `NewExecutionRecord`.
+/// An execution that has not ended. It has only the few fields that decisions need, and is kept
+/// both in memory and in the store. All other fields are in its `NewExecutionRecord`.
 struct LiveExecution: Sendable, Hashable {
   enum Phase: UInt8, Sendable, Hashable {
     /// A free slot of the table.
     case free = 0
-    /// PENDING; DELAYED if `notBefore` has not come; BLOCKED if it has `blocks`.
+    /// PENDING, or DELAYED if `notBefore` is in the future, or BLOCKED if `blocks` is not empty.
     case waiting = 1
     case running = 2
   }
@@ -15,70 +15,73 @@ struct LiveExecution: Sendable, Hashable {
   var id = RecordID.none
   var phase = Phase.free
   var priority: UInt8 = 5
-  /// Stored in the upper half of the byte of `phase`.
+  /// Stored in the upper four bits of the `phase` byte.
   var role = ScheduleRole.own
-  /// Slots in `StateMachine.jobs`, `.versions` and `.queues`; not stored.
+  /// Slots in `StateMachine.jobs`, `.versions` and `.queues`. Not stored.
   var job: Int32 = -1
   var version: Int32 = -1
   var queue: Int32 = -1
-  /// Whether it is in its version's `ReadyQueue`; not stored.
+  /// Whether the execution is in its version's `ReadyQueue`. Not stored.
   var isReady = false
   var blocks: Blocks = []
-  /// Slots of the same job's executions before and after it; kept by `ExecutionTable`, not stored.
+  /// The slots of the job's previous and next execution. Maintained by `ExecutionTable`, and not
+  /// stored.
   var previous: Int32 = -1
   var next: Int32 = -1
 
   var created = Instant.epoch
-  /// The first due time. It orders executions of equal priority, and retries keep it.
+  /// The original due time. It orders executions of equal priority, and does not change on a retry.
   var due = Instant.epoch
   var notBefore = Instant.epoch
-  /// EXPIRED if it has not started by then. The epoch means never.
+  /// The execution becomes EXPIRED if it has not started by this time. The epoch means never.
   var startBy = Instant.epoch
 
-  /// Grants so far, which is also the number of the last attempt.
+  /// The number of grants so far, which is also the number of the last attempt.
   var attempt: UInt16 = 0
-  /// Attempts that counted.
+  /// The number of attempts that count toward the retry limit.
   var used: UInt16 = 0
-  /// LOST and MEMORY outcomes in a row.
+  /// The number of consecutive LOST and MEMORY outcomes.
   var lost: UInt8 = 0
-  /// How often the handler asked to be called again later.
+  /// The number of times that the handler asked to be called again later.
   var snoozes: UInt16 = 0
 
-  /// Of the current lease; `none` while waiting.
+  /// The fields of the current lease. The token and the session are `none` while the execution is
+  /// waiting.
   var token = RecordID.none
   var session = RecordID.none
   var granted = Instant.epoch
   var deadline = Instant.epoch
-  /// Why the worker was asked to end the attempt: the state is still RUNNING, marked CANCELLING.
+  /// The reason why the worker was asked to end the attempt. The state stays RUNNING, and is shown
+  /// as CANCELLING.
   var cancelling: CancelReason?
-  /// The reason in a client's request to cancel it. It is also set, if only to nothing, when that
-  /// request comes after the timeout.
+  /// The reason in a client's request to cancel the execution. If the request arrives after the
+  /// timeout, the note is set even if it is empty.
   var cancelNote: String? {
     get { rare?.value.cancelNote }
     set { change(isSet: newValue != nil) { $0.cancelNote = newValue } }
   }
-  /// Bytes of log that the attempt has sent so far.
+  /// The number of log bytes that the attempt has sent so far.
   var logged: UInt64 = 0
-  /// Bytes of log that were dropped.
+  /// The number of log bytes that were dropped.
   var logDropped: UInt64 {
     get { rare?.value.logDropped ?? 0 }
     set { change(isSet: newValue != 0) { $0.logDropped = newValue } }
   }
-  /// 0 to 100.
+  /// A percentage from 0 to 100.
   var progress: UInt8 = 0
   var progressMessage: String {
     get { rare?.value.progressMessage ?? "" }
     set { change(isSet: !newValue.isEmpty) { $0.progressMessage = newValue } }
   }
 
-  /// Hash of job and dedup key; zero if there is no key.
+  /// The hash of the job and the deduplication key, or zero if there is no key.
   var dedup = Hash128.zero
   var schedule = RecordID.none
-  /// The event or execution that caused it.
+  /// The event or execution that caused this execution.
   var cause = RecordID.none
-  /// The first record of its chain of causes: the execution itself if nothing caused it.
+  /// The first record of the chain of causes, which is the execution itself if nothing caused it.
   var root = RecordID.none
-  /// The listeners in its chain of causes, oldest first.
+  /// The listeners in the chain of causes, oldest first.
   var chain: [RecordID] {
     get { rare?.value.chain ?? [] }
     set { change(isSet: !newValue.isEmpty) { $0.chain = newValue } }
@@ -87,16 +90,17 @@ struct LiveExecution: Sendable, Hashable {
     get { rare?.value.requeuedFrom ?? .none }
     set { change(isSet: newValue != .none) { $0.requeuedFrom = newValue } }
   }
-  /// Of its labels that `ExecutionIndex` has keys for.
+  /// The hashes of the labels that `ExecutionIndex` has keys for.
   var labelHashes: [UInt64] = []
-  /// Nil if it was created before the ledger was opened.
+  /// Nil if the execution was created before the ledger was opened.
   var footprint: Footprint?
-  /// Its own, beside that of its job.
+  /// The execution's own placement, which applies in addition to its job's.
   var placement: PlacementRule?
   var options = ExecutionOptions()
   private var rare: Boxed<RareFields>?
 
-  /// Stored apart, because millions of executions wait without them and each copy would count them.
+  /// These fields are boxed, because millions of waiting executions do not use them, and every copy
+  /// would otherwise have to update their reference counts.
   private struct RareFields: Sendable, Hashable {
     var cancelNote: String?
     var logDropped: UInt64 = 0
@@ -129,8 +133,8 @@ struct LiveExecution: Sendable, Hashable {
     progressMessage = ""
   }
 
-  /// When the cluster acts on an attempt that its worker has not ended: it asks for the end at
-  /// `deadline`, and ends the attempt itself at `notBefore`.
+  /// When the cluster next acts on an attempt that its worker has not ended. It asks the worker to
+  /// stop at `deadline`, and ends the attempt itself at `notBefore`.
   var end: Instant { cancelling == nil ? deadline : notBefore }
 
   func state(at time: Instant) -> ExecutionState {
@@ -140,7 +144,8 @@ struct LiveExecution: Sendable, Hashable {
     }
   }
 
-  /// `job`, `version` and `queue` name what the slots refer to.
+  /// Encodes the record. `job`, `version` and `queue` are the stored values that the slots refer
+  /// to.
   func encoded(job: RecordID, version: UInt64, queue: String) -> Bytes {
     var record = RecordWriter(capacity: 96)
     writeHead(job: job, version: version, queue: queue, to: &record)
@@ -148,7 +153,7 @@ struct LiveExecution: Sendable, Hashable {
     return record.bytes
   }
 
-  /// Encodes the fields that are mostly equal among executions that are enqueued together.
+  /// Encodes the fields that are usually equal among executions that are enqueued together.
   func writeHead(
     job: RecordID, version: UInt64, queue: String, to record: inout RecordWriter
   ) {
@@ -197,7 +202,7 @@ struct LiveExecution: Sendable, Hashable {
     }
     if mask & 64 != 0 { record.id(requeuedFrom) }
     if !labelHashes.isEmpty { record.numbers(labelHashes) }
-    // The fields of machine version 9 follow a second mask, which is left out if it is 0.
+    // The fields of machine version 9 follow a second mask, which is omitted if it is 0.
     let approvedMark: UInt8 = placement?.approved == nil ? 0 : 16
     let more: UInt8 =
       (footprint == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (options.isEmpty ? 0 : 4)
@@ -210,7 +215,7 @@ struct LiveExecution: Sendable, Hashable {
     placement?.approved?.write(to: &record)
   }
 
-  /// A decoded record; the caller finds the slots.
+  /// A decoded record. The caller has to look up the slots.
   struct Decoded {
     var execution: LiveExecution
     var job: RecordID
@@ -218,7 +223,7 @@ struct LiveExecution: Sendable, Hashable {
     var queue: String
   }
 
-  /// Nil if the bytes are no record of this kind.
+  /// Returns nil if the bytes are not a valid live record.
   static func decode(_ id: RecordID, _ bytes: Bytes) -> Decoded? {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

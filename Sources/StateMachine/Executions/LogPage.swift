@@ -7,7 +7,7 @@ struct LogPage: Sendable {
   private let execution: RecordID
   private let page: Page
 
-  /// Bytes of chunks that one page reads at most.
+  /// The maximum number of chunk bytes that one page reads.
   static let maxBytes = 2 << 20
 
   init(_ request: ListLogsRequest, of execution: RecordID) throws(Failure) {
@@ -18,8 +18,8 @@ struct LogPage: Sendable {
       path: "logs \(execution) \(request.attempt) \(request.stream.rawValue) \(request.tail)")
   }
 
-  /// The page's `after` is an offset plus one: that of the next chunk or, with `tail`, that of the
-  /// chunk where the previous page began.
+  /// The page's `after` value is an offset plus one. It is the offset of the next chunk or, with
+  /// `tail`, of the chunk where the previous page began.
   func step(_ attempt: UInt16, isOpen: Bool) -> QueryStep {
     let all = Keys.starting(with: Keys.attemptLog(execution, attempt))
     var range = all
@@ -44,7 +44,9 @@ struct LogPage: Sendable {
     var hasMore = false
     for record in chunks {
       guard let offset = Keys.logOffset(record.key), let chunk = LogRecord(record.value) else {
-        throw Failure(.dataLoss, .internalError, "a log chunk of \(execution) cannot be read")
+        throw Failure(
+          .dataLoss, .internalError,
+          "a log chunk of execution \(execution) is corrupt and cannot be read")
       }
       var lines = LogPage.lines(of: chunk, at: offset)
       if request.stream != .unspecified { lines.removeAll { $0.stream != request.stream } }
@@ -61,7 +63,7 @@ struct LogPage: Sendable {
     }
     if request.tail { response.lines.reverse() }
     response.truncated = response.droppedBytes > 0
-    // An open log may still grow, and a read that stopped at its byte limit left chunks out.
+    // An open log may still grow, and a read that stopped at its byte limit has omitted chunks.
     let bytes = chunks.reduce(0) { $0 + $1.value.count }
     hasMore = hasMore || chunks.count == page.size || bytes > LogPage.maxBytes / 2
     if let edge, edge > 0, hasMore || isOpen && !request.tail {
@@ -73,15 +75,15 @@ struct LogPage: Sendable {
     return .answer(response.encoded())
   }
 
-  /// The position of a follower that has got all chunks before `offset`. It names no state, so the
-  /// follower gets the present one.
+  /// Returns the position of a follower that has received all chunks before `offset`. The position
+  /// has no state, so the follower is sent the current one.
   private func position(at offset: UInt64, of attempt: UInt16) throws(Failure) -> FollowPosition {
     let forwards = try LogPage(ListLogsRequest(attempt: UInt32(attempt)), of: execution)
     return FollowPosition(attempt: UInt32(attempt), logs: forwards.page.token(offset + 1))
   }
 
-  /// Release 0.1.0 stored everything that a worker sent. One unreadable chunk must not hide the
-  /// others.
+  /// Release 0.1.0 stored whatever a worker sent, so a chunk may be unreadable. Such a chunk must
+  /// not hide the others.
   private static func lines(of chunk: LogRecord, at offset: UInt64) -> [LogLine] {
     var lines =
       (try? LogLines(decoding: chunk.data).lines)
@@ -90,8 +92,8 @@ struct LogPage: Sendable {
       $0 == 0 ? lines[0].offset >= offset : lines[$0].offset > lines[$0 - 1].offset
     }
     guard !isNumbered else { return lines }
-    // A worker need not give offsets. The lines share those of their chunk, whose size may be less
-    // than their texts have.
+    // A worker does not have to send line offsets. The lines then divide the offsets of their chunk
+    // among them, although the chunk's size may be less than the total size of their text.
     var next = offset
     for index in lines.indices {
       let rest = UInt64(lines.count - index)

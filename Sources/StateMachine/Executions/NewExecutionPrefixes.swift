@@ -1,13 +1,13 @@
 import Units
 
-/// The encoded beginnings of the records of an entry's newest execution. The next execution mostly
-/// begins with the same bytes and reuses them.
+/// The encoded prefixes of the records of an entry's newest execution. The next execution's records
+/// usually begin with the same bytes, and reuse them.
 struct NewExecutionPrefixes: Sendable {
-  /// All values that the beginnings depend on.
+  /// All values that the prefixes depend on.
   struct Key: Sendable, Equatable {
     var job: RecordID
     var version: UInt64
-    /// A slot. It stays valid, since queues are never removed.
+    /// The queue's slot. It stays valid, because queues are never removed.
     var queue: Int32
     var priority: UInt8
     var origin: ExecutionOrigin
@@ -28,7 +28,8 @@ struct NewExecutionPrefixes: Sendable {
   @inline(__always)
   func matches(_ other: Key) -> Bool { if let key { key == other } else { false } }
 
-  /// Between entries, because a node that has restarted must write the same.
+  /// Called between entries, because a restarted node has no cached prefixes and must write the
+  /// same bytes.
   mutating func invalidate() { key = nil }
 
   mutating func encode(_ key: Key, _ execution: LiveExecution, _ jobName: String, _ queue: String) {

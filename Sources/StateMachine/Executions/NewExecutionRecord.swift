@@ -15,7 +15,7 @@ public enum ExecutionOrigin: UInt8, Hashable, Sendable, CaseIterable {
   case child = 12
 }
 
-/// The part of an execution that is written once, at its creation.
+/// The part of an execution that is written once, when the execution is created.
 public struct NewExecutionRecord: Hashable, Sendable {
   public var job = RecordID.none
   public var jobName = ""
@@ -32,22 +32,23 @@ public struct NewExecutionRecord: Hashable, Sendable {
   public var dedupKey = ""
   public var schedule = RecordID.none
   public var scheduleName = ""
-  /// How many due times it covers; 0 if no schedule created it.
+  /// The number of scheduled runs that the execution covers, or 0 if no schedule created it.
   public var standsFor: UInt64 = 0
-  /// The operation that made up the due time.
+  /// The backfill operation that created the run.
   public var backfill = RecordID.none
   public var cause = RecordID.none
   public var root = RecordID.none
   public var requeuedFrom = RecordID.none
-  /// Of a requeue or a child, from machine version 9 on.
+  /// The cause that a requeued execution or a child inherits. Stored from machine version 9 on.
   var inherited: ExecutionCause?
   var placement: PlacementRule?
   var options = ExecutionOptions()
   public var labels: [Label] = []
   public var contentType = ""
-  /// Payloads above this many bytes have a record of their own, so that lists need not read them.
+  /// Payloads larger than this many bytes are stored in a separate record, so that lists do not
+  /// have to read them.
   static let inlineLimit = 4_096
-  /// Nil if it is in a record of its own: `Keys.Kind.payload`.
+  /// Nil if the payload is stored in a separate record (`Keys.Kind.payload`).
   public var payload: Bytes?
 
   public init() {}
@@ -59,7 +60,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Encodes the fields that are mostly equal among executions that are enqueued together.
+  /// Encodes the fields that are usually equal among executions that are enqueued together.
   func writeHead(to record: inout RecordWriter) {
     record.byte(1)
     record.text(jobName)

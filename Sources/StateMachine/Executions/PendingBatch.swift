@@ -3,33 +3,35 @@ import Units
 /// A large batch that was accepted. Each entry creates only a few of its executions, because
 /// creating all at once would delay every other command.
 struct PendingBatch: Sendable {
-  /// The job and queue that a shape of the command names, as found when the batch was accepted.
+  /// The job and queue that a shape of the command names, as resolved when the batch was accepted.
   struct Target: Sendable {
     var job: Int32
     var queue: Int32
   }
 
-  /// What deduplication has made of an item. The job's rule may change before the item is created.
+  /// An item's deduplication key and due time, as decided when the batch was accepted. They are
+  /// stored because the job's rule may change before the item is created.
   struct Key: Sendable {
     var text: String
     var due: Instant
   }
 
-  /// Id of the first execution. The others follow it, in the order of their places.
+  /// The id of the first execution. The other ids follow in item order.
   let first: RecordID
   let time: Instant
   let principal: String
   let trace: String
-  /// One for each shape.
+  /// One target for each shape.
   let targets: [Target]
-  /// Places of items that create nothing, because another execution holds their dedup key.
+  /// The indexes of the items that create nothing, because another execution holds their
+  /// deduplication key.
   let duplicates: Set<Int>
-  /// By place; empty unless the items were planned one by one.
+  /// The keys by item index. Empty unless the items were planned individually.
   var keys: [Int: Key] = [:]
   let command: EnqueueItemsCommand
-  /// When the last executions of it were created.
+  /// When the batch last created executions.
   var advanced: Instant
-  /// At the next item.
+  /// Positioned at the next item to create.
   var cursor: EnqueueItemsCommand.Cursor
 
   func id(at index: Int) -> RecordID { RecordID(first.rawValue + UInt64(index)) }
@@ -44,8 +46,8 @@ struct PendingBatch: Sendable {
     contains(id) && Int(id.rawValue - first.rawValue) >= cursor.place
   }
 
-  /// Passes the next executions to `body`, from at most `limit` items. Ends with the item at which
-  /// the labels reach `bytes`, so that there is always one.
+  /// Passes the next executions to `body`, reading at most `limit` items. Stops after the item at
+  /// which the labels reach `bytes`, so at least one item is always read.
   mutating func forEachNext(
     _ limit: Int, bytes: Int, _ body: (NewExecution, Target) -> Void
   ) {
@@ -72,9 +74,8 @@ struct PendingBatch: Sendable {
 
   // MARK: As stored
 
-  /// - Parameters:
-  ///   - body: the command as received.
-  ///   - name: returns the id of a target's job and the name of its queue.
+  /// - Parameter body: The command as it was received.
+  /// - Parameter name: Returns the id of a target's job and the name of its queue.
   func encoded(_ body: ArraySlice<UInt8>, name: (Target) -> (RecordID, String)) -> Bytes {
     var record = RecordWriter(capacity: body.count + 256)
     record.byte(1)
@@ -98,7 +99,7 @@ struct PendingBatch: Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are no such record, or `find` does not know a target.
+  /// Returns nil if the bytes are not a valid batch record, or if `find` does not know a target.
   init?(_ first: RecordID, _ bytes: Bytes, find: (RecordID, String) -> Target?) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

@@ -1,8 +1,8 @@
 public import Messages
 public import Units
 
-/// What a requeued execution takes over from the ended one. The leader reads it at its applied
-/// index (`QueryKind.requeueSource`), because apply reads no disk.
+/// The values that a requeued execution inherits from the ended one. The leader reads them at its
+/// applied index (`QueryKind.requeueSource`), because apply does not read from disk.
 public struct RequeueSource: Hashable, Sendable {
   public var execution: RecordID
   public var job: RecordID
@@ -11,13 +11,13 @@ public struct RequeueSource: Hashable, Sendable {
   public var priority: UInt8
   public var root: RecordID
   public var labels: [Label]
-  /// Nil before machine version 9, whose builds cannot read a command that has one.
+  /// Nil before machine version 9, because older builds cannot read a command that has a cause.
   var cause: ExecutionCause?
   var placement: PlacementRule?
   var options = ExecutionOptions()
   /// The `FlowArchive` of a parent.
   var archive: Bytes = []
-  /// Whether the members that completed run again too.
+  /// Whether the flow's completed members also run again.
   public var restartsFlow = false
 
   public init(
@@ -33,8 +33,8 @@ public struct RequeueSource: Hashable, Sendable {
     self.labels = labels
   }
 
-  /// - Parameter separate: the payload, if it has a record of its own.
-  /// - Parameter version: the machine version in force.
+  /// - Parameter separate: The payload, if it is stored in a separate record.
+  /// - Parameter version: The cluster's current machine version.
   init(_ execution: RecordID, _ creation: NewExecutionRecord, separate: Bytes?, version: UInt32) {
     self.init(
       execution: execution, job: creation.job, payload: creation.payload ?? separate ?? [],
@@ -95,14 +95,15 @@ public struct RequeueSource: Hashable, Sendable {
   }
 }
 
-/// An ended execution that is to be requeued: what the new execution takes over, and what the
-/// answer reports about the old one.
+/// An ended execution that is about to be requeued: the values that the new execution inherits, and
+/// the values that the response reports about the old one.
 public struct RequeueCandidate: Hashable, Sendable {
   public var source: RequeueSource
   public var state: ExecutionState
-  /// The version of its job when it was created.
+  /// The job's version when the execution was created.
   public var jobVersion: UInt64
-  /// The execution that an earlier requeue created from it; `none` if there was no requeue.
+  /// The execution that an earlier requeue created from this one, or `none` if there was no earlier
+  /// requeue.
   public var before: RecordID
 
   func encoded() -> Bytes {
@@ -121,7 +122,7 @@ public struct RequeueCandidate: Hashable, Sendable {
     self.before = before
   }
 
-  /// Nil if the bytes cannot be read.
+  /// Returns nil if the bytes cannot be decoded.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard let state = ExecutionState(rawValue: record.byte()) else { return nil }
@@ -133,9 +134,10 @@ public struct RequeueCandidate: Hashable, Sendable {
   }
 }
 
-/// Restarts ended executions, each as a new execution with a fresh retry budget. All or nothing.
+/// Restarts ended executions, each as a new execution with a fresh retry budget. Either all are
+/// requeued or none.
 public struct RequeueCommand: Hashable, Sendable {
-  /// The most executions in one command.
+  /// The maximum number of executions in one command.
   public static let maximum = 1_000
 
   public var sources: [RequeueSource]
@@ -153,7 +155,7 @@ public struct RequeueCommand: Hashable, Sendable {
     /// Whether the command is refused unless each job is still at the version that its execution
     /// was created with.
     public var keepsDefinition: Bool
-    /// For each source, the version of its job when it was created, and the execution that an
+    /// For each source, the job's version when the source was created, and the execution that an
     /// earlier requeue created from it.
     public var origins: [Origin] = []
     /// Executions that are not requeued because they did not fail.
@@ -226,7 +228,7 @@ public struct RequeueCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid encoding of this command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard let format = RequeueSource.Format(rawValue: record.byte()) else { return nil }

@@ -2,8 +2,8 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Ends a running attempt now, as the loss of its session would later. Its token no longer holds a
-  /// lease, so whatever its worker reports afterwards is refused.
+  /// Ends a running attempt immediately, as the loss of its session would do later. The attempt's
+  /// token no longer holds a lease, so any later report from its worker is refused.
   mutating func abandonExecution(
     _ request: AbandonExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -43,20 +43,25 @@ extension StateMachine {
     }
     endIfSilentAndIdle(before.session, &output)
     answered.warnings.append(
-      "the process of attempt \(attempt.number) may still be running on the worker '\(attempt.worker)'. "
-        + "The worker kills it when it next reaches the cluster, and its result is ignored")
+      """
+      the process of attempt \(attempt.number) may still be running on worker \
+      '\(attempt.worker)'. The worker will kill it after reconnecting to the cluster, and its \
+      result will be ignored
+      """)
     return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
   }
 }
 
 extension Rendering {
-  /// The warning for a cancellation that cannot reach its worker.
+  /// Returns the warning for a cancellation that cannot reach the worker.
   static func warnings(aboutCancelling execution: Execution) -> [String] {
     guard execution.workerLostTime != nil else { return [] }
     return [
-      "the worker '\(execution.worker)' has stopped answering, so the execution stays RUNNING until the "
-        + "worker returns or its lease ends. To end it now, run "
-        + "'clusterctl execution abandon \(execution.id)'"
+      """
+      worker '\(execution.worker)' is not responding, so the execution stays RUNNING until the \
+      worker returns or its lease ends. To end the execution now, run 'clusterctl execution \
+      abandon \(execution.id)'
+      """
     ]
   }
 }

@@ -1,9 +1,9 @@
 import Messages
 import Units
 
-/// How attempts end, and what becomes of their executions.
+/// Ends attempts, and decides what happens to their executions.
 extension StateMachine {
-  /// Sets the timer that acts if the worker does not end the attempt.
+  /// Sets the timer that fires if the worker does not end the attempt.
   mutating func setEndTimer(_ slot: Int32) {
     watchDuration(of: slot)
     deadlines.insert(executions[slot].end, executions[slot].id, slot)
@@ -22,17 +22,17 @@ extension StateMachine {
     executions[slot].cancelling = reason
     noteJobCancellation(of: jobs[job: executions[slot].job].id)
     let grace = killGrace(of: slot)
-    // While an execution runs, `notBefore` holds the time at which the cluster ends it without a
-    // report: after the attempt's timeout, the time to kill it, and the span after which its
-    // session must be lost.
+    // While an execution is running, `notBefore` holds the time at which the cluster ends it
+    // without a report. That is the attempt's deadline, plus the kill grace period, plus the
+    // session TTL.
     executions[slot].notBefore =
       max(executions[slot].deadline, time) + grace + settings.ttl
     setEndTimer(slot)
     tellWorker(toEnd: slot, reason, grace: grace, &output)
   }
 
-  /// Gives a running execution the grace that a client asks for. Once the worker has been told one, only
-  /// a shorter one counts.
+  /// Sets the grace period that a client requested for a running execution. Once the worker has
+  /// been given a grace period, it can only be shortened.
   mutating func setCancelGrace(_ grace: TimeSpan, of slot: Int32, _ output: inout ApplyOutput) {
     let reason = executions[slot].cancelling
     guard executions[slot].phase == .running, reason == nil || grace < killGrace(of: slot) else {
@@ -56,7 +56,7 @@ extension StateMachine {
     output.leaderEffects.append(.changed(execution: execution.id))
   }
 
-  /// Removes the lease from its session and from the counters; the execution must be running.
+  /// Removes the lease from its session and from the counters. The execution must be running.
   mutating func releaseLease(_ execution: LiveExecution) {
     precondition(execution.phase == .running, "\(execution.id) holds no lease to release")
     if let index = sessions.index(of: execution.session),
@@ -90,7 +90,7 @@ extension StateMachine {
     if jobs[job: executions[slot].job].deletion == .deletedWithModule { sweep(slot) }
   }
 
-  /// The record of the attempt in `slot`, if it ends now.
+  /// Returns the record for the attempt in `slot`, as if it ended now.
   func record(
     of slot: Int32, _ outcome: AttemptOutcome, by end: AttemptEnd = .cluster, error: String = "",
     exitCode: Int32 = 0, fault: AttemptFault? = nil, details: AttemptDetails = AttemptDetails()
@@ -147,8 +147,8 @@ extension StateMachine {
       contentType: result?.contentType ?? "", &output)
   }
 
-  /// Ends the execution if its job forbids to repeat an attempt that was cut off.
-  /// - Returns: whether it did.
+  /// Fails the execution if its job does not allow an interrupted attempt to be repeated.
+  /// - Returns: Whether the execution was ended.
   mutating func failIfNotRepeatable(
     _ slot: Int32, _ attempt: AttemptRecord, _ output: inout ApplyOutput
   ) -> Bool {
@@ -157,9 +157,9 @@ extension StateMachine {
     return true
   }
 
-  /// LOST and MEMORY: the execution returns to the queue, but too many such ends in a row fail it.
-  /// If a worker reported the end, a random backoff separates it from attempts that it took down
-  /// with it.
+  /// Handles LOST and MEMORY. The execution returns to the queue, but fails after too many such
+  /// outcomes in a row. If a worker reported the end, a random backoff separates the retry from
+  /// those of other attempts that it brought down.
   mutating func endLost(
     _ slot: Int32, _ attempt: AttemptRecord, waits: Bool, _ output: inout ApplyOutput
   ) {
@@ -179,8 +179,9 @@ extension StateMachine {
     returnToQueue(slot, notBefore: time + wait, &output)
   }
 
-  /// Returns an execution that its worker handed back to the queue, as a rule at once. Repeated
-  /// returns wait longer each time, a minute at most, and end before the attempt number overflows.
+  /// Returns an execution that its worker handed back to the queue, usually without delay. Repeated
+  /// returns wait longer each time, up to a minute, and the execution fails before its attempt
+  /// number overflows.
   mutating func endInterrupted(
     _ slot: Int32, _ attempt: AttemptRecord, _ output: inout ApplyOutput
   ) {
@@ -196,11 +197,13 @@ extension StateMachine {
     returnToQueue(slot, notBefore: time + wait, &output)
   }
 
-  /// The most attempts of one execution, and how many may be handed back without a wait.
+  /// The maximum number of attempts of one execution, and the number that may be handed back
+  /// without a delay.
   static let maxAttempts: UInt16 = 60_000
   static let handedBackAtOnce: Int64 = 10
 
-  /// FAILED and TIMEOUT: waits for another attempt if one is left, else ends the execution.
+  /// Handles FAILED and TIMEOUT. Schedules another attempt if one is left, and otherwise ends the
+  /// execution.
   mutating func endAttempt(
     _ slot: Int32, _ attempt: AttemptRecord, retryAfter: TimeSpan?, isFinal: Bool,
     reason: String, _ output: inout ApplyOutput
@@ -226,7 +229,7 @@ extension StateMachine {
     }
     var generator = entry.generator()
     let wait = retryAfter ?? rules.backoff.delay(afterAttempt: used, &generator)
-    // A retry that cannot start in time is not waited for.
+    // Do not wait for a retry that could not start before the total timeout.
     if isOutOfTime(slot, at: time + wait) {
       return finish(
         slot, .timeout, reason: StateMachine.totalTimeoutReason, after: attempt, &output)

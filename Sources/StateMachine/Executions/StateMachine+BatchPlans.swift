@@ -1,14 +1,16 @@
 import Messages
 import Units
 
-/// A batch whose items have options, or whose jobs have rules. Each item is planned like an enqueue.
+/// Handles a batch whose items have options or whose jobs have request rules. Each item is planned
+/// like a single enqueue.
 extension StateMachine {
   private struct PlannedItem {
     var new: NewExecution
     var decision = DedupDecision()
-    /// The place of the item whose execution stands for this one, if that is in the batch.
+    /// The index of the item whose execution represents this item, if that item is in the same
+    /// batch.
     var standIn: Int?
-    /// Whether its execution has to wait for its key.
+    /// Whether the item's execution has to wait for its deduplication key.
     var isSuccessor = false
 
     var creates: Bool { standIn == nil && decision.other == .none }
@@ -18,7 +20,7 @@ extension StateMachine {
     jobs[job: job].limits != nil || hasRequestRules(job) || mayHaveFlow(NewExecution(job: job))
   }
 
-  /// - Parameter shapeJobs: the job of each shape.
+  /// - Parameter shapeJobs: The job of each shape.
   mutating func enqueuePlanned(
     _ command: EnqueueItemsCommand, shapeJobs: [Int32], _ invocation: Invocation,
     _ output: inout ApplyOutput
@@ -33,7 +35,7 @@ extension StateMachine {
       first: entry.reserve(command.count), time: time, principal: invocation.principal,
       trace: invocation.trace, targets: targets,
       duplicates: Set(items.indices.filter { !items[$0].creates }), command: command)
-    // The last of a line of replacements is the execution of them all.
+    // In a sequence of replacements, the last item creates the execution for all of them.
     var creators = Array(items.indices)
     for index in items.indices.reversed() {
       if let later = items[index].standIn, later > index { creators[index] = creators[later] }
@@ -79,7 +81,7 @@ extension StateMachine {
   ) throws(Refusal) -> [PlannedItem] {
     var items: [PlannedItem] = []
     items.reserveCapacity(command.count)
-    /// By key: the last item that creates an execution.
+    /// Maps each key to the last item that creates an execution with it.
     var newest: [Hash128: Int] = [:]
     var throttled: Set<Hash128> = []
     let shapeQueues = command.shapes.map { queues.slot(named: $0.queue) }
@@ -122,7 +124,7 @@ extension StateMachine {
     return items
   }
 
-  /// Of an execution that a later entry creates.
+  /// Returns the state that an execution will have when a later entry creates it.
   private func expectedState(of item: PlannedItem) -> Execution.State {
     let new = item.new
     let isBlocked =

@@ -1,9 +1,9 @@
 import Messages
 import Units
 
-/// Creates many executions at once: all of them or none.
+/// Creates many executions at once. Either all are created or none.
 extension StateMachine {
-  /// The most executions in one batch.
+  /// The maximum number of executions in one batch.
   static let maxEnqueued = 10_000
 
   // MARK: Decoded by the node that received the batch
@@ -20,7 +20,7 @@ extension StateMachine {
     let first = entry.reserve(command.count)
     var duplicates: Set<Int> = []
     var response = BatchAnswer(expecting: output.wantsAnswers ? command.count : 0)
-    /// Executions of this batch by their keys.
+    /// The executions of this batch, by deduplication key.
     var own: [Hash128: (id: RecordID, state: Execution.State)] = [:]
     var cursor = command.cursor
     while output.wantsAnswers || tally.hasKeys, let item = cursor.next() {
@@ -48,7 +48,7 @@ extension StateMachine {
     return .success(response.bytes)
   }
 
-  /// Creates the queues that are new.
+  /// Resolves the job and queue of each shape, and creates the queues that do not exist yet.
   mutating func targets(
     of command: EnqueueItemsCommand, _ shapeJobs: [Int32], _ output: inout ApplyOutput
   ) -> [PendingBatch.Target] {
@@ -59,7 +59,7 @@ extension StateMachine {
     }
   }
 
-  /// What the check of a batch has found out, so that its items need not be read again.
+  /// The facts collected while validating a batch, so that its items do not have to be read again.
   private struct BatchTally {
     /// For each shape, the number of its items.
     var counts: [Int]
@@ -67,7 +67,7 @@ extension StateMachine {
     var hasOptions = false
   }
 
-  /// Makes every check that can refuse a batch. Returns the jobs of its shapes.
+  /// Runs every check that can refuse a batch. Returns the job of each shape.
   private mutating func validate(
     _ command: EnqueueItemsCommand, _ output: inout ApplyOutput
   ) throws(Refusal) -> (jobs: [Int32], tally: BatchTally) {
@@ -88,7 +88,7 @@ extension StateMachine {
         let shape = command.shapes[item.shape]
         job = try self.job(shape.job, "requests[\(index)].job")
         let queue = shape.queue.isEmpty ? nil : queues.slot(named: shape.queue)
-        // The whole batch counts against the queue's depth, also the part that goes to other
+        // The whole batch counts against the queue's depth, including the items that go to other
         // queues.
         if let refusal = checkCapacity(job, queue: queue, count: count) { throw refusal }
         jobs[item.shape] = job
@@ -125,7 +125,7 @@ extension StateMachine {
     guard entry.room >= count + StateMachine.margin else { throw .entryFull }
     var plans: [NewExecution] = []
     plans.reserveCapacity(count)
-    // Queues that do not exist yet. They are created once nothing can be refused any more.
+    // Queues that do not exist yet are created only after all checks have passed.
     var queues: [String] = []
     queues.reserveCapacity(count)
     for (index, bytes) in items.enumerated() {
@@ -137,7 +137,8 @@ extension StateMachine {
         throw .meaningless("\(path)validate_only")
       }
       if let holder = holder(of: new) { try refuseDuplicate(item, holder) }
-      // The whole batch counts against the queue's depth, also the part that goes to other queues.
+      // The whole batch counts against the queue's depth, including the items that go to other
+      // queues.
       if let refusal = checkCapacity(new.job, queue: new.queue, count: count) { throw refusal }
       plans.append(new)
       queues.append(item.queue)

@@ -5,34 +5,35 @@ public import Units
 extension StateMachine {
   /// A batch of up to this many executions is created in one entry.
   static let createdAtOnce = 1_000
-  /// How many executions of a larger batch one step creates. Steps are `pauseBetweenSteps` of
-  /// stamped time apart: otherwise entries that had to wait, and are applied one right after the
-  /// other, would each add a step.
+  /// The number of executions of a larger batch that one step creates. Steps are
+  /// `pauseBetweenSteps` apart in entry timestamps. Otherwise a backlog of entries that are applied
+  /// back to back would each add a step.
   static let createdPerStep = 200
-  /// A step ends with the execution whose labels reach this size together with those before it. A
-  /// batch has equal labels once, and each of its executions has a copy: writing them takes longer
-  /// than the rest of the creation.
+  /// A step ends with the execution at which the total size of the labels reaches this limit. A
+  /// batch stores identical labels once, but each execution gets its own copy, and writing those
+  /// copies takes longer than the rest of the creation.
   static let labelBytesPerStep = 64 << 10
-  /// The same for an entry that the leader has marked, because small calls would wait for its step.
+  /// The limits for an entry that the leader has marked as a small step, because small calls would
+  /// otherwise wait for it.
   static let createdPerSmallStep = 100
   static let labelBytesPerSmallStep = 24 << 10
 
-  /// Whether the leader may mark its next entry, and that can have an effect.
+  /// Whether the leader may mark its next entry as a small step, and doing so can have an effect.
   public var mayTakeSmallStep: Bool {
     version >= .v8 && !batches.isEmpty
   }
 
-  /// Whether a batch, named by the id of its first execution, still has executions to create.
+  /// Whether a batch, identified by the id of its first execution, still has executions to create.
   public func isCreating(_ batch: RecordID) -> Bool { batches.contains { $0.first == batch } }
 
-  /// Delays the current command's answer, which names `id`, until that execution exists.
+  /// Delays the current command's response, which names `id`, until that execution exists.
   func delayAnswer(naming id: RecordID, _ output: inout ApplyOutput) {
     guard let batch = batches.first(where: { $0.isUncreated(id) }) else { return }
     delayAnswer(until: batch.first, &output)
   }
 
-  /// Delays the current command's answer until `batch` is complete. Batches complete in order, so
-  /// that the last of several counts.
+  /// Delays the current command's response until `batch` is complete. Batches complete in order, so
+  /// only the last of several matters.
   func delayAnswer(until batch: RecordID, _ output: inout ApplyOutput) {
     let outcome = output.outcomes.count
     if let known = output.pending.last, known.outcome == outcome {
@@ -42,12 +43,14 @@ extension StateMachine {
     output.pending.append(ApplyOutput.Pending(outcome: outcome, batch: batch))
   }
 
-  /// Executions that batches will still add to a queue. They already count for its depth.
+  /// Returns the number of executions that pending batches will add to a queue. They already count
+  /// toward its depth.
   func uncreatedExecutions(in queue: Int32) -> Int { uncreatedByQueue[queue] ?? 0 }
 
-  /// Accepts a batch that passed all checks. A small one is created at once.
+  /// Accepts a batch that has passed all checks. A small batch is created immediately.
   ///
-  /// - Parameter counts: the number of items of each shape; nil if an item has a dedup key.
+  /// - Parameter counts: The number of items of each shape, or nil if any item has a deduplication
+  ///   key.
   mutating func accept(
     _ batch: consuming PendingBatch, _ body: ArraySlice<UInt8>, counts: [Int]?,
     _ output: inout ApplyOutput
@@ -64,8 +67,8 @@ extension StateMachine {
     append(batch, counts: counts)
   }
 
-  /// Adds a batch, new or read from the store. Its executions already count as live, so that a
-  /// deleted job is kept until the last of them has ended.
+  /// Adds a batch that is new or was loaded from the store. Its executions already count as live,
+  /// so that a deleted job is kept until the last of them has ended.
   mutating func append(_ batch: consuming PendingBatch, counts: [Int]? = nil) {
     let counts = counts ?? reserveKeys(of: batch)
     for (target, count) in zip(batch.targets, counts) where count > 0 {
@@ -75,8 +78,8 @@ extension StateMachine {
     batches.append(batch)
   }
 
-  /// Reserves the dedup keys of the executions that are still to be created. Returns how many
-  /// executions these are for each shape.
+  /// Reserves the deduplication keys of the executions that have not been created yet. Returns the
+  /// number of those executions for each shape.
   private mutating func reserveKeys(of batch: PendingBatch) -> [Int] {
     var counts = [Int](repeating: 0, count: batch.targets.count)
     var cursor = batch.cursor
@@ -97,7 +100,7 @@ extension StateMachine {
     return counts
   }
 
-  /// Continues the oldest batch if its pause is over.
+  /// Continues the oldest batch if the pause since its last step has passed.
   mutating func advanceBatches(_ output: inout ApplyOutput) {
     guard let batch = batches.first, time >= batch.advanced + StateMachine.pauseBetweenSteps
     else { return }
@@ -109,7 +112,7 @@ extension StateMachine {
   }
 
   private mutating func createNext(_ maximum: Int, bytes: Int, _ output: inout ApplyOutput) {
-    // Removed from the array while it changes, so that nothing is copied.
+    // Take the batch out of the array while changing it, to avoid a copy.
     var batch = batches.removeFirst()
     batch.forEachNext(maximum, bytes: bytes) { new, target in
       uncreatedByQueue[target.queue] = uncreatedExecutions(in: target.queue) - 1
@@ -137,7 +140,7 @@ extension StateMachine {
     }
   }
 
-  /// Creates everything that is left, for a command that must not run in the middle of a batch.
+  /// Creates all remaining executions, before a command that must not run in the middle of a batch.
   mutating func finishBatches(_ output: inout ApplyOutput) {
     while !batches.isEmpty { createNext(StateMachine.maxEnqueued, bytes: .max, &output) }
   }

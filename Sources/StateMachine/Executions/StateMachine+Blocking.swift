@@ -1,18 +1,19 @@
 import Units
 
-/// What a BLOCKED execution waits for. It is in no index until all of it has come.
+/// The conditions that a BLOCKED execution is waiting for. It is not in the ready index until all
+/// of them are met.
 struct Blocks: OptionSet, Hashable, Sendable {
   let rawValue: UInt8
 
   static let approval = Blocks(rawValue: 1)
   static let children = Blocks(rawValue: 2)
-  /// Earlier steps or waves of its flow.
+  /// Earlier steps or waves of the execution's flow.
   static let needs = Blocks(rawValue: 4)
-  /// The running execution with its dedup key.
+  /// The live execution that holds the same deduplication key.
   static let predecessor = Blocks(rawValue: 8)
 }
 
-/// Changes of executions that wait.
+/// Changes to waiting executions.
 extension StateMachine {
   mutating func block(_ slot: Int32, by blocks: Blocks, _ output: inout ApplyOutput) {
     changeWaiting(slot, &output) { $0.blocks.formUnion(blocks) }
@@ -21,7 +22,8 @@ extension StateMachine {
   mutating func unblock(_ slot: Int32, from blocks: Blocks, _ output: inout ApplyOutput) {
     changeWaiting(slot, &output) { [time] in
       $0.blocks.subtract(blocks)
-      // Its wait for a worker begins here. `due` keeps its place in the line.
+      // The wait for a worker begins now. `due` is unchanged, so the execution keeps its position
+      // in the queue.
       $0.notBefore = max($0.notBefore, time)
     }
   }
@@ -31,7 +33,7 @@ extension StateMachine {
     _ slot: Int32, _ output: inout ApplyOutput, _ change: (inout LiveExecution) -> Void
   ) {
     let before = executions[slot]
-    precondition(before.phase == .waiting, "\(before.id) does not wait")
+    precondition(before.phase == .waiting, "\(before.id) is not waiting")
     executions[slot].isReady = false
     removeWaiting(before)
     change(&executions[slot])

@@ -4,24 +4,24 @@ import Units
 /// The values from which an execution is created.
 struct NewExecution {
   var job: Int32
-  /// Nil: the next id of the entry.
+  /// If nil, the entry's next id is used.
   var id: RecordID?
-  /// Nil: the time of the entry.
+  /// If nil, the entry's timestamp is used.
   var created: Instant?
   var origin = ExecutionOrigin.enqueue
   var payload: Bytes = []
   var contentType = ""
   var priority: UInt8?
-  /// When it was first due; nil: now.
+  /// The original due time. Nil means now.
   var due: Instant?
   var notBefore: Instant?
-  /// The epoch: as the job defines it.
+  /// The epoch means that the job's setting applies.
   var startBy = Instant.epoch
-  /// Nil: the queue of the job.
+  /// If nil, the job's queue is used.
   var queue: Int32?
   var dedupKey = ""
   var labels: [Label] = []
-  /// Labels that are already encoded, instead of `labels`.
+  /// Labels that are already encoded, which are used instead of `labels`.
   var encodedLabels: ArraySlice<UInt8> = []
   var schedule = RecordID.none
   var scheduleName = ""
@@ -43,12 +43,12 @@ struct NewExecution {
 }
 
 extension StateMachine {
-  /// Hash of a job and a dedup key within it.
+  /// Returns the hash of a job and one of its deduplication keys.
   func dedupHash(_ job: Int32, _ key: String) -> Hash128 {
     Hash128(of: Bytes(key.utf8), seed: jobs[job: job].id.rawValue)
   }
 
-  /// Why no execution of `job` can be created; nil if one can.
+  /// Returns the reason why executions of `job` cannot be created, or nil if they can.
   func checkCapacity(_ job: Int32, queue: Int32? = nil, count: Int = 1) -> Refusal? {
     let slot = queue ?? jobs[version: jobs[job: job].current].queue
     let depth = queues[slot].depth == 0 ? settings.queueDepth : queues[slot].depth
@@ -68,7 +68,8 @@ extension StateMachine {
     create(&new, &output)
   }
 
-  /// Takes `inout`, because a consumed value as an argument makes the compiler copy the whole machine.
+  /// Takes an `inout` parameter, because passing a consumed value makes the compiler copy the whole
+  /// state machine.
   @inline(never)
   private mutating func create(_ new: inout NewExecution, _ output: inout ApplyOutput) -> RecordID {
     let id = new.id ?? entry.nextID()
@@ -84,7 +85,7 @@ extension StateMachine {
     live.version = current
     live.queue = new.queue ?? jobs[version: current].queue
     live.created = new.created ?? time
-    // A backfilled run has waited since its creation, not since its due time.
+    // A backfilled run has been waiting since its creation, not since its scheduled time.
     live.due = new.role.isBackfill ? time : new.due ?? new.notBefore ?? time
     live.notBefore = max(new.notBefore ?? time, time)
     live.startBy = new.startBy
@@ -123,7 +124,8 @@ extension StateMachine {
     let slot = executions.insert(live)
     track(slot)
     if live.root != id {
-      // Flows have bounds of their own, and a large one must not silence the listeners of its end.
+      // Children do not count against the chain budget. Flows have their own limits, and a large
+      // flow must not stop the listeners for its end.
       if new.origin != .child || !live.chain.isEmpty { roots[live.root]?.created += 1 }
       touch(root: live.root)
     }
@@ -162,7 +164,8 @@ extension StateMachine {
     }
   }
 
-  /// Adds a live execution, new or read from the store, to all derived counts, indexes and timers.
+  /// Adds a live execution, whether new or loaded from the store, to all derived counts, indexes
+  /// and timers.
   mutating func track(_ slot: Int32) {
     let execution = executions[slot]
     jobs[job: execution.job].live += 1
@@ -212,8 +215,8 @@ extension StateMachine {
     if execution.startBy != .epoch { deadlines.insert(execution.startBy, execution.id, slot) }
   }
 
-  /// Removes an execution that starts or ends from the ready ones. By then it must have left the
-  /// waiting phase, or its slot must be free.
+  /// Removes an execution that is starting or ending from the indexes and counts of waiting
+  /// executions. The execution must already have left the waiting phase, or its slot must be free.
   mutating func removeWaiting(_ before: LiveExecution) {
     guard before.phase == .waiting else { return }
     if before.isReady {
@@ -236,7 +239,7 @@ extension StateMachine {
     entry.touchedJobs.append(job)
   }
 
-  /// Writes the present state of a live execution.
+  /// Writes the current state of a live execution.
   mutating func putLive(_ slot: Int32, _ output: inout ApplyOutput) {
     let live = executions[slot]
     output.put(.live, live.id) {

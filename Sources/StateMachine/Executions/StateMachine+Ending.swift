@@ -2,8 +2,8 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Ends a live execution for good: writes its record, publishes its event and releases all that
-  /// it held.
+  /// Ends a live execution permanently: writes its record, publishes its event and releases
+  /// everything that it held.
   mutating func finish(
     _ slot: Int32, _ state: ExecutionState, reason: String = "",
     last: consuming AttemptRecord? = nil,
@@ -71,8 +71,9 @@ extension StateMachine {
       }
     }
     output.delete(.live, before.id)
-    // Most chains of causes are one execution and its completion. They need no index: the record names
-    // that event, and so is written after it.
+    // Most chains of causes consist of one execution and its completion event. They need no index,
+    // because the finished record names the event. That record is therefore written after the
+    // event.
     let namesEvent =
       version >= .v9 && state == .completed && before.root == before.id
       && events.listeners(of: state.eventName).isEmpty
@@ -94,15 +95,15 @@ extension StateMachine {
     }
     noteEnd(of: before, ended, &output)
     if before.cause != .none { endDelivery(by: before.id, state, &output) }
-    // `isRemovable` copies the job, so most jobs are not asked.
+    // `isRemovable` copies the job, so the cheaper check of `deletion` comes first.
     if jobs[job: before.job].deletion != .none, jobs[job: before.job].isRemovable {
       removeJob(before.job, &output)
     }
     if before.schedule != .none { finishRun(before, state, &output) }
   }
 
-  /// Removes a live execution's reference to a version. An old version is deleted with its last
-  /// one.
+  /// Releases a live execution's reference to a job version. An old version is deleted when its
+  /// last reference is released.
   mutating func releaseVersion(_ version: Int32, _ output: inout ApplyOutput) {
     jobs[version: version].live -= 1
     let job = jobs[version: version].job
@@ -114,7 +115,8 @@ extension StateMachine {
     dropBundle(bundle, &output)
   }
 
-  /// Cancels a live execution: at once if it waits, through its worker if it runs.
+  /// Cancels a live execution: immediately if it is waiting, or through its worker if it is
+  /// running.
   mutating func cancel(_ slot: Int32, _ reason: CancelReason, _ output: inout ApplyOutput) {
     if executions[slot].phase == .running {
       requestEnd(slot, reason, &output)
@@ -123,7 +125,7 @@ extension StateMachine {
     }
   }
 
-  /// Cancels at a client's request. The first reason that is given stays.
+  /// Cancels an execution at a client's request. The first reason that is given is kept.
   mutating func cancel(
     _ slot: Int32, because note: String, grace: TimeSpan? = nil, _ output: inout ApplyOutput
   ) {

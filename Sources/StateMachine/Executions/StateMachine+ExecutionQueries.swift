@@ -43,8 +43,10 @@ extension StateMachine {
     if let slot = executions.slot(of: id) {
       throw Failure(
         .failedPrecondition, .executionLive,
-        "the execution \(id) is \(executions[slot].state(at: time).name): only one that has ended "
-          + "can be requeued")
+        """
+        execution \(id) is \(executions[slot].state(at: time).name) and cannot be requeued \
+        until it has ended
+        """)
     }
     let version = version
     return .read(
@@ -80,7 +82,10 @@ extension StateMachine {
     if let slot = executions.slot(of: id) {
       throw Failure(
         .failedPrecondition, .executionLive,
-        "the execution \(id) is \(executions[slot].state(at: time).name): cancel it first")
+        """
+        execution \(id) is \(executions[slot].state(at: time).name) and cannot be deleted until \
+        it has ended: cancel it first
+        """)
     }
     let hasLedger = version >= .v9
     return .read(
@@ -95,7 +100,7 @@ extension StateMachine {
   }
 }
 
-/// Reads of what is stored about executions.
+/// Helpers for reading executions from the store.
 enum ExecutionReads {
   static let maxAttempts = 100
 
@@ -105,7 +110,7 @@ enum ExecutionReads {
       bytes: 1 << 20)
   }
 
-  /// Oldest first.
+  /// Returns the attempts, oldest first.
   static func attempts(_ records: [StoreRecord]) -> [Attempt] {
     records.compactMap { AttemptRecord($0.value) }.reversed().map { Rendering.attempt($0) }
   }
@@ -123,7 +128,7 @@ enum ExecutionReads {
   }
 
   static func lost(_ id: RecordID) -> Failure {
-    Failure(.dataLoss, .internalError, "a record of the execution \(id) cannot be read")
+    Failure(.dataLoss, .internalError, "a stored record of execution \(id) is missing or corrupt")
   }
 
   /// The second round of reads for an ended execution. The first round found its job.

@@ -4,7 +4,7 @@ import Units
 extension StateMachine {
   // MARK: Enqueue
 
-  /// Converts a request to the plan of a new execution, without changing anything.
+  /// Converts a request into a planned execution, without changing the state.
   func plan(
     _ request: EnqueueRequest, _ command: Invocation, path: String
   ) throws(Refusal) -> NewExecution {
@@ -35,7 +35,7 @@ extension StateMachine {
     try Bounds.id(text, field())
   }
 
-  /// Creates the queue that a request names, if it is new.
+  /// Creates the queue that a request names, if it does not exist yet.
   mutating func resolveQueue(
     of new: NewExecution, named name: String, _ output: inout ApplyOutput
   ) -> NewExecution {
@@ -45,7 +45,7 @@ extension StateMachine {
     return new
   }
 
-  /// The live execution that holds a new one's dedup key.
+  /// Returns the live execution that holds a new execution's deduplication key.
   func holder(of new: NewExecution) -> RecordID? {
     new.dedupKey.isEmpty ? nil : dedup[dedupHash(new.job, new.dedupKey)]
   }
@@ -84,12 +84,15 @@ extension StateMachine {
     if let target = request.target { response.warnings += warnings(about: target, of: job) }
     if !request.pools.isEmpty, flowDefinition(of: job)?.steps.isEmpty == false {
       response.warnings.append(
-        "pools has no effect: a job with steps runs on no worker, so set it on the steps' jobs")
+        """
+        'pools' has no effect, because a job with steps does not run on a worker: set it on the \
+        steps' jobs instead
+        """)
     }
     return .success(response.encoded())
   }
 
-  /// Handles a call that creates nothing, because its dedup key is taken.
+  /// Handles a request that creates no execution because its deduplication key is taken.
   mutating func absorb(
     _ new: NewExecution, as decision: DedupDecision, isDryRun: Bool, _ output: inout ApplyOutput
   ) throws(Refusal) {
@@ -108,7 +111,8 @@ extension StateMachine {
     try checkFlows(of: [new])
   }
 
-  /// The execution that began a throttle's window may have ended, and apply does not know how.
+  /// Builds the response for an execution. The execution that opened a throttle window may already
+  /// have ended, and apply does not know its final state.
   func response(naming id: RecordID, _ disposition: EnqueueResponse.Disposition) -> EnqueueResponse
   {
     let unknown: Execution.State = disposition == .throttled ? .unspecified : .pending
@@ -218,7 +222,10 @@ extension StateMachine {
           execution: left.execution.text,
           error: ItemError(
             code: UInt32(StatusCode.failedPrecondition.rawValue), reason: "EXECUTION_NOT_FAILED",
-            message: "it ended \(left.state.name), and only what failed was to be requeued")))
+            message: """
+              the execution ended as \(left.state.name), and the request requeues only failed \
+              executions
+              """)))
     }
     if options?.isDryRun == true { response.wouldTouch = UInt64(command.sources.count) }
     return answer(output) { response.encoded() }

@@ -5,18 +5,18 @@ import Units
 struct LogChunkReport: Sendable {
   var execution = RecordID.none
   var token = RecordID.none
-  /// The uncompressed offset of its first byte.
+  /// The uncompressed offset of the chunk's first byte.
   var offset: UInt64 = 0
   var data: Bytes = []
   /// The number of uncompressed bytes in `data`.
   var size: UInt64 = 0
-  /// The number of bytes that the worker dropped before it.
+  /// The number of bytes that the worker dropped before this chunk.
   var dropped: UInt64 = 0
-  /// Whether it is the last chunk.
+  /// Whether this is the last chunk.
   var isLast = false
 }
 
-/// A chunk of a log as stored.
+/// A stored log chunk.
 struct LogRecord {
   var size: UInt64
   var dropped: UInt64
@@ -34,11 +34,11 @@ struct LogRecord {
 }
 
 extension StateMachine {
-  /// Stores a log chunk that starts where the last one ended. A chunk that is already stored
-  /// changes nothing, and one after a gap is refused. Above the limit, chunks are dropped and
-  /// counted.
-  /// - Returns: where the next chunk starts, and whether the limit is reached; nil if the lease has
-  ///   ended.
+  /// Stores a log chunk that starts where the previous one ended. A chunk that is already stored
+  /// changes nothing, and a chunk after a gap is refused. Chunks beyond the log limit are dropped
+  /// and counted.
+  /// - Returns: The offset of the next chunk and whether the limit has been reached, or nil if the
+  ///   lease has ended.
   mutating func appendLogs(
     _ report: LogChunkReport, session: RecordID, _ output: inout ApplyOutput
   ) throws(Refusal) -> (next: UInt64, isFull: Bool)? {
@@ -55,7 +55,7 @@ extension StateMachine {
     guard report.offset == logged else {
       throw .logGap(end: logged, offset: report.offset)
     }
-    // The last chunk reports how much is missing, so it may exceed the limit a little.
+    // The last chunk reports how much is missing, so it may exceed the limit slightly.
     let limit = maxBytes + (report.isLast ? StateMachine.lastLogBytes : 0)
     if logged + report.size > limit {
       executions[slot].logDropped += report.size + report.dropped
@@ -79,7 +79,7 @@ extension StateMachine {
     return (end, false)
   }
 
-  /// The most uncompressed bytes in one chunk.
+  /// The maximum number of uncompressed bytes in one chunk.
   public static let maxLogBytes: UInt64 = 1 << 20
   /// The number of bytes by which the last chunk may exceed a log's limit.
   static let lastLogBytes: UInt64 = 1 << 10
@@ -89,14 +89,15 @@ extension StateMachine {
     let lines = try LogPage(request, of: id)
     if request.attempt > 0 {
       guard request.attempt <= UInt32(UInt16.max) else {
-        throw .field("attempt", .fieldInvalid, "there is no attempt \(request.attempt)")
+        throw .field("attempt", .fieldInvalid, "attempt \(request.attempt) does not exist")
       }
       let isOpen = executions.slot(of: id).map {
         executions[$0].phase == .running && UInt32(executions[$0].attempt) == request.attempt
       }
       let step = lines.step(UInt16(request.attempt), isOpen: isOpen ?? false)
       guard isOpen == nil, !batches.contains(where: { $0.isUncreated(id) }) else { return step }
-      // A log that is gone must not look like an empty one.
+      // Check that the execution still exists, so that a deleted log does not look like an empty
+      // one.
       return .read(
         [.get(Keys.key(.finished, id))],
         QueryRun { found throws(Failure) in

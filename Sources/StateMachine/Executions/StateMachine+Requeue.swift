@@ -2,9 +2,9 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Creates new executions from ended ones, with their payloads, a full number of attempts and the
-  /// job's newest definition. All or nothing.
-  /// - Returns: the new executions, in order; none for a dry run.
+  /// Creates new executions from ended ones, with the same payloads, a fresh retry budget and the
+  /// job's newest definition. Either all are created or none.
+  /// - Returns: The new executions in order, or an empty array for a dry run.
   mutating func requeue(
     _ command: RequeueCommand, principal: String, _ output: inout ApplyOutput
   ) throws(Refusal) -> [RecordID] {
@@ -55,7 +55,8 @@ extension StateMachine {
       new.contentType = source.contentType
       new.priority = source.priority
       new.requeuedFrom = source.execution
-      // It is told of the schedule, but is none of its runs: overlap and counts do not see it.
+      // The handler still sees the original schedule, but the execution is not one of its runs, so
+      // the overlap policy and the schedule's counts ignore it.
       if version >= .v9 { new.inherited = source.cause }
       new.cause = source.execution
       new.root = source.root
@@ -70,7 +71,7 @@ extension StateMachine {
     return created
   }
 
-  /// Removes an execution from the dead letters; returns false if it was not among them.
+  /// Removes an execution from the dead letters. Returns false if it was not a dead letter.
   @discardableResult
   mutating func discard(_ execution: RecordID, _ output: inout ApplyOutput) -> Bool {
     guard deadLetters.job(of: execution) != nil else { return false }
@@ -81,7 +82,7 @@ extension StateMachine {
   }
 }
 
-/// The link from an execution to the one that it was requeued as.
+/// The link from an execution to the execution that was created by requeuing it.
 enum RequeueLink {
   static func encode(_ id: RecordID) -> Bytes {
     var record = RecordWriter(capacity: 12)

@@ -1,17 +1,19 @@
 import Messages
 import Units
 
-/// The limits on an execution's whole life. It has one timer, whether it waits, is blocked or runs.
+/// The time limits on an execution from creation to end. Each execution has one such timer, whether
+/// it is waiting, blocked or running.
 extension StateMachine {
   static let totalTimeoutReason = "TOTAL_TIMEOUT"
 
-  /// Fixes the times of a new execution. They count from when it can first start, so that a due time
-  /// that is made up for days later has its whole time.
+  /// Sets the deadlines of a new execution. They are counted from its earliest start time, so that
+  /// a missed run that is caught up days later still gets its full time.
   func setTimeLimits(of live: inout LiveExecution, _ new: inout NewExecution) {
     let given = new.options.attempts
     var own = AttemptOptions()
     (own.retry, own.timeouts) = (given?.retry, given?.timeouts)
-    // The parent of a run on one host has the times for all hosts.
+    // A run on a single host has no deadlines of its own, because its parent has them for all
+    // hosts.
     if !new.options.isHostRun {
       let policy = AttemptRules(jobs[version: live.version].definition, own).policy
       if policy.total > .zero { own.endBy = live.notBefore + policy.total }
@@ -28,7 +30,7 @@ extension StateMachine {
     }
   }
 
-  /// How long an attempt that starts in this entry may run.
+  /// Returns how long an attempt that starts in this entry may run.
   func attemptTimeout(of slot: Int32, version: Int32) -> TimeSpan {
     let own = executions[slot].options.attempts
     let timeout = AttemptRules(jobs[version: version].definition, own).timeout
@@ -63,7 +65,7 @@ extension StateMachine {
 
   mutating func enforceTimeLimits(_ output: inout ApplyOutput) {
     for _ in 0..<StateMachine.endsPerEntry {
-      // Stale timers must not count, because a node that has restarted lacks them.
+      // Stale timers must not count toward the limit, because a restarted node does not have them.
       removeStaleLimitTimers()
       guard let item = timeLimits.first, item.when <= time, entry.room > 1_024 else { return }
       timeLimits.removeFirst()
