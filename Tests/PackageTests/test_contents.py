@@ -4,6 +4,7 @@ import filecmp
 import gzip
 import json
 import os
+import re
 import unittest
 
 import manual
@@ -11,6 +12,23 @@ from machine import ALL, BIN, DEB, REPOSITORY, WORK, run
 
 PROGRAMS = ["clusterd", "clusterctl", "failover"]
 PACKAGE = REPOSITORY / "tools/package"
+
+
+def prose_of(page):
+    return re.sub(r"(?ms)^ *```.*?^ *```", "", page.read_text())
+
+
+def links_of(page):
+    """Returns the targets of a Markdown page's links, except for URLs."""
+    text = re.sub(r"`[^`]*`", "", prose_of(page))
+    return [link for link in re.findall(r"\]\(([^)]*)\)", text) if "://" not in link]
+
+
+def anchors_of(page):
+    """Returns the anchors that GitHub gives to the headings. Repeated headings are numbered."""
+    headings = re.findall(r"(?m)^#+ *(.*)", prose_of(page).lower())
+    names = [re.sub(r"[^\w -]", "", heading).replace(" ", "-") for heading in headings]
+    return {*names, *(f"{name}-{n}" for name in names for n in range(1, names.count(name)))}
 
 
 class Roff(unittest.TestCase):
@@ -66,6 +84,20 @@ class Contents(unittest.TestCase):
         (terms,) = self.tree.glob("usr/share/doc/carillon/libraries/*")
         self.assertIn("RocksDB", terms.read_text())
 
+    def test_the_manual_has_no_internals_and_no_dead_links(self):
+        folder = self.tree / "usr/share/doc/carillon"
+        self.assertFalse((folder / "internals").exists())
+        self.assertNotIn("Internals", (folder / "README.md").read_text())
+        self.assertIn("start/tutorial.md", links_of(folder / "overview.md"))
+        dead = []
+        for page in folder.rglob("*.md"):
+            for link in links_of(page):
+                path, _, anchor = link.partition("#")
+                target = page.parent / path if path else page
+                if not target.exists() or (anchor and anchor not in anchors_of(target)):
+                    dead.append(f"{page.relative_to(folder)}: {link}")
+        self.assertEqual(dead, [])
+
     def test_every_command_and_option_is_in_the_manual_page(self):
         for program in PROGRAMS:
             page = self.tree / f"usr/share/man/man1/{program}.1.gz"
@@ -95,10 +127,10 @@ class Contents(unittest.TestCase):
     def test_mistakes_are_refused(self):
         out = ["--out", WORK / "refused"]
         for flags, status, words in [
-            ([], 64, "--out is missing"),
+            ([], 64, "missing --out"),
             ([*out, "--only", "rpm"], 64, "deb or tar"),
-            ([*out, "--version", "v1"], 64, "begins with a digit"),
-            ([*out, "--bin", WORK / "nowhere"], 69, "there is no clusterd"),
+            ([*out, "--version", "v1"], 64, "must begin with a digit"),
+            ([*out, "--bin", WORK / "nowhere"], 69, "clusterd not found"),
         ]:
             with self.subTest(words):
                 self.assertIn(words, run(PACKAGE, *flags, status=status))

@@ -18,7 +18,9 @@ class Quickstart(unittest.TestCase):
 
     def test_as_a_user_who_has_another_cluster(self):
         said = self.machine.sh(f"{AS_USER} CARILLON_ENDPOINTS=127.0.0.1:1 carillon-quickstart")
-        self.assertRegex(said, r"(?s)installed in /usr/bin: no build.*9 × on-vm-created COMPLETED")
+        self.assertRegex(
+            said, r"(?s)installed in /usr/bin: no build needed.*9 × on-vm-created COMPLETED"
+        )
         self.machine.sh("test -d /home/alice/.local/state/carillon/quickstart/cluster/n3")
         self.machine.sh(f"{AS_USER} carillon-quickstart clean")
         self.assertEqual(self.machine.sh("find /home/alice/.local -type f"), "")

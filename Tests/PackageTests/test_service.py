@@ -24,7 +24,9 @@ class OneMachine(unittest.TestCase):
 
     def test_a_schedule_fires_within_a_minute(self):
         print(f"{self.seconds:.0f} s ... ", end="", file=sys.stderr, flush=True)
-        self.assertIn("To found a cluster on this machine:  carillon-start --found", self.output)
+        self.assertIn(
+            "To create a cluster on this machine, run:  carillon-start --found", self.output
+        )
         # Other tests share the processors in the default run.
         self.assertLess(self.seconds, 60 if ALL else 180)
 
@@ -163,7 +165,7 @@ class FirstStart(unittest.TestCase):
         said = self.machine.sh("dpkg-reconfigure carillon")
         self.assertRegex(said, r"belongs to nobody.*\n.*chown -R carillon:carillon")
         self.assertIn("chown", self.machine.sh("carillon-start --found", 74))
-        self.assertIn("stays", self.machine.sh("dpkg --purge carillon"))
+        self.assertIn("was not deleted", self.machine.sh("dpkg --purge carillon"))
         self.assertEqual(self.machine.sh("stat -c %U /var/lib/carillon/theirs"), "nobody\n")
 
     def test_the_check_sees_the_variables_of_the_unit_and_not_the_callers(self):

@@ -23,7 +23,9 @@ class Upgrade(unittest.TestCase):
 
     def test_an_upgrade_restarts_and_a_downgrade_warns(self):
         said = self.machine.install(deb_of_version("9"))
-        self.assertRegex(said, r"moves from \S+ to 9\.\n +Upgrade one machine at a time")
+        self.assertRegex(
+            said, r"switching the node from \S+ to 9\.\n +Upgrade one machine at a time"
+        )
         self.assertNotIn("did not start", said)
         self.assert_runs_with_its_data(is_restarted=True)
         self.assertEqual(self.machine.show("ActiveState", "carillon-worker"), "inactive")

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154
-# What the deb and the tar both contain. tools/package sources this file, and sets its variables.
+# Stages the files that the deb and the tar have in common. tools/package sources this file and sets its variables.
 
-# filled FILE [NAME=VALUE…]: the file with values in place of @NAME@.
+# filled FILE [NAME=VALUE…]: prints the file with each @NAME@ replaced by its value.
 filled() {
   local text pair
   text=$(<"$1")
@@ -11,22 +11,22 @@ filled() {
   printf '%s\n' "$text"
 }
 
-# libraries DIRECTORY: the path of every library that the programs in the directory load.
+# libraries DIRECTORY: prints the path of every library that the programs in the directory load.
 libraries() {
   local found
   found=$(ldd -r "${programs[@]/#/$1/}" 2>&1)
-  ! grep -E 'not found|undefined symbol' <<<"$found" >&2 || fail "the programs in $1 lack the above"
+  ! grep -E 'not found|undefined symbol' <<<"$found" >&2 || fail "the programs in $1 need the missing libraries or symbols listed above"
   sed -nE 's/.* => (.*) \(0x[0-9a-f]+\)$/\1/p' <<<"$found" | sort -u
 }
 
-# RPATH, unlike RUNPATH, also counts for what the libraries load.
+# Sets RPATH rather than RUNPATH, because only RPATH also applies to the libraries' own dependencies.
 use_private_libraries() {
   patchelf --remove-rpath "$1"
   # shellcheck disable=SC2016  # the loader expands it
   patchelf --force-rpath --set-rpath '$ORIGIN/../lib/carillon' "$1"
 }
 
-# carry LIBRARY PREFIX: copies a library of this machine, with the terms of its Debian package.
+# carry LIBRARY PREFIX: bundles a library from this machine, with the license of its Debian package.
 carry() {
   local owner
   install -m 644 "$1" "$2/lib/carillon"
@@ -49,11 +49,11 @@ carry_from_conda_forge() {
       find "$package" -type f -path '*/licenses/*' -print0 | sort -z | xargs -0 cat
     } >"$terms/conda-forge-${package##*/}"
   done
-  # GCC's packages have only the exception to this license.
+  # GCC's packages contain only the runtime exception, not the GPL that it refers to.
   install -m 644 /usr/share/common-licenses/GPL-3 "$terms"
 }
 
-# carry_the_rest PREFIX: copies what the programs in PREFIX still load from this machine, except glibc.
+# carry_the_rest PREFIX: bundles the remaining system libraries that the programs load, except glibc.
 carry_the_rest() {
   local library all
   all=$(libraries "$1/bin")
@@ -73,7 +73,7 @@ stage_programs() {
     strip --strip-unneeded --remove-section=.comment -o "$1/lib/carillon/${library##*/}" "$library"
     chmod 644 "$1/lib/carillon/${library##*/}"
   done <<<"$runtime"
-  # Each release of RocksDB has another soname, so no two distributions have the same one.
+  # Bundle RocksDB, because its soname changes with every release and so differs between distributions.
   carry "$(grep -E '/librocksdb\.so[^/]*$' <<<"$all")" "$1"
   for program in "${programs[@]}"; do
     strip --remove-section=.comment -o "$1/bin/$program" "$bin/$program"
@@ -85,7 +85,20 @@ stage_programs() {
   chmod 644 "$1/lib/carillon/libSlowDisk.so"
 }
 
-# stage_documents PREFIX: manual pages and completions come from the staged programs, so they have run.
+# stage_manual DIRECTORY: copies the manual without docs/internals, and the README as overview.md.
+stage_manual() {
+  cp -r docs/. "$1"
+  rm -r "$1/internals"
+  sed '/^## Internals$/,$d' docs/README.md >"$1/README.md"
+  # Links to files that are not shipped become plain text. The others become relative to the manual.
+  sed -zE '
+    s,!?\[([^][]*)\]\(docs/(internals|README\.md#internals)[^)]*\),\1,g
+    s,\]\((docs/|#|https?://),]\x01\1,g
+    s,!?\[([^][]*)\]\([^)]*\),\1,g
+    s,\x01(docs/)?,(,g' README.md >"$1/overview.md"
+}
+
+# stage_documents PREFIX: generates man pages and completions with the staged programs, which proves that they run.
 stage_documents() {
   local share=$1/share program notice
   local doc=$share/doc/carillon
@@ -94,7 +107,7 @@ stage_documents() {
   for program in "${programs[@]}"; do
     "$1/bin/$program" --experimental-dump-help | python3 $from/manual.py "$version" "$date" |
       gzip -9n >"$share/man/man1/$program.1.gz"
-    # Bash sources the file, so a first line that names an interpreter is wrong there.
+    # Bash sources this file, so it must not have a shebang line.
     "$1/bin/$program" --generate-completion-script bash |
       sed '1{/^#!/d}' >"$share/bash-completion/completions/$program"
     "$1/bin/$program" --generate-completion-script zsh >"$share/zsh/site-functions/_$program"
@@ -104,11 +117,9 @@ stage_documents() {
   filled $from/carillon-start.8 | gzip -9n >"$share/man/man8/carillon-start.8.gz"
   filled $from/carillon-join.8 | gzip -9n >"$share/man/man8/carillon-join.8.gz"
 
-  cp -r docs/. "$doc"
-  # README.md is the manual's index there. Links to the sources, which are not shipped, become text.
-  sed -E 's#\[([^]]*)\]\((Sources/|CONTRIBUTING)[^)]*\)#\1#g; s#\]\(docs/#](#g' README.md >"$doc/overview.md"
+  stage_manual "$doc"
   cp $from/debian/copyright "$doc"
-  # The Apache License asks that these accompany the programs.
+  # The Apache License requires these notices to be distributed with the programs.
   for notice in "$bin"/../../checkouts/*/NOTICE.txt; do
     [ ! -f "$notice" ] || { printf '==== %s\n\n' "$(basename "${notice%/*}")" && cat "$notice"; }
   done >"$doc/NOTICE"
@@ -123,7 +134,7 @@ stage_examples() {
   mkdir -p "$share/tools"
   (
     cd cluster || exit
-    # Only what is committed, since people leave keys and packages beside the container's recipe.
+    # Copy only tracked files, because people leave keys and packages next to the Dockerfile.
     if [ -e ../.git ]; then git ls-files -z; else find . -type f -printf '%P\0'; fi |
       grep -zvE '^package/|(^|/)(\.gitignore$|__pycache__/)' | xargs -0 cp --parents -t "$share"
   )

@@ -1,4 +1,4 @@
-"""Makes the ELF files in a folder load with an older glibc, or names the symbols that prevent it.
+"""Patches the ELF files in a directory to load with an older glibc, or lists the symbols that prevent it.
 
 usage: glibc.py VERSION FOLDER
 """
@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-# The Swift runtime refers to these two. Their version of glibc 2.35 only dropped the error handling of
-# SVID, and every glibc for x86-64 still has the first version.
+# The Swift runtime uses these two functions. Their glibc 2.35 versions only dropped SVID error handling,
+# and every x86-64 glibc still has the original versions.
 REBINDABLE = {"hypot", "hypotf"}
 FIRST_VERSION = b"GLIBC_2.2.5"
 FIRST_VERSION_HASH = 0x09691A75
@@ -30,7 +30,7 @@ class Section(NamedTuple):
 
 
 class Requirement(NamedTuple):
-    """A version that a file needs of a library: an Elf64_Vernaux, and the symbols bound to it."""
+    """A symbol version that a file requires (an Elf64_Vernaux entry), and the symbols bound to it."""
 
     offset: int
     version: str
@@ -46,7 +46,7 @@ class ElfFile:
             for index in range(count)
         ]
         if not sections:
-            sys.exit(f"{path} has no section headers, so the glibc that it needs is unknown")
+            sys.exit(f"{path} has no section headers, so its required glibc version is unknown")
         self.sections = {section.kind: section for section in sections}
         self.strings = b""
         if SHT_GNU_VERNEED in self.sections:

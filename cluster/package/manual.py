@@ -12,7 +12,7 @@ Command = dict[str, Any]
 Argument = dict[str, Any]
 
 PROGRAMS = {"clusterd": 1, "clusterctl": 1, "failover": 1, "carillon-start": 8}
-# groff would show typographic forms of these, which a shell does not take when they are pasted.
+# groff would render these as typographic characters, which break commands that are pasted into a shell.
 GLYPHS = {
     "\\": r"\e",
     "-": r"\-",
@@ -25,7 +25,7 @@ GLYPHS = {
 
 
 def escape(text: str) -> str:
-    """One line of text as roff shows it unchanged, in ASCII."""
+    """Escapes a line of text as ASCII that roff displays unchanged."""
     line = "".join(
         GLYPHS.get(each, each) if each.isascii() else f"\\[u{ord(each):04X}]" for each in text
     )
@@ -78,7 +78,7 @@ def below(command: Command) -> Iterator[Command]:
 
 
 def shared(root: Command) -> list[Argument]:
-    """The options of more than half of the commands, which the page describes once."""
+    """Returns the options that most commands share, which the page describes only once."""
     leaves = [shown(each) for each in below(root) if not each.get("subcommands")]
     common = shown(root)
     for argument in (each for leaf in leaves for each in leaf):
@@ -104,9 +104,9 @@ def section(command: Command, common: list[Argument], general: list[Argument]) -
     yield from [f'.SS "{name}"', " ".join(words), ".PP"]
     notes = [command.get("abstract", "")]
     if command.get("aliases"):
-        notes.append(f"Also: {', '.join(command['aliases'])}.")
+        notes.append(f"Aliases: {', '.join(command['aliases'])}.")
     if command.get("defaultSubcommand"):
-        notes.append(f"Without a command: {command['defaultSubcommand']}.")
+        notes.append(f"Default subcommand: {command['defaultSubcommand']}.")
     yield from prose(f"{' '.join(notes)}\n\n{command.get('discussion', '')}")
     yield from described([each for each in arguments if each not in common])
 
@@ -126,7 +126,7 @@ def page(root: Command, version: str, date: str) -> Iterator[str]:
     yield from prose(f"{root['abstract']}\n\n{root.get('discussion', '')}")
     yield ".SH OPTIONS"
     if common != shown(root):
-        yield "Most commands take these. The help of a command lists all that it takes."
+        yield "Most commands accept these options. Run a command with --help to see all of its options."
     yield from described(common)
     yield ".SH COMMANDS"
     for command in below(root):

@@ -1,13 +1,13 @@
 # shellcheck shell=sh
-# What the installers, carillon-start, carillon-join and the units share about the services.
+# Service helpers shared by the installers, carillon-start, carillon-join and the systemd units.
 
 config=/etc/carillon/clusterd.json
 apparmor_profile=/etc/apparmor.d/carillon
 
 has_systemd() { [ -d /run/systemd/system ]; }
 
-# check_node [FLAG…]: whether the node would start, asked as its user and with the variables of its unit
-# instead of the caller's. clusterd says why not.
+# check_node [FLAG…]: succeeds if the node would start. The check runs as the node's user, with the unit's
+# environment instead of the caller's. On failure, clusterd prints the reason.
 # shellcheck disable=SC2120 # postinst gives no flags.
 check_node() (
   cd /
@@ -23,8 +23,8 @@ check_node() (
   setpriv --reuid=carillon --regid=carillon --groups="$groups" env -i "$@" >/dev/null
 )
 
-# end_attempts: runs after a service's main process has ended. It kills what is left in the service's
-# control group, except the background processes that ended attempts have kept.
+# end_attempts: runs after a service's main process has exited. Kills all processes left in the service's
+# control group, except background processes that finished attempts were allowed to keep.
 end_attempts() {
   group=$(sed -n 's/^0:://p' /proc/self/cgroup)
   # systemd runs this in a subgroup if the service's group is delegated, as it must be.
@@ -46,8 +46,8 @@ end_attempts() {
     kill -KILL "$@" 2>/dev/null
     sleep 0.1
   done
-  # Background processes keep the group in existence, and systemd can start the next main process in it
-  # only if it passes no controllers on.
+  # Background processes keep the group alive. systemd can start the next main process in it only if the
+  # group has no controllers enabled for its children.
   for own in "$group"/carillon.* "$group"; do
     [ -e "$own/cgroup.subtree_control" ] || continue
     controllers=$(sed -E 's/[^ ]+/-&/g' "$own/cgroup.subtree_control")
@@ -55,17 +55,17 @@ end_attempts() {
   done
 }
 
-# last_words UNIT SINCE: the end of what the unit's program has logged since this second of the epoch.
+# last_words UNIT SINCE: prints the last lines that the unit has logged since the Unix time SINCE.
 last_words() {
   journalctl --sync 2>/dev/null || true
-  # The journal cannot tell the unit of a message whose process has ended before the message is read.
+  # Also match by PID, because the journal cannot determine the unit of a process that has already exited.
   journalctl --identifier "$(systemctl show --property=SyslogIdentifier --value "$1")" \
     --since "@$2" --lines 3 --output cat --quiet --no-pager \
     "_SYSTEMD_UNIT=$1" + "_PID=$(systemctl show --property=ExecMainPID --value "$1")" | sed 's/^/  /'
 }
 
-# install_apparmor_profile FILE: a parser before AppArmor 4 does not know the rule 'userns'. With the
-# profile in its directory, apparmor.service would fail at every boot.
+# install_apparmor_profile FILE: installs the profile only if the parser accepts it. Versions before AppArmor 4
+# do not know the 'userns' rule, so apparmor.service would fail at every boot.
 install_apparmor_profile() {
   if ! apparmor_parser --skip-kernel-load --skip-cache --quiet "$1" >/dev/null 2>&1; then
     remove_apparmor_profile
@@ -73,7 +73,7 @@ install_apparmor_profile() {
   fi
   install -m 644 "$1" $apparmor_profile
   ! aa-enabled --quiet 2>/dev/null || apparmor_parser --replace --skip-read-cache $apparmor_profile ||
-    echo "carillon: AppArmor did not load $apparmor_profile, so workers may lack user namespaces" >&2
+    echo "carillon: AppArmor could not load $apparmor_profile, so workers may be unable to create user namespaces" >&2
 }
 
 remove_apparmor_profile() {
