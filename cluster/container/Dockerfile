@@ -1,22 +1,23 @@
-# The image is a Debian with Carillon's package installed (docs/operate/containers.md):
+# A Debian image with the Carillon package installed (see docs/operate/containers.md). To build it:
 #
 #   tools/package --out cluster/container/dist
 #   docker build --tag carillon:local cluster/container
 #
-# BASE is the Debian release that the package was built on, or a later one.
+# BASE must be the Debian release that the package was built on, or a later one.
 ARG BASE=docker.io/library/debian:12-slim
 FROM ${BASE}
 
-# What handlers need. The example module needs Python, and notices over TLS the certificates.
+# Extra packages for handlers. The example module needs Python, and notifications over TLS need CA certificates.
 ARG PACKAGES="python3 ca-certificates"
 
-# The user has a fixed number, because volumes outlive images and Kubernetes checks only numbers.
-# An unprivileged container cannot make a sandbox, so the examples would wait for one.
+# The user has a fixed UID, because volumes outlive images and Kubernetes can only check numeric IDs.
+# The examples' sandbox setting is removed, because an unprivileged container cannot create a sandbox and
+# their jobs would wait forever.
 RUN --mount=type=bind,target=/mnt \
     set -eu; \
     set -- /mnt/dist/carillon_*_"$(dpkg --print-architecture)".deb; \
     if [ $# -ne 1 ] || [ ! -f "$1" ]; then \
-      echo "cluster/container/dist must hold exactly one package for $(dpkg --print-architecture):" \
+      echo "cluster/container/dist must contain exactly one package for $(dpkg --print-architecture):" \
         "empty it, and run tools/package --out cluster/container/dist" >&2; \
       exit 66; \
     fi; \
@@ -30,7 +31,7 @@ RUN --mount=type=bind,target=/mnt \
     install -d /etc/carillon/tls; \
     install -m 0755 /mnt/bin/* /usr/local/bin/
 
-# The data lies one level below the volume, whose top belongs to root in Kubernetes.
+# The data is in a subdirectory, because in Kubernetes the volume's top directory is owned by root.
 ENV CARILLON_DATA=/var/lib/carillon/data \
     CARILLON_METRICS=127.0.0.1:7690
 VOLUME /var/lib/carillon
@@ -38,6 +39,6 @@ USER 7600:7600
 EXPOSE 7600 7680 7690
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s CMD ["carillon-probe", "/readyz"]
 
-# clusterd waits only for its own children. tini reaps what a killed supervisor of handlers leaves.
+# clusterd reaps only its own children. tini reaps the processes orphaned when a handler's supervisor is killed.
 ENTRYPOINT ["tini", "--", "carillon-entrypoint"]
 CMD []

@@ -3,7 +3,7 @@
 #   tools/package --out cluster/container/dist
 #   docker compose --file cluster/container/compose.yaml up --build --wait
 #
-# Access control is off until you switch it on, so the ports are published on loopback only.
+# Access control is disabled by default, so the ports are published on the loopback interface only.
 name: carillon
 
 x-node: &node
@@ -13,7 +13,7 @@ x-node: &node
     certificates:
       condition: service_completed_successfully
   restart: unless-stopped
-  # Handlers and then open calls get 10 s each, and the worker 8 s to report.
+  # Allows 10 s for running handlers, 10 s for open calls, and 8 s for the worker to report results.
   stop_grace_period: 40s
   read_only: true
   tmpfs: [/tmp]
@@ -31,12 +31,12 @@ x-environment: &environment
   CARILLON_WORKERS: "4"
   CARILLON_TLS_DIRECTORY: /etc/carillon/tls
   CARILLON_KEY_FILE: /etc/carillon/tls/secret.key
-  # For clusterctl in the container.
+  # Used by clusterctl inside the container.
   CARILLON_TLS_AUTHORITY: /etc/carillon/tls/authority.pem
 
 services:
-  # Makes what is missing, renews what ends soon, and gives each node its own TLS key and no other.
-  # The key of secrets is the same for all.
+  # Creates missing certificates and renews those that expire soon. Each node receives only its own TLS key.
+  # All nodes share the encryption key for secrets.
   certificates:
     image: carillon:local
     build: .

@@ -13,7 +13,7 @@ resources:
   - network-policy.yaml
   - workers.yaml
 images:
-  # Carillon is in no public registry: name the image that you have pushed.
+  # Carillon is not published in a public registry, so set this to the image that you have pushed.
   - name: carillon
     newName: registry.example.org/carillon
     newTag: local

@@ -1,5 +1,5 @@
-# While access control is off, whoever reaches the API can run programs on the workers. So only this
-# namespace reaches it. Add your clients' namespaces to the first rule.
+# While access control is disabled, anyone who can reach the API can run programs on the workers. This policy
+# therefore allows API traffic only from this namespace. Add your clients' namespaces to the first rule.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -5,10 +5,11 @@ metadata:
   labels:
     app.kubernetes.io/name: carillon
 spec:
-  # Change CARILLON_JOIN, the certificates and the scrape with it: see "Scaling" in docs/operate/containers.md.
+  # If you change this, also update CARILLON_JOIN, the certificates and the Prometheus targets.
+  # See "Scaling" in docs/operate/containers.md.
   replicas: 3
   serviceName: carillon-nodes
-  # No node gets ready without a second one, so they cannot start one after the other.
+  # A node cannot become ready on its own, so the pods must start in parallel.
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -22,10 +23,10 @@ spec:
         app.kubernetes.io/name: carillon
         app.kubernetes.io/component: node
     spec:
-      # The preStop hook takes up to 240 s, a last round of questions and 5 s; open calls get 10 s more.
+      # Covers the preStop hook (up to 240 s, one final check, and 5 s of sleep) plus 10 s for open calls.
       terminationGracePeriodSeconds: 300
       automountServiceAccountToken: false
-      # These would be variables that begin with CARILLON_, like the node's settings.
+      # Service links would define variables that begin with CARILLON_ and clash with the node's settings.
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
@@ -63,7 +64,7 @@ spec:
               value: carillon-nodes.$(NAMESPACE).svc
             - name: CARILLON_FOUNDER
               value: carillon-0
-            # All nodes: the founder asks these whether a cluster exists.
+            # List all nodes here. The founder asks them whether a cluster already exists.
             - name: CARILLON_JOIN
               value: carillon-0.$(DOMAIN):7600,carillon-1.$(DOMAIN):7600,carillon-2.$(DOMAIN):7600
             - name: CARILLON_ADVERTISE
@@ -88,13 +89,13 @@ spec:
             - {name: grpc, containerPort: 7600}
             - {name: console, containerPort: 7680}
             - {name: metrics, containerPort: 7690}
-          # A node reads its state and its log before it answers.
+          # A node loads its state and its log before it responds, which can take a while.
           startupProbe:
             httpGet: {path: /livez, port: metrics}
             periodSeconds: 2
             timeoutSeconds: 4
             failureThreshold: 300
-          # Not /readyz: a restart does not bring a lost majority back.
+          # Do not use /readyz here, because restarting a node does not restore a lost quorum.
           livenessProbe:
             httpGet: {path: /livez, port: metrics}
             periodSeconds: 10
@@ -106,8 +107,8 @@ spec:
             timeoutSeconds: 4
             failureThreshold: 3
           lifecycle:
-            # Waits until the others are a quorum, and then until the Service sends no more clients.
-            # The SIGTERM that follows hands leadership over and lets open calls end.
+            # Waits until the other nodes form a quorum, and then until the Service stops routing clients
+            # here. On the SIGTERM that follows, the node hands over leadership and finishes open calls.
             preStop:
               exec:
                 command: [sh, -c, carillon-prestop 240 && sleep 5]

@@ -1,8 +1,8 @@
-# The scrape for these manifests: add it to the configuration of a Prometheus in the same Kubernetes
-# cluster, with ../monitoring/alarms.yml as a rule file. It is no manifest, so kubectl does not apply it.
+# Prometheus scrape configuration for these manifests. Add it to a Prometheus in the same Kubernetes cluster,
+# with ../monitoring/alarms.yml as a rule file. This file is not a manifest, so kubectl does not apply it.
 #
-# The nodes are listed by name, because a pod that discovery drops is not down and raises no alarm. The
-# rules and the dashboard find a cluster by a job whose name begins with "carillon".
+# The nodes are static targets, because a pod that service discovery drops is not reported as down and raises
+# no alarm. The rules and the dashboard expect a job name that begins with "carillon".
 rule_files:
   - ../monitoring/alarms.yml
 

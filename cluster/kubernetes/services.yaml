@@ -1,4 +1,4 @@
-# Gives each node its name, carillon-0.carillon-nodes.NAMESPACE.svc.
+# Gives each node a DNS name, such as carillon-0.carillon-nodes.NAMESPACE.svc.
 apiVersion: v1
 kind: Service
 metadata:
@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/name: carillon
 spec:
   clusterIP: None
-  # No node is ready before the nodes have found each other.
+  # The nodes must be able to find each other before any of them can become ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: carillon
@@ -16,7 +16,7 @@ spec:
     - {name: grpc, port: 7600, targetPort: grpc}
     - {name: metrics, port: 7690, targetPort: metrics}
 ---
-# For clients and browsers: any node that is ready.
+# Routes clients and browsers to any node that is ready.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,5 +1,5 @@
-# Handlers run in pods of their own. In a node's container they could read its key and its data, and one
-# that takes too much memory would end the node.
+# Handlers run in separate worker pods. In a node's container they could read the node's key and data, and a
+# handler that used too much memory would get the node killed.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -18,7 +18,7 @@ spec:
         app.kubernetes.io/name: carillon
         app.kubernetes.io/component: worker
     spec:
-      # Handlers get --drain seconds, and the worker 8 s more to report.
+      # Allows the --drain time for running handlers, plus 8 s for the worker to report results.
       terminationGracePeriodSeconds: 45
       automountServiceAccountToken: false
       enableServiceLinks: false

@@ -83,7 +83,7 @@ class KubernetesTests(deployments.Kubernetes):
         with ThreadPoolExecutor() as pool:
             deletion = pool.submit(self.delete, THIRD)
             try:
-                self.wait_log(THIRD, "only 2 of 3 voters answer")
+                self.wait_log(THIRD, "only 2 of 3 voters are up")
                 time.sleep(7)
                 self.create_job("meanwhile")
                 self.assertFalse(deletion.done())
@@ -106,7 +106,7 @@ class KubernetesTests(deployments.Kubernetes):
         self.run_example()
         del self.containers[THIRD].definition.environment["CARILLON_TOKEN"]
         self.delete(THIRD)
-        self.assertNotIn("no leader answers", self.containers[THIRD].log)
+        self.assertNotIn("no leader is reachable", self.containers[THIRD].log)
 
     @slow
     def test_all_pods_are_deleted_at_once_and_come_back(self):

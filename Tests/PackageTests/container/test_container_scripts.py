@@ -72,7 +72,7 @@ class ScriptTests(unittest.TestCase):
         cases = [
             # the lag of n1, n2 …, None for one that is down; the objection
             ([0, 0, 0], None),
-            ([0, 0, None], "only 2 of 3 voters answer"),
+            ([0, 0, None], "only 2 of 3 voters are up"),
             ([None, 0, 0], None),
             ([0, 0, 20000], "n3 has not caught up"),
             ([20000, 0, 999], None),

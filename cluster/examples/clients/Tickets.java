@@ -19,7 +19,7 @@ import java.util.function.Function;
 public class Tickets {
   static final ArrayDeque<ExecutionServiceBlockingStub> nodes = new ArrayDeque<>();
 
-  /** Tries one node after the other for a minute. All tries have one key, so a write takes effect once. */
+  /** Tries the nodes in turn for a minute. All attempts share an idempotency key, so a write happens once. */
   static <T> T call(Function<ExecutionServiceBlockingStub, T> method) throws InterruptedException {
     var headers = new Metadata();
     var ascii = Metadata.ASCII_STRING_MARSHALLER;

@@ -23,7 +23,7 @@ type node = pb.ExecutionServiceClient
 
 var nodes []node
 
-// call tries one node after the other for a minute. All tries have one key, so a write takes effect once.
+// call tries the nodes in turn for a minute. All attempts share an idempotency key, so a write happens once.
 func call[T any](method func(context.Context, node) (T, error)) T {
 	key := make([]byte, 16)
 	if _, err := rand.Read(key); err != nil {

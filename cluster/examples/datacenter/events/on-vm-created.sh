@@ -1,6 +1,7 @@
 #!/bin/sh
-# Writes a new machine down. On standard input is the event: {"event": …, "key": …, "payload": {…}}.
-# Plain sh and sed: what a machine's name may hold is checked before it is printed again.
+# Records a new machine. The event arrives on standard input: {"event": …, "key": …, "payload": {…}}.
+# The script needs only sh and sed. It accepts only safe characters in each field, so that it can print the
+# values as JSON without escaping them.
 set -eu
 
 event=$(tr -d '\n')
@@ -12,7 +13,7 @@ site=$(field site)
 rack=$(field rack)
 address=$(field address)
 if [ -z "$name" ]; then
-  echo "the event names no machine: payload.name is missing or not of letters, digits, . _ -" >&2
+  echo "invalid event: payload.name is required, and may contain only letters, digits and . _ -" >&2
   exit 2
 fi
 

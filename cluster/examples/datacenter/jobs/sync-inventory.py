@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Compares the inventory with the one before and says what is new.
+"""Compares the current inventory with the previous one, and emits an event for each new machine.
 
-Both are files of this module (`inventory.csv`, `inventory.previous.csv`); the job's config may name
-others: {"inventory": "/srv/export/today.csv", "previous": "/srv/export/yesterday.csv"}.
-A payload of {"pace_ms": 20} makes it read a machine every 20 ms, as a slow source would.
-Run it by hand with `python3 jobs/sync-inventory.py`: without a runtime it prints its events.
+By default, it reads `inventory.csv` and `inventory.previous.csv` from this module. The job's config
+can name other files: {"inventory": "/srv/export/today.csv", "previous": "/srv/export/yesterday.csv"}.
+To simulate a slow source, pass the payload {"pace_ms": 20}, which reads one machine every 20 ms.
+You can also run `python3 jobs/sync-inventory.py` by hand, which prints the events instead.
 """
 
 import csv
@@ -18,7 +18,7 @@ MODULE = pathlib.Path(__file__).resolve().parent.parent
 
 
 def channel(variable):
-    """The file that the runtime opened for us under this descriptor, or standard output."""
+    """Opens the file descriptor named in this variable. Falls back to standard output."""
     return os.fdopen(int(os.environ[variable]), "w") if variable in os.environ else sys.stdout
 
 
@@ -54,7 +54,7 @@ def main():
     for number in range(1, len(machines) + 1 if pace else 0):
         time.sleep(pace)
         if number % 100 == 0:
-            print(f"{number} of {len(machines)} looked at", flush=True)
+            print(f"checked {number} of {len(machines)} machines", flush=True)
 
     known = read(before)
     new = [m for m in machines.values() if m["id"] not in known]

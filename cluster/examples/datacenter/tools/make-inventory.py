@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Writes the two inventories of this example: yesterday's and today's.
 
-Deterministic: the same files every time. Of 405 machines two have gone, two have more memory, and
-nine have come: 412.
+The output is deterministic. Yesterday's inventory has 405 machines. In today's, two have been removed,
+two have more memory, and nine have been added, for a total of 412.
 """
 
 import csv

@@ -5,11 +5,11 @@ import subprocess
 
 
 def plan(context):
-    """Decides once what all hosts get. A requeue keeps this result."""
+    """Chooses the packages once for all hosts. Requeuing the flow keeps this result."""
     packages = context.payload.get("packages", ["linux-image-amd64"])
     if not isinstance(packages, list) or not all(map(is_package, packages)):
         context.no_retry()
-        raise ValueError(f"packages is a list of names of packages, not {packages!r}")
+        raise ValueError(f"packages must be a list of package names, not {packages!r}")
     return {"packages": packages}
 
 

@@ -5,7 +5,7 @@ interface Machine {
   cores: number;
 }
 
-// What a real job would ask vCenter for.
+// A real job would fetch this list from vCenter.
 const inventory: Machine[] = [
   { name: "web-1", cores: 4 },
   { name: "web-2", cores: 4 },
