@@ -81,7 +81,7 @@ class ClockedCluster:
     def is_busy(self) -> bool:
         for name, node in self.nodes.items():
             if not node.is_running():
-                raise Failure(f"the {name} ended:\n{node.report()}")
+                raise Failure(f"node {name} exited:\n{node.report()}")
             for thread in os.scandir(f"/proc/{node.pid}/task"):
                 with (
                     suppress(FileNotFoundError, ProcessLookupError),
@@ -102,7 +102,9 @@ class ClockedCluster:
             if is_done():
                 return
             self.advance(milliseconds)
-        raise Failure(f"{what} did not end in {MAX_WAIT_SECONDS} s; --keep leaves the nodes' logs")
+        raise Failure(
+            f"{what} timed out after {MAX_WAIT_SECONDS} s; use --keep to see the nodes' logs"
+        )
 
     def callgrind(self, *command: str) -> None:
         for role in ROLES:

@@ -1,11 +1,12 @@
-"""Counts instructions and allocations (calls of malloc and its kin) per operation, by callgrind.
+"""Uses callgrind to count instructions and allocations (malloc and related calls) per operation.
 
-Three real nodes get rounds of 128 calls with payloads of 256 bytes. Their clock moves with the
-rounds, so the counts hardly depend on the machine's load. `cluster` is the leader and two followers.
-`loop` is the event loop's thread, and `other` the remaining threads.
-The kernel, and RocksDB's flushes and compactions, are not counted.
+Three real nodes receive rounds of 128 calls with 256-byte payloads. Their clock advances with the
+rounds, so the counts barely depend on the machine's load. In the output, `cluster` is the sum of
+the leader and two followers, `loop` is the event loop's thread, and `other` is all other threads.
+Work in the kernel, and RocksDB's flushes and compactions, are not counted.
 
-Exit status: 0 measured, 1 over a budget or a call failed, 64 usage, 69 something needed is missing.
+Exit status: 0 success, 1 a budget was exceeded or a call failed, 64 usage error, 69 a dependency
+is missing.
 """
 
 import argparse
@@ -52,32 +53,32 @@ def parse() -> argparse.Namespace:
         "--work",
         default=",".join(WORKS),
         metavar="LIST",
-        help="default: %(default)s; keyed is an enqueue with an idempotency key",
+        help="the workloads (default: %(default)s); keyed is an enqueue with an idempotency key",
     )
     either = parser.add_mutually_exclusive_group().add_argument
     either(
         "--check",
         action="store_true",
-        help=f"fail {MAX_EXCESS_PERCENT} %% above tools/costs/budgets.json",
+        help=f"fail if a count is more than {MAX_EXCESS_PERCENT}%% above tools/costs/budgets.json",
     )
-    either("--write", action="store_true", help="make these counts the budgets")
+    either("--write", action="store_true", help="save the counts as the new budgets")
     add(
         "--keep",
         action="store_true",
-        help="leave the logs, and the profiles for callgrind_annotate",
+        help="keep the logs, and the profiles for callgrind_annotate",
     )
     add("-o", "--output", choices=("table", "json"), default="table")
     add(
         "--bin",
         type=Path,
         metavar="DIR",
-        help="where clusterd and clusterctl are (default: .build/release, built first)",
+        help="use clusterd and clusterctl from DIR (default: build them in .build/release)",
     )
-    add("--dir", type=Path, help="where data lives meanwhile (default: $TMPDIR or /tmp)")
-    add("--port", type=int, metavar="P", help="ports P to P+2 (default: free ports)")
+    add("--dir", type=Path, help="keep temporary data in DIR (default: $TMPDIR or /tmp)")
+    add("--port", type=int, metavar="P", help="use ports P to P+2 (default: free ports)")
     options = parser.parse_args()
     if unknown := set(options.work.split(",")) - set(WORKS):
-        parser.error(f"--work takes {', '.join(WORKS)}, not '{min(unknown)}'")
+        parser.error(f"invalid --work '{min(unknown)}': choose from {', '.join(WORKS)}")
     options.work = [work for work in WORKS if work in options.work.split(",")]
     return options
 
@@ -110,7 +111,7 @@ def measure(cluster: ClockedCluster, works: list[str]) -> dict[str, dict]:
         }
     after = cluster.control("status")
     if (after["leader"], after["term"]) != ("leader", before["term"]):
-        raise Failure("the leader changed, so these counts are no measurement")
+        raise Failure("the leader changed during the run, so the counts are invalid; try again")
     return results
 
 
@@ -142,17 +143,18 @@ def hold_budgets(results: dict[str, dict], write: bool) -> None:
         BUDGETS.write_text(json.dumps(machines, indent=2) + "\n")
         return
     if missing := counts.keys() - budgets.keys():
-        fail(f"no budget for {min(missing)} on {platform.machine()}: tools/cost --write", 69)
+        fail(f"no budget for {min(missing)} on {platform.machine()}: run tools/cost --write", 69)
     over = [
         name for name in counts if counts[name] > budgets[name] * (1 + MAX_EXCESS_PERCENT / 100)
     ]
     for name in over:
         print(
-            f"FAIL: {name}: {counts[name]:,}, and the budget is {budgets[name]:,}", file=sys.stderr
+            f"FAIL: {name}: {counts[name]:,} exceeds the budget of {budgets[name]:,}",
+            file=sys.stderr,
         )
     if over:
         print(
-            "--keep leaves the profiles; if the cost is worth it: tools/cost --write",
+            "to inspect the profiles, use --keep; to accept the new cost, run tools/cost --write",
             file=sys.stderr,
         )
     print(f"{len(counts) - len(over)} passed, {len(over)} failed", file=sys.stderr)
@@ -162,7 +164,7 @@ def hold_budgets(results: dict[str, dict], write: bool) -> None:
 def main() -> None:
     options = parse()
     if not shutil.which("valgrind"):
-        fail("valgrind is missing: tools/setup --cost", 69)
+        fail("valgrind is missing: run tools/setup --cost", 69)
     if not options.bin:
         subprocess.run(
             [ROOT / "tools/build", "clusterd", "clusterctl"], stdout=sys.stderr, check=True
@@ -170,7 +172,7 @@ def main() -> None:
     programs = (options.bin or ROOT / ".build/release").resolve()
     for name in ("clusterd", "clusterctl"):
         if not (programs / name).is_file():
-            fail(f"no {name} in {programs}", 69)
+            fail(f"{name} not found in {programs}", 69)
     if options.dir:
         options.dir.mkdir(parents=True, exist_ok=True)
     folder = Path(tempfile.mkdtemp(prefix="cost.", dir=options.dir)).resolve()

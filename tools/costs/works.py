@@ -45,7 +45,7 @@ class Driver:
 
         self.cluster.until(method, are_answered)
         if refused := sum(not self.connection.take(stream) for stream in streams):
-            raise Failure(f"{refused} of {count} calls of {method} were refused")
+            raise Failure(f"{refused} of {count} calls to {method} were rejected")
 
     def open_worker(self) -> None:
         self.worker = self.connection.open("WorkerService/Work")
@@ -67,7 +67,7 @@ class Driver:
         self.connection.send(self.worker, [*reports, self.credit()])
         for result in self.receive("the results", ROUND, 2, 1):
             if error := decode(result)[2]:
-                raise Failure(f"a completion was refused: {error[0]!r}")
+                raise Failure(f"a completion was rejected: {error[0]!r}")
 
     def receive(self, what: str, count: int, *path: int) -> list[bytes]:
         """Waits for so many values at this path of field numbers in a WorkResponse."""

@@ -1,7 +1,8 @@
-"""Fills a paused queue in ten steps. For each it prints the rate, memory, disk, and the stall: the
-slowest of 100 lives a second in another queue. Lives are also measured before and after, at rest.
-Then it kills a follower, and then all nodes, and times their return. It fails if a count is wrong,
-the leader changes, or a stall exceeds 2 s.
+"""Fills a paused queue in ten steps. For each step, it prints the fill rate, memory and disk usage,
+and the stall, which is the slowest enqueue-to-completion time among 100 executions per second in
+another queue. It also measures that time on the idle cluster before and after filling. Then it
+kills a follower, and then all nodes, and times their recovery. It fails if a count is wrong, the
+leader changes, or a stall exceeds 2 s.
 """
 
 import json
@@ -12,9 +13,9 @@ from load import GIB, NAMES, Failure, Nodes
 from report import Report, life_figures
 
 OPTIONS = {
-    "executions": (10_000_000, "how many wait in the end"),
-    "payload": (256, "bytes of each"),
-    "seconds": (10, "how long lives are measured, at 1,000 a second"),
+    "executions": (10_000_000, "the final number of waiting executions"),
+    "payload": (256, "the payload size in bytes"),
+    "seconds": (10, "the duration of the measurements before and after, at 1,000 executions/s"),
 }
 STEPS = 10
 MAX_STALL_MS = 2000
@@ -23,7 +24,7 @@ MAX_STALL_MS = 2000
 def run(nodes: Nodes, report: Report, options: Namespace) -> None:
     total = options.executions
     if total < STEPS or not 2 <= options.payload <= 8192:
-        raise Failure(f"--executions is at least {STEPS}, and --payload 2 to 8192", 64)
+        raise Failure(f"--executions must be at least {STEPS}, and --payload from 2 to 8192", 64)
     # Compaction needs room for a second copy.
     nodes.require(
         memory=3 * (GIB + total * 400), disk=4 * GIB + 6 * total * (options.payload + 100)
@@ -38,7 +39,7 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
     report.figure("restart_all_s", restart(nodes, *NAMES))
     report.figure("memory_after_restart_mib", nodes.memory())
     waiting = sum(int(q.get("pending", 0)) for q in nodes.status()["queues"] if q["name"] == "fill")
-    report.expect(waiting == total, f"{waiting} executions wait instead of {total}")
+    report.expect(waiting == total, f"{waiting} executions are waiting, expected {total}")
 
 
 def fill(nodes: Nodes, report: Report, total: int, payload: int) -> None:
@@ -53,7 +54,7 @@ def fill(nodes: Nodes, report: Report, total: int, payload: int) -> None:
             seconds.append(next(lives))
             nodes.require()
         if load.returncode:
-            raise Failure(f"bench fill failed on the way to {waiting} executions")
+            raise Failure(f"bench fill failed while filling the queue to {waiting} executions")
         stall = round(max(second["max_us"] for second in seconds) / 1000)
         report.row(
             waiting=waiting,
@@ -65,7 +66,8 @@ def fill(nodes: Nodes, report: Report, total: int, payload: int) -> None:
             errors=sum(second["errors"] for second in seconds),
         )
         report.expect(
-            stall <= MAX_STALL_MS, f"a life took {stall} ms on the way to {waiting} executions"
+            stall <= MAX_STALL_MS,
+            f"an execution took {stall} ms while filling the queue to {waiting}",
         )
     nodes.stop_loads()
 
@@ -78,7 +80,7 @@ def measure_life(nodes: Nodes, report: Report, name: str, seconds: int) -> None:
         if nodes.cpu() - before < 0.2 and not nodes.status().get("workers"):
             break
     else:
-        report.problems.append("the nodes did not come to rest in ten minutes")
+        report.problems.append("the nodes did not become idle within ten minutes")
     _, interval = nodes.intervals(
         nodes.bench("paced", rate=1000, seconds=seconds, interval=seconds)
     )
@@ -95,7 +97,7 @@ def restart(nodes: Nodes, *names: str) -> float:
 
     def pause() -> None:
         if time.monotonic() > deadline:
-            raise Failure(f"{', '.join(names)} did not return in 15 minutes")
+            raise Failure(f"{', '.join(names)} did not recover within 15 minutes")
         time.sleep(0.1)
 
     start = time.monotonic()

@@ -1,7 +1,8 @@
-"""Lives at a fixed rate and an event for every tenth, all with idempotency keys and random payloads.
-Executions, events and keys are kept for --retention seconds. The first third of the run is for
-settling. It fails if the last third's median exceeds the second's by 15 % (memory, disk, keys, what is
-retained), 30 % (CPU) or 200 % (p99), if their rate is 2 % short, or if the nodes' states differ.
+"""Runs executions from enqueue to completion at a fixed rate, and publishes one event per ten
+executions, all with idempotency keys and random payloads. Executions, events and keys are kept for
+--retention seconds. The first third of the run is a warm-up. The test fails if a median in the last
+third exceeds that in the middle third by 15% (memory, disk, keys, retained executions), 30% (CPU)
+or 200% (p99 latency). It also fails if the rate is 2% below the target, or the nodes' states differ.
 """
 
 from argparse import Namespace
@@ -11,10 +12,13 @@ from load import GIB, Failure, Nodes
 from report import Report, life_figures
 
 OPTIONS = {
-    "rate": (None, "lives a second (default: half of what 256 clients with keys reach)"),
-    "seconds": (3600, "the length of the run: at least 360, three intervals and three retentions"),
-    "interval": (60, "seconds for each row"),
-    "retention": (120, "seconds; keys stay at least 120"),
+    "rate": (
+        None,
+        "executions per second (default: half the rate that 256 clients with keys reach)",
+    ),
+    "seconds": (3600, "the duration: at least 360, and three times --interval and --retention"),
+    "interval": (60, "the seconds covered by each output row"),
+    "retention": (120, "the retention in seconds; idempotency keys are kept for at least 120"),
 }
 MAX_GROWTH = {
     **dict.fromkeys(("memory_mib", "disk_mib", "retained", "keys"), 1.15),
@@ -28,8 +32,8 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
     key_age = min(max(options.retention, 120), 86_400)
     shortest = 3 * max(options.interval, options.retention, key_age)
     if options.seconds < shortest:
-        reason = "three times --interval, --retention and the life of keys"
-        raise Failure(f"--seconds is at least {shortest}: {reason}", 64)
+        reason = "three times --interval, --retention and the lifetime of idempotency keys"
+        raise Failure(f"--seconds must be at least {shortest}, which is {reason}", 64)
     rate = options.rate
     if not rate:
         nodes.start()
@@ -72,7 +76,7 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
         nodes.require()
     counted = nodes.status()["COMPLETED"]
     report.expect(
-        counted == lives, f"{lives} lives were confirmed, but the cluster counts {counted}"
+        counted == lives, f"{lives} completions were acknowledged, but the cluster counts {counted}"
     )
     judge(report, rate)
     nodes.control("cluster", "check", "--full")
@@ -82,12 +86,12 @@ def judge(report: Report, rate: int) -> None:
     third = len(report.rows) // 3
     middle, last = report.rows[-2 * third : -third], report.rows[-third:]
     reached = mean(row["lives_per_s"] for row in middle + last)
-    report.expect(reached >= 0.98 * rate, f"{reached:.0f} lives a second instead of {rate}")
+    report.expect(reached >= 0.98 * rate, f"reached {reached:.0f} executions/s, expected {rate}")
     for name, limit in MAX_GROWTH.items():
         pairs = zip(medians(middle, name), medians(last, name))
         growth = round(max(after / max(before, 0.1) for before, after in pairs), 2)
         report.figure(f"{name}_growth", growth)
-        report.expect(growth <= limit, f"{name} grew {growth} times; level is up to {limit}")
+        report.expect(growth <= limit, f"{name} grew by a factor of {growth}; the limit is {limit}")
 
 
 def medians(rows: list[dict], name: str) -> list[float]:

@@ -145,5 +145,6 @@ class Nodes:
         ):
             if free < needed:
                 raise Failure(
-                    f"this needs {needed / GIB:.1f} GiB of free {what}, not {free / GIB:.1f}", 69
+                    f"not enough free {what}: need {needed / GIB:.1f} GiB, have {free / GIB:.1f} GiB",
+                    69,
                 )

@@ -27,14 +27,15 @@ class Parser(argparse.ArgumentParser):
 
 def positive(text: str) -> int:
     if not text.isdecimal() or int(text) == 0:
-        raise argparse.ArgumentTypeError(f"'{text}' is no whole number above 0")
+        raise argparse.ArgumentTypeError(f"'{text}' is not a positive whole number")
     return int(text)
 
 
 def parse(name: str, arguments: list[str]) -> argparse.Namespace:
     parser = Parser(f"tools/soak {name}", description=RUNS[name].__doc__)
     parser.epilog = (
-        "Exit status: 0 within the limits, 1 not, 64 usage, 69 too little memory or disk."
+        "Exit status: 0 within the limits, 1 a limit was exceeded, 64 usage error, "
+        "69 not enough memory or disk space."
     )
     add = parser.add_argument
     for option, (default, text) in RUNS[name].OPTIONS.items():
@@ -50,18 +51,21 @@ def parse(name: str, arguments: list[str]) -> argparse.Namespace:
         "--bin",
         type=Path,
         metavar="DIR",
-        help="the programs (default: .build/release, built first)",
+        help="use the programs in DIR (default: build them in .build/release)",
     )
     add(
-        "--dir", type=Path, default=tempfile.gettempdir(), help="where data lives meanwhile; a disk"
+        "--dir",
+        type=Path,
+        default=tempfile.gettempdir(),
+        help="keep temporary data in DIR, which must not be a tmpfs",
     )
     add(
         "--port",
         type=positive,
         metavar="P",
-        help="P to P+2, and 90 above (default: free ports)",
+        help="use ports P to P+2, and P+90 to P+92 for metrics (default: free ports)",
     )
-    add("--keep", action="store_true", help="leave data and logs there")
+    add("--keep", action="store_true", help="keep the data and logs afterwards")
     return parser.parse_args(arguments)
 
 
@@ -72,14 +76,15 @@ def main(name: str, arguments: list[str]) -> int:
     programs = (options.bin or ROOT / ".build/release").resolve()
     for program in PROGRAMS:
         if not (programs / program).is_file():
-            raise Failure(f"no {program} in {programs}", 69)
+            raise Failure(f"{program} not found in {programs}", 69)
     options.dir.mkdir(parents=True, exist_ok=True)
     if subprocess.check_output(["stat", "-f", "-c", "%T", options.dir]).strip() in (
         b"tmpfs",
         b"ramfs",
     ):
         raise Failure(
-            f"{options.dir} is in memory, where a sync costs nothing: --dir on a disk", 64
+            f"{options.dir} is in memory, where syncs cost nothing: set --dir to a directory on a disk",
+            64,
         )
     # The caller's certificates, token and ports are for another cluster.
     for variable in list(os.environ):

@@ -1,6 +1,7 @@
-"""Memory, idle CPU, and the CPU and latency of a life: first with one worker, then with many. All
-serve one queue, each over its own connection to the leader, and renew their sessions as real ones
-do. It fails if a life, idle CPU included, costs over three times as much, or the rate is 10 % short.
+"""Measures memory, idle CPU, and the CPU time and latency of an execution from enqueue to completion,
+first with one worker and then with many. All workers serve one queue, have their own connections
+to the leader, and renew their sessions like real workers. The test fails if an execution costs over
+three times as much CPU with many workers (including idle CPU), or the rate is 10% below the target.
 """
 
 from argparse import Namespace
@@ -9,9 +10,9 @@ from load import Nodes
 from report import Report, life_figures
 
 OPTIONS = {
-    "workers": (5000, "how many"),
-    "rate": (1000, "lives a second"),
-    "seconds": (10, "the length of each measurement"),
+    "workers": (5000, "the number of workers"),
+    "rate": (1000, "executions per second"),
+    "seconds": (10, "the duration of each measurement"),
 }
 MAX_RATIO = 3
 
@@ -42,8 +43,10 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
     one, many = (row["cpu_us_per_life"] for row in report.rows)
     ratio = round(many / max(one, 1), 2)
     report.figure("cpu_ratio", ratio)
-    report.expect(ratio <= MAX_RATIO, f"a life costs {ratio} times as much as with one worker")
+    report.expect(
+        ratio <= MAX_RATIO, f"an execution costs {ratio} times as much CPU as with one worker"
+    )
     reached = report.rows[-1]["lives_per_s"]
     report.expect(
-        reached >= 0.9 * options.rate, f"{reached} lives a second instead of {options.rate}"
+        reached >= 0.9 * options.rate, f"reached {reached} executions/s, expected {options.rate}"
     )

@@ -52,7 +52,7 @@ lower_priority() { renice --priority 10 --pid $BASHPID >/dev/null || true; }
 # What the compiler reads is installed before the build, and everything else during it.
 step_libraries() { if has_slow_steps; then tools/setup --package; else tools/setup; fi; }
 
-describe setup always - "the Debian and Python packages that the selected steps need"
+describe setup always - "install the Debian and Python packages that the selected steps need"
 step_setup() {
   local flags=(--unit-tests)
   ! has_slow_steps || flags=(--tests)
@@ -63,7 +63,7 @@ step_setup() {
   tools/setup "${flags[@]}"
   if is_selected package && is_root; then
     Tests/PackageTests/bare-root "${CARILLON_TEST_ROOT:-.build/bare-root}" systemd ||
-      echo "the step 'package' will try that again"
+      echo "the step 'package' will try again to create the test root file system"
   fi
 }
 
@@ -84,10 +84,10 @@ step_target() { if [ -n "$filter" ]; then step_filter; else swift_tests all; fi;
 
 # The first level
 
-describe check first unit "format, generated code, scripts, types of Python"
+describe check first unit "formatting, generated code, shell scripts and Python types"
 step_check() { tools/check --no-build; }
 
-describe unit first unit "unit tests that only compute, and the tests of tools/test itself" \
+describe unit first unit "unit tests without I/O, and the tests of tools/test itself" \
   "every seed and case of the long tests"
 step_unit() {
   lower_priority
@@ -108,7 +108,7 @@ step_smoke() {
 }
 
 # All short runs draw from the 2,000 seeds of --full, in ten blocks of 200.
-describe seeds first simulator "simulated clusters: 20 seeds that the commit selects"
+describe seeds first simulator "simulated clusters: 20 seeds chosen by the commit hash"
 step_seeds() {
   # These come from the block after the one that the step `simulator` runs.
   local first=$((($(sample_below 100) * 20 + 200) % 2000))
@@ -121,8 +121,8 @@ step_seeds() {
 # The slow steps
 
 # CI cannot tell which commits are new, so it runs these seeds whether or not the core logic has changed.
-describe simulator slow simulator "200 more seeds that the commit selects, and equal traces under two hash seeds" \
-  "2,000 seeds in an optimized build, and equal traces in both builds for 24"
+describe simulator slow simulator "200 more seeds chosen by the commit hash, and equal traces under two hash seeds" \
+  "2,000 seeds in an optimized build, and equal traces in both builds for 24 seeds"
 step_simulator() {
   local block=$(($(sample_below 100) / 10))
   local first=$((block * 200))
@@ -142,14 +142,14 @@ step_fuzz() {
   tests tools/fuzz --bin $bin --seed 1 --inputs $inputs
 }
 
-describe load slow processes "real nodes under steady load: kill -9, SIGTERM" "changes of members, full disks"
+describe load slow processes "real nodes under steady load: kill -9, SIGTERM" "membership changes, full disks"
 step_load() { swift_tests load; }
 
 describe processes slow processes "real nodes with damaged bytes, renewed certificates, workers and operations" \
   "a flipped byte in every class of file"
 step_processes() { swift_tests processes; }
 
-describe commands slow processes "real nodes without load: starts, refusals, and the commands of the manual"
+describe commands slow processes "real nodes without load: startup, error handling, and the commands in the manual"
 step_commands() { swift_tests commands; }
 
 describe failpoints slow processes "a fault in each of the 15 scenarios that reach failpoints" \
@@ -206,7 +206,7 @@ describe package slow package "as root: the package's contents, the tar, and one
   "upgrades, three machines, Debian 13, the container, tools/build"
 step_package() {
   local cases=(test_contents test_tar test_service.OneMachine)
-  is_root || { echo "the package is not tested: that needs root"; return; }
+  is_root || { echo "skipping the package tests, which require root"; return; }
   [ "$full" = no ] || cases=()
   tests Tests/PackageTests/run --bin $bin "${cases[@]}"
 }
@@ -214,7 +214,7 @@ step_package() {
 describe hosts slow hosts "as root: jobs and their limits on Debian's kernel with cgroup v2, under QEMU" \
   "the same with systemd and the package"
 step_hosts() {
-  is_root || { echo "the emulated host is not tested: that needs root"; return; }
+  is_root || { echo "skipping the emulated host tests, which require root"; return; }
   tests Tests/HostTests/run --bin $bin
   [ "$full" = no ] || tests Tests/HostTests/run --bin $bin --systemd
 }
@@ -236,11 +236,11 @@ step_kit() {
   tests own_network "$kit/rolling" $bin
 }
 
-describe upgrade slow releases "tools/rolling from the newest release: node by node under every write" \
+describe upgrade slow releases "tools/rolling from the newest release: a rolling upgrade while clients call every write method" \
   "from every release"
 step_upgrade() {
   local kit from=("${kits[@]}")
-  [ ${#kits[@]} -gt 0 ] || { echo "earlier releases are not tested: no kit in ../shared/released"; return; }
+  [ ${#kits[@]} -gt 0 ] || { echo "skipping the upgrade tests: no release kit found in ../shared/released"; return; }
   [ "$full" = yes ] || from=("${kits[-1]}")
   for kit in "${from[@]}"; do
     echo "from ${kit##*/}"
@@ -248,7 +248,7 @@ step_upgrade() {
   done
 }
 
-describe failover slow failover "what clients see if the leader is killed, or all nodes" \
+describe failover slow failover "what clients see when the leader or all nodes are killed" \
   "altered bytes, SIGTERM of all nodes, a failed sync, consumers; as root: power, clocks, a partition"
 step_failover() {
   local scenarios=(leader-kill-mixed all-down)
@@ -265,8 +265,8 @@ step_languages() { python_tests library test_languages; }
 describe swift-library full library "a package outside the checkout that depends on the library by a git URL"
 step_swift_library() { tests Tests/PackageTests/swift-library $bin; }
 
-describe cost full performance "the budgets of instructions and allocations, on a release build"
+describe cost full performance "instruction and allocation budgets, on a release build"
 step_cost() { tests tools/cost --check; }
 
-describe neighbours full performance "one client beside the large requests of others, on a release build"
+describe neighbours full performance "one client's latency while others send large requests, on a release build"
 step_neighbours() { tests tools/soak neighbours --short; }
