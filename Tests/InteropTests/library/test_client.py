@@ -16,7 +16,7 @@ class Calls(Case):
         self.assertCountEqual(
             [one.id for one in self.client.executions(job="idle", page_size=2)], [once, *more]
         )
-        with self.assertRaisesRegex(TimeoutError, "has not ended"):
+        with self.assertRaisesRegex(TimeoutError, "did not finish"):
             self.client.wait(more[0], 0.3)
         self.client.cancel(once)
         with self.assertRaisesRegex(carillon.ExecutionFailed, "CANCELLED"):
@@ -32,13 +32,13 @@ class Calls(Case):
             "no JSON": lambda: self.client.enqueue("idle", {1}),
             "NOT_FOUND": lambda: self.client.enqueue("never-created"),
             "HOST:PORT": lambda: carillon.Client("http://127.0.0.1:1"),
-            "only with TLS": lambda: carillon.Client("node.invalid:7600", token="cl_x"),
+            "requires TLS": lambda: carillon.Client("node.invalid:7600", token="cl_x"),
             "'tokn'": lambda: carillon.Client(self.cluster.addresses, tokn="x"),
             "UNAVAILABLE": lambda: carillon.Client(f"127.0.0.1:{free_port()}", timeout=0.5).enqueue(
                 "idle"
             ),
             "no handler": worker.run,
-            "needs its name": lambda: worker.handler(print),
+            "missing handler name": lambda: worker.handler(print),
             "one argument": lambda: worker.handler("a")(lambda: 1),
         }.items():
             self.assertRaisesRegex(Exception, words, mistake)

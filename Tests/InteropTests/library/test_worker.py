@@ -68,13 +68,13 @@ class Handlers(Case):
         self.addCleanup(release.set)
         mistakes = {
             "KeyError: 'n'": lambda c: {}["n"],
-            "exited with 3": lambda c: sys.exit(3),
+            "exited with code 3": lambda c: sys.exit(3),
             "KeyboardInterrupt": lambda c: throw(KeyboardInterrupt()),
             "Unprintable": lambda c: throw(Unprintable()),
             "a\ufffd?b": lambda c: throw(OSError("a\0\udc80b" * 30_000)),
-            "no JSON: Object of type set": lambda c: {1},
-            "no JSON: Out of range": lambda c: float("nan"),
-            "at most 1 MiB": lambda c: "x" * (5 << 20),
+            "as JSON: Object of type set": lambda c: {1},
+            "as JSON: Out of range": lambda c: float("nan"),
+            "limit of 1 MiB": lambda c: "x" * (5 << 20),
             "at most 1000 events": lambda c: [c.emit("a.b") for _ in range(1001)],
             "events[0].key": lambda c: c.emit("a.b", key="k" * 999),
             "no secret": lambda c: c.secret("other"),
@@ -89,7 +89,7 @@ class Handlers(Case):
         )
         with self.assertLogs("carillon") as logs:
             blocked = self.ended(self.begin("block", timeouts={"attempt": {"seconds": 1}}))
-            eventually("a warning", lambda: "runs on" in str(logs.output))
+            eventually("a warning", lambda: "still running" in str(logs.output))
         self.assertEqual(blocked.state, api.Execution.TIMEOUT)
         for words in mistakes:
             self.assertIn(words, self.ended(self.begin("wrong", words)).error)
@@ -137,7 +137,7 @@ class Handlers(Case):
         )
         self.assertEqual(cut.state, api.Execution.COMPLETED)
         self.assertEqual(cut.log_dropped_bytes, 5 * (1000 - cut.logs.count("line")))
-        gap = f"{cut.log_dropped_bytes} bytes of output were left out"
+        gap = f"{cut.log_dropped_bytes} bytes of output were omitted"
         self.assertRegex(cut.logs, rf"^first\n(line\n)+{gap}.*\n(line\n)+last$")
         self.assertLessEqual(max(cut.log_bytes, failed.log_bytes), 1024)
         self.assertEqual(failed.attempts[0].reason, "OUTPUT_LIMIT")
@@ -150,7 +150,7 @@ class Handlers(Case):
 
         self.work({"dots": dots})
         logs = self.ended(self.begin("dots", logs={"limit_bytes": 1024})).logs
-        self.assertRegex(logs, r"(?s)^a{500}.*were left out[^Z]*done$")
+        self.assertRegex(logs, r"(?s)^a{500}.*were omitted[^Z]*done$")
 
     def test_requests_for_retries(self):
         def ask(context):

@@ -1,4 +1,4 @@
-"""Client and worker for Carillon. The guide is docs/guides/libraries.md in its repository."""
+"""Python client and worker for Carillon. See docs/guides/libraries.md in the Carillon repository."""
 
 import pkgutil
 
@@ -10,7 +10,7 @@ from ._values import Child, Delivery, Event
 from ._version import __version__
 from ._worker import Worker
 
-# Stubs that a program has generated for itself are `carillon.v1`, in another folder of `sys.path`.
+# Lets a program import its own generated stubs as `carillon.v1`, from another `sys.path` entry.
 __path__ = pkgutil.extend_path(__path__, __name__)
 
 __all__ = [

@@ -1,4 +1,4 @@
-"""Calls with their retries. They are generators of steps, so that one text serves threads and asyncio."""
+"""Calls with retries. Each call is a generator of steps, so threads and asyncio can share the code."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ from ._nodes import Credentials, Nodes
 if TYPE_CHECKING:
     from typing_extensions import Unpack
 
-#: After this many seconds a silent node is left for the next. It doubles, for calls that are slow.
+#: Seconds to wait for a response before trying the next node. Doubles on each retry, for slow calls.
 FIRST_PATIENCE = 2.0
-#: An election takes less, and is not worth a warning.
+#: Outages shorter than this many seconds, such as an election, are not logged.
 QUIET_OUTAGE = 2.0
 
 
@@ -34,7 +34,7 @@ class Send(NamedTuple):
 
 
 T = TypeVar("T")
-#: Yields seconds to sleep, or a request, for which it gets the ended call.
+#: Yields either a number of seconds to sleep, or a request. For a request, it receives the finished call.
 Steps = Generator[Union[Send, float], Any, T]
 
 
@@ -46,13 +46,18 @@ class Caller:
         timeout: float = 30,
         **credentials: Unpack[Credentials],
     ) -> None:
-        """`timeout` is for how many seconds a call is tried."""
+        """Creates a client. It connects on the first call.
+
+        `endpoints` lists the nodes as HOST:PORT, and defaults to `CARILLON_ENDPOINTS`.
+        `timeout` is the number of seconds for which each call is retried.
+        """
         if not 0 < timeout < math.inf:
-            raise ValueError(f"timeout is a positive number of seconds, not {timeout!r}")
+            raise ValueError(f"timeout must be a positive number of seconds, not {timeout!r}")
         self._nodes = Nodes(endpoints, credentials)
         self._timeout = timeout
 
     def close(self) -> None:
+        """Closes all connections. The client cannot be used afterwards."""
         self._nodes.close()
 
 
@@ -64,13 +69,13 @@ def retried(
     key: str | None = None,
     patience: float = FIRST_PATIENCE,
 ) -> Steps[Response]:
-    # The same key needs the same bytes, also from another process.
+    # Requests with the same idempotency key must have identical bytes, even across processes.
     body = request.SerializeToString(deterministic=True)
     keys: tuple[tuple[str, str], ...] = ()
     if key is not None:
         if not (0 < len(key) <= 128 and key.isascii() and key.isprintable()):
             raise ValueError(
-                f"an idempotency key has 1 to 128 printable ASCII characters, not {key!r}"
+                f"invalid idempotency key {key!r}: use 1 to 128 printable ASCII characters"
             )
         keys = (("idempotency-key", key),)
     elif method.needs_key:
@@ -97,7 +102,7 @@ def retried(
             patience = max(patience, min(patience * 2, 60))
         wait = max(error.retry_after or 0, pause * random.uniform(0.5, 1))
         spent = time.monotonic() - start
-        # A try without time to be answered would only hide this error.
+        # A retry that has no time to complete would only replace this error with a timeout.
         if spent + wait + 0.05 >= timeout:
             raise error
         if spent >= QUIET_OUTAGE and not has_warned:
@@ -136,7 +141,7 @@ async def run_async(steps: Steps[T]) -> T:
 
 
 async def _send(step: Send) -> Any:
-    """Without `grpc.aio`, whose channels belong to one event loop."""
+    """Sends a request without `grpc.aio`, whose channels are tied to one event loop."""
     loop, ended = asyncio.get_running_loop(), asyncio.Event()
 
     def wake(_: object) -> None:

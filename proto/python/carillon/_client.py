@@ -32,7 +32,7 @@ def _awaiting(operation: Callable[P, Steps[T]]) -> Callable[P, Coroutine[Any, An
 
 
 class Client(Caller):
-    """Calls a cluster. Each write takes effect once, also if the leader changes. Threads may share it."""
+    """A thread-safe client. Each write takes effect only once, even if the leader changes."""
 
     call = _blocking(operations.call)
     ensure_job = _blocking(operations.ensure_job)
@@ -48,7 +48,10 @@ class Client(Caller):
     reject = _blocking(operations.reject)
 
     def executions(self, filter: str = "", **fields: Any) -> Iterator[api.Execution]:
-        """Reads page after page. `fields` are those of `api.ListExecutionsRequest`, such as `job`."""
+        """Iterates over all matching executions, fetching one page at a time.
+
+        `fields` sets fields of `api.ListExecutionsRequest`, such as `job`.
+        """
         request = api.ListExecutionsRequest(filter=filter, **fields)
         while True:
             page = self.call(api.ExecutionService.ListExecutions, request)
@@ -58,7 +61,10 @@ class Client(Caller):
             request.page_token = page.next_page_token
 
     def consume(self, consumer: str, *, prefetch: int = 1) -> Iterator[Delivery]:
-        """Never ends, and outlasts outages. The time to acknowledge also runs for what is prefetched."""
+        """Yields the consumer's deliveries forever, and waits out any outage of the cluster.
+
+        The acknowledgement timeout also runs for prefetched deliveries.
+        """
         while True:
             yield from run(operations.fetch(self, consumer, prefetch))
 
@@ -70,7 +76,7 @@ class Client(Caller):
 
 
 class AsyncClient(Caller):
-    """`Client` for asyncio. Event loops may share it."""
+    """The asyncio version of `Client`. Several event loops can share one instance."""
 
     call = _awaiting(operations.call)
     ensure_job = _awaiting(operations.ensure_job)

@@ -14,12 +14,15 @@ from ._work.attempt import Attempt
 _MAX_EVENTS = 1000
 _MAX_EVENT_BYTES = 4 << 20
 _MAX_DELAY = 31 * 24 * 3600
-# A requeue of a listener's execution has the event in its payload, and nowhere else.
+# When a listener's execution is requeued, the event is available only in the payload.
 _EVENT_ORIGINS = (api.Execution.EVENT, api.Execution.REQUEUE)
 
 
 class Context:
-    """What a handler is told, and how it reports. A module's functions get the same."""
+    """Gives a handler its inputs, and lets it log, report progress and emit events.
+
+    Functions in a module receive a context with the same interface.
+    """
 
     def __init__(
         self, attempt: Attempt, secrets: dict[str, bytes], children: list[api.ChildResult]
@@ -29,39 +32,42 @@ class Context:
         self._events: list[api.EventDraft] = []
         self._event_bytes = 0
         self._retry: dict[str, Any] = {}
-        #: `{}` if there is none; bytes if it is not JSON. For a listener: its event's payload.
+        #: The payload: `{}` if there is none, or bytes if it is not JSON. A listener gets the
+        #: payload of its event.
         self.payload: Any = decode(lease.payload, lease.content_type, {})
-        #: Only a listener has one.
+        #: The event that started a listener, or None for other jobs.
         self.event = _event(self.payload) if lease.origin in _EVENT_ORIGINS else None
         if self.event:
             self.payload = self.event.payload
-        #: The job's config; `{}` if there is none.
+        #: The job's config, or `{}` if there is none.
         self.config: Any = decode(lease.config, "", {})
         self.execution = lease.execution
         self.job = lease.job
-        #: The execution of which this one is a step, a host or a child; else None.
+        #: The ID of the parent execution if this is a step, a per-host run or a child; otherwise None.
         self.parent = lease.parent or None
         self.step = lease.step or None
-        #: The steps that it needs, and then its children.
+        #: The outcomes of the steps that this execution depends on, followed by those of its children.
         self.children = list(map(_child, children))
-        #: The result of each step that it needs; of a step with a target, the result of each host.
+        #: Maps each step that this execution depends on to its result. For a step that ran on
+        #: several hosts, the value maps each host to its result.
         self.results = _results(self.children) if children else {}
-        #: From 1.
+        #: The attempt number, starting at 1.
         self.attempt = lease.attempt
         self.max_attempts = lease.max_attempts
         #: The fencing token.
         self.token = lease.token
-        #: Set at a cancellation, a timeout, the end of a drain, or the loss of the lease.
+        #: A `threading.Event` that is set when the handler should stop: on cancellation, on a
+        #: timeout, when the drain time runs out, or when the lease is lost.
         self.signal = attempt.signal
 
     @property
     def due(self) -> datetime:
-        """When the schedule was due; without one, when the execution was requested."""
+        """The scheduled time, or the time of the request if the execution was not scheduled."""
         return time_of(self._attempt.lease.due.due_time)
 
     @property
     def deadline(self) -> datetime:
-        """When the attempt times out."""
+        """The time at which the attempt times out."""
         return time_of(self._attempt.lease.deadline_time)
 
     def log(self, *values: object) -> None:
@@ -69,18 +75,19 @@ class Context:
         self._attempt.write(" ".join(map(str, values)) + "\n", api.LogLine.STDOUT)
 
     def secret(self, name: str) -> str:
-        """The value of a secret that the job names. Raises `LookupError` for any other."""
+        """Returns a secret's value. Raises `LookupError` unless the job lists the secret."""
         return self.secret_bytes(name).decode()
 
     def secret_bytes(self, name: str) -> bytes:
+        """Like `secret`, but returns the value as bytes."""
         if name not in self._secrets:
-            raise LookupError(f'the job has no secret {name!r}: name it under its "secrets"')
+            raise LookupError(f'the job has no secret {name!r}: add it to the "secrets" of the job')
         return self._secrets[name]
 
     def progress(self, percent: float, message: str = "") -> None:
-        """`percent` is from 0 to 100."""
+        """Reports the attempt's progress. `percent` must be from 0 to 100."""
         if not 0 <= percent <= 100:
-            raise ValueError(f"progress is a number from 0 to 100, not {percent!r}")
+            raise ValueError(f"progress must be a number from 0 to 100, not {percent!r}")
         self._attempt.activity += 1
         if self._attempt.end is None:
             self._attempt.progress = (
@@ -91,13 +98,13 @@ class Context:
     def emit(
         self, name: str, payload: Any = None, *, key: str = "", not_before: datetime | None = None
     ) -> None:
-        """Publishes an event when the attempt completes. A failed attempt publishes none."""
+        """Publishes an event when the attempt completes. A failed attempt publishes no events."""
         masker = self._attempt.masker
         if not isinstance(name, str) or not re.fullmatch(
             r"[\w-]+(\.[\w-]+)*", masker.secrets(name), re.ASCII
         ):
             raise ValueError(
-                f"{name!r} is no event name: dotted parts of letters, digits, '_' and '-'"
+                f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots"
             )
         event = api.EventDraft(
             name=name,
@@ -107,34 +114,39 @@ class Context:
         )
         size = self._event_bytes + event.ByteSize()
         if len(self._events) >= _MAX_EVENTS or size > _MAX_EVENT_BYTES:
-            raise ValueError(f"an attempt emits at most {_MAX_EVENTS} events, with 4 MiB in all")
+            raise ValueError(f"an attempt can emit at most {_MAX_EVENTS} events, or 4 MiB in total")
         self._attempt.activity += 1
         self._event_bytes = size
         self._events.append(event)
 
     def retry_after(self, seconds: float) -> None:
-        """If this attempt fails, the next one starts after so many seconds at the earliest."""
+        """If this attempt fails, waits at least `seconds` before the next attempt."""
         self._retry = {"retry_after": _span(seconds, 0)}
 
     def no_retry(self) -> None:
-        """If this attempt fails, there is no further one."""
+        """If this attempt fails, does not retry the execution."""
         self._retry = {"final": True}
 
     def snooze(self, seconds: float) -> None:
-        """Runs the execution again after so many seconds. This attempt uses up no try."""
+        """Runs the execution again after `seconds`. This attempt does not count as a retry."""
         self._retry = {"snooze": _span(seconds, 1)}
 
     def hold(self, seconds: float, scope: str = "key", name: str = "") -> None:
-        """Like `snooze`, and nothing else of its "key", "job", "queue" or "pool" starts meanwhile."""
+        """Like `snooze`, but also delays other executions for the same time.
+
+        `scope` selects those with the same "key", "job", "queue" or "pool".
+        """
         if scope not in ("key", "job", "queue", "pool"):
-            raise ValueError(f"the scope of hold is one of key, job, queue, pool, not {scope!r}")
+            raise ValueError(f"invalid hold scope {scope!r}: use key, job, queue or pool")
         name = self._attempt.masker.secrets(str(name))
         self._retry = {"hold": api.Hold(scope=scope.upper(), name=name, span=_span(seconds, 1))}
 
 
 def _span(seconds: float, min_seconds: float) -> Duration | None:
     if not isinstance(seconds, (int, float)) or not 0 <= seconds <= _MAX_DELAY:
-        raise ValueError(f"a delay is a number of seconds from 0 to {_MAX_DELAY}, not {seconds!r}")
+        raise ValueError(
+            f"invalid delay {seconds!r}: use a number of seconds from 0 to {_MAX_DELAY}"
+        )
     return duration(max(seconds, min_seconds))
 
 

@@ -11,7 +11,7 @@ _CODES = {code.value[0]: code for code in StatusCode}
 
 
 class Error(Exception):
-    """The cluster has refused a call, or has not answered in time."""
+    """Raised when the cluster rejects a call or does not respond in time."""
 
     def __init__(
         self,
@@ -24,11 +24,11 @@ class Error(Exception):
         super().__init__(code, message)
         self.code = code
         self.message = message
-        #: Stable, such as `QUEUE_FULL`. Empty if no node has answered.
+        #: A stable error code, such as `QUEUE_FULL`. Empty if no node responded.
         self.reason = reason
-        #: The path of the request's wrong field.
+        #: The path of the invalid field in the request, if any.
         self.field = field
-        #: Seconds, if the cluster says that a retry helps.
+        #: The number of seconds to wait before retrying, if the cluster expects a retry to help.
         self.retry_after = retry_after
 
     def __str__(self) -> str:
@@ -36,7 +36,7 @@ class Error(Exception):
 
     @property
     def is_outage(self) -> bool:
-        """Whether another node, or a later call, may answer."""
+        """Whether the call may succeed on another node or at a later time."""
         if self.code in (StatusCode.UNAVAILABLE, StatusCode.DEADLINE_EXCEEDED):
             return True
         # grpcio reports a broken connection with any of these.
@@ -48,7 +48,7 @@ class Error(Exception):
 
 
 class ExecutionFailed(Exception):
-    """An execution has ended in another state than COMPLETED."""
+    """Raised when an execution ends in any state other than COMPLETED."""
 
     def __init__(self, execution: api.Execution) -> None:
         super().__init__(execution)
@@ -56,7 +56,7 @@ class ExecutionFailed(Exception):
 
     def __str__(self) -> str:
         ended = self.execution
-        text = f"{ended.id} of {ended.job} is {api.Execution.State.Name(ended.state)}"
+        text = f"execution {ended.id} of job {ended.job} ended as {api.Execution.State.Name(ended.state)}"
         why = ended.error or ended.end_reason
         return f"{text}: {why}" if why else text
 

@@ -14,5 +14,5 @@ class Method(Generic[Request, Response]):
     path: str
     request: type[Request]
     response: type[Response]
-    #: Whether it is safe to repeat only with an idempotency key.
+    #: Whether the method is safe to retry only with an idempotency key.
     needs_key: bool

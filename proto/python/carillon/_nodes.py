@@ -25,7 +25,7 @@ _OPTIONS = [
 
 
 class Credentials(TypedDict, total=False):
-    """All but `token` are files. What is left out comes from `clusterctl`'s variables."""
+    """All options except `token` are file paths. They default to `clusterctl`'s environment variables."""
 
     authority: str | Path | None
     certificate: str | Path | None
@@ -39,7 +39,7 @@ class Nodes:
         for name in given.keys() - Credentials.__annotations__.keys():
             raise TypeError(f"unexpected keyword argument {name!r}")
         self.addresses = _addresses(endpoints or os.environ.get("CARILLON_ENDPOINTS", ""))
-        #: Where the next call goes.
+        #: The address to use for the next call.
         self.preferred = self.addresses[0]
         self._files = (
             given.get("authority") or os.environ.get("CARILLON_TLS_AUTHORITY"),
@@ -47,7 +47,7 @@ class Nodes:
             given.get("certificate") or os.environ.get("CARILLON_TLS_CERTIFICATE"),
         )
         if bool(self._files[1]) != bool(self._files[2]):
-            raise ValueError("a certificate and its key go together: give both or neither")
+            raise ValueError("certificate and key must be given together")
         self._tls = self._read_tls()
         self._token_file = given.get("token_file")
         self._token = _checked(
@@ -60,14 +60,16 @@ class Nodes:
             and not self._tls
             and not all(map(_is_loopback, self.addresses))
         ):
-            raise ValueError("a token is sent beyond loopback only with TLS: give authority=")
+            raise ValueError(
+                "sending a token to a remote node requires TLS: pass the CA certificate as authority="
+            )
         self._channels: dict[str, grpc.Channel] = {}
         self._lock = threading.Lock()
         self._is_closed = False
         self._warned: dict[str, float] = {}
 
     def warn(self, text: str) -> None:
-        """Once a minute, however many calls have the same to say."""
+        """Logs a warning, but repeats the same text at most once a minute."""
         now = time.monotonic()
         with self._lock:
             self._warned = {said: when for said, when in self._warned.items() if now < when + 60}
@@ -81,7 +83,7 @@ class Nodes:
             try:
                 self._token = _checked(Path(self._token_file).read_text()) or self._token
             except (OSError, ValueError):
-                pass  # It is being replaced, and the last one may still be valid.
+                pass  # The file may be being replaced, so keep using the previous token.
         return (("authorization", f"Bearer {self._token}"),) if self._token else ()
 
     def channel(self, address: str) -> grpc.Channel:
@@ -92,7 +94,7 @@ class Nodes:
                 try:
                     self._tls = self._read_tls()
                 except OSError:
-                    pass  # As for the token.
+                    pass  # The files may be being replaced, so keep the previous credentials.
                 self._channels[address] = (
                     grpc.secure_channel(address, self._tls, _OPTIONS)
                     if self._tls
@@ -101,7 +103,7 @@ class Nodes:
             return self._channels[address]
 
     def follow(self, leader: str) -> None:
-        """Any node forwards, so an address that the program has not named is never needed."""
+        """Prefers the leader if it is one of the given endpoints. Any other node forwards calls."""
         if leader in self.addresses:
             self.preferred = leader
 
@@ -111,8 +113,8 @@ class Nodes:
                 self.preferred = self.addresses[
                     (self.addresses.index(address) + 1) % len(self.addresses)
                 ]
-            # A new channel has no dead connection, no backoff of grpcio's, and renewed certificates. The old
-            # one closes after its last call.
+            # A new channel drops the dead connection, resets grpcio's backoff, and picks up renewed
+            # certificates. The old channel closes after its last call.
             if not error.reason:
                 self._channels.pop(address, None)
 
@@ -132,20 +134,22 @@ class Nodes:
 
 def _addresses(endpoints: str | Sequence[str]) -> list[str]:
     if not endpoints:
-        raise ValueError("name the nodes, as in '127.0.0.1:7601', or set CARILLON_ENDPOINTS")
+        raise ValueError(
+            "no endpoints given: pass addresses such as '127.0.0.1:7601', or set CARILLON_ENDPOINTS"
+        )
     parts = endpoints.split(",") if isinstance(endpoints, str) else endpoints
     addresses = list(dict.fromkeys(part.strip() for part in parts))
     for address in addresses:
         found = re.fullmatch(r"(?:[\w.-]+|\[[\w:.%]+\]):(\d{1,5})", address)
         if not found or not 0 < int(found[1]) < 65536:
-            raise ValueError(f"{address!r} is no address: write HOST:PORT")
+            raise ValueError(f"invalid address {address!r}: use HOST:PORT")
     return addresses
 
 
 def _checked(token: str) -> str:
     if not re.fullmatch(r"[!-~]*", token.strip()):
         raise ValueError(
-            "a token is one word of ASCII, as 'clusterctl access grant -o name' prints it"
+            "invalid token: use the single ASCII word that 'clusterctl access grant -o name' prints"
         )
     return token.strip()
 

@@ -1,4 +1,4 @@
-"""The methods of both clients."""
+"""The methods that `Client` and `AsyncClient` share."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from ._values import Delivery, Event, decode, duration, encode, sendable, time_o
 _POLL_SECONDS = 10
 _State = api.Execution.State
 _ENDED = (_State.COMPLETED, _State.FAILED, _State.TIMEOUT, _State.CANCELLED, _State.EXPIRED)
-# Tokens make these safe to repeat, so they need no room in the cluster's table of keys.
+# These are safe to retry without an idempotency key, so they use no space in the cluster's key table.
 _FETCH = replace(api.ConsumerService.Fetch, needs_key=False)
 _ACKNOWLEDGE = replace(api.ConsumerService.Acknowledge, needs_key=False)
 _REJECT = replace(api.ConsumerService.Reject, needs_key=False)
@@ -35,9 +35,14 @@ def call(
     *,
     idempotency_key: str | None = None,
 ) -> Steps[Response]:
-    """Any unary method, as in `call(api.JobService.GetJob, api.GetJobRequest(job="backup"))`."""
+    """Calls any unary API method.
+
+    For example: `call(api.JobService.GetJob, api.GetJobRequest(job="backup"))`.
+    """
     if not isinstance(request, method.request):
-        raise TypeError(f"{method.path} takes a carillon.api.{method.request.__name__}")
+        raise TypeError(
+            f"{method.path} expects a request of type carillon.api.{method.request.__name__}"
+        )
     response = yield from retried(self._nodes, method, request, self._timeout, idempotency_key)
     if method.needs_key:
         for warning in getattr(response, "warnings", ()):
@@ -46,7 +51,10 @@ def call(
 
 
 def ensure_job(self: Caller, name: str, **fields: Any) -> Steps[api.Job]:
-    """Creates a job with these fields of `api.Job`, unless one has the name. Its handler defaults to that."""
+    """Creates the job if it does not exist, and returns it. An existing job is not changed.
+
+    `fields` sets fields of `api.Job`. The handler defaults to the job's name.
+    """
     if not fields.keys() & {"command", "steps"}:
         fields.setdefault("handler", name)
     if "config" in fields:
@@ -70,7 +78,10 @@ def enqueue(
     idempotency_key: str | None = None,
     **fields: Any,
 ) -> Steps[str]:
-    """Returns the execution's id. `fields` are those of `api.EnqueueRequest`, such as `dedup_key`."""
+    """Enqueues an execution of the job, and returns its ID.
+
+    `fields` sets fields of `api.EnqueueRequest`, such as `dedup_key`.
+    """
     request = _request(job, payload, delay, not_before, **fields)
     response = yield from call(
         self, api.ExecutionService.Enqueue, request, idempotency_key=idempotency_key
@@ -86,7 +97,7 @@ def enqueue_many(
     idempotency_key: str | None = None,
     **fields: Any,
 ) -> Steps[list[str]]:
-    """Like `enqueue` for each payload, in one call. All are accepted, or none."""
+    """Enqueues one execution per payload, and returns their IDs. Either all are accepted or none."""
     batch = api.EnqueueBatchRequest(requests=[_request(job, one, **fields) for one in payloads])
     if not batch.requests:
         return []
@@ -97,13 +108,16 @@ def enqueue_many(
 
 
 def execution(self: Caller, execution: str, *, logs: bool = False) -> Steps[api.Execution]:
-    """The execution as it is at present."""
+    """Returns the current state of the execution."""
     request = api.GetExecutionRequest(execution=execution, include_logs=logs)
     return call(self, api.ExecutionService.GetExecution, request)
 
 
 def wait(self: Caller, execution: str, timeout: float | None = None) -> Steps[api.Execution]:
-    """The execution when it has ended, however. Outlasts outages, and raises `TimeoutError` after `timeout`."""
+    """Waits until the execution has ended, successfully or not, and returns it.
+
+    Keeps waiting through outages of the cluster. Raises `TimeoutError` after `timeout` seconds.
+    """
     end = time.monotonic() + (math.inf if timeout is None else timeout)
     request = api.AwaitExecutionRequest(execution=execution)
     while True:
@@ -112,18 +126,21 @@ def wait(self: Caller, execution: str, timeout: float | None = None) -> Steps[ap
             found = yield from retried(self._nodes, _AWAIT, request, left, patience=_POLL_SECONDS)
             if found.state in _ENDED:
                 return found
-            why = found.waiting.detail or f"it is {_State.Name(found.state)}"
+            why = found.waiting.detail or f"its state is {_State.Name(found.state)}"
         except Error as error:
             if not error.is_outage:
                 raise
             why = str(error)
             yield 0.05
         if time.monotonic() >= end:
-            raise TimeoutError(f"{execution} has not ended within {timeout} s: {why}")
+            raise TimeoutError(f"execution {execution} did not finish within {timeout} s: {why}")
 
 
 def result(self: Caller, execution: str, timeout: float | None = None) -> Steps[Any]:
-    """Waits, and returns what the handler has returned. Raises `ExecutionFailed` unless it completes."""
+    """Waits for the execution, and returns the handler's result.
+
+    Raises `ExecutionFailed` if the execution does not complete, and `TimeoutError` after `timeout`.
+    """
     ended = yield from wait(self, execution, timeout)
     if ended.state != _State.COMPLETED:
         raise ExecutionFailed(ended)
@@ -131,7 +148,7 @@ def result(self: Caller, execution: str, timeout: float | None = None) -> Steps[
 
 
 def cancel(self: Caller, execution: str, reason: str = "") -> Steps[api.Execution]:
-    """Asks for its end, and does not wait for it."""
+    """Requests cancellation of the execution, without waiting for it to stop."""
     request = api.CancelExecutionRequest(execution=execution, reason=reason)
     return call(self, api.ExecutionService.CancelExecution, request)
 
@@ -146,7 +163,10 @@ def publish(
     idempotency_key: str | None = None,
     **fields: Any,
 ) -> Steps[str]:
-    """Returns the event's id. `fields` are those of `api.EventDraft`, such as `source`."""
+    """Publishes an event, and returns its ID.
+
+    `fields` sets fields of `api.EventDraft`, such as `source`.
+    """
     body = _body(payload, fields)
     fields.setdefault("not_before_time", timestamp(not_before))
     request = api.PublishEventsRequest(
@@ -159,7 +179,10 @@ def publish(
 
 
 def ensure_consumer(self: Caller, name: str, *events: str, **fields: Any) -> Steps[api.Consumer]:
-    """Creates a consumer of these patterns with these fields of `api.Consumer`, unless one has the name."""
+    """Creates the consumer if it does not exist, and returns it. An existing consumer is not changed.
+
+    `events` are the event name patterns to consume. `fields` sets fields of `api.Consumer`.
+    """
     request = api.CreateConsumerRequest(consumer=api.Consumer(name=name, **fields))
     request.consumer.filter.names.extend(events)
     try:
@@ -179,7 +202,9 @@ def fetch(self: Caller, consumer: str, count: int) -> Steps[list[Delivery]]:
     answer = yield from retried(self._nodes, _FETCH, request, math.inf, patience=_POLL_SECONDS + 5)
     if answer.HasField("gap"):
         logger.warning(
-            "the consumer %s has lost %d events to retention", consumer, answer.gap.count
+            "consumer %s missed %d events, because retention deleted them",
+            consumer,
+            answer.gap.count,
         )
     return [
         Delivery(consumer, _event(one.event), one.token, one.count) for one in answer.deliveries
@@ -187,7 +212,7 @@ def fetch(self: Caller, consumer: str, count: int) -> Steps[list[Delivery]]:
 
 
 def acknowledge(self: Caller, *deliveries: Delivery) -> Steps[None]:
-    """Their events are done, and do not come again."""
+    """Marks the events as processed, so that they are not delivered again."""
     for consumer in {one.consumer for one in deliveries}:
         marks = [_mark(one) for one in deliveries if one.consumer == consumer]
         yield from call(self, _ACKNOWLEDGE, api.AcknowledgeRequest(consumer=consumer, marks=marks))
@@ -201,7 +226,11 @@ def reject(
     delay: float | None = None,
     final: bool = False,
 ) -> Steps[None]:
-    """Its event comes again after the backoff or `delay`. With `final` it becomes a dead letter."""
+    """Reports that the event could not be processed.
+
+    The event is delivered again after `delay` seconds, or by default after the consumer's backoff.
+    With `final`, it becomes a dead letter instead.
+    """
     request = api.RejectRequest(
         consumer=delivery.consumer,
         marks=[_mark(delivery)],
@@ -239,7 +268,7 @@ def _event(event: api.Event) -> Event:
     try:
         payload = decode(event.payload, event.content_type, {})
     except (ValueError, RecursionError):
-        # Such as a number with more digits than Python reads. One event must not end every reader.
+        # For example, a number with more digits than Python parses. One event must not crash every reader.
         payload = event.payload
     return Event(
         event.name,

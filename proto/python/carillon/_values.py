@@ -1,4 +1,4 @@
-"""Python's values for those of the API."""
+"""Conversions between Python values and API messages."""
 
 from __future__ import annotations
 
@@ -24,25 +24,25 @@ class Event:
     source: str
     key: str
     payload: Any
-    #: How many events it stands for: more than 1 only if a listener coalesces.
+    #: The number of events that this one represents. More than 1 only if a listener coalesces events.
     count: int = 1
     replayed: bool = False
 
 
 @dataclass(frozen=True)
 class Delivery:
-    """Its event comes again unless it is acknowledged."""
+    """An event delivered to a consumer. It is delivered again unless you acknowledge it."""
 
     consumer: str
     event: Event
     token: int
-    #: 1 for the first delivery of the event.
+    #: The number of times that the event has been delivered, starting at 1.
     count: int
 
 
 @dataclass(frozen=True)
 class Child:
-    """How a child, a needed step, or one host of such a step has ended."""
+    """The outcome of a child execution, of a prerequisite step, or of such a step on one host."""
 
     execution: str
     job: str
@@ -51,7 +51,7 @@ class Child:
     #: COMPLETED, FAILED, TIMEOUT, CANCELLED or EXPIRED.
     state: str
     error: str
-    #: None if there is none; bytes if it is not JSON.
+    #: The result: None if there is none, or bytes if it is not JSON.
     result: Any
 
 
@@ -59,7 +59,7 @@ def encode(value: Any, what: str) -> bytes:
     try:
         return b"" if value is None else _ENCODER.encode(value).encode()
     except (TypeError, ValueError, RecursionError) as error:
-        raise TypeError(f"{what} is no JSON: {error}") from None
+        raise TypeError(f"{what} cannot be encoded as JSON: {error}") from None
 
 
 def decode(data: bytes, content_type: str, absent: Any = None) -> Any:
@@ -69,7 +69,7 @@ def decode(data: bytes, content_type: str, absent: Any = None) -> Any:
 
 
 def sendable(text: str, max_bytes: int) -> str:
-    """The cluster takes neither NUL nor lone surrogates."""
+    """Truncates the text, and replaces NUL and lone surrogates, which the cluster rejects."""
     return text.replace("\0", "\ufffd").encode(errors="replace")[:max_bytes].decode(errors="ignore")
 
 
@@ -87,7 +87,7 @@ def timestamp(time: datetime | None) -> Timestamp | None:
     if time is None:
         return None
     if not isinstance(time, datetime):
-        raise TypeError(f"a time is a datetime, not {time!r}")
+        raise TypeError(f"expected a datetime, not {time!r}")
     return Timestamp(seconds=int(time.timestamp() // 1), nanos=time.microsecond * 1000)
 
 

@@ -26,7 +26,7 @@ H = TypeVar("H", bound=Handler)
 
 
 class Worker:
-    """Runs functions of this program for a cluster."""
+    """Runs functions in this program as handlers for a cluster's jobs."""
 
     def __init__(
         self,
@@ -39,7 +39,11 @@ class Worker:
         capture_output: bool = True,
         **credentials: Unpack[Credentials],
     ) -> None:
-        """Without `queues` it serves all. After a stop, attempts may go on for `drain_time` seconds."""
+        """Creates a worker for the given `queues`, or by default for all queues.
+
+        When the worker is stopped, running attempts get `drain_time` seconds to finish. With
+        `capture_output`, anything that a handler prints goes to its attempt's log.
+        """
         self._nodes = Nodes(endpoints, credentials)
         self._drain_time, self._captures_output = drain_time, capture_output
         host = socket.gethostname()
@@ -55,34 +59,40 @@ class Worker:
         self._running = threading.Lock()
 
     def handler(self, name: str, *, module: str = "") -> Callable[[H], H]:
-        """Registers a function, plain or `async`, for the jobs that have this handler."""
+        """Returns a decorator that registers a regular or `async` function as the named handler."""
         if not isinstance(name, str) or not name:
-            raise TypeError('a handler needs its name: write @worker.handler("NAME")')
+            raise TypeError('missing handler name: use @worker.handler("NAME")')
 
         def register(function: H) -> H:
             if self._running.locked():
-                raise RuntimeError(f"register {name!r} before the worker runs")
+                raise RuntimeError(f"cannot register handler {name!r} while the worker is running")
             if (module, name) in self._handlers:
-                raise ValueError(f"the handler {name!r} is registered twice")
+                raise ValueError(f"handler {name!r} is already registered")
             try:
                 with contextlib.suppress(ValueError):  # It has no signature to check.
                     inspect.signature(function).bind(None)
             except TypeError:
-                raise TypeError(f"{name!r} has to take one argument, the context") from None
+                raise TypeError(f"handler {name!r} must take one argument, the context") from None
             self._handlers[module, name] = function
             return function
 
         return register
 
     def run(self, concurrency: int = 4) -> None:
-        """Works until `stop`, or in the main thread until SIGTERM or SIGINT. It waits for an absent cluster,
-        and raises `Error` if its first session is refused."""
+        """Runs the worker until `stop` is called or, in the main thread, until SIGTERM or SIGINT.
+
+        Waits for the cluster if it is unreachable. Raises `Error` if the cluster rejects the
+        worker's first session.
+        """
         with signals.handled(self._signalled, signal.SIGTERM, signal.SIGINT):
             self._work(concurrency, None)
 
     async def serve(self, concurrency: int = 4) -> None:
-        """Like `run`, with coroutines on the caller's loop. It drains when it is cancelled, and at SIGTERM
-        unless the program handles that."""
+        """Like `run`, but runs `async` handlers on the caller's event loop.
+
+        The worker drains when this task is cancelled. It also drains on SIGTERM, unless the
+        program has its own handler for that signal.
+        """
         loop, thread = asyncio.get_running_loop(), ThreadPoolExecutor(1)
         work = loop.run_in_executor(thread, self._work, concurrency, loop)
         thread.shutdown(wait=False)
@@ -100,14 +110,14 @@ class Worker:
             raise cancellation
 
     def stop(self, drain_time: float | None = None) -> None:
-        """Takes no more work, and returns at once. Any thread or signal handler may call it."""
+        """Stops accepting work, and returns at once. Safe to call from any thread or signal handler."""
         self._stops.put(self._drain_time if drain_time is None else drain_time)
 
     def _work(self, concurrency: int, loop: asyncio.AbstractEventLoop | None) -> None:
         if not self._handlers:
-            raise ValueError('the worker has no handler: add one with @worker.handler("NAME")')
+            raise ValueError('the worker has no handlers: add one with @worker.handler("NAME")')
         if not 1 <= concurrency <= 10_000:
-            raise ValueError(f"concurrency is from 1 to 10000, not {concurrency!r}")
+            raise ValueError(f"concurrency must be from 1 to 10000, not {concurrency!r}")
         hello = api.Hello(
             name=f"{self._hello.host}-{os.getpid()}",
             process=os.getpid(),
@@ -117,7 +127,7 @@ class Worker:
         hello.MergeFrom(self._hello)
         runner = Runner(self._nodes, self._handlers, loop, self._captures_output)
         if not self._running.acquire(blocking=False):
-            raise RuntimeError("the worker runs already")
+            raise RuntimeError("the worker is already running")
         try:
             with output.captured() if self._captures_output else contextlib.nullcontext():
                 Loop(self._nodes, hello, runner.perform, self._stops).run()

@@ -1,4 +1,4 @@
-"""Lets a function that was written for a module import its types in a `carillon.Worker` too."""
+"""Lets a handler written for a module use the same type imports when it runs in a `carillon.Worker`."""
 
 from carillon import Child, Context, Event
 

@@ -1,4 +1,4 @@
-"""Hides secrets and credentials in what a handler writes, as docs/guides/secrets.md#masking describes it."""
+"""Masks secrets and credentials in a handler's output. See docs/guides/secrets.md#masking."""
 
 from __future__ import annotations
 
@@ -22,7 +22,11 @@ class Masker:
     def text(
         self, text: str, keys: patterns.PrivateKeys | None = None, is_cut: bool = False
     ) -> str:
-        """`keys` carries on from the lines before. With `is_cut` the text may end within a secret."""
+        """Returns the masked text.
+
+        `keys` tracks a private key that began in earlier text. Set `is_cut` if the text is
+        truncated, and so may end in the middle of a secret.
+        """
         hidden = list(secrets.find(self._forms, text))
         if is_cut:
             hidden += secrets.beginnings(self._forms, text)
@@ -39,13 +43,13 @@ class Masker:
         return _hide(text, secrets.find(self._forms, text))
 
     def json(self, data: bytes) -> bytes:
-        """Only secrets are hidden, and the JSON stays valid."""
-        return encode(self._value(json.loads(data)), "it") if self._forms and data else data
+        """Masks secret values, but not patterns, and keeps the JSON valid."""
+        return encode(self._value(json.loads(data)), "the value") if self._forms and data else data
 
     def _value(self, value: Any, is_secret: bool = False) -> Any:
         if isinstance(value, str):
             return "***" if is_secret else self.secrets(value)
-        written = encode(value, "it").decode()
+        written = encode(value, "the value").decode()
         is_secret = is_secret or written in self._forms
         if isinstance(value, list):
             return [self._value(item, is_secret) for item in value]

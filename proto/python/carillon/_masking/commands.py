@@ -46,7 +46,7 @@ _WORD = re.compile(r"""[^ \t"']+""")
 _PROGRAM = re.compile(r"(?:^|[(\[=`]|bin/)([\w-]{1,16})$")
 _LETTERS = re.compile(r"""-[A-Za-z0-9]{1,7}(?=[ \t"'])""")
 _GAP = re.compile(r"[, \t]{0,32}")
-# These only say where the password comes from.
+# A variable reference only says where the password comes from, so it is not masked.
 _VARIABLE = re.compile(r"\$(?:[{(].*|[A-Z_][A-Z0-9_]*)")
 
 

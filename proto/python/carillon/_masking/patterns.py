@@ -1,4 +1,4 @@
-"""The default patterns. Each looks a bounded distance around a word, so the time is linear."""
+"""The default masking patterns. Each examines a bounded range around a keyword, so matching is linear."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _ANSWERS = """
 yes no true false null nil none ok empty unset undefined missing required invalid incorrect wrong
 expired revoked denied rejected failed unauthorized forbidden unchanged changed updated
 """
-# Words that begin a message. By itself, such a word may well be a password.
+# Words that begin an error message. If no other word follows, such a word could be a password.
 _OPENERS = """
 a an the is was has must may can cannot can't could couldn't does not too at for to in of and or
 access argument authentication authorization bad command connection context device error exit
@@ -78,7 +78,7 @@ def _assigned(line: str, found: re.Match[str]) -> tuple[int, int] | None:
 
 
 def _is_message(line: str, position: int, before: str = "") -> bool:
-    """Whether an error message, and not a value, follows the name with which `before` ends."""
+    """Whether the name at the end of `before` is followed by an error message instead of a value."""
     found = _MESSAGE_WORD.match(line, position)
     # passwd, chpasswd and htpasswd are programs, which put their name before each message.
     is_program = bool(re.search(r"(?<![\w-])[a-z0-9]*passwd$", before))
@@ -111,7 +111,11 @@ def _value(line: str, position: int, ends: str, may_be_prose: bool) -> tuple[int
 
 
 class PrivateKeys:
-    """A key without a last line ends after eight lines without data, and leaves the rest of the log alone."""
+    """Finds PEM private keys across lines.
+
+    A key without an END line is assumed to end after eight lines without key data, so that the
+    rest of the log is not masked.
+    """
 
     _lines_left = 0
 

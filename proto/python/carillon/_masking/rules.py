@@ -1,7 +1,8 @@
-"""Applies the rules of a job or a cluster to a line.
+"""Applies the masking rules of a job or a cluster to a line.
 
-`re` would backtrack without a bound, and hold the interpreter's lock meanwhile, so one rule could cost a
-worker all its leases. Here an integer is a set of positions, and a part of a rule maps one set to the next.
+This module does not use `re` for the rules, because `re` can backtrack without limit while holding the
+GIL, so one rule could make a worker lose all its leases. Instead, an integer represents a set of
+positions, and each part of a rule maps one set to the next.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ _MAX_STEPS = 200_000
 
 
 def find(rules: Sequence[str], text: str) -> list[tuple[int, int]]:
-    """Every character of every match. The whole line if a rule cannot be read or takes too long."""
+    """Returns the matching ranges, or the whole line if a rule cannot be parsed or takes too long."""
     if not rules:
         return []
     line, covered = _Line(text), 0
@@ -36,7 +37,7 @@ class _Line:
         self._known: dict[Part, int] = {}
 
     def covered(self, part: Part, starts: int, ends: int) -> int:
-        """The characters of the matches that lead from one of `starts` to one of `ends`."""
+        """Returns the characters covered by matches from one of `starts` to one of `ends`."""
         covered = 0
         if part.kind == "character":
             covered = starts & self._places(part) & ends >> 1
@@ -82,7 +83,7 @@ class _Line:
         return positions
 
     def _places(self, part: Part) -> int:
-        """Where a character stands, or a lookaround holds."""
+        """Returns the positions at which a character or a lookaround matches."""
         if part not in self._known:
             if part.accepts:
                 digits = {ord(one): "01"[part.accepts(one)] for one in set(self._reversed)}

@@ -1,4 +1,4 @@
-"""The ways in which programs print a value."""
+"""Finds a secret value in the various encodings in which programs print it."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def find(all_forms: set[str], text: str) -> Iterator[tuple[int, int]]:
     if not all_forms:
         return
     yield from _places(all_forms, text)
-    # Once more without the line ends of wrapped base64.
+    # Search again without the line breaks of wrapped base64.
     joints, removed = [], [0]
     for wrap in _WRAP.finditer(text):
         joints.append(wrap.start() - removed[-1])
@@ -55,7 +55,7 @@ def find(all_forms: set[str], text: str) -> Iterator[tuple[int, int]]:
 
 
 def beginnings(all_forms: set[str], text: str) -> Iterator[tuple[int, int]]:
-    """Where the end of the text is the beginning of a value."""
+    """Finds secrets that are cut off by the end of the text."""
     for form in all_forms:
         start = max(0, len(text) - len(form)) - 1
         while (start := text.find(form[0], start + 1)) >= 0:
@@ -90,7 +90,7 @@ def _escaped(value: bytes) -> Iterator[str]:
 
 
 def _quoted_by_shells(text: str) -> Iterator[str]:
-    """In traces, in lists of variables and by `printf %q`, without the quotes around the value."""
+    """Yields the text as escaped in shell traces, variable lists and `printf %q`, without outer quotes."""
     yield text.replace("'", "'\\''")
     yield re.sub("'+", lambda run: f"'\"{run[0]}\"'", text)[: -2 if text.endswith("'") else None]
     yield re.sub(r'["$\\`]', r"\\\g<0>", text)
@@ -106,7 +106,10 @@ def _bash_escape(found: re.Match[str]) -> str:
 
 
 def _base64(value: bytes) -> Iterator[str]:
-    """At each offset in a longer text, without the digits that depend on its neighbours, and at the end."""
+    """Yields the value's base64 forms at each alignment, both inside and at the end of a longer text.
+
+    Inside a text, the characters that depend on neighbouring bytes are omitted.
+    """
     for offset in range(3):
         shifted, first = bytes(offset) + value, (offset * 8 + 5) // 6
         for alphabet in b"+/", b"-_":

@@ -1,4 +1,4 @@
-"""Reads an ECMAScript regular expression. The cluster has checked its syntax and its size."""
+"""Parses an ECMAScript regular expression. The cluster has already checked its syntax and size."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ class Part:
 
 @functools.lru_cache(maxsize=256)
 def parse(rule: str) -> Part:
-    """Raises `ValueError` for what it does not know."""
+    """Parses a rule. Raises `ValueError` for unsupported syntax."""
     return _group(_TOKEN.findall(rule + ")")[::-1])
 
 

@@ -16,23 +16,23 @@ _creating = threading.RLock()
 
 
 class Attempt:
-    """What the session and the handler's thread know of one lease."""
+    """The state of one lease, shared between the session and the handler's thread."""
 
     # The handler sets these.
     masker: Masker
     log: Log | None = None
     progress: tuple[int, str] | None = None
-    #: Counts its lines and its progress.
+    #: Counts log writes and progress reports, to detect a stalled handler.
     activity = 0
     cancel_task: Callable[[], object] | None = None
     has_started = False
 
     # The session sets these.
-    #: What is reported, whatever the handler returns, once it is asked to stop.
+    #: Set when the handler is asked to stop. This report replaces whatever the handler returns.
     stop: api.WorkRequest | None = None
     abandon_time = math.inf
     end: api.WorkRequest | None = None
-    #: Its one unanswered message. Logs and the end therefore arrive in order.
+    #: The message that awaits a response. There is at most one, so logs and the result arrive in order.
     change: api.WorkRequest | None = None
     retry_time = math.inf
     sent_progress: tuple[int, str] | None = None
@@ -68,17 +68,17 @@ class Attempt:
 
     def log_failure(self) -> api.WorkRequest | None:
         if self.log and self.log.overflow and self.lease.logs.overflow == api.LogPolicy.FAIL:
-            return self.failure("FAILED", "it wrote more output than allowed", "OUTPUT_LIMIT")
+            return self.failure("FAILED", "the handler exceeded its output limit", "OUTPUT_LIMIT")
         return None
 
     def reduced(self, end: api.WorkRequest, refusal: Error) -> api.WorkRequest | None:
-        """What to report after `end` was refused for good; None if nothing is left to leave out."""
+        """Returns a simpler report to send after `end` was permanently rejected, or None if there is none."""
         if end.HasField("complete"):
             return self.failure("FAILED", refusal.message, refusal.reason)
         if end.fail.HasField("hold"):
-            error = f"{end.fail.error}; nothing else is held: {refusal.message}"
+            error = f"{end.fail.error}; the hold was rejected, so only this execution is delayed: {refusal.message}"
             return self.failure("SNOOZED", error, "SNOOZED", snooze=end.fail.hold.span)
         if end.fail.reason == "REFUSED":
             return None
-        error = f"{end.fail.error}; the cluster refused that report: {refusal.message}"
+        error = f"{end.fail.error}; the cluster rejected the failure report: {refusal.message}"
         return self.failure("FAILED", error, "REFUSED", final=end.fail.final or None)

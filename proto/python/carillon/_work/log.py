@@ -14,14 +14,14 @@ from .._values import sendable
 
 _CHUNK_BYTES = 16 << 10
 _MAX_LINE_BYTES = 16 << 10
-#: With 4 MiB unsent the handler waits, as it would at a pipe.
+#: With 4 MiB of unsent output, the handler blocks, as it would on a full pipe.
 _MAX_CHUNKS = 256
 _DEFAULT_LIMIT = 16 << 20
-#: The end of a long log is sent after the handler has returned, so it is small.
+#: The tail of a long log is sent only after the handler has returned, so it is kept small.
 _MAX_TAIL_BYTES = 256 << 10
-#: The room that is set aside for the line about a gap.
+#: The space reserved for the line that reports omitted output.
 _GAP_LINE_BYTES = 112
-#: After a cut in an endless line, this much of its rest is left out, since it may finish a secret.
+#: After an overlong line is cut, this many more characters are dropped, because they may complete a secret.
 _CUT_CHARACTERS = 64 << 10
 
 
@@ -33,14 +33,14 @@ class _Line(NamedTuple):
 
 
 class Log:
-    """A log above its limit keeps its beginning and its end, unless the limit fails the attempt."""
+    """A log that exceeds its limit keeps its beginning and its end, unless overflow fails the attempt."""
 
     def __init__(self, lease: api.Lease, masker: Masker) -> None:
         self.limit = lease.logs.limit_bytes or _DEFAULT_LIMIT
         self.overflow = 0
         self._keeps_end = lease.logs.overflow != api.LogPolicy.FAIL
         self._tail_limit = min(self.limit // 2, _MAX_TAIL_BYTES if self._keeps_end else 256)
-        # The newest lines, once the beginning is full. They wait for the end of the attempt.
+        # The newest lines, once the beginning is full. They are sent when the attempt ends.
         self._tail: deque[_Line] | None = None
         self._tail_size = 0
         self._lease, self._masker = lease, masker
@@ -56,7 +56,7 @@ class Log:
         self._is_closed = False
 
     def write(self, text: str, stream: int) -> None:
-        """A line waits for its end, since a secret may be written in pieces."""
+        """Buffers text until the line is complete, because a secret may be written in pieces."""
         with self._writing:
             if (self.overflow and not self._keeps_end) or self._is_closed:
                 self.overflow += len(text.encode(errors="replace"))
@@ -98,7 +98,7 @@ class Log:
             self._room.notify_all()
 
     def take(self) -> api.LogChunk | None:
-        """The next chunk. The one before it has to be answered."""
+        """Returns the next chunk. The previous chunk must have been acknowledged or rejected."""
         with self._room:
             if not self._chunks:
                 return None
@@ -181,7 +181,7 @@ class Log:
         if self.overflow:
             self._trim(self.limit - self._written - _GAP_LINE_BYTES if self._keeps_end else 0)
             text = (
-                f"{self.overflow} bytes of output were left out here, "
+                f"{self.overflow} bytes of output were omitted here "
                 f"because the log is limited to {self.limit} bytes"
             )
             now = self._tail[0].microseconds if self._tail else time.time_ns() // 1000

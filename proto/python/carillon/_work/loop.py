@@ -1,4 +1,4 @@
-"""Gives a session its clock, its stream and its threads. All of them use it under one lock."""
+"""Provides a session with its clock, stream and threads. They all access the session under one lock."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ class Loop:
         self._idle_threads = 0
 
     def run(self) -> None:
-        """The calling thread only logs, so a log that blocks delays no beat."""
+        """Runs the worker. The calling thread only logs, so blocked logging cannot delay heartbeats."""
         threads = [self._spawn(self._connect), self._spawn(self._keep_time)]
         try:
             # With a timeout, since a signal that another thread receives does not wake this one.
@@ -116,7 +116,8 @@ class Loop:
                     session.stop(now + self._stops.get(), now)
                     level = logging.WARNING if session.running else logging.INFO
                     self._note(
-                        f"the worker stops; attempts that still run: {len(session.running)}", level
+                        f"the worker is stopping; attempts still running: {len(session.running)}",
+                        level,
                     )
                 session.tick(now)
                 if self._stream and session.is_silent(now):
@@ -128,7 +129,7 @@ class Loop:
                     self._is_leaving = is_late or session.is_idle(now)
                     if is_late and session.attempts:
                         self._note(
-                            f"the cluster has not confirmed the ends of {len(session.attempts)} attempts"
+                            f"the cluster has not confirmed the results of {len(session.attempts)} attempts"
                         )
                 self._wake()
         self._ended.wait(_GOODBYE_SECONDS if session.is_open else 0)
@@ -175,9 +176,11 @@ class Loop:
             if not stream.is_cancelled:
                 return error
         except Unsupported as reason:
-            self._note(f"grpcio's slower public streams are used: {reason}", logging.INFO)
+            self._note(
+                f"falling back to grpcio's slower public streaming API: {reason}", logging.INFO
+            )
             self._stream_type = PublicStream
-        return Error(grpc.StatusCode.UNAVAILABLE, f"{address} does not answer")
+        return Error(grpc.StatusCode.UNAVAILABLE, f"no response from {address}")
 
     def _messages(self) -> list[bytes]:
         if self._has_left or not self._session.is_open:
@@ -194,7 +197,7 @@ class Loop:
             self._stream.wake()
 
     def _say_outage(self, error: Error) -> None:
-        """Each reason once. Those of different nodes often differ only in numbers."""
+        """Logs each reason for an outage once. Ignores digits, which often differ between nodes."""
         self._failing_since = min(self._failing_since, _now())
         reason = re.sub(r"\d", "", str(error))
         if (
@@ -208,7 +211,7 @@ class Loop:
     def _say_contact(self, address: str) -> None:
         if self._said or not self._has_connected:
             self._note(
-                f"the worker {self._name} is connected to {address}",
+                f"worker {self._name} is connected to {address}",
                 logging.WARNING if self._said else logging.INFO,
             )
         self._said.clear()

@@ -1,4 +1,4 @@
-"""Sends what a handler prints to its attempt's log. All other output stays where it was."""
+"""Sends what a handler prints to its attempt's log. Other output is not affected."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ current: ContextVar[Attempt | None] = ContextVar("carillon_attempt", default=Non
 _STREAMS = {"stdout": api.LogLine.STDOUT, "stderr": api.LogLine.STDERR}
 _lock = threading.Lock()
 _workers = 0
-#: Kept after their use: `print` in another thread holds no reference to the stream that it writes to.
+#: Kept alive after use, because `print` in another thread holds no reference to the stream it writes to.
 _outputs: dict[str, _Output] = {}
 
 if sys.platform != "win32":
-    # Nobody would send the log of a forked process.
+    # A forked process has no thread that would send its log.
     os.register_at_fork(after_in_child=lambda: current.set(None))
 
 

@@ -1,4 +1,4 @@
-"""Calls the function of an attempt, on a thread of its own, and makes the report of its end."""
+"""Calls an attempt's handler function on its own thread, and builds the report of its outcome."""
 
 from __future__ import annotations
 
@@ -32,9 +32,9 @@ _MAX_CHILDREN_BYTES = 64 << 20
 @dataclass
 class Runner:
     nodes: Nodes
-    #: By module and name.
+    #: Maps a module and a handler name to the function.
     handlers: dict[tuple[str, str], Handler]
-    #: Where coroutines run. Without it each has a loop of its own.
+    #: The event loop for `async` handlers. If it is None, each attempt gets its own loop.
     loop: asyncio.AbstractEventLoop | None
     captures_output: bool
 
@@ -48,8 +48,8 @@ class Runner:
             attempt.masker = Masker(secrets.values(), lease.masking)
             context = Context(attempt, secrets, self._children(attempt))
         except Exception as error:
-            return attempt.failure("FAILED", f"the handler cannot start: {error}", "NOT_STARTED")
-        # In this order, so that the session never hands back as not started what does start.
+            return attempt.failure("FAILED", f"cannot start the handler: {error}", "NOT_STARTED")
+        # Set the flag before checking `stop`, so that a started attempt is never reported as not started.
         attempt.has_started = True
         if attempt.stop is not None:
             return attempt.stop
@@ -122,14 +122,14 @@ class Runner:
             token, size = page.next_page_token, size + page.ByteSize()
             if size > _MAX_CHILDREN_BYTES:
                 raise ValueError(
-                    "the results of its steps or children exceed 64 MiB: return references"
+                    "the results of the steps or children exceed 64 MiB: return references to large data instead"
                 )
         return children
 
     def _ask(
         self, attempt: Attempt, method: Method[Request, Response], request: Request
     ) -> Response:
-        """Until the attempt is stopped, so that a change of leader fails nothing."""
+        """Retries a call until the attempt is stopped, so that a leader change does not fail it."""
         while True:
             try:
                 return run(retried(self.nodes, replace(method, needs_key=False), request, 5))
@@ -156,7 +156,8 @@ def _completion(
         return wrong(str(error), "HANDLER_OUTPUT")
     if len(result) > _MAX_RESULT_BYTES:
         return wrong(
-            f"the result has {len(result)} bytes, at most 1 MiB is allowed", "RESULT_TOO_LARGE"
+            f"the result is {len(result)} bytes, which exceeds the limit of 1 MiB",
+            "RESULT_TOO_LARGE",
         )
     end = api.WorkRequest()
     complete = end.complete
@@ -164,7 +165,10 @@ def _completion(
     if context._events:
         complete.events.extend(context._events)
         if end.ByteSize() > _MAX_REPORT_BYTES:
-            return wrong("the result and the events exceed 4 MiB together", "RESULT_TOO_LARGE")
+            return wrong(
+                "the result and the emitted events exceed the combined limit of 4 MiB",
+                "RESULT_TOO_LARGE",
+            )
     return end
 
 
@@ -181,7 +185,7 @@ def _describe(error: BaseException, attempt: Attempt) -> str:
     except BaseException:  # The exception's own methods are the handler's code too.
         text = ""
     if isinstance(error, SystemExit) and not isinstance(error.code, str):
-        text = f"it exited with {text or 0} before it returned"
+        text = f"the handler exited with code {text or 0} instead of returning"
     elif isinstance(error, KeyError):
         text = f"KeyError: {text}"
     return attempt.masker.text(text or type(error).__name__)

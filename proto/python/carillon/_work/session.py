@@ -1,8 +1,8 @@
-"""The protocol of `WorkerService.Work`.
+"""The worker's side of the `WorkerService.Work` protocol.
 
-- Every beat and `Hello` lists each lease up to its `last_grant` whose end is not answered.
-- A change is sent on each new stream until it is answered.
-- A lease lasts for the time-to-live from the *sending* of the last message that the cluster has confirmed.
+- Every heartbeat and `Hello` lists each lease up to `last_grant` whose final report is not yet acknowledged.
+- A change (progress, a log chunk or a final report) is resent on each new stream until it gets a response.
+- A lease expires one time-to-live after the last message that the cluster has confirmed was *sent*.
 """
 
 from __future__ import annotations
@@ -18,10 +18,10 @@ from .._errors import Error, error_of_item
 from .._values import seconds
 from .attempt import Attempt
 
-#: So many handlers may run on after their attempts before each takes up a slot.
+#: This many handlers may keep running after their attempts have ended. Each further one occupies a slot.
 MAX_ABANDONED = 64
 _MAX_UNANSWERED = 1024
-#: A beat waits behind one batch at most.
+#: Limits the size of a batch, because a heartbeat may have to wait behind one.
 _MAX_BATCH_BYTES = 32 << 10
 _LEASE_IS_OVER = ("TOKEN_STALE", "LEASE_LOST", "SESSION_EXPIRED", "EXECUTION_TERMINAL", "NOT_FOUND")
 _PASSING = (
@@ -56,9 +56,9 @@ class Session:
         self._changes: dict[int, Attempt] = {}
         self._outbox: deque[api.WorkRequest] = deque()
         self._sent: set[int] = set()
-        #: Changes up to this one go singly, to find the one for which the cluster has ended a stream.
+        #: Changes up to this one are sent one at a time, to find the one that made the cluster close a stream.
         self._last_suspect = 0
-        #: Attempts that keep their slots: until the handler has returned and the log is sent.
+        #: Attempts that occupy a slot, which they do until the handler has returned and the log is sent.
         self._busy: set[Attempt] = set()
         self._abandoned: set[Attempt] = set()
 
@@ -72,7 +72,7 @@ class Session:
         return request
 
     def messages(self, now: float) -> list[api.WorkRequest]:
-        """What to send on an open stream that has room. One credit stands for all slots that have become free."""
+        """Returns the next messages for a writable stream. One credit message covers all freed slots."""
         requests, size = [], 0
         while self._outbox and size < _MAX_BATCH_BYTES:
             if self._last_suspect and any(one <= self._last_suspect for one in self._sent):
@@ -119,7 +119,7 @@ class Session:
 
     def closed(self, error: Error, now: float) -> None:
         self.is_open = False
-        # ABORTED is a stream of ours that was given up and has arrived late. The session lives.
+        # ABORTED means that a stream that we had abandoned arrived late. The session is still valid.
         if error.reason == "SESSION_EXPIRED" and error.code != StatusCode.ABORTED:
             self.forget(now)
         elif (
@@ -127,7 +127,7 @@ class Session:
             and not self.running
             and now >= self._lease_end
         ):
-            # A new token may be another principal's, who cannot continue this session.
+            # A new token may belong to another principal, who cannot continue this session.
             self.forget(now)
         elif error.code in _ABOUT_A_MESSAGE and error.reason != "RATE_LIMITED":
             if len(self._sent) == 1:
@@ -139,7 +139,7 @@ class Session:
         self._sent.clear()
 
     def is_silent(self, now: float) -> bool:
-        """Whether to give the stream up, while there is time to renew the leases at another node."""
+        """Whether to abandon the stream now, while there is still time to renew leases on another node."""
         if not self.is_open:
             return now >= self._hello_time + 2
         return now >= min(self._beats.values(), default=self._beat_time) + self._ttl / 3
@@ -171,7 +171,7 @@ class Session:
         self._offer_capabilities(welcome)
 
     def _offer_capabilities(self, answer: api.Welcome | api.WorkResponse.Beat) -> None:
-        """Not in `Hello`: a cluster takes them only when its upgrade has ended."""
+        """Capabilities are not sent in `Hello`, because a cluster accepts them only once it is upgraded."""
         if answer.HasField("capabilities") and not answer.capabilities.features:
             self._outbox.append(api.WorkRequest(capabilities={"features": ["secrets", "masking"]}))
 
@@ -191,15 +191,15 @@ class Session:
     # Attempts
 
     def finished(self, attempt: Attempt, end: api.WorkRequest, now: float) -> None:
-        """The handler has returned. What was cut short is no result."""
+        """Records that the handler has returned. If it was asked to stop, its result is ignored."""
         self._abandoned.discard(attempt)
         if attempt.end is None:
             self._conclude(attempt, attempt.stop or end, now)
 
     def stop(self, time: float, now: float) -> None:
-        """Takes nothing new, and interrupts at `time` what still runs."""
+        """Stops accepting leases, and interrupts any attempts that are still running at `time`."""
         self.stop_time = time if self.stop_time is None else min(time, self.stop_time)
-        # Grants that are on their way arrive before the answer to this beat, and are handed back.
+        # Leases that are already in flight arrive before the response to this heartbeat, and are returned.
         self._beat_time = min(self._beat_time, now)
 
     def is_idle(self, now: float) -> bool:
@@ -222,7 +222,11 @@ class Session:
         self._last_grant, self._known_credit = lease.grant, max(0, self._known_credit - 1)
         attempt = self.attempts[lease.token] = Attempt(lease, self._id, now)
         if self.stop_time is not None or now >= self._lease_end:
-            why = "the lease came too late" if self.stop_time is None else "the worker drains"
+            why = (
+                "the lease expired before it arrived"
+                if self.stop_time is None
+                else "the worker is draining"
+            )
             return self._conclude(attempt, attempt.failure("INTERRUPTED", why, "NOT_STARTED"), now)
         self.running.add(attempt)
         self._busy.add(attempt)
@@ -240,20 +244,20 @@ class Session:
         if now >= self._lease_end + seconds(lease.without_contact):
             stop = attempt.failure("INTERRUPTED", "the lease was not renewed in time", "LEASE_LOST")
         elif timeout and now >= attempt.start + timeout:
-            stop = attempt.failure("TIMEOUT", f"it ran longer than {timeout:g} s")
+            stop = attempt.failure("TIMEOUT", f"the attempt timed out after {timeout:g} s")
         elif patience and now >= attempt.activity_time + patience:
             stop = attempt.failure(
-                "TIMEOUT", f"it showed no progress for {patience:g} s", "NO_PROGRESS"
+                "TIMEOUT", f"the handler reported no progress for {patience:g} s", "NO_PROGRESS"
             )
         elif now >= self._drain_time or (self.stop_time is not None and now >= self.stop_time):
-            stop = attempt.failure("INTERRUPTED", "the worker drains", "DRAIN")
+            stop = attempt.failure("INTERRUPTED", "the worker is draining", "DRAIN")
         if stop is not None:
             self._signal(attempt, stop, now + grace)
         if attempt.stop is not None and now >= attempt.abandon_time:
             self._abandoned.add(attempt)
             self._warn(
-                f"the handler of {lease.execution} ({lease.job}) ignores context.signal and runs on; "
-                f"its attempt has ended: {attempt.stop.fail.error}"
+                f"the handler of execution {lease.execution} ({lease.job}) ignored context.signal and is "
+                f"still running, although its attempt has ended: {attempt.stop.fail.error}"
             )
             self._conclude(attempt, attempt.stop, now)
 
@@ -264,7 +268,7 @@ class Session:
         if cancel.void:
             return self._void(attempt, now)
         if cancel.reason == "timeout":
-            stop = attempt.failure("TIMEOUT", "it ran longer than allowed")
+            stop = attempt.failure("TIMEOUT", "the attempt timed out")
         else:
             stop = attempt.failure("CANCELLED", cancel.reason, "CANCELLED")
         self._signal(
@@ -274,7 +278,7 @@ class Session:
         )
 
     def _signal(self, attempt: Attempt, stop: api.WorkRequest, abandon_time: float) -> None:
-        """Only the first cause is reported."""
+        """Asks the handler to stop. Only the first cause is reported."""
         attempt.abandon_time = min(attempt.abandon_time, abandon_time)
         if attempt.stop is None and attempt.end is None:
             attempt.stop = stop
@@ -285,7 +289,7 @@ class Session:
                 attempt.cancel_task()
 
     def _void(self, attempt: Attempt, now: float) -> None:
-        """The lease is not this worker's, so nothing of it is reported."""
+        """Drops an attempt whose lease this worker has lost, without reporting anything."""
         del self.attempts[attempt.token]
         if attempt.change is not None:
             del self._changes[attempt.change.sequence]
@@ -293,9 +297,11 @@ class Session:
             attempt.log.close()
         if attempt.end is None:
             self._warn(
-                f"the lease of {attempt.lease.execution} is lost; its handler is asked to stop"
+                f"lost the lease of execution {attempt.lease.execution}; asking its handler to stop"
             )
-            self._signal(attempt, attempt.failure("LOST", "the lease is lost"), now + attempt.grace)
+            self._signal(
+                attempt, attempt.failure("LOST", "the lease was lost"), now + attempt.grace
+            )
         else:
             self._busy.discard(attempt)
 
@@ -348,7 +354,7 @@ class Session:
         if error:
             if error.reason in _LEASE_IS_OVER:
                 return self._void(attempt, now)
-            # Full disks take ends but no logs, so a log does not wait for room.
+            # A cluster with full disks accepts final reports but not logs, so log chunks are not retried.
             if error.code in _PASSING and error.reason != (
                 "DISK_FULL" if is_log else "RESULT_TOO_LARGE"
             ):
@@ -364,7 +370,7 @@ class Session:
             attempt.end = reduced
         elif attempt.log and is_log:
             attempt.log.answered(change.log, error is None)
-        # Progress and lines take turns, and a chunk that is not full waits for the next tick.
+        # Progress reports and log chunks alternate. A partly filled chunk waits for the next tick.
         if attempt.end is not None or not is_log or (attempt.log and attempt.log.backlog > 1):
             self._advance(attempt, may_report_progress=is_log or attempt.end is not None)
 

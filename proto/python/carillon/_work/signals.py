@@ -1,4 +1,4 @@
-"""Lets signals stop a worker, and still end the processes that its handlers fork."""
+"""Lets signals stop a worker, while processes forked by handlers keep the original signal handling."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import threading
 from collections.abc import Callable, Iterator
 from typing import Any
 
-#: The handlers from before the first worker.
+#: The signal handlers that were installed before the first worker started.
 _replaced: dict[int, Any] = {}
 _stops: list[Callable[[bool], None]] = []
 _has_arrived = False
@@ -19,7 +19,7 @@ _forking = threading.local()
 
 @contextlib.contextmanager
 def handled(stop: Callable[[bool], None], *numbers: int) -> Iterator[None]:
-    """`stop` is told whether the signal is a repeat. All workers of the main thread stop together."""
+    """Calls `stop` on a signal, with True for a repeated one. All workers on the main thread stop together."""
     global _has_arrived
     if threading.current_thread() is not threading.main_thread():
         yield
@@ -51,7 +51,7 @@ def _restore() -> None:
 
 
 if sys.platform != "win32":
-    # Python drops a signal that a child catches right after the fork, and its pool would wait for ever.
+    # Python drops a signal that a child receives right after the fork, so a process pool would wait forever.
     def _block() -> None:
         _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, list(_replaced))
 

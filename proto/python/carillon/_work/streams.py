@@ -1,8 +1,8 @@
-"""One `Work` stream, in two ways.
+"""Two implementations of a `Work` stream.
 
-grpcio's public streams pass each message through several threads, and write it to the socket by itself, which
-takes most of the time of a short job. `DirectStream` uses the layer below them. That is not public, so
-`PublicStream` takes over where it differs, or where an interceptor wraps the channel.
+grpcio's public streaming API passes each message through several threads and writes it to the socket
+separately, which dominates the cost of a short job. `DirectStream` therefore uses grpcio's internal API.
+`PublicStream` is the fallback for when that API has changed, or an interceptor wraps the channel.
 """
 
 from __future__ import annotations
@@ -21,11 +21,11 @@ _PATH = "/carillon.v1.WorkerService/Work"
 
 
 class Unsupported(Exception):
-    """This grpcio has no `DirectStream`."""
+    """Raised if this version of grpcio does not support `DirectStream`."""
 
 
 class Stream:
-    """Its owner holds `lock` for all but `read`, and the stream holds it when it calls `source`."""
+    """The caller must hold `lock` for all methods except `read`. The stream holds it when calling `source`."""
 
     def __init__(
         self,
@@ -47,7 +47,7 @@ class Stream:
         raise NotImplementedError
 
     def wake(self) -> None:
-        """The source may have messages."""
+        """Tells the stream that the source may have new messages."""
         raise NotImplementedError
 
     def cancel(self) -> None:
@@ -101,7 +101,7 @@ class PublicStream(Stream):
 
 class DirectStream(Stream):
     _is_writable = False
-    #: Operations whose events are still to come.
+    #: The number of operations that have not completed yet.
     _due = 0
 
     def read(self, receive: Callable[[bytes], None]) -> Error:
