@@ -13,7 +13,9 @@ from nodes import BIN, LOCAL_CONFIG, ROOT, Cluster, eventually
 import carillon
 
 #: The blocks of the guide, by the comment in their first line.
-GUIDE = dict(re.findall(r"(?s)```\w+\n# (\S+)\n(.*?)```", (ROOT / "docs/guides/libraries.md").read_text()))
+GUIDE = dict(
+    re.findall(r"(?s)```\w+\n# (\S+)\n(.*?)```", (ROOT / "docs/guides/libraries.md").read_text())
+)
 
 
 def run(*command, **options):

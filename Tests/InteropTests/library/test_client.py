@@ -29,7 +29,7 @@ class Calls(Case):
         self.assertEqual(pickle.loads(pickle.dumps(caught.exception)).field, "priority")
         worker = carillon.Worker(self.cluster.addresses)
         for words, mistake in {
-            "no JSON": lambda: self.client.enqueue("idle", {1}),
+            "encoded as JSON": lambda: self.client.enqueue("idle", {1}),
             "NOT_FOUND": lambda: self.client.enqueue("never-created"),
             "HOST:PORT": lambda: carillon.Client("http://127.0.0.1:1"),
             "requires TLS": lambda: carillon.Client("node.invalid:7600", token="cl_x"),
