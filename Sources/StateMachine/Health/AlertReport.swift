@@ -1,7 +1,8 @@
 import Messages
 public import Units
 
-/// Everything that needs a person. The overview, `status`, `doctor` and the metrics all read it.
+/// Everything that needs an operator's attention. The overview, `status`, `doctor` and the metrics
+/// all read this report.
 public struct AlertReport: Sendable {
   public struct AbsentHost: Sendable {
     public var name: String
@@ -18,19 +19,22 @@ public struct AlertReport: Sendable {
     public var id: String
     public var principal: String
     public var end: Instant
-    /// A worker that connects with it would renew it.
+    /// Whether a worker that connects with this token would renew it.
     public var isRenewable: Bool
+    /// Whether the token's principal has the worker role, so that jobs depend on the token.
+    public var isForWorkers: Bool
   }
 
-  /// How many alerts of each kind are shown with their details.
+  /// The number of alerts of each kind that are shown in detail.
   public static let maxDetailed = 10
 
   public var now = Instant.epoch
-  /// The first `maxDetailed` of them have their wording.
+  /// The health of all jobs. Only the first `maxDetailed` unhealthy jobs have their messages filled
+  /// in.
   public var jobs = HealthReport()
-  /// The one that went away last comes first.
+  /// The absent hosts, most recently departed first.
   public var hosts: [AbsentHost] = []
-  /// In the other lists, the one that has waited longest or expires first comes first.
+  /// This list and the following ones start with the item that has waited longest or expires first.
   public var recipients: [UnreachableRecipient] = []
   public var consumers: [ConsumerStatistics] = []
   public var tokens: [ExpiringToken] = []
@@ -39,9 +43,10 @@ public struct AlertReport: Sendable {
 }
 
 extension StateMachine {
-  /// O(jobs + hosts + consumers + tokens).
+  /// Returns the current alerts. O(jobs + hosts + consumers + tokens).
   ///
-  /// - Parameter principal: who asks; nil for the node itself. It gets only what it may see.
+  /// - Parameter principal: the caller, who gets only the alerts that it may see. Nil for the node
+  ///   itself.
   public func alerts(at now: Instant, for principal: String? = nil, omitJobs: Bool = false)
     -> AlertReport
   {
@@ -76,7 +81,7 @@ extension StateMachine {
     return report
   }
 
-  /// Notifications that only wait for their digest are no alert.
+  /// Notifications that are merely waiting for their digest do not cause an alert.
   private func unreachableRecipients(_ visibility: Visibility) -> [AlertReport.UnreachableRecipient]
   {
     var blocked = noticeStatistics.blocked
@@ -101,22 +106,26 @@ extension StateMachine {
       let isBeingRenewed = isRenewable && connected.contains(token.principal)
       guard token.expiresSoon(at: now, isBeingRenewed: isBeingRenewed) else { return nil }
       return AlertReport.ExpiringToken(
-        id: token.id.text, principal: token.principal, end: token.end, isRenewable: isRenewable)
+        id: token.id.text, principal: token.principal, end: token.end, isRenewable: isRenewable,
+        isForWorkers: access.bindings(of: token.principal).contains { $0.grant.role == .worker })
     }
   }
 }
 
 extension TokenRecord {
   private static let day = TimeSpan.hours(24)
-  /// The shortest warning lasts over a weekend.
+  /// The bounds of the warning period. The minimum is long enough to span a weekend.
   private static let warningBounds = (day * 3)...(day * 14)
-  /// An alert that ended with the token would go away just when its user is locked out.
+  /// How long the alert stays after the token has expired. Otherwise it would disappear just when
+  /// the token's user is locked out.
   private static let alertAfterExpiry = day * 7
 
-  /// Sign-ins and other tokens for a day or less are meant to expire, and never count.
+  /// Returns whether the token needs an alert. Sign-ins, and other tokens that last a day or less,
+  /// are meant to expire and never do.
   ///
-  /// - Parameter isBeingRenewed: whether a worker of its principal is connected. Renewal comes long
-  ///   before the last quarter of the lifetime, so the worker does not use a token that gets there.
+  /// - Parameter isBeingRenewed: whether a worker of the token's principal is connected. Renewal
+  ///   happens long before the last quarter of the lifetime, so a token that reaches that quarter
+  ///   is not the one that the worker uses.
   func expiresSoon(at now: Instant, isBeingRenewed: Bool) -> Bool {
     guard signIn == nil, end != .distantFuture, lifetime > TokenRecord.day,
       now - end <= TokenRecord.alertAfterExpiry

@@ -1,10 +1,10 @@
 public import Messages
 public import Units
 
-/// Reads the health of many jobs at one time, and remembers what they have in common.
+/// Computes the health of many jobs at the same instant, and caches the results that they share.
 struct HealthReader {
   let now: Instant
-  /// What the reading has cost so far, in the units of `Filter.maxWork`.
+  /// The cost so far, in the units of `Filter.maxWork`.
   var work = 0
   private var served: [ReadyIndex.KindName: Bool] = [:]
 
@@ -18,7 +18,7 @@ struct HealthReader {
     return found
   }
 
-  /// The problems that the job has now, the most urgent first.
+  /// Returns the job's current problems, most urgent first.
   mutating func problems(of job: Int32, in machine: StateMachine) -> [JobProblem] {
     machine.problems(of: job, &self).filter { [now] in $0.begins <= now }
   }
@@ -35,22 +35,23 @@ struct HealthReader {
 public struct HealthReport: Sendable {
   public struct UnhealthyJob: Sendable {
     public var name: String
-    /// Without `message`, `next_step` and `cause`: see `JobHealth.addWording`.
+    /// The job's health, without `message`, `next_step` and `cause`. See `JobHealth.addWording`.
     public var health: JobHealth
   }
 
-  /// The most urgent first.
+  /// The unhealthy jobs, most urgent first.
   public var unhealthy: [UnhealthyJob] = []
   public var healthy = 0
 
-  /// Each job is counted once, by its most urgent problem.
+  /// Returns the number of jobs in a state. Each job is counted once, under its most urgent
+  /// problem.
   public func count(_ state: JobHealth.State) -> Int {
     state == .healthy ? healthy : unhealthy.count { $0.health.state == state }
   }
 }
 
 extension StateMachine {
-  /// O(jobs).
+  /// Returns the health of all jobs. O(jobs).
   public func health(at now: Instant) -> HealthReport {
     var (report, reader) = (HealthReport(), HealthReader(at: max(now, time)))
     var found: [(job: Int32, problem: JobProblem)] = []

@@ -1,14 +1,15 @@
 import Messages
 import Units
 
-/// One reason why a job is unhealthy, or will be unless something changes.
+/// One reason why a job is unhealthy, or will become unhealthy unless something changes.
 struct JobProblem: Sendable {
   var reason: JobHealth.Reason
   /// When the failures, the run or the wait began.
   var since: Instant
-  /// The job is unhealthy from this time on.
+  /// The time from which the job counts as unhealthy.
   var begins = Instant.epoch
-  /// How much later its recipients are notified; nil if they are not.
+  /// The delay between `begins` and the notification of the job's recipients, or nil if they are
+  /// not notified.
   var grace: TimeSpan? = .zero
   var execution = RecordID.none
   var count: UInt64 = 0
@@ -30,7 +31,8 @@ struct JobProblem: Sendable {
     }
   }
 
-  /// Lower is more urgent. A cause comes before its effects: a hung run before the runs skipped for it.
+  /// The urgency of the problem, where lower is more urgent. A cause ranks before its effects: for
+  /// example, a hung run before the runs that were skipped because of it.
   var rank: Int {
     switch reason {
     case .workerLost: 0
@@ -54,7 +56,7 @@ struct JobProblem: Sendable {
     }
   }
 
-  /// Without the texts for people, so that apply can store it.
+  /// The problem as a `JobHealth` without human-readable text, so that apply can store it.
   var message: JobHealth {
     JobHealth(
       state: state, reason: reason, sinceTime: since,

@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// How the last run of a failing job ended. Apply cannot read the execution's record again.
+/// How the last run of a failing job ended. It is kept here because apply cannot read the
+/// execution's record later.
 struct LastFailure: Hashable, Sendable {
   private static let maxErrorBytes = 512
 
@@ -11,9 +12,11 @@ struct LastFailure: Hashable, Sendable {
   var exitCode: Int32
   var attempt: UInt16
   var host: String
-  /// The run expired while somebody had stopped the job, which needs no notification.
+  /// Whether the run expired while a user had the job stopped, in which case no notification is
+  /// sent.
   var isExcused = false
-  /// If the run was a flow or a fleet run: its first part that failed, which the other fields describe.
+  /// For a flow or a fleet run, the first member that failed. The other fields then describe that
+  /// member.
   var part = RecordID.none
   var step = ""
 
@@ -51,15 +54,15 @@ struct LastFailure: Hashable, Sendable {
   }
 }
 
-/// The first failure below a parent that has not ended yet.
+/// The first failure among the descendants of a parent that has not ended yet.
 struct FailedPart: Hashable, Sendable {
   var parent: RecordID
   var failure: LastFailure
 }
 
-/// The scheduled runs that one schedule has missed in a row. When a run ends, only those that were missed
-/// since its creation remain. So a job that is always much slower than its schedule stays overdue, and
-/// does not alternate between alert and recovery.
+/// The consecutive scheduled runs that one schedule has missed. When a run ends, only the runs
+/// missed since its creation remain counted. A job that is always much slower than its schedule
+/// therefore stays overdue, instead of alternating between alert and recovery.
 struct MissedRuns: Hashable, Sendable {
   enum Cause: UInt8, Sendable, CaseIterable {
     case overlap, missed, queueFull, replaced, waiting
@@ -75,10 +78,10 @@ struct MissedRuns: Hashable, Sendable {
     }
   }
 
-  /// So many missed runs always make a job overdue.
+  /// This many consecutive missed runs always make a job overdue.
   static let maxInARow: UInt64 = 3
-  /// One is enough if the run that was in the way is older than this. A nightly job cannot wait for
-  /// three.
+  /// A single missed run is enough if the blocking run is older than this, because the alert for a
+  /// nightly job cannot wait for three misses.
   static let maxGap = TimeSpan.minutes(90)
 
   var schedule: RecordID
@@ -86,7 +89,8 @@ struct MissedRuns: Hashable, Sendable {
   var cause = Cause.overlap
   var count: UInt64 = 0
   var isOverdue = false
-  /// The same for the time since the schedule last created a run with nothing in its way.
+  /// Like `count` and `isOverdue`, but only since the schedule last created a run that nothing
+  /// blocked.
   var recentCount: UInt64 = 0
   var isRecentlyOverdue = false
 
@@ -95,7 +99,7 @@ struct MissedRuns: Hashable, Sendable {
     self.since = since
   }
 
-  /// - Parameter isSerious: these runs make the job overdue, however few they are.
+  /// - Parameter isSerious: whether these runs make the job overdue, however few they are.
   mutating func add(_ missed: UInt64, _ cause: Cause, isSerious: Bool) {
     self.cause = cause
     count &+= missed

@@ -1,11 +1,12 @@
 import Messages
 import Units
 
-/// Notifies a job's recipients of its problems, from machine version 10 on. A check compares the problems
-/// with what each recipient has been sent, so it does not matter what caused the check or how often it
-/// runs.
+/// Notifies a job's recipients of its problems, from machine version 10 on. A check compares the
+/// current problems with what each recipient has already been sent, so it does not matter what
+/// triggered the check or how often it runs.
 extension StateMachine {
-  /// The members of a flow change without touching its job, so a flow is checked at least this often.
+  /// The maximum interval between checks of a job with a flow, because a flow's members change
+  /// without touching its job.
   private static let flowCheckInterval = TimeSpan.minutes(1)
 
   /// Makes the next entry check the job.
@@ -16,7 +17,8 @@ extension StateMachine {
     noticeState.watches.set(watch, of: jobs[job: job].id, &output)
   }
 
-  /// How soon a job with live executions can have a problem that its last check did not foresee.
+  /// Returns how soon a job with live executions could develop a problem that its last check did
+  /// not foresee.
   func checkInterval(of job: Int32, _ policy: NotifyPolicy) -> TimeSpan {
     if !flows.isEmpty, flows.running[jobs[job: job].id] != nil || flows.hasLine(jobs[job: job].id) {
       return min(policy.startLimit, policy.longerThan ?? .hours(1), StateMachine.flowCheckInterval)
@@ -25,7 +27,7 @@ extension StateMachine {
     return min(policy.startLimit, policy.longerThan ?? StateMachine.minRunLimit)
   }
 
-  /// Sends what is due, and sets the job's timer.
+  /// Sends the notifications that are due, and sets the job's timer.
   ///
   /// - Parameter ended: the execution that has just failed, if that is the reason for the check.
   mutating func checkHealth(
@@ -35,7 +37,8 @@ extension StateMachine {
     let id = jobs[job: job].id
     var next = Instant.distantFuture
     if let limit = policy.successWithin {
-      // A pause is stored as an excuse only once, or a daily freeze would hide the problem for ever.
+      // A pause excuses a missing success only once. Otherwise a daily freeze would hide the
+      // problem forever.
       var watch = noticeState.watches[id]
       let since = successExpectedSince(of: job, within: limit, at: time)
       if let since, since > jobs[job: job].counts.statistics.lastSuccess.time {
@@ -46,7 +49,8 @@ extension StateMachine {
     }
     var reader = HealthReader(at: time)
     let all = problems(of: job, &reader)
-    // The earlier failure of a job that is out of service is no news, but its remaining runs are watched.
+    // An old failure of a job that is out of service is not announced, but the job's remaining runs
+    // are still watched.
     let isOld = !isInService(job) && ended == nil
     let due = all.filter { $0.notifyTime <= time && !(isOld && $0.state == .failing) }
     for problem in due { announce(problem, of: job, policy, after: ended, &output) }
@@ -85,7 +89,8 @@ extension StateMachine {
     noticeState.watches.set(watch, of: jobs[job: job].id, &output)
   }
 
-  /// Sends each recipient the most urgent problem that it subscribes to. Returns when to do so again.
+  /// Reminds each recipient of the most urgent problem that it is subscribed to. Returns the time
+  /// of the next reminder.
   private mutating func remind(
     of problems: [JobProblem], every interval: TimeSpan, _ job: Int32, _ policy: NotifyPolicy,
     _ output: inout ApplyOutput
@@ -122,13 +127,14 @@ extension StateMachine {
 
   // MARK: The end of a run
 
-  /// Call it once the execution has left the tables, and while its job exists.
+  /// Updates the job's health after an execution has ended. Call it after the execution has left
+  /// the tables, and while its job still exists.
   mutating func updateHealth(
     after execution: LiveExecution, _ ended: FinishedExecution, _ output: inout ApplyOutput
   ) {
     let (job, policy) = (execution.job, notifyPolicy(of: execution.job))
     var watch = noticeState.watches[ended.job]
-    // Most executions leave here.
+    // Most executions return early here.
     guard
       ended.state.isFailure || policy != nil || watch.failure != nil || !watch.misses.isEmpty
         || watch.failedPart != nil
@@ -154,14 +160,15 @@ extension StateMachine {
     guard ended.last.logged > 0, !ended.last.details.hasNoOutput, ended.state != .cancelled else {
       return
     }
-    // The notification of a new failure has the log already.
+    // The notification of a new failure already includes the log.
     let informed = noticeState.watches[ended.job].notified.filter {
       $0.kind == .failed && !notified.contains($0)
     }
     sendOutput(of: execution, ended, policy, except: informed.map(\.recipient), &output)
   }
 
-  /// A parent has no log or error of its own, so it takes those of its first part that failed.
+  /// Describes a failed run. A parent has no log or error of its own, so it uses those of its first
+  /// member that failed.
   private func failure(of execution: LiveExecution, _ ended: FinishedExecution, _ part: FailedPart?)
     -> LastFailure
   {
@@ -188,8 +195,8 @@ extension StateMachine {
     noticeState.watches.set(watch, of: job, &output)
   }
 
-  /// The recipients of a flow are asked to approve its steps too, since the flow cannot go on without
-  /// that.
+  /// Also asks the recipients of a flow to approve one of its steps, because the flow cannot
+  /// continue without the approval.
   mutating func notifyFlow(ofApproval step: LiveExecution, _ output: inout ApplyOutput) {
     guard version >= .v10, let parent = step.options.flow?.parent,
       let top = flows[parent].flatMap({ executions.slot(of: $0.source.top) }),
@@ -207,15 +214,15 @@ extension StateMachine {
     }
   }
 
-  /// Ends the alerts whose problems are gone. Only a run that completes is announced as a recovery, but
-  /// after any end such a problem is announced again if it returns.
+  /// Ends the alerts whose problems are gone. A recovery is announced only after a completed run.
+  /// But however the run ended, a problem that is gone is announced again if it returns.
   private mutating func endAlerts(
     after execution: LiveExecution, _ ended: FinishedExecution, _ policy: NotifyPolicy,
     _ output: inout ApplyOutput
   ) {
     var (watch, reader) = (noticeState.watches[ended.job], HealthReader(at: time))
     var lasting = problems(of: execution.job, &reader).filter { $0.notifyTime <= time }.map(\.kind)
-    // A job whose every run is too slow has one problem, not one for each run.
+    // If every run of a job is too slow, that is one problem, not one per run.
     let duration = ended.last.started == .epoch ? .zero : time - ended.last.started
     let wasSlow = runLimit(of: execution.job).map { duration >= $0 } ?? false
     let wasStopped = ended.state == .cancelled && watch.misses.allSatisfy { $0.cause != .replaced }
@@ -231,7 +238,8 @@ extension StateMachine {
 
     var notice = JobNotice(kind: .recovered, host: host(of: ended.last))
     address(&notice, from: execution.job, execution)
-    // A pager resolves by job, so nobody is sent a recovery while another of its alerts lasts.
+    // Pagers resolve incidents by job, so a recipient gets no recovery while another of its alerts
+    // for the job is still active.
     let relieved = recipients(of: execution.job, policy) { kinds in
       if kinds.alerts == [.recovered] { return watch.alerts.isEmpty }
       return kinds.includes(.recovered) && over.contains(where: kinds.includes)
@@ -261,10 +269,11 @@ extension StateMachine {
 }
 
 extension [NotifyPolicy.Kind] {
-  /// OUTPUT is an addition to the other kinds, and selects none of them.
+  /// The kinds without OUTPUT. OUTPUT is an addition to the other kinds, so listing it does not
+  /// restrict them.
   var alerts: [NotifyPolicy.Kind] { filter { $0 != .output } }
 
-  /// Whether a recipient with this `on` list is sent notifications of a kind.
+  /// Returns whether a recipient with this `on` list receives notifications of the given kind.
   func includes(_ kind: NotifyPolicy.Kind) -> Bool {
     contains(kind) || kind != .output && alerts.isEmpty
   }

@@ -1,12 +1,13 @@
 import Messages
 import Units
 
-/// Counts the scheduled runs that did not happen although nobody wanted that. From machine version 10 on.
+/// Counts the scheduled runs that were missed unintentionally, from machine version 10 on.
 extension StateMachine {
-  /// Further schedules of a job are counted with the last of these.
+  /// The maximum number of a job's schedules that are tracked separately. Any others are counted
+  /// with the last one.
   private static let maxSchedulesWithMisses = 16
 
-  /// - Parameter isMadeUp: one late run stands for them.
+  /// - Parameter isMadeUp: whether a single late run replaces the missed ones.
   mutating func noteMissedRuns(
     _ count: UInt64, _ cause: MissedRuns.Cause, isMadeUp: Bool = false, of position: Int,
     _ output: inout ApplyOutput
@@ -17,7 +18,7 @@ extension StateMachine {
     }
     let other = occupant(of: position).flatMap { executions.slot(of: $0.id) }
     let queue = other.map { executions[$0].queue } ?? jobs[version: jobs[job: job].current].queue
-    // A run that hangs is in the way whether or not its queue is open.
+    // A hung run blocks the schedule whether or not its queue is open.
     let isRunning = other.map { executions[$0].phase == .running } ?? false
     guard !isStopped(job, in: queue), isRunning || !queues[queue].isInWindow else { return }
 
@@ -31,14 +32,15 @@ extension StateMachine {
     }
     let index = watch.misses.firstIndex { $0.schedule == id } ?? watch.misses.count - 1
     let before = watch.misses[index]
-    // A run has started since the earlier ones were missed, so these are not in a row with them.
+    // A run has started since the earlier misses, so the new ones are not consecutive with them.
     if !before.isOverdue, before.recentCount == 0, other.map(hasStarted) == true {
       watch.misses[index] = MissedRuns(schedule: before.schedule, since: time)
     }
     let isDropped = cause == .queueFull || cause == .missed && !isMadeUp
     let gap = other.map { time - executions[$0].created } ?? .zero
     watch.misses[index].add(count, cause, isSerious: isDropped || gap > MissedRuns.maxGap)
-    // An operator has cancelled a hung run and takes the job for fixed, but the next run hangs too.
+    // An operator has cancelled a hung run and believes that the job is fixed, but the next run
+    // hangs too, so the alert must be sent again.
     if before.isOverdue, !before.isRecentlyOverdue, watch.misses[index].isRecentlyOverdue,
       jobs[job: job].counts.lastState == ExecutionState.cancelled.rawValue
     {
@@ -53,8 +55,8 @@ extension StateMachine {
     executions[slot].attempt > 0 || hasBegunFlow(executions[slot].id)
   }
 
-  /// Why the schedule's previous run counts as missed if another one is due now; nil if it does not
-  /// count. Call it before the overlap policy acts.
+  /// Returns why the schedule's previous run counts as missed now that another one is due, or nil
+  /// if it does not. Call it before the overlap policy is applied.
   func causeOfDelay(at index: Int) -> MissedRuns.Cause? {
     guard version >= .v10 else { return nil }
     switch schedules[index].overlap {
@@ -67,7 +69,7 @@ extension StateMachine {
     }
   }
 
-  /// A scheduled run was not skipped.
+  /// Records a scheduled run that was not skipped.
   mutating func noteScheduledRun(
     of position: Int, delayedBy cause: MissedRuns.Cause?, _ output: inout ApplyOutput
   ) {
@@ -79,12 +81,12 @@ extension StateMachine {
     noticeState.watches.set(watch, of: schedules[position].job, &output)
   }
 
-  /// Forgets the missed runs for which a run that has completed or failed makes up.
+  /// Clears the missed runs that a completed or failed run has made up for.
   func forgetMissedRuns(after ended: LiveExecution, in watch: inout JobWatch) {
     watch.misses = watch.misses.compactMap { misses in
       guard let index = schedules.index(of: misses.schedule) else { return nil }
       guard misses.schedule == ended.schedule else {
-        // A run by hand does not help a schedule whose own run still hangs.
+        // A manual run does not help a schedule whose own run is still hanging.
         return occupant(of: index) == nil ? nil : misses
       }
       var misses = misses

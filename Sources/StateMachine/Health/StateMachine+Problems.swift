@@ -1,22 +1,24 @@
 import Messages
 import Units
 
-/// The rules of health. Queries read them through `HealthReader`, and apply notifies by them, so the
-/// console, `status`, `doctor`, metrics and notifications cannot disagree.
+/// The rules that determine a job's health. Queries use them through `HealthReader`, and apply uses
+/// them for notifications, so the console, `status`, `doctor`, metrics and notifications always
+/// agree.
 extension StateMachine {
-  /// No run is overdue before this time, unless its job sets `longer_than`.
+  /// No run is overdue before it has run this long, unless its job sets `longer_than`.
   static let minRunLimit = TimeSpan.minutes(5)
-  /// The limit of a job that has never completed.
+  /// The run time limit for a job that has never completed a run.
   private static let firstRunLimit = TimeSpan.hours(24)
-  /// A shorter wait for a free worker is a queue at work.
+  /// A shorter wait for a free worker is normal queueing.
   private static let usualWaitLimit = TimeSpan.minutes(5)
-  /// A worker may be cut off for a moment; `without_contact` exists for that.
+  /// The delay before a lost worker is announced. A worker may be disconnected briefly, which is
+  /// what `without_contact` is for.
   private static let silenceGrace = TimeSpan.seconds(30)
-  /// How many executions are examined for one job, besides those that run.
+  /// The maximum number of executions that are examined for one job, not counting running ones.
   private static let maxExamined = 256
 
-  /// At most one problem for each reason, the most urgent first. Those that will begin unless something
-  /// changes are included.
+  /// Returns at most one problem for each reason, most urgent first. The result includes problems
+  /// that will begin later unless something changes.
   func problems(of job: Int32, _ reader: inout HealthReader) -> [JobProblem] {
     var found = problemsOfHistory(of: job, at: reader.now)
     if jobs[job: job].live > 0 {
@@ -77,9 +79,9 @@ extension StateMachine {
     jobs[version: jobs[job: job].current].definition.policy.notify
   }
 
-  // MARK: Runs under way
+  // MARK: Runs in progress
 
-  /// How long a run of the job may take; nil if there is no limit.
+  /// Returns how long a run of the job may take, or nil if there is no limit.
   func runLimit(of job: Int32) -> TimeSpan? {
     if let limit = ownNotifyPolicy(of: job)?.longerThan { return limit }
     guard let usual = jobs[job: job].counts.statistics.usualDuration else {
@@ -87,7 +89,8 @@ extension StateMachine {
       let isAtBoot = jobs[version: jobs[job: job].current].definition.message.atBoot
       return isAtBoot ? nil : StateMachine.firstRunLimit
     }
-    // The longest recent run keeps a weekly full backup from alarming among its daily increments.
+    // Using the longest recent run keeps a weekly full backup from raising an alert among its daily
+    // incremental ones.
     let longest = jobs[job: job].counts.statistics.history.runs.lazy
       .filter { $0.state == .completed }.map(\.duration).max()
     return max(StateMachine.minRunLimit, usual * 5, (longest ?? .zero) * 2)
@@ -131,10 +134,11 @@ extension StateMachine {
     return found
   }
 
-  /// When the attempt or the flow of steps began. A fleet run is judged by its hosts, because its waves
-  /// may take any time.
+  /// Returns when the attempt or the flow of steps began. A fleet run is judged by its hosts
+  /// instead, because its waves may take any amount of time.
   private func start(ofRun live: LiveExecution) -> Instant? {
-    // An attempt from before a restore only waits to be found lost.
+    // An attempt from before a restore is not really running. It is only waiting to be declared
+    // lost.
     if live.phase == .running {
       return heldSince == nil && live.granted >= noticeState.watches.released ? live.granted : nil
     }
@@ -144,7 +148,7 @@ extension StateMachine {
     return max(flow.progress.began, lastResumption(of: live.job, in: live.queue))
   }
 
-  /// The job's oldest executions, all its running ones, and the open members of its flows.
+  /// Returns the job's oldest executions, all its running ones, and the open members of its flows.
   private func parts(of job: Int32, work: inout Int) -> [(slot: Int32, step: String)] {
     var parts: [(slot: Int32, step: String)] = []
     var (next, running) = (executions.first(ofJob: job), 0)
@@ -169,7 +173,8 @@ extension StateMachine {
     }
     work += parts.count
     guard running < jobs[job: job].running else { return parts }
-    // Some attempts run behind a long line of delayed executions.
+    // Some running attempts were not reached, because a long list of delayed executions precedes
+    // them.
     for position in sessions.sessions.indices {
       work += 1 + sessions[position].leases.count / 4
       for id in sessions[position].leases {
@@ -182,17 +187,17 @@ extension StateMachine {
 
   // MARK: Waiting executions
 
-  /// Looks only at the executions that are first in their lines, so a long backlog costs nothing.
+  /// Examines only the first execution in each group and priority, so a long backlog adds no cost.
   private func problemsOfWaits(of job: Int32, _ reader: inout HealthReader) -> [JobProblem] {
     guard jobs[job: job].live > jobs[job: job].running else { return [] }
     return firstInLines(of: job).compactMap { problem(ofWaiting: $0, for: job, &reader) }
   }
 
-  /// - Parameter job: the execution's own job, or that of the flow which waits for it.
+  /// - Parameter job: the execution's own job, or the job of the flow that waits for it.
   private func problem(ofWaiting slot: Int32, for job: Int32, _ reader: inout HealthReader)
     -> JobProblem?
   {
-    // A freeze, a hold or a window is the cluster's state, and no job's problem.
+    // A freeze, a hold or a window is a state of the cluster, not a problem of the job.
     let reason = Admission.waitReason(of: slot, in: self)
     guard reason != .held, reason != .frozen, reason != .window, reason != .notBefore else {
       return nil

@@ -1,13 +1,13 @@
 public import Units
 
-/// The part of a bundle that is stored so far.
+/// The upload state of a bundle: how much of it has been stored so far.
 public struct BundleState: Sendable, Hashable {
   public internal(set) var hash = ContentHash.zero
   public internal(set) var size: UInt64 = 0
   public internal(set) var chunks: UInt32 = 0
   public internal(set) var isComplete = false
   public internal(set) var created = Instant.epoch
-  /// The SHA-256 state after these chunks.
+  /// The SHA-256 state after the stored chunks.
   var state = SHA256().state
 
   func encoded() -> Bytes {
@@ -36,17 +36,17 @@ public struct BundleState: Sendable, Hashable {
   }
 }
 
-/// Stores one chunk of a bundle. Chunks come in order, and a chunk that is already stored changes
-/// nothing, so an interrupted upload can resume.
+/// Stores one chunk of a bundle. Chunks must arrive in order, and a chunk that is already stored is
+/// ignored, so an interrupted upload can resume.
 public struct BundleChunkCommand: Hashable, Sendable {
-  /// Size of every chunk except the last, which may be shorter.
+  /// The size of every chunk except the last, which may be shorter.
   public static let chunkBytes = 256 << 10
   /// The largest bundle that is accepted, in bytes.
   public static let bundleSizeLimit: UInt64 = 64 << 20
 
   /// The hash of the whole bundle.
   public var bundle: ContentHash
-  /// The chunk's number, from 0.
+  /// The chunk's number, starting at 0.
   public var chunk: UInt32
   /// Whether this is the last chunk. It completes the bundle if the hash matches.
   public var isLast: Bool
@@ -69,7 +69,7 @@ public struct BundleChunkCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

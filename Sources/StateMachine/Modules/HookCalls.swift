@@ -1,12 +1,12 @@
 import Units
 
-/// The recent calls of routes that look for repeats.
+/// The recent calls to routes that deduplicate their calls.
 struct HookCalls: Sendable {
   struct Call: Sendable {
     var event: RecordID
     var offset: UInt64
     var fingerprint: Hash128
-    /// The end of its window.
+    /// The end of the call's deduplication window.
     var end: Instant
   }
 

@@ -16,19 +16,22 @@ extension JobDefinition {
     let (new, present) = (effectiveMessage, current.effectiveMessage)
     var job = FieldTable.job.deploy(new, over: present, since: base.effectiveMessage)
     job.module = module
-    // The manifest's permits in an operator's period would be a rate that nobody chose.
+    // The rate is replaced as a whole. Combining the manifest's permits with an operator's period
+    // would give a rate that nobody chose.
     if new.rate != base.message.rate { job.rate = new.rate }
-    // An operator has exchanged handler, command or steps, and the manifest has changed its own since.
+    // This happens if an operator switched between handler, command and steps, and the manifest has
+    // since changed its own choice.
     if [job.isCommand, !job.handler.isEmpty, !job.steps.isEmpty].count(where: { $0 }) != 1 {
       (job.handler, job.command, job.steps) = (new.handler, new.command, new.steps)
     }
     if !job.steps.isEmpty || (try? FlowCheck.target(job.target, "")) == nil {
       job.target = job.steps.isEmpty ? new.target : nil
     }
-    // Up to machine version 2 every update of a module's job dropped its limits, so absent limits are
-    // not an operator's choice.
+    // Up to machine version 2, every update of a module's job dropped its limits, so missing limits
+    // are not an operator's choice.
     if present.resources == nil { job.resources = new.resources }
-    // A stored message that has these values stays, so that an equal job gets no new version.
+    // An existing definition with the same values is reused, so that an unchanged job gets no new
+    // version.
     let same = [(current, present), (self, new)].first {
       FieldTable.job.differencesInValues($1, job).isEmpty
     }
@@ -37,7 +40,8 @@ extension JobDefinition {
     return merged
   }
 
-  /// Names of the fields that differ, as in an update mask; `bundle` stands for the module's files.
+  /// Returns the names of the fields that differ, as in an update mask. `bundle` stands for the
+  /// module's files.
   func differences(from other: JobDefinition, at version: UInt32) -> [String] {
     guard version >= .v9 else { return differencesUpToVersion8(from: other) }
     return FieldTable.job.differencesInValues(effectiveMessage, other.effectiveMessage)

@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// How machine versions 3 to 8 deploy a job. Their logs are applied again, so no field is added here.
+/// The deploy logic of machine versions 3 to 8. Their logs may be replayed, so never add a field
+/// here.
 extension JobDefinition {
   func deployedUpToVersion8(over current: JobDefinition, since base: JobDefinition) -> JobDefinition
   {
@@ -21,19 +22,19 @@ extension JobDefinition {
     keep(\.backoff)
     keep(\.concurrency)
     keep(\.config)
-    // Up to machine version 2 every update of a module's job dropped its limits, so empty limits
+    // Up to machine version 2, every update of a module's job dropped its limits, so empty limits
     // are not an operator's choice.
     if current.limits != AttemptLimits() { keep(\.limits) }
     merged.resource = resource(of: merged, over: current, since: base)
     return merged
   }
 
-  /// The message that is stored with a merged definition. Some fields, such as labels, exist only
-  /// in it.
+  /// Returns the message to store with a merged definition. Some fields, such as labels, exist only
+  /// in that message.
   private func resource(
     of merged: JobDefinition, over current: JobDefinition, since base: JobDefinition
   ) -> Bytes {
-    // This module stored them, so they can be read.
+    // This module encoded these messages, so decoding is not expected to fail.
     guard current.resource != base.resource, var job = try? Job(decoding: current.resource[...]),
       let new = try? Job(decoding: resource[...]), let old = try? Job(decoding: base.resource[...])
     else { return resource }

@@ -1,10 +1,11 @@
 import Messages
 import Units
 
-/// Reads jobs and schedules by their tables of fields.
+/// Parses the jobs and schedules of a manifest, using their field tables.
 extension Manifest {
-  /// The first mistake decides the refusal, and refusals are replicated. So the keys of release 0.2.0
-  /// are read in its order, and all others after them.
+  /// The job fields in the order in which they are read. The first error determines the refusal,
+  /// and refusals are replicated, so the keys of release 0.2.0 keep that release's order and all
+  /// others follow.
   private static let jobFields: [JobField] = {
     let order = [
       "handler", "timeout", "retries", "queue", "priority", "concurrency", "resources", "config",
@@ -38,7 +39,8 @@ extension Manifest {
       }
     }
     if job.concurrency == Concurrency() { job.concurrency = nil }
-    // In a message, a jitter of 0 and an absent one are the same.
+    // A message cannot distinguish a jitter of 0 from an absent one, so the default is made
+    // explicit here.
     if let retry = try item.object("retry") {
       if retry.gives("jitterPercent") {
         if job.retry?.backoff == .unspecified { job.retry?.backoff = .exponential }
@@ -48,7 +50,7 @@ extension Manifest {
     }
     guard version >= .v9 else { return job }
     if isCommand, !job.isCommand { throw .badLaunch(item.field("command"), rule: .blank, text: "") }
-    // A listener is named after its handler's file, which a command lacks.
+    // A listener is normally named after its handler's file, but a command has no file.
     if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
     job = JobValidation.normalized(job, at: version)
     try Manifest.completeFlow(of: &job, item)
@@ -56,9 +58,9 @@ extension Manifest {
     for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules
       + FieldTable.requestRules
     {
-      guard let index = field.manifest else { continue }
+      guard let entry = field.manifest else { continue }
       try field.check(
-        job, item.field((index.objects + [index.key.name]).joined(separator: "/")), at: item.version
+        job, item.field((entry.objects + [entry.key.name]).joined(separator: "/")), at: item.version
       )
     }
     return job
@@ -67,7 +69,7 @@ extension Manifest {
   func definition(of job: Job) -> JobDefinition {
     var definition = JobDefinition(job, at: StateMachine.newestVersion)
     if version < .v9 {
-      // Earlier versions keep the limits of a module's job out of its message.
+      // Earlier machine versions do not store the limits of a module's job in its message.
       var stored = JobValidation.stored(job)
       stored.resources = nil
       definition.resource = stored.encoded()
@@ -108,12 +110,12 @@ extension Manifest {
     } else if !schedule.contentType.isEmpty, schedule.contentType != "application/json" {
       schedule.payload = Bytes((try object.string("payload") ?? "").utf8)
     }
-    // A plan cannot refuse, so nothing may pass here that a request could not have.
+    // Planning cannot fail later, so everything that a request would reject must be rejected here.
     _ = try ScheduleValidation.definition(schedule, MachineSettings().forManifests, object.field)
     return schedule
   }
 
-  /// Refuses a path that is empty or leaves the bundle.
+  /// Rejects a path that is empty or points outside the bundle.
   private static func check(path: String, _ field: String) throws(Refusal) {
     let parts = path.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
     let isPlain = parts.allSatisfy {
@@ -126,7 +128,8 @@ extension Manifest {
 }
 
 extension MachineSettings {
-  /// Without the limit on payloads, which `checkLimits(of:)` applies to a whole plan.
+  /// The settings without the payload limit, which `checkLimits(of:)` applies to the plan as a
+  /// whole.
   var forManifests: MachineSettings {
     var settings = self
     settings.payloadLimit = .max
@@ -135,7 +138,8 @@ extension MachineSettings {
 }
 
 extension Array {
-  /// The elements whose names are in `order` first, in that order, and then the others as they were.
+  /// Returns the elements whose names are in `order`, in that order, followed by the others in
+  /// their original order.
   func sorted(by order: [String], name: (Element) -> String?) -> [Element] {
     order.flatMap { wanted in filter { name($0) == wanted } }
       + filter { !order.contains(name($0) ?? "") }

@@ -1,11 +1,11 @@
 import Messages
 import Units
 
-/// Names for listeners that have none in the manifest.
+/// Generates names for listeners that have none in the manifest.
 extension Manifest {
-  /// A listener keeps its name from `old`, and with it its job and the operator's settings of that
-  /// job. A new listener is named after its handler or, if that name is taken, after handler and
-  /// event.
+  /// A listener keeps its name from `old`, and with it its job and any settings that an operator
+  /// gave that job. A new listener is named after its handler or, if that name is taken, after its
+  /// handler and event.
   mutating func nameListeners(since old: [ModuleState.Subscription]) {
     var taken = Set(handlers.map(\.definition.name) + subscriptions.map(\.definition.name))
     func isFree(_ name: String) -> Bool {
@@ -29,8 +29,8 @@ extension Manifest {
       let handler = listener.definition.handler
       let base = Manifest.baseName(handler)
       let names = [base, "\(base)-\(Manifest.words(of: listener.pattern))"]
-      // If the same listener occurs many times, the last name is taken too, and
-      // `refuseDuplicateNames` refuses it.
+      // If the same listener is repeated many times, even the last name is taken, and
+      // `refuseDuplicateNames` rejects the manifest.
       assign(
         names.first(where: isFree)
           ?? Manifest.listenerName(module: name, pattern: listener.pattern, handler: handler), index
@@ -38,7 +38,7 @@ extension Manifest {
     }
   }
 
-  /// `vm-any` for `vm.*`.
+  /// Turns an event pattern into part of a name: `vm.*` becomes `vm-any`.
   private static func words(of pattern: String) -> String {
     pattern.lowercased().split(separator: ".")
       .map { $0 == "*" ? "any" : $0 == "**" ? "all" : String($0) }.joined(separator: "-")
@@ -48,7 +48,7 @@ extension Manifest {
 extension JobDefinition {
   fileprivate mutating func rename(to name: String) {
     self.name = name
-    // The manifest built this message, so it can be read.
+    // The manifest parser encoded this message, so decoding is not expected to fail.
     guard var job = try? Job(decoding: resource[...]) else { return }
     job.name = name
     resource = job.encoded()

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// A module's manifest. `ManifestPart` lists its keys. Any other key is refused with its path and
+/// A module's manifest. `ManifestPart` lists its keys. Any other key is rejected, with its path and
 /// the keys that are allowed there.
 struct Manifest {
   var name = ""
@@ -15,12 +15,13 @@ struct Manifest {
   let version: UInt32
 
   static let maxBytes = 256 << 10
-  /// The most handlers, listeners, emitters and routes, each.
+  /// The maximum number of handlers, of listeners, of emitters and of routes.
   static let maximum = 200
-  /// The most items of `schedules`, of all jobs together: one entry creates them.
+  /// The maximum total number of `schedules` items across all jobs. It is limited because one entry
+  /// creates them all.
   static let maxSchedules = 1_000
 
-  /// - Parameter known: gives the current listeners of the module with that name; they keep their
+  /// - Parameter known: returns the current listeners of the named module, so that they keep their
   ///   names.
   init(
     parsing bytes: Bytes, at version: UInt32 = StateMachine.newestVersion,
@@ -72,7 +73,7 @@ struct Manifest {
     if let refusal = Names.refuse(try item.text("name") ?? "", item.field("name")) { throw refusal }
     var job = try job(item)
     let (zone, schedules) = (job.zone, try Manifest.schedules(of: job, in: item))
-    // A job's zone is that of its schedule named `default`, once it has one.
+    // Once a job has a schedule named `default`, the job's zone is that schedule's.
     if schedules.contains(where: { $0.name == "default" }) { job.zone = "" }
     var handler = ModuleState.Handler(
       definition: definition(of: job), schedule: job.schedule, zone: zone.isEmpty ? "UTC" : zone)
@@ -80,7 +81,8 @@ struct Manifest {
     return handler
   }
 
-  /// A listener is a job too. If it has no name in the manifest, `nameListeners` gives it one.
+  /// Parses a listener, which is also a job. If it has no name in the manifest, `nameListeners`
+  /// gives it one.
   private func subscription(_ item: ManifestObject) throws(Refusal) -> ModuleState.Subscription {
     let pattern = try item.text("event") ?? ""
     if let refusal = Names.refuse(pattern: pattern, item.field("event")) { throw refusal }
@@ -90,11 +92,12 @@ struct Manifest {
     return listener
   }
 
-  /// `on-vm-created` for `events/on-vm-created.sh`; empty if that is not a valid name.
+  /// Returns `on-vm-created` for `events/on-vm-created.sh`, or an empty string if the result is not
+  /// a valid name.
   static func baseName(_ handler: String) -> String {
     let file = handler.utf8.split(separator: UInt8(ascii: "/")).last.map { Bytes($0) } ?? []
     let stem = file.lastIndex(of: UInt8(ascii: ".")).map { file[..<$0] } ?? file[...]
-    // Names are ASCII, so it does not matter how a toolchain changes the case of other letters.
+    // Valid names are ASCII, so it does not matter how a toolchain lowercases other letters.
     let name = String(decoding: stem, as: UTF8.self).lowercased()
     return Names.refuse(name, "") == nil ? name : ""
   }

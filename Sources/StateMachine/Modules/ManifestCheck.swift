@@ -1,31 +1,32 @@
 public import Messages
 public import Units
 
-/// Finds all mistakes in a manifest itself. Only an apply checks whether names are taken and
-/// whether the bundle exists.
+/// Finds all errors in a manifest that can be detected without a cluster. Only applying the
+/// manifest checks whether names are taken and whether the bundle exists.
 public struct ManifestCheck: Sendable {
-  /// One per mistake, in the order in which they were found.
+  /// One refusal per error, in the order in which they were found.
   public private(set) var refusals: [Refusal] = []
-  /// The module that the manifest describes; nil if it has mistakes.
+  /// The module that the manifest describes, or nil if the manifest has errors.
   public private(set) var module: Module?
-  /// The definitions of its jobs and listeners.
+  /// The definitions of the module's jobs and listeners.
   public private(set) var definitions: [JobDefinition] = []
 
-  /// The most mistakes that are reported.
+  /// The maximum number of errors that are reported.
   public static let maximum = 100
-  /// The most items of a list.
+  /// The maximum number of items in a list.
   public static let maxItems = Manifest.maximum
 
-  /// Nil unless the manifest is too large to be read at all.
+  /// Returns a refusal if the manifest is too large to be parsed at all.
   public static func sizeRefusal(_ manifest: Bytes) -> Refusal? {
     guard manifest.count > Manifest.maxBytes else { return nil }
     return .tooLarge("manifest", bytes: UInt64(manifest.count), maximum: UInt64(Manifest.maxBytes))
   }
 
-  /// The position of `refusal`, as a JSON pointer into the manifest.
+  /// Returns the position of a refusal, as a JSON pointer into the manifest.
   public static func pointer(_ refusal: Refusal) -> String {
     var field = refusal.failure().violations.first?.field ?? ""
-    // The checks of these objects name what is inside them as a request has it.
+    // The checks for these objects name their inner fields in request syntax, so the pointer stops
+    // at the object.
     for key in ["/placement.", "/notify."] {
       if let found = field.firstRange(of: key) {
         field = String(field[..<found.upperBound].dropLast())
@@ -34,7 +35,8 @@ public struct ManifestCheck: Sendable {
     return field.hasPrefix("manifest") ? String(field.dropFirst("manifest".count)) : ""
   }
 
-  /// Removes each mistake that it finds and parses again, to find the next one.
+  /// Checks a manifest. After each error, it removes the offending part and parses again to find
+  /// the next one.
   public init(_ manifest: Bytes, at version: UInt32 = StateMachine.newestVersion) {
     var rest = manifest
     while refusals.count < ManifestCheck.maximum {
@@ -62,8 +64,8 @@ public struct ManifestCheck: Sendable {
     }
   }
 
-  /// `tree` without the member at `path`. A list item that is invalid without that member is
-  /// replaced by a valid one, so that the other items keep their indexes.
+  /// Returns `tree` without the member at `path`. A list item that would be invalid without that
+  /// member is replaced by a valid one, so that the other items keep their indexes.
   /// - Parameter list: the key that holds `tree`.
   private static func without(
     _ path: ArraySlice<String>, in tree: JSON, _ number: Int, list: String = ""

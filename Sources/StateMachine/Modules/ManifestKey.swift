@@ -1,32 +1,32 @@
 public import Units
 
-/// A key of a module's manifest. The parser takes its limits from here, and the manual its
-/// reference.
+/// A key of a module's manifest. The parser takes its limits from here, and the manual's reference
+/// is generated from it.
 public struct ManifestKey: Sendable {
   public enum Value: Hashable, Sendable {
     case text(maximum: Int)
     case number(ClosedRange<Int64>)
-    /// A text with a unit, or whole milliseconds.
+    /// A string with a unit, or a whole number of milliseconds.
     case duration(maximum: TimeSpan)
-    /// A number of bytes, or a text with a unit.
+    /// A number of bytes, or a string with a unit.
     case size
     case flag
     /// One of these words.
     case choice([String])
     /// A list of these words.
     case choices([String])
-    /// A list of texts.
+    /// A list of strings.
     case texts
     case numbers(ClosedRange<Int64>)
-    /// RFC 3339.
+    /// A time in RFC 3339 format.
     case time
     /// A number with a unit from seconds to years.
     case interval
-    /// An object of texts.
+    /// An object whose values are strings.
     case labels
     /// A list of JSON pointers.
     case pointers(max: Int)
-    /// Any JSON.
+    /// Any JSON value.
     case json(maximum: Int)
     case object(ManifestPart)
     case list(ManifestPart)
@@ -34,11 +34,11 @@ public struct ManifestKey: Sendable {
 
   public var name: String
   public var value: Value
-  /// The value that applies without the key; empty if the key is required. For a job's fields, this
-  /// and `meaning` are empty, because `proto/` has them.
+  /// The value that applies if the key is omitted, or empty if the key is required. For a job's
+  /// fields, both this and `meaning` are empty, because they are documented in `proto/`.
   public var defaultValue: String
   public var meaning: String
-  /// The machine version from which the key is allowed.
+  /// The first machine version that allows the key.
   public var since: MachineVersion
 
   init(
@@ -53,7 +53,7 @@ public struct ManifestKey: Sendable {
   }
 }
 
-/// An object of a manifest.
+/// A kind of JSON object in a manifest.
 public enum ManifestPart: Hashable, Sendable, CaseIterable {
   case module, capabilities, jobs, events, handler, listener, emitter, resources, indexedLabel
   case retry, retention, retentionRule, schedule, route, dedup
@@ -64,7 +64,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
 
   func value(of key: String) -> ManifestKey.Value {
     guard let found = keys.first(where: { $0.name == key }) else {
-      preconditionFailure("the table of manifests has no '\(key)' in \(self)")
+      preconditionFailure("ManifestPart.table has no key '\(key)' for \(self)")
     }
     return found.value
   }
@@ -72,29 +72,34 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   private static let table: [ManifestPart: [ManifestKey]] = [
     .module: [
       ManifestKey(
-        "name", .text(maximum: 255), "the folder's",
-        "of the module; a later apply of this name changes it"),
+        "name", .text(maximum: 255), "the name of the module's directory",
+        "The name of the module. Applying a manifest with the same name updates that module."),
       ManifestKey(
-        "version", .text(maximum: 64), "none", "what people see; two applies may have the same"),
+        "version", .text(maximum: 64), "none",
+        "A version label for display. It does not have to be unique."),
       description,
-      ManifestKey("capabilities", .object(.capabilities), "none", "what it brings"),
+      ManifestKey(
+        "capabilities", .object(.capabilities), "none",
+        "The jobs, events and routes that the module provides."),
     ],
     .capabilities: [
       ManifestKey("jobs", .object(.jobs), "none", ""),
       ManifestKey("events", .object(.events), "none", ""),
-      ManifestKey("routes", .list(.route), "none", "its hooks", since: .v9),
+      ManifestKey("routes", .list(.route), "none", "The module's hooks.", since: .v9),
     ],
-    .jobs: [ManifestKey("handlers", .list(.handler), "none", "its jobs")],
+    .jobs: [ManifestKey("handlers", .list(.handler), "none", "The module's jobs.")],
     .events: [
-      ManifestKey("listeners", .list(.listener), "none", "jobs that answer events"),
-      ManifestKey("emitters", .list(.emitter), "none", "events that its handlers publish"),
+      ManifestKey("listeners", .list(.listener), "none", "Jobs that run in response to events."),
+      ManifestKey(
+        "emitters", .list(.emitter), "none", "The events that the module's handlers publish."),
     ],
-    .handler: ([ManifestKey("name", .text(maximum: 255), "", "of the job")] + job + [schedules])
+    .handler:
+      ([ManifestKey("name", .text(maximum: 255), "", "The name of the job.")] + job + [schedules])
       .sorted(by: ["name", "handler", "schedule", "timezone", "enabled"] + sharedKeys) { $0.name },
     .listener: (listenerKeys + ListenerOptions.keys + listenerJob)
       .sorted(by: ["event", "handler", "name"] + sharedKeys) { $0.name },
     .emitter: [
-      ManifestKey("event", .text(maximum: 255), "", "the name of the event"), description,
+      ManifestKey("event", .text(maximum: 255), "", "The name of the event."), description,
     ] + EmitterDeclaration.keys,
     .route: ModuleRoute.keys,
     .dedup: ModuleRoute.dedupKeys,
@@ -117,17 +122,18 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .schedule: (scheduleKeys + FieldTable.schedule.manifestKeys(in: []))
       .sorted(by: ["name", "cron", "every", "anchorTime"]) { $0.name },
     .indexedLabel: [
-      ManifestKey("key", .text(maximum: Bounds.labelKey), "", "of the label"),
+      ManifestKey("key", .text(maximum: Bounds.labelKey), "", "The key of the label."),
       ManifestKey(
         "pointer", .text(maximum: IndexedLabelValidation.maxPointer), "none",
-        "where the payload has the label's value, as a JSON pointer: `/customer/id`"),
+        "A JSON pointer to the label's value in the payload, such as `/customer/id`."),
     ],
   ]
 
   private static let description = ManifestKey(
-    "description", .text(maximum: Bounds.text), "none", "for people")
+    "description", .text(maximum: Bounds.text), "none", "A human-readable description.")
   private static let job = FieldTable.job.manifestKeys(in: [])
-  /// A refusal lists the allowed keys and is replicated, so those of release 0.2.0 keep its order.
+  /// The keys of release 0.2.0, in its order. The order must not change, because refusals list the
+  /// allowed keys and are replicated.
   private static let sharedKeys = [
     "description", "timeout", "retries", "queue", "priority", "concurrency", "config", "resources",
     "indexedLabels", "payloadSchema",
@@ -136,21 +142,34 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   private static let secretKeys = [
     ManifestKey(
       "name", .text(maximum: 255), "",
-      "without another key, the value is in `$CARILLON_SECRETS/NAME`"),
-    ManifestKey("environment", .text(maximum: 255), "none", "a variable that has the value"),
+      """
+      The name of the secret. If no other key is set, its value is in the file \
+      `$CARILLON_SECRETS/NAME`.
+      """),
     ManifestKey(
-      "file", .text(maximum: 255), "none", "a variable that has the path of a file with the value"),
+      "environment", .text(maximum: 255), "none",
+      "The environment variable that receives the secret's value."),
     ManifestKey(
-      "descriptor", .number(LaunchCheck.descriptors), "none", "a descriptor to read the value from"),
+      "file", .text(maximum: 255), "none",
+      "The environment variable that receives the path of a file with the secret's value."),
+    ManifestKey(
+      "descriptor", .number(LaunchCheck.descriptors), "none",
+      "The file descriptor from which the secret's value can be read."),
   ]
 
   private static let listenerKeys = [
     ManifestKey(
       "event", .text(maximum: 255), "",
-      "the name of the events: `vm.created`, `vm.*` for one part, `vm.**` for all below"),
-    ManifestKey("name", .text(maximum: 255), "the handler file's", "of the job that answers"),
+      """
+      The event name or pattern to listen for: `vm.created`, `vm.*` for any one segment, or \
+      `vm.**` for everything below `vm`.
+      """),
+    ManifestKey(
+      "name", .text(maximum: 255), "the name of the handler's file",
+      "The name of the listener's job."),
   ]
-  /// Events start a listener, and their payloads are not checked against a job's schema.
+  /// The job keys that a listener accepts. A listener is started by events, so it has no schedule,
+  /// and event payloads are not checked against a job's schema.
   private static let listenerJob: [ManifestKey] = job.compactMap { key in
     var key = key
     if key.name == "enabled" { key.since = .v9 }
@@ -158,10 +177,18 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   }
 
   private static let schedules = ManifestKey(
-    "schedules", .list(.schedule), "none", "further schedules, or `default` with more than a time",
+    "schedules", .list(.schedule), "none",
+    """
+    Additional schedules, or the `default` schedule if it needs more settings than `schedule` \
+    and `timezone`.
+    """,
     since: .v9)
   private static let scheduleKeys = [
-    ManifestKey("name", .text(maximum: 255), "default", "`default` is the job's own `schedule`"),
-    ManifestKey("anchorTime", .time, "`startTime`, or its creation", "a due time of `every`"),
+    ManifestKey(
+      "name", .text(maximum: 255), "default",
+      "The name of the schedule. `default` is the job's own `schedule`."),
+    ManifestKey(
+      "anchorTime", .time, "`startTime`, or the schedule's creation time",
+      "A scheduled time from which the `every` interval is counted."),
   ]
 }

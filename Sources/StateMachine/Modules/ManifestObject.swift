@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// An object of a manifest, with its path.
+/// A JSON object in a manifest, together with its path.
 struct ManifestObject {
   private let members: [JSON.Member]
   private let path: String
@@ -28,12 +28,13 @@ struct ManifestObject {
 
   func has(_ name: String) -> Bool { member(name) != nil }
 
-  /// Whether the key has a value other than `null`.
+  /// Returns whether the key has a value other than `null`.
   func gives(_ name: String) -> Bool { value(name) != nil }
 
   private func member(_ name: String) -> JSON? { members.first { $0.key == name }?.value }
 
-  /// Programs that write manifests put `null` for what is absent, and `300000.0` for a whole number.
+  /// Returns a member's normalized value. Programs that generate manifests write `null` for absent
+  /// values, and `300000.0` for whole numbers.
   private func value(_ name: String) -> JSON? {
     let value = member(name)
     guard version >= .v9 else { return value }
@@ -43,7 +44,7 @@ struct ManifestObject {
     return .number(String(decoding: parts[0], as: UTF8.self))
   }
 
-  /// A string of any length.
+  /// Reads a string of any length.
   func string(_ name: String) throws(Refusal) -> String? {
     guard let value = value(name) else { return nil }
     guard case .string(let text) = value else {
@@ -68,7 +69,7 @@ struct ManifestObject {
     return time
   }
 
-  /// The members of an object of texts, in the manifest's order.
+  /// Reads the members of an object of strings, in the manifest's order.
   func pairs(_ name: String, maxValueBytes: Int) throws(Refusal) -> [Label]? {
     guard let value = value(name) else { return nil }
     guard case .object(let members) = value else {
@@ -85,7 +86,7 @@ struct ManifestObject {
     return labels
   }
 
-  /// Sorted by key, as a decoded message has them.
+  /// Reads labels and sorts them by key, as they are in a decoded message.
   func labels(_ name: String) throws(Refusal) -> [Label]? {
     guard var labels = try pairs(name, maxValueBytes: Bounds.labelValue) else { return nil }
     try Bounds.check(labels: labels, field(name))
@@ -97,7 +98,7 @@ struct ManifestObject {
     return labels
   }
 
-  /// The field's own check bounds them.
+  /// Reads a list of strings. The field's own check limits their number and length.
   func texts(_ name: String) throws(Refusal) -> [String]? {
     guard let value = value(name) else { return nil }
     guard case .array(let items) = value else { throw .wrongType(field(name), expected: .list) }
@@ -151,7 +152,7 @@ struct ManifestObject {
     return items.compactMap(\.integer)
   }
 
-  /// A whole number of bytes, or a text with its unit: `100KiB`.
+  /// Reads a whole number of bytes, or a string with a unit such as `100KiB`.
   func size(_ name: String) throws(Refusal) -> Int64? {
     guard let value = value(name) else { return nil }
     let range: ClosedRange<Int64> = 1...(1 << 50)
@@ -165,7 +166,7 @@ struct ManifestObject {
     return size
   }
 
-  /// A whole number of milliseconds, or a text with its unit: `60s`.
+  /// Reads a whole number of milliseconds, or a string with a unit such as `60s`.
   func duration(_ name: String, min: TimeSpan) throws(Refusal) -> TimeSpan? {
     guard case .duration(let maximum) = part.value(of: name), let value = value(name) else {
       return nil
@@ -198,7 +199,7 @@ struct ManifestObject {
     return try ManifestObject(value, "\(path)/\(name)", part, version)
   }
 
-  /// Sets the field in `message` if this object, or one inside it, has its key.
+  /// Sets the field in `message` if this object, or one nested in it, has the field's key.
   func read<Message>(_ field: DefinitionField<Message>, into message: inout Message) throws(Refusal)
   {
     guard let manifest = field.manifest else { return }

@@ -1,22 +1,23 @@
 import Messages
 import Units
 
-/// How a value of some type is written in a manifest.
+/// Describes how a value of some type is written in a manifest.
 struct ManifestValue<Value>: Sendable {
   let kind: ManifestKey.Value
-  /// Nil if the key holds `null`, or an object whose keys are read by themselves.
+  /// Reads the value. Returns nil if the key holds `null`, or an object whose keys are read
+  /// separately.
   let read: @Sendable (ManifestObject, _ key: String) throws(Refusal) -> Value?
 }
 
-/// A key of a manifest with the way to read it.
+/// A manifest key, together with the function that reads its value.
 struct ManifestEntry<Value>: Sendable {
   let objects: [String]
   let key: ManifestKey
   let value: ManifestValue<Value>
 
-  /// The entry of a job's field omits the default and the meaning, which are in `proto/`.
+  /// The entry for a job's field omits the default and the description, which are in `proto/`.
   ///
-  /// - Parameter path: the key, behind those of the objects around it: `retry/delay`.
+  /// - Parameter path: the key, preceded by the keys of its enclosing objects, as in `retry/delay`.
   init(
     _ path: String, _ value: ManifestValue<Value>, _ defaultValue: String = "",
     _ meaning: String = "", since: MachineVersion = .v1
@@ -83,12 +84,12 @@ extension ManifestValue where Value: WireEnum {
   private static var values: [Value] { Value.allCases.filter { $0.rawValue != 0 } }
   fileprivate static var words: [String] { values.map { word($0.protoName ?? "") } }
 
-  /// `buffer-one` stands for `BUFFER_ONE`, and either is taken.
+  /// Converts `BUFFER_ONE` to `buffer-one`. Manifests may use either spelling.
   private static func word(_ name: String) -> String {
     String(name.lowercased().map { $0 == "_" ? "-" : $0 })
   }
 
-  /// - Parameter count: how many of the values the machine version in force knows.
+  /// - Parameter count: the number of values that the current machine version knows.
   fileprivate static func value(of text: String, _ field: String, amongFirst count: Int = .max)
     throws(Refusal) -> Value
   {
@@ -101,7 +102,7 @@ extension ManifestValue where Value: WireEnum {
 }
 
 extension ManifestValue {
-  /// - Parameter count: how many of the choices a machine version knows.
+  /// - Parameter count: returns the number of choices that a machine version knows.
   static func choices<Choice: WireEnum>(count: @escaping @Sendable (_ version: UInt32) -> Int)
     -> Self where Value == [Choice]
   {
@@ -167,7 +168,7 @@ extension ManifestValue<Instant?> {
 }
 
 extension ManifestValue<Interval?> {
-  /// `90m`, with the anchor beside it.
+  /// An interval such as `90m`, together with the sibling key `anchorTime`.
   static var interval: Self {
     Self(kind: .interval) { object, key throws(Refusal) in
       guard let text = try object.string(key) else { return nil }

@@ -1,13 +1,13 @@
 import Messages
 public import Units
 
-/// A replaced version of a module. Its manifest is kept in the store, not in memory, and its bundle
-/// with the others, so a rollback needs no upload.
+/// A replaced version of a module. Its manifest is kept in the store rather than in memory, and its
+/// bundle is kept too, so a rollback needs no upload.
 public struct PastModule: Sendable, Hashable {
-  /// `ModuleState.number` when it was replaced. Together with the module's id it is the key of the
-  /// manifest.
+  /// The value of `ModuleState.number` when this version was replaced. Together with the module's
+  /// id, it forms the store key of the manifest.
   public var number: UInt64
-  /// The version that its manifest names.
+  /// The version string in the manifest.
   public var release: String
   public var bundle: ContentHash
   /// The hash of the manifest.
@@ -44,16 +44,16 @@ public struct PastModule: Sendable, Hashable {
 }
 
 extension ModuleState {
-  /// The most past versions that are kept for a rollback.
+  /// The maximum number of past versions that are kept for rollbacks.
   static let maxPast = 5
 
-  /// Bundles of the current version and of the past ones.
+  /// The bundles of the current version and of the past ones.
   var bundles: [ContentHash] { [bundle] + history.map(\.bundle) }
 }
 
 extension StateMachine {
-  /// Keeps `old`, which `module` replaces, for a rollback. A past version that equals `module` is
-  /// removed.
+  /// Adds `old`, which `module` replaces, to the history for rollbacks. A past version that equals
+  /// `module` is removed.
   func keep(_ old: ModuleState, in module: inout ModuleState, _ output: inout ApplyOutput) {
     let hash = Hash128(of: module.manifest)
     var history = [PastModule(old)] + old.history
@@ -70,8 +70,8 @@ extension StateMachine {
     module.history = kept
   }
 
-  /// The oldest past version whose bundle only past versions use. It is dropped to make room when
-  /// the limit of bundles is reached.
+  /// The oldest past version whose bundle is used only by past versions. It is dropped when the
+  /// limit on bundles is reached.
   var unusedVersion: PastModule? {
     let used = Set(
       modules.modules.map(\.bundle)
@@ -94,7 +94,7 @@ extension StateMachine {
     dropBundle(unused.bundle, &output)
   }
 
-  /// Finds the request that applies an earlier version of a module again.
+  /// Builds the request that applies an earlier version of a module again.
   func rollback(_ request: RollbackModuleRequest) -> QueryStep {
     do throws(Refusal) {
       let index = try moduleIndex(request.module)
@@ -111,7 +111,9 @@ extension StateMachine {
         QueryRun { found in
           guard let manifest = found.first?.first?.value else {
             return .failure(
-              Failure(.dataLoss, .internalError, "the manifest of this version is not there"))
+              Failure(
+                .dataLoss, .internalError,
+                "the manifest of this module version is missing from the store"))
           }
           return .answer(
             ApplyModuleRequest(

@@ -9,12 +9,12 @@ struct ModulePlan {
   /// A handler or a listener. The plan keeps the manifest's order.
   struct Item {
     var definition: JobDefinition
-    /// Nil if the job is new.
+    /// The job's slot, or nil if the job is new.
     var slot: Int32?
     /// Who disabled the job, if it stays disabled.
     var disableRecord: DisableRecord?
     var schedules: [ScheduleChange] = []
-    /// Set for a listener.
+    /// Set if the item is a listener.
     var subscription: ModuleState.Subscription?
   }
 
@@ -25,7 +25,8 @@ struct ModulePlan {
   }
 
   enum ScheduleChange {
-    /// Sets expression and zone of the schedule named `default`, as a job's `schedule` does.
+    /// Sets the expression and the zone of the schedule named `default`, as a job's `schedule`
+    /// does.
     case setDefault(expression: String, zone: String)
     /// Creates the schedule of that name, or replaces its definition.
     case set(ScheduleState)
@@ -41,15 +42,14 @@ struct ModulePlan {
   }
 
   var items: [Item] = []
-  /// Jobs of the module that the manifest leaves out.
+  /// The module's jobs that the manifest omits.
   var omitted: [OmittedJob] = []
   var changes: [Change] = []
 }
 
 extension StateMachine {
-  /// - Parameters:
-  ///   - module: the module after the apply.
-  ///   - old: the module as it was applied last.
+  /// Plans the changes that applying a module makes. `module` is the module after the apply, and
+  /// `old` is the module as it was last applied.
   func planRegistration(of module: ModuleState, since old: ModuleState) -> ModulePlan {
     var plan = ModulePlan()
     for handler in module.handlers {
@@ -93,16 +93,16 @@ extension StateMachine {
     } + deleted.map { ModulePlan.Change(kind: "route", name: $0.name, change: "deleted") }
   }
 
-  /// How the last manifest declared a job; nil for a job that was deleted by hand, which is created
-  /// again.
+  /// Returns the job's declaration in the last manifest, or nil for a job that was deleted manually
+  /// and will be recreated.
   func lastDeclaration(of slot: Int32, in old: ModuleState) -> ModuleState.Handler? {
     let job = jobs[job: slot]
     guard job.deletion == .none || job.isSuspended else { return nil }
     return old.jobs.contains(job.id) ? old.declaration(of: job.name) : job.lastDeclaration
   }
 
-  /// Who disabled a job. Early machine versions did not record that: a job that is disabled
-  /// although its manifest enables it was disabled by hand.
+  /// Returns who disabled a job. Early machine versions did not record that, so a job that is
+  /// disabled although its manifest enables it is assumed to have been disabled manually.
   private func disableRecord(of slot: Int32, declared: JobDefinition?) -> DisableRecord? {
     let job = jobs[job: slot]
     if let known = job.disableRecord { return known }
@@ -130,7 +130,7 @@ extension StateMachine {
     if let declared {
       item.definition = definition.deployed(over: current, since: declared, at: version)
     }
-    // The merge may have kept an operator's handler.
+    // The merge may have kept a handler that an operator set.
     if version >= .v9 { item.definition.useFiles(of: module) }
     item.disableRecord = disableRecord(of: slot, declared: declared)
     if item.disableRecord != nil {

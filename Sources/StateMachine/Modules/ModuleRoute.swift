@@ -1,45 +1,54 @@
 import Messages
 import Units
 
-/// A hook of a module: a call publishes its body as this event.
+/// A hook of a module. Calling it publishes the request body as an event.
 struct ModuleRoute: Sendable, Hashable {
   var name: String
   var event: String
   var description: String
   var role = Access.Role.publisher
-  /// Where the payload has the event's key; empty for none.
+  /// A JSON pointer to the event's key in the payload, or empty if there is no key.
   var keyPointer: String
-  /// The values that tell a repeat; empty for the whole payload.
+  /// JSON pointers to the values that identify a duplicate call, or empty to compare the whole
+  /// payload.
   var dedupPointers: [String] = []
-  /// Zero if every call publishes.
+  /// The deduplication window, or zero if every call publishes an event.
   var dedupWindow = TimeSpan.zero
-  /// The name of the secret that signs its calls; empty if they need `role` instead.
+  /// The name of the secret that calls must be signed with, or empty if callers need `role`
+  /// instead.
   var secret = ""
   var signatureHeader = ""
 
-  /// Set in the stored role if the secret follows.
+  /// The bit in the stored role that indicates that a secret follows.
   private static let signedBit: UInt64 = 0x100
   private static let roles: [Access.Role] = [.publisher, .operator, .admin]
 
   static let keys = [
-    ManifestKey("name", .text(maximum: 255), "", "the last part of its path"),
-    ManifestKey("event", .text(maximum: 255), "", "the name of the event that a call publishes"),
-    ManifestKey("description", .text(maximum: Bounds.text), "none", "for people"),
-    ManifestKey("role", .choice(roles.map(\.name)), "`publisher`", "what a caller needs"),
+    ManifestKey(
+      "name", .text(maximum: 255), "",
+      "The name of the route, which is the last segment of its URL path."),
+    ManifestKey("event", .text(maximum: 255), "", "The name of the event that a call publishes."),
+    ManifestKey(
+      "description", .text(maximum: Bounds.text), "none", "A human-readable description."),
+    ManifestKey("role", .choice(roles.map(\.name)), "`publisher`", "The role that a caller needs."),
     ManifestKey(
       "key", .text(maximum: IndexedLabelValidation.maxPointer), "none",
-      "where the body has the event's key, as a JSON pointer: `/vm/id`"),
-    ManifestKey("dedup", .object(.dedup), "none", "which calls are repeats"),
+      "A JSON pointer to the event's key in the request body, such as `/vm/id`."),
+    ManifestKey("dedup", .object(.dedup), "none", "How duplicate calls are recognized."),
     ManifestKey(
-      "secret", .text(maximum: Names.maximum), "none", "signs each call, which then needs no role"),
+      "secret", .text(maximum: Names.maximum), "none",
+      "The secret that each call must be signed with. Signed calls need no role."),
     ManifestKey(
       "signatureHeader", .text(maximum: HookSignature.maxHeaderBytes),
-      "`\(HookSignature.defaultHeader)`", "the header that has the signature"),
+      "`\(HookSignature.defaultHeader)`", "The HTTP header that carries the signature."),
   ]
   static let dedupKeys = [
-    ManifestKey("by", .pointers(max: 8), "the whole body", "the values that a repeat has too"),
     ManifestKey(
-      "window", .duration(maximum: .hours(24)), "5m", "for how long after the first call"),
+      "by", .pointers(max: 8), "the whole body",
+      "JSON pointers to the values that identify a duplicate call."),
+    ManifestKey(
+      "window", .duration(maximum: .hours(24)), "5m",
+      "How long after the first call an identical call counts as a duplicate."),
   ]
 
   init(_ item: ManifestObject) throws(Refusal) {
@@ -98,7 +107,7 @@ struct ModuleRoute: Sendable, Hashable {
     }
   }
 
-  /// Compares bytes, because which texts Swift takes as equal depends on its version of Unicode.
+  /// Compares bytes, because Swift's string equality depends on its Unicode version.
   func isSame(as other: ModuleRoute) -> Bool { message.encoded() == other.message.encoded() }
 
   var message: Module.Route {
@@ -110,8 +119,8 @@ struct ModuleRoute: Sendable, Hashable {
 
   // MARK: Reading a body
 
-  /// A sender cannot be asked to change its body, so a value that is too long for a key is shortened,
-  /// and ends with its hash.
+  /// Extracts the event's key from a body. A sender cannot be asked to change its body, so a value
+  /// that is too long for a key is truncated, and its hash is appended.
   func key(in payload: Bytes) -> String {
     guard !keyPointer.isEmpty else { return "" }
     let value = ModuleRoute.value(at: keyPointer, in: payload)
@@ -123,8 +132,9 @@ struct ModuleRoute: Sendable, Hashable {
     return key.prefix(bytes: ReportRules.maxEventKeyBytes - hash.utf8.count - 1) + "~" + hash
   }
 
-  /// Equal for a call and its repeats; nil if the route does not look for them. A body without any of
-  /// the values counts whole, or all such calls would be repeats of the first.
+  /// Returns a hash that is equal for a call and its duplicates, or nil if the route does not
+  /// deduplicate. If the body has none of the values, the whole body is hashed, because otherwise
+  /// all such calls would be duplicates of the first.
   func fingerprint(of new: NewEvent, module: RecordID) -> Hash128? {
     guard dedupWindow > .zero else { return nil }
     let values = dedupPointers.map { ModuleRoute.value(at: $0, in: new.payload) }
@@ -135,7 +145,7 @@ struct ModuleRoute: Sendable, Hashable {
     return Hash128(of: record.bytes, seed: module.rawValue)
   }
 
-  /// As it is written; empty if there is none.
+  /// Returns the raw JSON text at the pointer, or no bytes if there is no such value.
   private static func value(at pointer: String, in payload: Bytes) -> Bytes {
     var cursor = JSONCursor(payload)
     for step in JSONCursor.steps(ofPointer: pointer) where !cursor.enter(step) { return [] }

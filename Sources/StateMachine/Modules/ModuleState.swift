@@ -1,52 +1,55 @@
 public import Messages
 public import Units
 
-/// A module: its manifest's jobs and listeners, registered while it is enabled.
+/// A module, with the jobs and listeners of its manifest. They are registered while the module is
+/// enabled.
 public struct ModuleState: Sendable, Hashable {
   public internal(set) var id = RecordID.none
   public internal(set) var name = ""
-  /// Grows with every change.
+  /// The version of the module's record, which increases with every change.
   public internal(set) var number: UInt64 = 1
   public internal(set) var isEnabled = false
-  /// Who disabled it; nil if it was never enabled, or if that was not recorded.
+  /// Who disabled the module. Nil if it was never enabled, or if that was not recorded.
   public internal(set) var disableRecord: DisableRecord?
   public internal(set) var created = Instant.epoch
   public internal(set) var updated = Instant.epoch
   public internal(set) var creator = ""
-  /// The version that the manifest names.
+  /// The version string in the manifest.
   public internal(set) var release = ""
   public internal(set) var description = ""
   public internal(set) var bundle = ContentHash.zero
   public internal(set) var handlers: [Handler] = []
   /// The manifest's listeners: event patterns, and the jobs that handle the events.
   public internal(set) var subscriptions: [Subscription] = []
-  /// Names and descriptions of the events that the manifest says it emits.
+  /// The names and descriptions of the events that the manifest declares.
   public internal(set) var emitters: [Label] = []
-  /// One for each of `emitters`; empty if the manifest was applied before machine version 9.
+  /// One declaration for each of `emitters`. Empty if the manifest was applied before machine
+  /// version 9.
   var declarations: [EmitterDeclaration] = []
   var routes: [ModuleRoute] = []
-  /// The jobs that it registered last, in the manifest's order. They are suspended while it is
-  /// disabled.
+  /// The jobs that the module last registered, in the manifest's order. They are suspended while
+  /// the module is disabled.
   public internal(set) var jobs: [RecordID] = []
   public internal(set) var listeners: [Listener] = []
-  /// The manifest as it was uploaded, JSON.
+  /// The manifest's JSON, as it was uploaded.
   public internal(set) var manifest: Bytes = []
-  /// When the manifest was applied, and by whom; the epoch if that was not recorded.
+  /// When the manifest was applied, and by whom. The time is the epoch if that was not recorded.
   public internal(set) var applied = Instant.epoch
   public internal(set) var appliedBy = ""
   /// Past versions, newest first.
   public internal(set) var history: [PastModule] = []
-  /// The files of the bundle that run as scripts although their endings are those of functions. Nil
-  /// if all such files do, as in every module of an earlier machine version.
+  /// The files in the bundle that run as scripts although their extensions are those of function
+  /// handlers. Nil if all such files run as scripts, as in every module from an earlier machine
+  /// version.
   public internal(set) var scripts: [String]?
 
   /// A job of the manifest.
   public struct Handler: Sendable, Hashable {
     public var definition: JobDefinition
-    /// The expression of the schedule named `default`; empty for none.
+    /// The expression of the schedule named `default`, or empty if there is none.
     public var schedule: String
     public var zone: String
-    /// The items of `schedules`. Their record is not part of the handler's.
+    /// The items of `schedules`. They are encoded separately from the handler.
     public var schedules: [Schedule] = []
 
     public init(definition: JobDefinition, schedule: String, zone: String) {
@@ -96,8 +99,8 @@ public struct ModuleState: Sendable, Hashable {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 512)
-    // From format 2 on each handler is followed by its schedules, and in format 3 the manifest by
-    // `writeEventParts`.
+    // From format 2 on, each handler is followed by its schedules. In format 3, the manifest is
+    // followed by the output of `writeEventParts`.
     let hasSchedules = hasEventParts || handlers.contains { !$0.schedules.isEmpty }
     record.byte(hasEventParts ? 3 : hasSchedules ? 2 : 1)
     record.text(name)
@@ -133,7 +136,7 @@ public struct ModuleState: Sendable, Hashable {
     }
     record.blob(manifest)
     if hasEventParts { writeEventParts(to: &record) }
-    // Up to machine version 2 a record ends here.
+    // Up to machine version 2, the record ends here.
     if applied == .epoch && disableRecord == nil && history.isEmpty && scripts == nil {
       return record.bytes
     }
@@ -220,7 +223,8 @@ struct ModuleTable: Sendable {
 
   init() {}
 
-  /// The first module whose name or id matches. Machine versions 1 and 2 depend on this.
+  /// Returns the first module whose name or id matches. Machine versions 1 and 2 depend on this
+  /// behaviour.
   func index(named text: String) -> Int? {
     let id = RecordID(text: text)
     return modules.firstIndex { $0.name == text || $0.id == id }

@@ -2,7 +2,8 @@ import Messages
 import Units
 
 extension Rendering {
-  /// Removes NUL characters: release 0.1.0 accepted manifests with texts that no message can carry.
+  /// Converts a module to its message. NUL characters are removed, because release 0.1.0 accepted
+  /// manifests with strings that a message cannot carry.
   static func module(_ state: ModuleState) -> Module {
     var module = Module(name: state.name)
     module.id = text(state.id)

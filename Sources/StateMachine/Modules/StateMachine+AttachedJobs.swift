@@ -1,13 +1,14 @@
 import Messages
 public import Units
 
-/// A job that a request creates with a `module` is attached to it. It runs the module's newest files,
-/// is out of service while the module is disabled, and is deleted with it.
+/// Manages attached jobs. A job that a request creates with a `module` is attached to that module.
+/// It runs the module's newest files, is out of service while the module is disabled, and is
+/// deleted with it.
 ///
-/// Jobs of earlier machine versions only name their module. Its next change attaches them, so that
-/// raising the version rewrites no record.
+/// Jobs from earlier machine versions only name their module. They are attached when the module
+/// next changes, so that raising the machine version rewrites no records.
 extension StateMachine {
-  /// The most attached jobs that one answer lists.
+  /// The maximum number of attached jobs that one response lists.
   static let maxListedAttachedJobs = 1_000
 
   /// Attaches a job to the module that its definition names, or detaches it.
@@ -17,8 +18,8 @@ extension StateMachine {
     attach(slot, to: modules.index(ofName: name).map { modules.modules[$0] }, &output)
   }
 
-  /// Brings the attached jobs in line with their module, which has been stored. They publish no
-  /// events: the module's own stands for all of them, however many they are.
+  /// Updates the attached jobs to match their module, which must already be stored. They publish no
+  /// events, because the module's own event covers all of them, however many there are.
   mutating func updateAttachedJobs(of module: ModuleState, _ output: inout ApplyOutput) {
     var replaced: [ContentHash] = []
     for slot in attachedJobs(of: module.name) {
@@ -33,7 +34,7 @@ extension StateMachine {
     for bundle in replaced { dropBundle(bundle, &output) }
   }
 
-  /// What `updateAttachedJobs` would change.
+  /// Returns the changes that `updateAttachedJobs` would make.
   func changesOfAttachedJobs(of module: ModuleState) -> [ApplyModuleResponse.Change] {
     var changes: [ApplyModuleResponse.Change] = []
     for slot in attachedJobs(of: module.name)
@@ -55,20 +56,22 @@ extension StateMachine {
     return changes
   }
 
-  /// The names and handlers of a module's attached jobs, so that a deploy can warn of missing files.
+  /// Returns the names and handlers of a module's attached jobs, so that a deploy can warn about
+  /// missing files.
   public func attachedHandlers(ofModule name: String) -> [(job: String, handler: String)] {
     attachedJobs(of: name).map {
       (jobs[job: $0].name, jobs[version: jobs[job: $0].current].definition.handler)
     }
   }
 
-  /// The files that a module's jobs run; nil if there is no such module, or it has no files.
+  /// Returns the bundle that a module's jobs run, or nil if the module does not exist or has no
+  /// files.
   public func bundle(ofModule text: String) -> ContentHash? {
     let bundle = modules.index(nameOrID: text).map { modules.modules[$0].bundle }
     return bundle == .zero ? nil : bundle
   }
 
-  /// O(jobs), like every change of a module.
+  /// Returns the jobs that are attached to a module. O(jobs), like every change to a module.
   func attachedJobs(of module: String) -> [Int32] {
     guard version >= .v9 else { return [] }
     return jobs.order.filter {

@@ -4,7 +4,8 @@ import Units
 extension StateMachine {
   static let maxBundles = 1_000
 
-  /// Stores a chunk of a bundle. Chunks come in order; one that is already stored changes nothing.
+  /// Stores one chunk of a bundle. Chunks must arrive in order, and a chunk that is already stored
+  /// is ignored.
   mutating func putBundleChunk(
     _ command: BundleChunkCommand, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -54,8 +55,8 @@ extension StateMachine {
     return answer(output) { Rendering.uploaded(bundle) }
   }
 
-  /// The oldest upload that no module has named, if there are more than deployments under way can
-  /// explain. Otherwise one operator's uploads could push out the history of every module.
+  /// The oldest upload that no module uses, if there are more such uploads than deploys in progress
+  /// can explain. Without this, one operator's uploads could push out the history of every module.
   private var abandonedBundle: ContentHash? {
     guard version >= .v5 else { return nil }
     let used = Set(
@@ -81,30 +82,34 @@ extension StateMachine {
     dropBundle(at: index, &output)
   }
 
-  /// Body: the bundle's hash (32 bytes) and the number of a chunk (big-endian u32). Answers the
-  /// chunk's bytes.
+  /// Returns the bytes of one chunk. The query body is the bundle's hash (32 bytes), followed by
+  /// the chunk number (big-endian u32).
   func bundleChunk(_ body: Bytes) throws(Failure) -> QueryStep {
     var reader = ByteReader(body.dropFirst(32))
-    // A 37th byte asks for chunks of incomplete bundles, too.
+    // A 37th byte also allows reading the chunks of an incomplete bundle.
     guard body.count == 36 || body.count == 37, let hash = ContentHash(bytes: body.prefix(32)),
       let number = reader.bigEndian(UInt32.self)
     else {
-      throw Failure(.invalidArgument, .messageMalformed, "a hash and a number are expected")
+      throw Failure(
+        .invalidArgument, .messageMalformed, "expected a bundle hash and a chunk number")
     }
     guard let index = modules.bundle(hash), modules.bundles[index].isComplete || body.count == 37
     else {
-      throw Failure(.notFound, .bundleUnknown, "there is no complete bundle \(hash)")
+      throw Failure(
+        .notFound, .bundleUnknown, "bundle \(hash) does not exist or has not been fully uploaded")
     }
     guard number < modules.bundles[index].chunks else {
       throw Failure(
-        .outOfRange, .fieldInvalid, "the bundle has \(modules.bundles[index].chunks) chunks")
+        .outOfRange, .fieldInvalid,
+        "the chunk number must be less than \(modules.bundles[index].chunks)")
     }
     let size = modules.bundles[index].size
     return .read(
       [.get(Keys.bundleChunk(hash, number))],
       QueryRun { found in
         guard let chunk = found.first?.first else {
-          return .failure(Failure(.dataLoss, .bundleCorrupt, "a chunk of the bundle is not there"))
+          return .failure(
+            Failure(.dataLoss, .bundleCorrupt, "a chunk of the bundle is missing from the store"))
         }
         return .answer(
           DownloadBundleResponse(

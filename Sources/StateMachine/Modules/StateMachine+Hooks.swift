@@ -2,7 +2,7 @@ public import Messages
 import Units
 
 extension StateMachine {
-  /// Publishes the event of a route, unless the route takes the call for a repeat.
+  /// Publishes the event of a route, unless the route recognizes the call as a duplicate.
   mutating func callHook(
     _ request: CallHookRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -38,8 +38,8 @@ extension StateMachine {
     }
   }
 
-  /// `Services` has checked the signature, and names its secret in the principal. A deploy may have
-  /// changed the route since.
+  /// `Services` has verified the signature, and has put the secret's name in the principal. This
+  /// checks the name again, because a deploy may have changed the route since.
   private func checkSigner(
     _ principal: String, of request: CallHookRequest, _ route: ModuleRoute, module: String
   ) throws(Refusal) {
@@ -50,11 +50,13 @@ extension StateMachine {
       throw .secret(SecretRefusal(.unsigned))
     }
     if let refusal = refusal(ofSecret: route.secret, module: module, isJob: false) { throw refusal }
-    // The signature does not cover it, so it would let a replayed call pass for a new one.
+    // The signature does not cover the key, so a different key would let a replayed call pass as a
+    // new one.
     guard request.key.isEmpty else { throw .exclusive("key", other: "a signature") }
   }
 
-  /// The route of a call and its module's name; nil unless its calls are signed.
+  /// Returns the route of a call and the name of its module, or nil if the route does not require
+  /// signatures.
   public func signedRoute(of request: CallHookRequest) -> (module: String, route: Module.Route)? {
     guard let module = modules.index(nameOrID: request.module).map({ modules.modules[$0] }),
       let route = module.routes.first(where: { $0.name == request.route }), !route.secret.isEmpty
@@ -62,7 +64,8 @@ extension StateMachine {
     return (module.name, route.message)
   }
 
-  /// The event that a call would publish, for the check of its schema; nil if apply refuses the call.
+  /// Returns the name of the event that a call would publish, so that its schema can be checked.
+  /// Returns nil if apply would reject the call.
   public func eventName(of request: CallHookRequest) -> String? {
     try? openRoute(request).route.event
   }
@@ -79,14 +82,14 @@ extension StateMachine {
     ])
   }
 
-  /// The sources of a module's events: its jobs and its routes.
+  /// Returns the sources of a module's events: its jobs and its routes.
   func sources(ofModule name: String) -> [String] {
     guard let module = modules.index(ofName: name).map({ modules.modules[$0] }) else { return [] }
     return jobs.order.filter { jobs[job: $0].module == module.id }.map { jobs[job: $0].name }
       + module.routes.map { "\(name)/\($0.name)" }
   }
 
-  /// The route of a call, if it takes the call.
+  /// Returns the route of a call, and throws if the route cannot accept the call.
   private func openRoute(
     _ request: CallHookRequest
   ) throws(Refusal) -> (module: ModuleState, route: ModuleRoute) {

@@ -5,8 +5,8 @@ extension StateMachine {
   static let maxModules = 1_000
 
   func moduleIndex(_ text: String) throws(Refusal) -> Int {
-    guard let place = modules.index(nameOrID: text) else { throw .notFound(.module, name: text) }
-    return place
+    guard let index = modules.index(nameOrID: text) else { throw .notFound(.module, name: text) }
+    return index
   }
 
   func expect(_ version: UInt64, ofModule index: Int) throws(Refusal) {
@@ -49,7 +49,7 @@ extension StateMachine {
     try checkLimits(of: plan, isEnabled: enables)
     try checkSteps(of: module.definitions, without: old.definitions.map(\.name))
     try checkEventTypes(of: module)
-    // A disabled module has nothing in the registry, so nothing changes there.
+    // A disabled module has no registered jobs, so there are no changes to report.
     if enables { response.changes = plan.changes }
     response.changes += changesOfAttachedJobs(of: module)
     if request.validateOnly {
@@ -85,7 +85,8 @@ extension StateMachine {
     return answer(output) { response.encoded() }
   }
 
-  /// The most scripts with the endings of functions in one bundle.
+  /// The maximum number of scripts in one bundle that have the file extension of a function
+  /// handler.
   public static let maxScripts = 1_000
 
   private static func scripts(of request: ApplyModuleRequest) throws(Refusal) -> [String]? {
@@ -99,7 +100,8 @@ extension StateMachine {
     return scripts
   }
 
-  /// The module that a request names, and the jobs of its manifest; nil if that has a mistake.
+  /// Returns the name of the module in a request and the jobs of its manifest, or nil if the
+  /// manifest is invalid.
   public func handlers(
     declaredBy request: ApplyModuleRequest
   ) -> (module: String, handlers: [(job: String, handler: String)])? {
@@ -114,16 +116,16 @@ extension StateMachine {
     }
   }
 
-  /// Whether all jobs of the module exist. A job that was deleted by hand does not count, even
-  /// while executions of it are live.
+  /// Returns whether all jobs of the module exist. A manually deleted job does not count, even
+  /// while it has live executions.
   private func hasJobs(of module: ModuleState) -> Bool {
     module.definitions.allSatisfy { definition in
       jobs.slot(named: definition.name).map { !jobs[job: $0].isDeleting } ?? false
     }
   }
 
-  /// The named bundle, which has to be complete; zero if none is named. A dry run may come before
-  /// the upload.
+  /// Returns the hash of the named bundle, or zero if none is named. The bundle must be complete,
+  /// except in a dry run, which may precede the upload.
   private func bundle(_ text: String, isDryRun: Bool) throws(Refusal) -> ContentHash {
     if text.isEmpty { return .zero }
     guard let hash = ContentHash(text: text) else {
@@ -139,8 +141,8 @@ extension StateMachine {
     return hash
   }
 
-  /// Checks that the names of a module's jobs are free or its own, and that entry and registry have
-  /// room for them.
+  /// Checks that the names of a module's jobs are free or already belong to it, and that the entry
+  /// and the job quota have capacity for them.
   private func checkRegistration(of module: ModuleState) throws(Refusal) {
     for definition in module.definitions {
       guard let slot = jobs.slot(named: definition.name), !jobs[job: slot].isHidden else {
@@ -177,7 +179,7 @@ extension StateMachine {
       request.module, request.expectedVersion, disableRecord, command, &output)
   }
 
-  /// - Parameter disableRecord: who disables it; nil enables it.
+  /// - Parameter disableRecord: who disables the module, or nil to enable it.
   private mutating func setModuleEnabled(
     _ name: String, _ expected: UInt64, _ disableRecord: DisableRecord?, _ command: Invocation,
     _ output: inout ApplyOutput
@@ -259,12 +261,12 @@ extension StateMachine {
 }
 
 extension ModuleState {
-  /// Definitions of all jobs that the module registers.
+  /// The definitions of all jobs that the module registers.
   var definitions: [JobDefinition] {
     handlers.map(\.definition) + subscriptions.map(\.definition)
   }
 
-  /// How the manifest declares a job. A listener's job has no schedule.
+  /// Returns the manifest's declaration of a job. A listener's job has no schedule.
   func declaration(of job: String) -> Handler? {
     handlers.first { $0.definition.name == job }
       ?? subscriptions.first { $0.definition.name == job }.map {

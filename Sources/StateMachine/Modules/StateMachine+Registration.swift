@@ -3,8 +3,8 @@ import Units
 
 /// Registers a module's jobs, schedules and listeners.
 extension StateMachine {
-  /// Changes the registry as planned. While the module is disabled, only its existing jobs change;
-  /// new ones are created when it is enabled.
+  /// Carries out a plan. While the module is disabled, only its existing jobs change. New ones are
+  /// created when it is enabled.
   mutating func register(
     _ plan: ModulePlan, _ module: inout ModuleState, principal: String, _ output: inout ApplyOutput
   ) {

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// What a manifest changes in the schedules of one job. As with the job, it decides the values that it
-/// changed since its last apply.
+/// Plans the changes that a manifest makes to the schedules of one job. As with the job itself, the
+/// manifest decides only the values that it has changed since its last apply.
 extension StateMachine {
   func planSchedules(
     _ handler: ModuleState.Handler, _ item: inout ModulePlan.Item, _ old: ModuleState,
@@ -27,7 +27,7 @@ extension StateMachine {
   ) -> ModulePlan.ScheduleChange? {
     guard let index else {
       guard let declared else { return nil }
-      // An operator has deleted it, and the manifest says nothing new.
+      // The schedule stays absent if an operator deleted it and its declaration has not changed.
       let isAbsent = declared == before
       change.change = isAbsent ? "absent" : "created"
       return isAbsent ? nil : .set(definition(of: declared))
@@ -41,14 +41,16 @@ extension StateMachine {
     let current = Rendering.definition(of: schedules[index])
     var merged = table.deploy(
       declared, over: current, since: before ?? Schedule(zone: current.zone))
-    // The manifest's end may lie before an operator's start.
+    // The merge can be invalid: for example, the manifest's end time may be before an operator's
+    // start time.
     if (try? ScheduleValidation.definition(merged, settings.forManifests, "")) == nil {
       merged = declared
     }
     let wanted = definition(of: merged)
     merged = Rendering.definition(of: wanted)
     var plain = declared
-    // Where the manifest is silent, the settings of the day of its creation have decided.
+    // Values that the manifest omits came from the cluster settings at the time of the schedule's
+    // creation.
     plain.lateness = declared.lateness ?? merged.lateness
     plain.catchUpWindow = declared.catchUpWindow ?? merged.catchUpWindow
     change.changedFields = table.differencesInValues(merged, current)
@@ -62,7 +64,7 @@ extension StateMachine {
     guard let schedule = try? ScheduleValidation.definition(declared, settings.forManifests, "")
     else {
       preconditionFailure(
-        "a manifest has the schedule '\(declared.name)', which a request could not")
+        "schedule '\(declared.name)' passed the manifest's checks, but is not valid")
     }
     return schedule
   }
@@ -75,7 +77,8 @@ extension StateMachine {
       startTime: Rendering.time(schedule.pausedSince))
   }
 
-  /// For the keys `schedule` and `timezone`, which leave all other fields to operators.
+  /// Plans the schedule defined by the keys `schedule` and `timezone`, which leave all its other
+  /// fields to operators.
   private func planPlainSchedule(
     _ handler: ModuleState.Handler, since declared: ModuleState.Handler?,
     _ item: inout ModulePlan.Item, _ changes: inout [ModulePlan.Change]
@@ -84,8 +87,8 @@ extension StateMachine {
       expression: handler.schedule, zone: handler.zone)
     var change = ModulePlan.Change(
       kind: "schedule", name: "\(handler.definition.name)/default", change: "unchanged")
-    // If the manifest's schedule has not changed, the job's current schedule stays as it is. A zone
-    // alone declares none.
+    // If the manifest's schedule has not changed, the job's current schedule is left alone. A zone
+    // by itself does not declare a schedule.
     let isSame =
       declared?.schedule == handler.schedule
       && (declared?.zone == handler.zone || version >= .v9 && handler.schedule.isEmpty)
@@ -127,7 +130,7 @@ extension StateMachine {
 }
 
 extension ModuleState.Handler {
-  /// The schedule of that name, in either of the forms that a manifest has.
+  /// Returns the named schedule, in whichever of the two forms the manifest declares it.
   fileprivate func schedule(_ name: String) -> Schedule? {
     if name == "default", !schedule.isEmpty {
       return Schedule(name: name, timing: .cron(schedule), zone: zone == "UTC" ? "" : zone)
