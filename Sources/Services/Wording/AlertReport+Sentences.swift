@@ -84,9 +84,14 @@ extension AlertReport {
       token.end > now
       ? "expires in \(AlertReport.text(token.end - now))"
       : "expired \(AlertReport.text(now - token.end)) ago"
+    let effect =
+      token.end > now
+      ? " Workers that use it will then be locked out, and their jobs will stop running."
+      : " Workers that use it are locked out, so their jobs have stopped running."
     let replace = token.isRenewable ? "Start its worker, which renews it, or replace" : "Replace"
     return Alert(
-      kind: .expiringToken, subject: token.principal, message: "The token \(token.id) \(when).",
+      kind: .expiringToken, subject: token.principal,
+      message: "The token \(token.id) \(when)." + (token.isForWorkers ? effect : ""),
       nextStep:
         "\(replace) it with 'clusterctl access rotate \(token.id)'. If nobody uses it, revoke "
         + "it with 'clusterctl access revoke --id \(token.id)'.", time: token.end)
