@@ -13,7 +13,11 @@ extension ClusterCommand {
   func run() async throws {
     let cluster = try await Cluster.connect(global)
     do {
-      try await run(on: cluster)
+      if (self as? any WatchableCommand)?.watching.watch == true {
+        try await Watch.run(on: cluster) { try await run(on: $0) }
+      } else {
+        try await run(on: cluster)
+      }
     } catch {
       let explained = await JobSuggestion.added(to: error, on: cluster)
       await cluster.close()

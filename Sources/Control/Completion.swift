@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Files
 internal import Messages
 internal import Units
 
@@ -6,11 +7,7 @@ internal import Units
 /// offers none.
 enum Completion {
   static let jobs = CompletionKind.custom { words, _, prefix in
-    await names(words, prefix) { cluster in
-      let page: ListJobsResponse = try await cluster.read(
-        Methods.JobService.listJobs, ListJobsRequest(pageSize: 1_000))
-      return page.jobs.map(\.name)
-    }
+    await names(words, prefix) { try await jobNames(on: $0) }
   }
 
   static let modules = CompletionKind.custom { words, _, prefix in
@@ -51,10 +48,8 @@ enum Completion {
 
   static let replayTargets = CompletionKind.custom { words, _, prefix in
     await names(words, prefix) { cluster in
-      let page: ListJobsResponse = try await cluster.read(
-        Methods.JobService.listJobs, ListJobsRequest(pageSize: 1_000))
       let consumers = try await Consumer.page(1_000, "", filter: "", on: cluster).items
-      return consumers.map(\.name) + page.jobs.map(\.name)
+      return try await consumers.map(\.name) + jobNames(on: cluster)
     }
   }
 
@@ -74,6 +69,69 @@ enum Completion {
         Methods.ModuleService.getModule, GetModuleRequest(module: words.prefix(index).last ?? ""))
       return module.routes.map(\.route)
     }
+  }
+
+  /// Offers the jobs, which stand for their latest executions, and the ids of recent executions.
+  static let executions = CompletionKind.custom { words, _, prefix in
+    await names(words, prefix) { cluster in
+      let page: ListExecutionsResponse = try await cluster.read(
+        Methods.ExecutionService.listExecutions, ListExecutionsRequest(pageSize: 50))
+      return try await jobNames(on: cluster) + page.executions.map(\.id)
+    }
+  }
+
+  static let workers = CompletionKind.custom { words, _, prefix in
+    await names(words, prefix) { try await connectedWorkers(on: $0).map(\.name) }
+  }
+
+  /// Offers the names of hosts and, once something is typed, the labels of workers.
+  static let placements = CompletionKind.custom { words, _, prefix in
+    await names(words, prefix) { cluster in
+      let workers = try await connectedWorkers(on: cluster)
+      // A cluster of release 0.3.0 cannot list hosts.
+      let known = try? await HostList.read("", limit: 1_000, on: cluster).items.map(\.name)
+      let hosts = (known ?? []) + workers.map(\.hostLabel)
+      let labels = workers.flatMap(\.labels).map { "\($0.key)=\($0.value)" }
+      return Set(prefix.isEmpty ? hosts : hosts + labels).subtracting([""]).sorted()
+    }
+  }
+
+  static let steps = CompletionKind.custom { words, index, prefix in
+    await names(words, prefix) { cluster in
+      stepCandidates(
+        prefix, after: Array(words.prefix(index)), jobs: try await jobNames(on: cluster))
+    }
+  }
+
+  /// Completes `NAME[=JOB][:NEED,…]` with a job or, after the colon, with a step among `words`.
+  static func stepCandidates(_ prefix: String, after words: [String], jobs: [String]) -> [String] {
+    guard let end = prefix.lastIndex(where: "=:,".contains) else { return jobs }
+    let earlier = zip(words, words.dropFirst()).filter { $0.0 == "--step" }
+      .compactMap { FlowStep(text: $0.1)?.name }
+    return (prefix[end] == "=" ? jobs : earlier).map { String(prefix[...end]) + $0 }
+  }
+
+  /// Offers this machine's time zones, because the API does not list those of the cluster.
+  static let zones = CompletionKind.custom { (_, _, prefix: String) -> [String] in
+    let directory = Terminal.variable("TZDIR") ?? "/usr/share/zoneinfo"
+    let table = Files.readRegular(directory + "/zone.tab", limit: 1 << 20) ?? []
+    let rows = String(decoding: table, as: UTF8.self).split(separator: "\n").filter {
+      $0.first != "#"
+    }
+    let names = rows.compactMap { $0.split(separator: "\t").dropFirst(2).first }.map(String.init)
+    return (["UTC"] + names.sorted()).filter { $0.hasPrefix(prefix) }
+  }
+
+  private static func jobNames(on cluster: Cluster) async throws -> [String] {
+    let page: ListJobsResponse = try await cluster.read(
+      Methods.JobService.listJobs, ListJobsRequest(pageSize: 1_000))
+    return page.jobs.map(\.name)
+  }
+
+  private static func connectedWorkers(on cluster: Cluster) async throws -> [Worker] {
+    let page: ListWorkersResponse = try await cluster.read(
+      Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: 1_000))
+    return page.workers
   }
 
   static func choices<Value: WireEnum>(_: Value.Type) -> CompletionKind {

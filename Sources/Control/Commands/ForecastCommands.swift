@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-struct ScheduleForecast: ClusterCommand {
+struct ScheduleForecast: WatchableCommand {
   static let configuration = CommandConfiguration(
     commandName: "forecast", abstract: "List what will run, soonest first, and how long it takes.",
     discussion: """
@@ -11,6 +11,7 @@ struct ScheduleForecast: ClusterCommand {
         clusterctl schedule forecast --from 22:00 --until 06:00 --job report
       """)
 
+  @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @Option(help: "A span from now, 22:00, or a time (local unless it has Z or an offset).")
   var from: String?

@@ -76,7 +76,8 @@ struct UnfreezeCommand: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Which one, if several are in force.") var id: String?
-  @Flag(help: "Each schedule makes up what was left out, as its --catch-up says.") var makeUp =
+  @Flag(name: .runMissed, help: "Each schedule makes up what was left out, as its --catch-up says.")
+  var makeUp =
     false
 
   func run(on cluster: Cluster) async throws {

@@ -15,7 +15,7 @@ struct MemberCommand: AsyncParsableCommand {
     defaultSubcommand: MemberList.self, aliases: ["members"])
 }
 
-struct MemberList: ClusterCommand {
+struct MemberList: WatchableCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List all members with number, role, address and progress.",
     discussion: """
@@ -24,6 +24,7 @@ struct MemberList: ClusterCommand {
         clusterctl member list --wait-voters 3 --timeout 30s
       """)
 
+  @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @Option(help: "Wait, for at most --timeout, until this many voters are up and one leads.")
   var waitVoters: UInt32?
@@ -323,7 +324,7 @@ struct LeaderTransfer: ClusterCommand {
 
 /// Destructive commands ask for confirmation on a terminal and need `--yes` elsewhere.
 struct Confirmation: ParsableArguments {
-  @Flag(help: "Do not ask for confirmation.")
+  @Flag(name: [.short, .long], help: "Do not ask for confirmation.")
   var yes = false
 
   func ask(_ what: String) throws {

@@ -206,8 +206,11 @@ struct ReleaseCommand: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Option(help: "Instead of each schedule's catch-up policy: nothing, latest or each.") var makeUp:
-    String?
+  @Option(
+    name: .runMissed,
+    help: ArgumentHelp(
+      "Instead of each schedule's catch-up policy: nothing, latest or each.", valueName: "policy"))
+  var makeUp: String?
   @Flag(help: "Say what ran and what is due, and change nothing.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {

@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-struct StatusCommand: ClusterCommand {
+struct StatusCommand: WatchableCommand {
   static let configuration = CommandConfiguration(
     commandName: "status", abstract: "Show the leader, the members, the queues and the alerts.",
     discussion: """
@@ -14,6 +14,7 @@ struct StatusCommand: ClusterCommand {
         clusterctl status -o json
       """)
 
+  @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
 
   func run(on cluster: Cluster) async throws {

@@ -20,6 +20,10 @@ struct FlagRow: Sendable {
   var read: (@Sendable ([String]) throws -> FieldValues)?
   /// The heading under which the help lists the flag.
   var group = FieldGroup.other
+  /// Other names of the flag, which work but do not appear in the help.
+  var aliases: [String] = []
+  /// Whether the help omits the flag because a better one has replaced it.
+  var isHidden = false
 
   init(
     _ path: String, _ flag: String, _ help: String, valueName: String? = nil,
@@ -29,6 +33,13 @@ struct FlagRow: Sendable {
     (self.path, self.flag, self.help, self.valueName) = (path, flag, help, valueName)
     (self.completion, self.isRequired) = (completion, isRequired)
     (self.clearFlag, self.read) = (clearFlag, read)
+  }
+
+  /// Returns the row with further names for its flag.
+  func alsoNamed(_ names: String...) -> FlagRow {
+    var row = self
+    row.aliases += names
+    return row
   }
 
   var repeating: FlagRow {
@@ -197,8 +208,10 @@ extension FlagRow {
 
   fileprivate func arguments(_ type: MessageType, _ isUpdate: Bool) -> [Mirror.Child] {
     let kind = kind(in: type)
-    let name = NameSpecification.customLong(flag)
-    var (text, completion) = (help, completion)
+    let isZone = flag == "zone"
+    let names = [flag] + aliases + (isZone ? ["timezone", "tz"] : [])
+    let name = NameSpecification(names.map { NameSpecification.Element.customLong($0) })
+    var (text, completion) = (help, isZone ? Completion.zones : completion)
     switch kind {
     case .choice(let choices), .choices(let choices):
       let words = choices.map { FieldValue.word($0.name) }
@@ -206,7 +219,9 @@ extension FlagRow {
       completion = .list(words)
     default: break
     }
-    let help = ArgumentHelp(text, valueName: valueName ?? FlagRow.valueName(of: kind))
+    let help = ArgumentHelp(
+      text, valueName: valueName ?? FlagRow.valueName(of: kind),
+      visibility: isHidden ? .hidden : .default)
     let argument: Any =
       if kind == .bool {
         Flag<Bool?>(name: name, inversion: .prefixedNo, help: help)
@@ -228,7 +243,7 @@ extension FlagRow {
     switch kind {
     case .number, .numbers: "n"
     case .size: "size"
-    case .duration: "span"
+    case .duration: "duration"
     case .time: "time"
     case .json: "json"
     case .choice, .choices: "choice"

@@ -57,8 +57,30 @@ enum Terminal {
     return readLine() ?? ""
   }
 
+  /// A piece of captured output.
+  struct Output: Hashable {
+    var text: String
+    var descriptor: Int32
+  }
+
+  private static let captured = Mutex<[Output]?>(nil)
+
+  /// Collects all text instead of writing it, so that a screen can be redrawn without flickering.
+  static func startCapture() { captured.withLock { $0 = [] } }
+
+  static func endCapture() -> [Output] { captured.withLock { $0.take() } ?? [] }
+
+  static func replay(_ output: [Output], clearsScreen: Bool) {
+    if clearsScreen { write("\u{1B}[H\u{1B}[J", to: 1) }
+    for piece in output { write(piece.text, to: piece.descriptor) }
+  }
+
   private static func write(_ text: String, to descriptor: Int32) {
-    _ = write(Array(text.utf8), to: descriptor)
+    let isCaptured = captured.withLock { output in
+      output?.append(Output(text: text, descriptor: descriptor))
+      return output != nil
+    }
+    if !isCaptured { _ = write(Array(text.utf8), to: descriptor) }
   }
 
   /// Returns the number of the error, if there is one.

@@ -11,7 +11,7 @@ struct AccessCommand: AsyncParsableCommand {
     ], defaultSubcommand: AccessList.self)
 }
 
-struct AccessList: ClusterCommand {
+struct AccessList: ListCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List who has which role.",
     discussion: """
@@ -20,10 +20,13 @@ struct AccessList: ClusterCommand {
         clusterctl access list -o json
       """, aliases: ["ls"])
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
 
   func run(on cluster: Cluster) async throws {
-    Printer(format: cluster.output).list(try await cluster.bindings(), names: \.name) {
+    Printer(format: cluster.output).list(
+      listing.limited(try await cluster.bindings()), names: \.name
+    ) {
       bindings, _ in
       var table = Table(["WHO", "ROLE", "OF", "QUOTA", "BINDING"].map { .init($0) })
       for binding in bindings.sorted(by: { ($0.principal, $0.name) < ($1.principal, $1.name) }) {
@@ -37,7 +40,7 @@ struct AccessList: ClusterCommand {
   }
 }
 
-struct AccessTokens: ClusterCommand {
+struct AccessTokens: ListCommand {
   static let configuration = CommandConfiguration(
     commandName: "tokens", abstract: "List tokens and known certificates, and when they end.",
     discussion: """
@@ -46,11 +49,14 @@ struct AccessTokens: ClusterCommand {
         clusterctl access tokens night-shift -o name
       """)
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Only those of this person or program.") var who: String?
 
   func run(on cluster: Cluster) async throws {
-    Printer(format: cluster.output).list(try await cluster.tokens(of: who), names: \.id) {
+    Printer(format: cluster.output).list(
+      listing.limited(try await cluster.tokens(of: who)), names: \.id
+    ) {
       tokens, _ in
       var table = Table(["ID", "WHO", "PROOF", "ENDS", "MADE BY"].map { .init($0) })
       for token in tokens {

@@ -8,7 +8,7 @@ struct AuditCommand: AsyncParsableCommand {
     subcommands: [AuditList.self, AuditRetention.self], defaultSubcommand: AuditList.self)
 }
 
-struct AuditList: ClusterCommand {
+struct AuditList: WatchableCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List audit events, the newest first.",
     discussion: """
@@ -17,6 +17,7 @@ struct AuditList: ClusterCommand {
         clusterctl audit --refused -o json
       """, aliases: ["ls"])
 
+  @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @Option(help: "A span before now, or a time (local unless it has Z or an offset).") var since:
     String?

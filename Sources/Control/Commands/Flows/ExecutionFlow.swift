@@ -13,7 +13,7 @@ struct ExecutionFlow: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: ExecutionID.help) var execution: String
+  @Argument(help: ExecutionID.help, completion: Completion.executions) var execution: String
   @Option(help: ArgumentHelp("Levels below it; 0 is all.", valueName: "n")) var depth: UInt32 = 0
   @Flag(help: "Only what has failed or is away.") var failed = false
   @Flag(name: [.short, .long], help: "Print its progress, as 'execution run --wait' does.")

@@ -9,7 +9,9 @@ struct ImportFlags: ParsableArguments {
   enum CatchUp: String, ExpressibleByArgument, CaseIterable { case latest, nothing }
 
   @OptionGroup var placement: PlacementFlags
-  @Option(help: "The host's time zone (default: this machine's).") var zone: String?
+  @Option(
+    name: .zone, help: "The host's time zone (default: this machine's).",
+    completion: Completion.zones) var zone: String?
   @Option(help: "The queue of the jobs.") var queue: String?
   @Option(
     help: ArgumentHelp(

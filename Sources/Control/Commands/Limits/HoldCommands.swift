@@ -9,7 +9,7 @@ struct HoldCommand: AsyncParsableCommand {
     aliases: ["holds"])
 }
 
-struct HoldList: ClusterCommand {
+struct HoldList: ListCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List the keys, jobs, queues and pools that are held.",
     discussion: """
@@ -18,6 +18,7 @@ struct HoldList: ClusterCommand {
         clusterctl hold list --filter 'scope = KEY AND job = sync' -o name
       """, aliases: ["ls"])
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
   @Option(help: "Only those that match (AIP-160), by scope, name, job or queue.") var filter = ""
 
@@ -29,7 +30,7 @@ struct HoldList: ClusterCommand {
       return (page.holds, page.nextPageToken)
     }
     let sorted = holds.items.sorted { ($0.job, $0.name) < ($1.job, $1.name) }
-    Printer(format: cluster.output).list(sorted, names: \.id) { holds, _ in
+    Printer(format: cluster.output).list(listing.limited(sorted), names: \.id) { holds, _ in
       let now = TimeText.now()
       var table = Table([
         .init("HOLD"), .init("SCOPE"), .init("NAME"), .init("LEFT", .right), .init("JOB"),

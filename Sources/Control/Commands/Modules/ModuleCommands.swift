@@ -78,7 +78,7 @@ enum ModuleText {
   }
 }
 
-struct ModuleList: ClusterCommand {
+struct ModuleList: ListCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List all modules.",
     discussion: """
@@ -87,10 +87,11 @@ struct ModuleList: ClusterCommand {
         clusterctl module list -o json
       """, aliases: ["ls"])
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
 
   func run(on cluster: Cluster) async throws {
-    let modules = try await Listing<Module> { size, token in
+    let modules = try await Listing<Module>(limit: listing.limit) { size, token in
       let page: ListModulesResponse = try await cluster.read(
         Methods.ModuleService.listModules, ListModulesRequest(pageSize: size, pageToken: token))
       return (page.modules, page.nextPageToken)
@@ -112,7 +113,7 @@ struct ModuleList: ClusterCommand {
       }
       return table
     }
-    modules.reportTruncation()
+    modules.reportTruncation("-n")
   }
 }
 

@@ -61,11 +61,12 @@ enum NoticeChannelOptions: FlagTable {
 }
 
 /// Unlike `ResourceList` it has no filter, as the API has none for channels.
-struct NoticeChannelList: ClusterCommand {
+struct NoticeChannelList: ListCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List notification channels, with their receivers.",
     discussion: NoticeChannel.help.examples(["list", "list -o json"]), aliases: ["ls"])
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
 
   func run(on cluster: Cluster) async throws {
@@ -73,7 +74,8 @@ struct NoticeChannelList: ClusterCommand {
       try await NoticeChannel.page(size, token, filter: "", on: cluster)
     }
     Printer(format: cluster.output).list(
-      found.items.sorted { $0.name < $1.name }, names: \.name, table: NoticeChannel.table)
+      listing.limited(found.items.sorted { $0.name < $1.name }), names: \.name,
+      table: NoticeChannel.table)
   }
 }
 

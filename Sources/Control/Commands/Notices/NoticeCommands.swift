@@ -5,14 +5,14 @@ internal import Units
 
 struct NoticeCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "notice", abstract: "Notify people about jobs, by mail or webhook.",
+    commandName: "notification", abstract: "Notify people about jobs, by mail or webhook.",
     subcommands: [
       NoticeList.self, NoticeSetup.self, NoticeChannelCommand.self, NoticeTest.self,
       NoticeRetry.self, NoticeDiscard.self,
-    ], defaultSubcommand: NoticeList.self, aliases: ["notices"])
+    ], defaultSubcommand: NoticeList.self, aliases: ["notifications", "notice", "notices"])
 }
 
-struct NoticeList: ClusterCommand {
+struct NoticeList: WatchableCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
     abstract: "List notifications, newest first, and say why any is undelivered.",
@@ -22,6 +22,7 @@ struct NoticeList: ClusterCommand {
         clusterctl notice list --job backup -o json
       """, aliases: ["ls"])
 
+  @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @Option(help: "Only those of this job.") var job = ""
   @Option(help: "Only those to this mail address or channel.") var to = ""

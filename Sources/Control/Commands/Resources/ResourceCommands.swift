@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Messages
 
-struct ResourceList<Resource: NamedResource>: ClusterCommand {
+struct ResourceList<Resource: NamedResource>: ListCommand {
   static var configuration: CommandConfiguration {
     let help = Resource.help
     return CommandConfiguration(
@@ -10,6 +10,7 @@ struct ResourceList<Resource: NamedResource>: ClusterCommand {
       aliases: ["ls"])
   }
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
   @Option(help: "Only those that match (AIP-160).") var filter = ""
 
@@ -18,7 +19,8 @@ struct ResourceList<Resource: NamedResource>: ClusterCommand {
       try await Resource.page(size, token, filter: filter, on: cluster)
     }
     Printer(format: cluster.output).list(
-      found.items.sorted { $0.name < $1.name }, names: \.name, table: Resource.table)
+      listing.limited(found.items.sorted { $0.name < $1.name }), names: \.name,
+      table: Resource.table)
     found.reportTruncation()
   }
 }

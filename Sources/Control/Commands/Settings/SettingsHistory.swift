@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-struct SettingsHistory: ClusterCommand {
+struct SettingsHistory: ListCommand {
   static let configuration = CommandConfiguration(
     commandName: "history", abstract: "List who changed which settings, newest first.",
     discussion: """
@@ -13,6 +13,7 @@ struct SettingsHistory: ClusterCommand {
         clusterctl settings history -o json
       """)
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
 
   func run(on cluster: Cluster) async throws {
@@ -23,7 +24,7 @@ struct SettingsHistory: ClusterCommand {
       return (page.settings, page.nextPageToken)
     }
     Printer(format: cluster.output).list(
-      found.items, names: { "\($0.version)" }, table: SettingsHistory.table)
+      listing.limited(found.items), names: { "\($0.version)" }, table: SettingsHistory.table)
   }
 
   static func table(_ versions: [Settings], wide: Bool) -> Table {

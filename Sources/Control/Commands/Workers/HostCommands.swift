@@ -9,7 +9,7 @@ struct HostCommand: AsyncParsableCommand {
     aliases: ["hosts"])
 }
 
-struct HostList: ClusterCommand {
+struct HostList: ListCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List hosts, and since when each absent one has been away.",
     discussion: """
@@ -19,6 +19,7 @@ struct HostList: ClusterCommand {
         clusterctl host list --filter 'labels.rack = b4'
       """, aliases: ["ls"])
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
   @Option(
     help: "Only hosts that are online, or away.", completion: Completion.choices(Host.State.self))
@@ -33,7 +34,8 @@ struct HostList: ClusterCommand {
       terms.append(FilterText.term("state", wanted.protoName ?? ""))
     }
     let hosts = try await HostList.read(FilterText.all(terms), on: cluster)
-    Printer(format: cluster.output).list(hosts.items, names: \.name, table: HostText.table)
+    Printer(format: cluster.output).list(
+      listing.limited(hosts.items), names: \.name, table: HostText.table)
   }
 
   static func read(_ filter: String, limit: Int = Listing<Host>.maximum, on cluster: Cluster)
