@@ -2,7 +2,7 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// Converts a batch request to the command that apply takes.
+/// Converts a batch request to the command that the state machine applies.
 enum BatchConversion {
   static func convert(
     _ body: Bytes, _ version: UInt32
@@ -20,7 +20,8 @@ enum BatchConversion {
     var writer = try convertingRefusals { () throws(Refusal) in
       try EnqueueItemsCommand.Writer(requests: items.count, size: body.count)
     }
-    // Decode them one by one: thousands of decoded requests take many times their encoded size.
+    // Decode the items one by one, because thousands of decoded requests take many times their
+    // encoded size.
     var decoder = BatchItemDecoder()
     var jobs: Set<String> = []
     var lastJob = ""
@@ -28,7 +29,8 @@ enum BatchConversion {
       guard var request = try? decoder.decode(bytes) else { throw fault(of: body) }
       try check(request, index)
       warnings.add(request, at: index)
-      // Earlier machine versions ignore these, and their builds cannot read a command that has them.
+      // Earlier machine versions ignore these fields, and their builds cannot read a command that
+      // has them.
       if version < .v9 {
         (request.target, request.childPolicy) = (nil, .unspecified)
         let refuses = request.deduplication?.conflict == .refuse && !request.dedupKey.isEmpty
@@ -58,7 +60,7 @@ enum BatchConversion {
     try Checks.json(request.payload, request.contentType, at: "requests[\(index)].payload")
   }
 
-  /// The failure that names the faulty field by its path in the whole request.
+  /// Returns a failure that names the invalid field by its path in the whole request.
   private static func fault(of body: Bytes) -> Failure {
     do throws(Failure) { _ = try EnqueueBatchRequest(decoding: body) } catch { return error }
     return Refusal.unreadable("requests").clientFailure

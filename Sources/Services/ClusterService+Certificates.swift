@@ -3,9 +3,9 @@ internal import Messages
 internal import Node
 internal import Units
 
-/// What the status says about certificates.
+/// Adds information about certificates to the cluster's status.
 extension ClusterService {
-  /// - Parameter problem: why the node's changed files are not used.
+  /// - Parameter problem: the reason why the node could not load its changed certificate files.
   static func certificateWarnings(
     _ name: String, _ certificates: [CertificateInUse], _ transport: NodeStatus.Transport,
     _ problem: String?, at now: Instant
@@ -13,13 +13,15 @@ extension ClusterService {
     var warnings = certificates.compactMap { $0.warning(of: name, at: now) }
       .map { Warning(.certificateValidity, about: name, message: $0) }
     if let problem {
-      let text = "\(name) does not use its changed certificate files: \(problem)"
+      let text = "\(name) cannot load its changed certificate files: \(problem)"
       warnings.append(Warning(.certificateFiles, about: name, message: text))
     }
     if transport == .mixed {
       let text =
-        "\(name) still accepts plain text: restart it without --allow-plaintext once all nodes and "
-        + "clients use TLS"
+        """
+        \(name) still accepts unencrypted connections: restart it without --allow-plaintext \
+        once all nodes and clients use TLS
+        """
       warnings.append(Warning(.plaintextAllowed, about: name, message: text))
     }
     return warnings

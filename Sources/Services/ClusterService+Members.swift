@@ -4,7 +4,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Membership changes. The leader decides on them, whichever node received the request.
+/// Implements membership changes. The leader decides on them, regardless of which node received the
+/// request.
 extension ClusterService {
   func registerChanges(into router: inout Router) {
     typealias Method = Methods.ClusterService
@@ -69,7 +70,7 @@ extension ClusterService {
     }
   }
 
-  /// A requested change, and the response for when it is done.
+  /// A requested membership change, with the response to send when it is complete.
   private struct RequestedChange {
     var change: MemberChange
     var basedOn: LogIndex?
@@ -120,11 +121,12 @@ extension ClusterService {
     guard let address = Address(address), address.port > 0 else {
       throw .field(
         "address", .fieldInvalid,
-        "'\(address.prefix(80))' is no address: write host:port, as in 10.0.0.4:7600")
+        "invalid address '\(address.prefix(80))': use host:port, such as 10.0.0.4:7600")
     }
   }
 
-  /// The newcomer's address: the requested one, or the one that the cluster knows.
+  /// Returns the new member's address: the one in the request, or else the one that the cluster
+  /// already knows.
   private func newcomerAddress(
     _ request: ReplaceMemberRequest, _ name: String, _ old: NodeID
   ) throws(Failure) -> String {
@@ -137,7 +139,7 @@ extension ClusterService {
     if let known { return known.address }
     throw .field(
       "address", .fieldInvalid,
-      "'\(name.prefix(80))' is not known to the cluster: say at which address it will be")
+      "an address is required, because the cluster does not know the node '\(name.prefix(80))'")
   }
 
   // MARK: Members
@@ -147,7 +149,7 @@ extension ClusterService {
     let names = context.node.status().members.map { "\($0.name) (\($0.id))" }
     throw Failure(
       .notFound, .memberUnknown,
-      "there is no member '\(text.prefix(80))'; the members are \(names.joined(separator: ", "))",
+      "member '\(text.prefix(80))' not found; the members are \(names.joined(separator: ", "))",
       metadata: [Failure.Entry("kind", "member"), Failure.Entry("name", String(text.prefix(80)))])
   }
 

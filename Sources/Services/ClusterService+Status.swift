@@ -5,13 +5,12 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// The cluster's status: what this node knows, and what the other nodes report of themselves.
+/// Builds the cluster's status from this node's knowledge and the other nodes' own reports.
 extension ClusterService {
-  /// How long the other nodes have to report their status.
+  /// How long to wait for the other nodes to report their status.
   static let statusTimeout = TimeSpan.milliseconds(500)
 
-  /// Collects what this node knows and, unless `isLocal`, what the other nodes report of
-  /// themselves.
+  /// Collects this node's status and, unless `isLocal`, merges in the other nodes' own reports.
   func gather(
     _ isLocal: Bool, for call: NodeCall, _ completion: @escaping (ClusterStatus) -> Void
   ) {
@@ -43,16 +42,17 @@ extension ClusterService {
           }
         case .failure(let failure):
           unanswered.insert(other.id.rawValue)
-          // Calls have a connection of their own, so they can fail while the member takes part.
+          // Calls use a separate connection, so they can fail while the member is still
+          // replicating.
           if other.isConnected {
             let member = name(of: other.id)
-            let text = "the figures of \(member) are missing: \(failure.message)"
+            let text = "cannot get the status of \(member): \(failure.message)"
             merged.codedWarnings.append(Warning(.memberNotReporting, about: member, message: text))
           }
         }
         missing -= 1
         guard missing == 0 else { return }
-        // A process that hangs keeps its connections, and only a leader notices its silence.
+        // A hung process keeps its connections open, and only a leader notices that it is silent.
         for index in merged.members.indices
         where !hasLeader && unanswered.contains(merged.members[index].id) {
           merged.members[index].up = false
@@ -63,8 +63,9 @@ extension ClusterService {
     }
   }
 
-  /// Voters from which the leader, whose status this is, has heard nothing for seconds. They may
-  /// still answer clients, as an older build that is refused does, or a node behind a broken link.
+  /// Returns the voters that the leader has not heard from for several seconds, given the leader's
+  /// status. They may still respond to clients: for example, an older build that the cluster
+  /// rejects, or a node behind a broken link.
   static func silentVoters(_ leader: ClusterStatus) -> Set<UInt64> {
     guard let time = leader.time, leader.leader == leader.node else { return [] }
     let silent = leader.members.filter { member in
@@ -81,15 +82,18 @@ extension ClusterService {
       guard member.up else { continue }
       status.members[index].up = false
       let text =
-        "\(member.name) (\(member.version)) answers, and takes no part: \(status.leader) hears nothing "
-        + "from it. Its log says why"
+        """
+        \(member.name) (\(member.version)) is running, but the leader \(status.leader) receives \
+        no messages from it: check the log of \(member.name)
+        """
       status.codedWarnings.append(Warning(.memberSilent, about: member.name, message: text))
     }
     return status
   }
 
-  /// Nodes without certificates do not say how they are reached, as it was before there were any.
-  /// Once another node has one, those that have reported and not said it are in plain text.
+  /// Fills in the transport of nodes without certificates, which do not report one, as in releases
+  /// before TLS support. Once any node reports a transport, the nodes that responded without one
+  /// are marked as plaintext.
   static func markingPlaintext(_ status: ClusterStatus) -> ClusterStatus {
     guard status.members.contains(where: { $0.transport != .unspecified }) else { return status }
     var status = status
@@ -103,9 +107,9 @@ extension ClusterService {
   private func merge(
     _ report: ClusterMember, _ theirs: ClusterStatus, into status: inout ClusterStatus
   ) {
-    // Only a node's report of itself has an uptime: without one, another node has answered at the
-    // member's address. A node of another cluster, or with another data directory, is no member
-    // either, whatever its number.
+    // Only a node's own report has an uptime, so a report without one means that another node
+    // responded at the member's address. A node of another cluster, or with another data directory,
+    // is not this member either, even if it has the same number.
     guard report.uptime != nil, theirs.cluster == status.cluster,
       let index = status.members.firstIndex(where: {
         $0.id == report.id && $0.incarnation == report.incarnation
@@ -124,14 +128,14 @@ extension ClusterService {
     }
     copy(before, to: &status.members[index])
     if report.role == .leader && theirs.term >= status.term {
-      // Take what only the leader knows of the others.
+      // Copy the information about the other members that only the leader has.
       for member in theirs.members {
         guard let other = status.members.firstIndex(where: { $0.id == member.id }) else { continue }
         copy(member, to: &status.members[other])
       }
     }
     if report.role == .leader && theirs.term >= status.term {
-      // The leader's figures count for the whole cluster.
+      // The leader's statistics apply to the whole cluster.
       status.freezes = theirs.freezes
       status.queues = theirs.queues
       status.executions = theirs.executions
@@ -146,7 +150,7 @@ extension ClusterService {
     }
   }
 
-  /// Copies what a member does not know of itself, because only the leader does.
+  /// Copies the facts about a member that only the leader knows.
   private func copy(_ known: ClusterMember, to member: inout ClusterMember) {
     if known.match > 0 { member.match = known.match }
     if let seen = known.seenTime { member.seenTime = seen }
@@ -161,7 +165,7 @@ extension ClusterService {
     for index in status.members.indices where status.members[index].up {
       status.members[index].lag = newest - min(newest, status.members[index].applied)
     }
-    // A member may have applied its own promotion a little earlier or later than this node.
+    // A member may have applied its own promotion slightly earlier or later than this node.
     for (index, member) in status.members.enumerated() {
       if member.voter, member.role == .learner { status.members[index].role = .follower }
       if !member.voter, member.role == .follower { status.members[index].role = .learner }
@@ -256,7 +260,8 @@ extension ClusterService {
     result.uptime = own.uptime
     result.draining = own.isDraining
     result.workers = UInt32(own.workerSlots)
-    // A node's own worker has its name. After a crash, its earlier session lasts for some seconds.
+    // A node's built-in worker has the node's name. After a crash, its previous session remains for
+    // a few seconds.
     let busy = context.node.readMachine {
       $0.allSessions.last { $0.name == own.name }?.leases.count
     }

@@ -14,28 +14,35 @@ extension ClusterService {
     if let since = node.heldSince {
       warn(
         .clusterHeld,
-        "restored from a backup of \(since), and held: nothing fires and nothing is granted until "
-          + "clusterctl release")
+        """
+        the cluster was restored from a backup taken at \(since) and is on hold: no schedules \
+        fire and no executions start until you run 'clusterctl release'
+        """)
     }
     let olderNodes = node.versionHolders.map { name(of: $0) }
     if !olderNodes.isEmpty {
       warn(
         .upgradeIncomplete, about: olderNodes,
-        "the machine version stays at \(node.machineVersion): older builds, or silent, are "
+        """
+        the machine version stays at \(node.machineVersion) because these nodes run an older \
+        release or are not responding: 
+        """
           + olderNodes.joined(separator: ", "))
     }
     if own.isDisputed {
       warn(
         .stateDisputed, about: [ownName],
-        "\(ownName) finds that the voters' states differ and no majority agrees: nothing is written "
-          + "until an operator has compared them ('clusterctl cluster check')")
+        """
+        \(ownName) reports that the voters' states differ and no majority agrees, so all writes \
+        are blocked: compare the states with 'clusterctl cluster check'
+        """)
     }
     warnings += ClusterService.certificateWarnings(
       ownName, own.certificates, own.transport, own.certificateProblem, at: now)
     for text in own.certificateWarnings {
       warn(.certificateFiles, about: [ownName], text.withoutNUL)
     }
-    // A plain-text node reports this too, because the other member may accept only TLS.
+    // A node without TLS reports this too, because the other member may accept only TLS.
     for member in own.members {
       guard let why = member.connectFailure else { continue }
       let other = name(of: member.id)
@@ -45,11 +52,12 @@ extension ClusterService {
     if let failure = node.trial.failure {
       warn(
         .nodeWorkerFailed, about: [ownName],
-        "the worker of \(ownName) takes no jobs: \(failure.withoutNUL)")
+        "the worker on \(ownName) is not accepting jobs: \(failure.withoutNUL)")
     }
     if let text = node.adminWarning { warn(.adminTokenExpiring, text) }
     if node.readMachine({ !$0.noticeSettings.heartbeatError.isEmpty }) == true {
-      warn(.heartbeatFailing, "the heartbeat URL cannot be reached: 'clusterctl doctor' says why")
+      warn(
+        .heartbeatFailing, "the heartbeat URL is unreachable: run 'clusterctl doctor' for details")
     }
     return warnings
   }
@@ -61,8 +69,10 @@ extension ClusterService {
       for worker in node.idleWorkers {
         let session = visibility?.showsSessions == false ? "" : " (\(worker.session))"
         let text =
-          "work waits, and the worker \(worker.name)\(session) has room and asks for none: its "
-          + "log says why"
+          """
+          executions are waiting, but worker \(worker.name)\(session) has free slots and is not \
+          requesting work: check its log
+          """
         warnings.append(Warning(.workerIdle, about: worker.name, message: text))
       }
     }
@@ -74,11 +84,13 @@ extension ClusterService {
       let names = Array(draining.prefix(8))
       let who =
         draining.count == 1
-        ? "a worker drains and takes" : "\(draining.count) workers drain and take"
+        ? "1 worker is draining and accepts" : "\(draining.count) workers are draining and accept"
       let more = draining.count > names.count ? " and others" : ""
       let text =
-        "\(who) no new work: \(names.joined(separator: ", "))\(more); to take that back: "
-        + "clusterctl worker drain \(draining[0]) --undo"
+        """
+        \(who) no new work: \(names.joined(separator: ", "))\(more); to undo this, run \
+        'clusterctl worker drain \(draining[0]) --undo'
+        """
       warnings.append(Warning(code: .workersDraining, subjects: names, message: text))
     }
     return warnings

@@ -5,7 +5,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.ClusterService`: the cluster's members, its leader and its status.
+/// Implements `carillon.v1.ClusterService`: the cluster's members, leader and status.
 struct ClusterService {
   let context: ServiceContext
 
@@ -77,7 +77,8 @@ struct ClusterService {
     node.serve(into: &router, Method.getZones, .read) { call in
       guard let zones = node.zones else {
         return call.fail(
-          Failure(.unavailable, .notReady, "this node has no zone data yet"),
+          Failure(
+            .unavailable, .notReady, "this node has not loaded time zone data yet: try again"),
           at: node.appliedPosition)
       }
       call.respond(ClusterService.describe(zones).encoded(), at: node.appliedPosition)

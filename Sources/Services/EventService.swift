@@ -3,11 +3,11 @@ internal import Messages
 internal import Node
 internal import StateMachine
 
-/// `carillon.v1.EventService`: publish, read, follow, trace.
+/// Implements `carillon.v1.EventService`: publishing, reading, following and tracing events.
 struct EventService {
   let context: ServiceContext
 
-  /// The most events that one call may publish.
+  /// The maximum number of events that one call may publish.
   static let publishLimit = 1_000
 
   func register(into router: inout Router) {
@@ -17,7 +17,8 @@ struct EventService {
       let events = try PublishEventsRequest(decoding: body).events
       guard (1...EventService.publishLimit).contains(events.count) else {
         throw Failure.field(
-          "events", .fieldInvalid, "\(events.count) events, a call publishes 1 to 1000")
+          "events", .fieldInvalid,
+          "a request must publish between 1 and 1000 events, but this one has \(events.count)")
       }
       for (index, event) in events.enumerated() {
         try Checks.json(event.payload, event.contentType, at: "events[\(index)].payload")
@@ -45,7 +46,8 @@ struct EventService {
     }
   }
 
-  /// Unlike a consumer, a subscriber may give names that are no patterns: releases have accepted them.
+  /// Unlike a consumer, a subscriber may give names that are not valid patterns, because earlier
+  /// releases accepted them.
   private static func matcher(_ filter: EventFilter) throws(Failure) -> EventMatcher {
     do throws(Refusal) {
       try EventMatcher.checkSizes(filter, field: "filter")

@@ -4,7 +4,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// The methods of `carillon.v1.EventService` that are about event types.
+/// Implements the methods of `carillon.v1.EventService` that manage event types.
 struct EventTypeService {
   let context: ServiceContext
 
@@ -48,8 +48,10 @@ struct EventTypeService {
       })
     else { return nil }
     let warnings = pairs.prefix(10).map {
-      "'\($0.narrow)' has a retention of its own, so consumers_win of '\($0.wide)' does not keep its "
-        + "events: set consumers_win on it too"
+      """
+      event type '\($0.narrow)' has its own retention, so consumers_win on '\($0.wide)' does \
+      not protect its events: set consumers_win on '\($0.narrow)' too
+      """
     }
     return AnswerWarnings(warnings, in: \EventType.warnings)
   }

@@ -4,7 +4,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `GetExecution`, with the end of the log if the request asks for it.
+/// Implements `GetExecution`, and adds the end of the log if the request asks for it.
 struct ExecutionRead {
   let context: ServiceContext
 
@@ -48,7 +48,7 @@ struct ExecutionRead {
       return room >= 0
     }
     let isWhole = kept.count == page.lines.count && page.nextPageToken.isEmpty
-    return (isWhole ? "" : "[earlier lines are left out]\n")
+    return (isWhole ? "" : "[earlier lines omitted]\n")
       + kept.reversed().map { $0.text + "\n" }.joined()
   }
 }

@@ -4,7 +4,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.ExecutionService`: executions, their progress and their logs.
+/// Implements `carillon.v1.ExecutionService`: executions, their progress and their logs.
 struct ExecutionService {
   let context: ServiceContext
 
@@ -44,8 +44,8 @@ struct ExecutionService {
     requeue(&router, Method.requeueExecutions)
   }
 
-  /// Lists are read from the store. Which worker runs a live execution, and why one waits, is only
-  /// in memory and is added here.
+  /// Lists are read from the store. The worker of a running execution and the reason why one is
+  /// waiting exist only in memory, so they are added here.
   private func list(_ router: inout Router, _ method: Messages.Method) {
     let node = context.node
     node.serve(into: &router, method, .read) { call in
@@ -73,7 +73,8 @@ struct ExecutionService {
     }
   }
 
-  /// The most frequent method. It decodes a request once for the check and once in apply.
+  /// Registers the most frequently called method. A request is decoded once for validation and once
+  /// in apply.
   private func enqueue(_ router: inout Router) {
     context.registerWrite(&router, Methods.ExecutionService.enqueue, .enqueue) {
       (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
@@ -86,8 +87,8 @@ struct ExecutionService {
     }
   }
 
-  /// Apply does not read the store, so the keys of an execution's records are read first. If there
-  /// are many, they go in several commands, and the last one gives the answer.
+  /// Apply does not read the store, so the keys of the execution's records are read first. If there
+  /// are many, they are deleted by several commands, and the last one provides the response.
   private func delete(_ router: inout Router, _ method: Messages.Method) {
     let node = context.node
     node.serve(into: &router, method, .write) { call in
@@ -108,7 +109,8 @@ struct ExecutionService {
         guard failure.reason == .notFound, header.idempotency != nil else {
           return call.fail(failure, at: answer.position)
         }
-        // A retry finds nothing left to delete. Its idempotency key finds the first answer.
+        // A retry finds nothing left to delete, so its idempotency key is used to find the original
+        // response.
         context.submit(Command(header, body: RetainCommand().encoded()), call)
       case .success(let body):
         guard let command = RetainCommand(body[...]),
@@ -128,11 +130,11 @@ struct ExecutionService {
     }
   }
 
-  /// The most executions that one call may requeue.
+  /// The maximum number of executions that one call may requeue.
   static let requeueLimit = 1_000
 
   /// Apply does not read the store, so the executions are read first, at the leader's applied
-  /// index. Apply refuses those that have changed since.
+  /// index. Apply rejects any that have changed since.
   private func requeue(_ router: inout Router, _ method: Messages.Method) {
     let node = context.node
     node.serve(into: &router, method, .write) { call in
@@ -145,11 +147,15 @@ struct ExecutionService {
         guard let ids = request.selection?.ids, !ids.isEmpty else {
           throw Failure.field(
             "selection.ids", .fieldInvalid,
-            "name the executions to requeue: a filter works once all nodes run the newer release")
+            """
+            execution IDs are required, because requeuing by filter is unavailable until all \
+            nodes are upgraded
+            """)
         }
         guard ids.count <= ExecutionService.requeueLimit else {
           throw Failure.field(
-            "selection.ids", .fieldInvalid, "\(ids.count) executions, at most 1000 in one call")
+            "selection.ids", .fieldInvalid,
+            "too many executions (\(ids.count)): the limit is 1000 per request")
         }
         try Checks.json(request.payload, request.contentType, at: "payload")
         let header = try context.header(.requeue, call, method)
@@ -157,9 +163,11 @@ struct ExecutionService {
         guard isPlain || node.machineVersion >= .v3 else {
           throw Failure(
             .unimplemented, .unimplemented,
-            "validate_only, keep_definition and failed_only are acted on since machine version "
-              + "\(MachineVersion.v3.rawValue), and the cluster is at \(node.machineVersion): "
-              + "they work once all nodes run the newer release")
+            """
+            validate_only, keep_definition and failed_only require machine version \
+            \(MachineVersion.v3.rawValue), but the cluster is at version \
+            \(node.machineVersion): upgrade all nodes first
+            """)
         }
         gather(ids[...], [], request, header, call)
       } catch {
@@ -187,7 +195,9 @@ struct ExecutionService {
       }
       guard var finding = RequeueCandidate(bytes[...]) else {
         return call.fail(
-          Failure(.dataLoss, .internalError, "what \(id) was made from cannot be read"),
+          Failure(
+            .dataLoss, .internalError,
+            "cannot requeue execution \(id): its stored record is unreadable"),
           at: answer.position)
       }
       if !request.payload.isEmpty {
@@ -208,7 +218,7 @@ struct ExecutionService {
   ) {
     let version = context.node.machineVersion
     let command = ExecutionService.command(found, filter, request, version: version)
-    // A payload that is not edited runs again as it was accepted.
+    // An unedited payload is not validated again, because it was already accepted.
     let jobs = request.payload.isEmpty ? [] : Set(command.sources.map(\.job)).sorted()
     let payload = Payload(bytes: request.payload, contentType: request.contentType)
     context.submit(

@@ -3,7 +3,8 @@ internal import Messages
 internal import Node
 internal import Units
 
-/// `grpc.health.v1.Health`: NOT_SERVING while the node cannot reach a leader, or drains.
+/// Implements `grpc.health.v1.Health`. The status is NOT_SERVING while the node is draining or
+/// cannot reach a leader.
 struct HealthService {
   let context: ServiceContext
 
@@ -29,7 +30,7 @@ struct HealthService {
   }
 
   private static func unknown(_ service: String) -> Failure {
-    Failure(.notFound, .notFound, "there is no service '\(service.prefix(80))'")
+    Failure(.notFound, .notFound, "service '\(service.prefix(80))' not found")
   }
 
   private func isKnown(_ service: String) -> Bool {
@@ -40,8 +41,8 @@ struct HealthService {
     Health.HealthCheckResponse(status: context.node.isServing ? .serving : .notServing)
   }
 
-  /// Sends the status, and again after each change. An unknown service is reported as such and
-  /// watched all the same (health.proto).
+  /// Sends the status now and after each change. An unknown service is reported as unknown but
+  /// still watched, as health.proto requires.
   private func watch(_ call: NodeCall, _ isKnown: Bool) {
     var last: Health.HealthCheckResponse?
     func sendStatus() {

@@ -3,7 +3,8 @@ internal import Messages
 internal import Node
 internal import StateMachine
 
-/// `carillon.v1.HostService`: the hosts of workers, including those that are away.
+/// Implements `carillon.v1.HostService`: the hosts that workers run on, including those that are
+/// away.
 struct HostService {
   let context: ServiceContext
 

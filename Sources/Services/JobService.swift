@@ -4,7 +4,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.JobService`: job definitions, and the manual trigger.
+/// Implements `carillon.v1.JobService`: job definitions and manual runs.
 struct JobService {
   let context: ServiceContext
 
@@ -21,7 +21,7 @@ struct JobService {
     executeJob(&router, Method.executeJob)
   }
 
-  /// Answers with the new execution; with `wait`, once it has ended.
+  /// Responds with the new execution. With `wait`, it responds once the execution has ended.
   private func executeJob(_ router: inout Router, _ method: Messages.Method) {
     let node = context.node
     node.serve(into: &router, method, .write) { call in

@@ -6,7 +6,8 @@ internal import Scheduler
 internal import StateMachine
 internal import Units
 
-/// The methods that define jobs: their checks, and the warnings in their answers.
+/// Implements the methods that define jobs, including their validation and the warnings in their
+/// responses.
 struct JobWrites {
   let context: ServiceContext
 
@@ -44,7 +45,7 @@ struct JobWrites {
     let request = try UpdateJobRequest(decoding: body)
     let (job, mask) = (request.job ?? Job(), request.updateMask)
     try checks.job(request.job, at: "job")
-    // The zone may be meant for the schedule that the job has.
+    // The time zone may be intended for the job's existing schedule.
     if mask.contains("zone") { _ = try checks.zone(job.zone, at: "job.zone") }
     let found = request.ignoredFields() + warnings(about: job, checks, mask)
     let namesNetwork =
@@ -75,7 +76,7 @@ struct JobWrites {
     return converted
   }
 
-  /// Only a job's bytes show a `resources.network` that is false.
+  /// Whether `resources.network` is set. Only the encoded job distinguishes false from absent.
   private static func hasNetworkField(_ encoded: [WireView]) -> Bool {
     encoded.flatMap { $0.messages(24) }.contains { $0.last(8) != nil }
   }
@@ -91,12 +92,12 @@ struct JobWrites {
   private static func warnings(about job: Job, _ checks: Checks, _ mask: [String] = []) -> [Warning]
   {
     var warnings = job.ignoredFields(mask: mask)
-    // Release 0.2.0 accepted any zone without a schedule, so this is no refusal.
+    // Release 0.2.0 accepted any time zone for a job without a schedule, so this is only a warning.
     do throws(Failure) {
       if mask.isEmpty { _ = try checks.zone(job.zone, at: "zone") }
     } catch {
       if error.code != .unavailable {
-        let text = "\(error.message); a schedule that takes the job's zone will not fire"
+        let text = "\(error.message); a schedule that uses the job's time zone will not fire"
         warnings.append(Warning(.unknownZone, about: job.zone, message: text))
       }
     }
@@ -105,7 +106,7 @@ struct JobWrites {
 
   // MARK: Handlers
 
-  /// Answers, with a warning for each job whose handler cannot be run.
+  /// Sends the response, with a warning for each job whose handler cannot be run.
   func finish(_ call: NodeCall, _ answer: NodeAnswer, _ kind: CommandKind) {
     guard case .success(let bytes) = answer.result else { return call.finish(answer) }
     if kind == .applyJobs, let set = try? ApplyJobsResponse(decoding: bytes) {
@@ -123,7 +124,7 @@ struct JobWrites {
     }
   }
 
-  /// The leader stores it with a later entry than the one that creates the job.
+  /// Computes a new job's first run time, because the leader stores it only in a later log entry.
   private func firstRun(of job: Job) -> Instant? {
     guard !job.schedule.isEmpty, job.enabled != false, let created = job.updateTime,
       let schedule = context.node.readMachine({ $0.schedule(named: "\(job.name)/default") }),
@@ -133,7 +134,8 @@ struct JobWrites {
       .runs.first?.time.due
   }
 
-  /// Reads one bundle after the other. The jobs are stored already, so nothing fails the call.
+  /// Checks the jobs' handlers, one bundle at a time. The jobs are already stored, so no problem
+  /// fails the call.
   private func check(_ jobs: [Job?], _ call: NodeCall, then done: @escaping ([Job?]) -> Void) {
     var jobs = jobs
     for case let (index, job?) in jobs.enumerated() {
@@ -145,7 +147,7 @@ struct JobWrites {
       if let bundle = context.node.readMachine({ $0.bundle(ofModule: job.module) }) {
         places[bundle, default: []].append(index)
       } else if let hint = HandlerText.hint(job.handler) {
-        let text = "the job '\(job.name)' runs \(job.handler): \(hint)"
+        let text = "job '\(job.name)' has the handler '\(job.handler)', but \(hint)"
         jobs[index]?.codedWarnings.append(
           Warning(.handlerInvalid, about: job.handler, message: text))
       }
@@ -161,7 +163,7 @@ struct JobWrites {
             case .failure(let failure):
               Warning(
                 .handlerNotChecked, about: job.handler,
-                message: "its handler was not looked up: \(failure.message)")
+                message: "could not check that the job's handler exists: \(failure.message)")
             }
           if let warning { jobs[index]?.codedWarnings.append(warning) }
         }

@@ -6,7 +6,7 @@ internal import Node
 internal import Telemetry
 internal import Units
 
-/// `SetLogLevel`. Every change ends by itself, so that a forgotten one cannot fill a disk.
+/// Implements `SetLogLevel`. Every change expires, so that a forgotten one cannot fill a disk.
 final class LogLevelChanges {
   struct Change: Equatable {
     var level: Logger.Level
@@ -34,7 +34,10 @@ final class LogLevelChanges {
     guard (.zero...maxDuration).contains(duration) else {
       throw Failure.field(
         "expires_after", .fieldInvalid,
-        "a change lasts for up to 7 days, not \(duration); log.level in the configuration lasts for good"
+        """
+        invalid duration \(duration): must be between 0s and 7 days; to change the level \
+        permanently, set log.level in the configuration
+        """
       )
     }
     return Change(level: level, parts: parts, span: duration == .zero ? usualDuration : duration)
@@ -43,13 +46,15 @@ final class LogLevelChanges {
   private static func unknown(_ field: String, _ text: String, _ names: [String]) -> Failure {
     Failure.field(
       field, .fieldInvalid,
-      "'\(text.prefix(bytes: 40))' is not one of \(names.joined(separator: ", "))")
+      "unknown value '\(text.prefix(bytes: 40))': use one of \(names.joined(separator: ", "))")
   }
 
   func apply(_ request: SetLogLevelRequest, _ call: NodeCall) throws(Failure) {
     let change = try LogLevelChanges.change(request)
     guard let handler = node.logger.handler as? DaemonLogHandler else {
-      throw Failure(.failedPrecondition, .notReady, "the log of this process has fixed levels")
+      throw Failure(
+        .failedPrecondition, .notReady,
+        "the log level of this process cannot be changed while it is running")
     }
     handler.levels.set(change.level, of: change.parts, until: node.turn.now + change.span)
     var fields: Logger.Metadata = [
@@ -65,7 +70,7 @@ final class LogLevelChanges {
   private func watch(_ handler: DaemonLogHandler) {
     timer?.cancel()
     guard let end = handler.levels.nextEnd else { return }
-    // The timer's clock may run a little ahead of the turn's.
+    // The timer's clock may run slightly ahead of the turn's clock.
     let wait = max(end - node.turn.now, .zero) + .milliseconds(1)
     timer = node.turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(wait.microseconds))
     {
@@ -74,7 +79,7 @@ final class LogLevelChanges {
       let parts = handler.levels.expire(at: node.turn.now)
       if !parts.isEmpty {
         handler.write(
-          .notice, "log level is back",
+          .notice, "log level restored",
           ["to": "\(handler.levels.configured)", "parts": LogLevelChanges.names(parts)])
       }
       watch(handler)

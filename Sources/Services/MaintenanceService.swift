@@ -3,7 +3,7 @@ internal import Messages
 internal import Node
 internal import Units
 
-/// `carillon.v1.MaintenanceService`: backups, diagnosis, compaction and the level of the log.
+/// Implements `carillon.v1.MaintenanceService`: backups, diagnosis, compaction and log levels.
 struct MaintenanceService {
   let context: ServiceContext
 

@@ -3,8 +3,8 @@ internal import Messages
 internal import Node
 internal import StateMachine
 
-/// `carillon.v1.QueueService`: queues, pools, holds and freezes. `OperationService` has purges and
-/// changes of priority.
+/// Implements `carillon.v1.QueueService`: queues, pools, holds and freezes. Purges and priority
+/// changes are in `OperationService`.
 struct QueueService {
   let context: ServiceContext
 

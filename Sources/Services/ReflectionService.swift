@@ -2,8 +2,8 @@ internal import GRPC
 internal import Messages
 internal import Node
 
-/// `grpc.reflection.v1` and `v1alpha`, which differ only in their package's name: for clients that
-/// have no .proto files.
+/// Implements `grpc.reflection.v1` and `v1alpha` for clients that have no .proto files. The two
+/// differ only in their package name.
 struct ReflectionService {
   let context: ServiceContext
 
@@ -43,9 +43,10 @@ struct ReflectionService {
       response.messageResponse = files(
         Descriptors.file(declaring: symbol), "symbol '\(symbol.prefix(80))'")
     case .fileContainingExtension, .allExtensionNumbersOfType:
-      response.messageResponse = error(.unimplemented, "extensions are not looked up")
+      response.messageResponse = error(.unimplemented, "looking up extensions is not supported")
     case nil:
-      response.messageResponse = error(.invalidArgument, "the request asks for nothing")
+      response.messageResponse = error(
+        .invalidArgument, "the request is empty: set one of the message_request fields")
     }
     return response
   }
@@ -54,7 +55,7 @@ struct ReflectionService {
     _ name: String?, _ what: String
   ) -> Reflection.ServerReflectionResponse.MessageResponse {
     let found = name.map { Descriptors.files(for: $0) } ?? []
-    guard !found.isEmpty else { return error(.notFound, "there is no \(what)") }
+    guard !found.isEmpty else { return error(.notFound, "\(what) not found") }
     return .fileDescriptorResponse(
       Reflection.FileDescriptorResponse(fileDescriptorProto: found))
   }

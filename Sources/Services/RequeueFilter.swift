@@ -3,12 +3,13 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// What a filter beside the ids of a requeue leaves of them. Other methods refuse that pair, but earlier
-/// releases accepted it here.
+/// Narrows a requeue's IDs by a filter in the same request. Other methods reject that combination,
+/// but earlier releases accepted it here.
 struct RequeueFilter: Sendable {
-  /// Nil without a filter.
+  /// The executions that match, or nil if there is no filter.
   private var matches: Set<RecordID>?
-  /// Why the filter cannot be read. It then matches nothing, since work must not run again by mistake.
+  /// The reason why the filter is invalid. An invalid filter matches nothing, since work must not
+  /// run again by mistake.
   private var mistake: String?
 
   static func apply(
@@ -31,15 +32,17 @@ struct RequeueFilter: Sendable {
 
   func keeps(_ execution: RecordID) -> Bool { matches?.contains(execution) ?? true }
 
-  /// Apply knows only `failed_only` as the reason why an execution is left out.
+  /// Also corrects the errors of skipped items, because apply assumes that `failed_only` caused
+  /// every skip.
   func warnings(about request: RequeueExecutionsRequest) -> AnswerWarnings? {
     let warnings =
       request.ignoredFieldWarnings()
-      + (mistake.map { ["nothing is requeued, because of the \($0)"] } ?? [])
+      + (mistake.map { ["nothing was requeued because the filter is invalid: \($0)"] } ?? [])
     guard matches != nil else {
       return AnswerWarnings(warnings, in: \RequeueExecutionsResponse.warnings)
     }
-    let why = "it does not match selection.filter" + (request.failedOnly ? ", or did not fail" : "")
+    let why =
+      "the execution does not match the filter" + (request.failedOnly ? ", or did not fail" : "")
     return AnswerWarnings(RequeueExecutionsResponse.self) { answer in
       answer.warnings += warnings
       for index in answer.items.indices {

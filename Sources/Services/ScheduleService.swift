@@ -4,8 +4,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.ScheduleService`: when jobs are due. Expressions and zones are checked here,
-/// against the replicated zone data; due times are computed by the leader's scheduler.
+/// Implements `carillon.v1.ScheduleService`. Expressions and time zones are validated here, against
+/// the replicated time zone data. The leader's scheduler computes the run times.
 struct ScheduleService {
   let context: ServiceContext
 
@@ -63,7 +63,8 @@ struct ScheduleService {
         try checks.schedule(request.schedule, at: "schedule")
         let isDryRun = request.validateOnly
         let warnings = AnswerWarnings(Schedule.self) { answer in
-          // By the time of the creation, so that a late repeat gets the first answer.
+          // Compare with the creation time, so that a late retry gets the same response as the
+          // first call.
           let now = (isDryRun ? nil : answer.createTime) ?? Node.wallClock
           answer.warnings += answer.definitionWarnings(now: now)
         }

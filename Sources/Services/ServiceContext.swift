@@ -4,9 +4,9 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// What the services share: idempotency keys, headers of commands, and the handling of plain writes
-/// and reads, which most methods are: check, command or query, answer. There is one for each node, on
-/// its event loop.
+/// The logic that all services share: idempotency keys, command headers, and the handling of plain
+/// writes and reads. Most methods are plain: they validate the request, submit a command or query,
+/// and respond. Each node has one context, which is used on its event loop.
 struct ServiceContext {
   let node: Node
   let schemas = SchemaCache()
@@ -17,27 +17,27 @@ struct ServiceContext {
     bundles = BundleInspector(node: node)
   }
 
-  /// Checks a request's bytes, on any thread.
+  /// Validates an encoded request. It may run on any thread.
   typealias Check = @Sendable (Bytes) throws(Failure) -> Void
 
   /// The command that a request becomes.
   struct ConvertedRequest: Sendable {
     var kind: CommandKind
     var body: Bytes
-    /// Those that are to be checked against their jobs' schemas.
+    /// The payloads to check against their jobs' schemas.
     var payloads: Payloads?
     var warnings: AnswerWarnings?
-    /// Whether the answer has jobs whose handlers are to be looked up.
+    /// Whether the response contains jobs whose handlers must be looked up.
     var checksHandlers = false
   }
 
-  /// Makes a command from a request's bytes for the machine version in force, on any thread. Nil if
-  /// the request itself is the body, and has no payloads to check.
+  /// Converts an encoded request to a command for the active machine version. It may run on any
+  /// thread. Returns nil if the request itself is the command's body and has no payloads to check.
   typealias RequestConverter = @Sendable (Bytes, UInt32) throws(Failure) -> ConvertedRequest?
 
   // MARK: Methods that are one command or one query
 
-  /// A write whose command's body is the request, byte for byte.
+  /// Registers a write whose command body is the request, byte for byte.
   func registerWrite(
     _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
     check: Check? = nil
@@ -49,7 +49,7 @@ struct ServiceContext {
     }
   }
 
-  /// A write whose command `convert` makes from the request. If it returns nil, the body is the
+  /// Registers a write whose command is built by `convert`. If that returns nil, the body is the
   /// request.
   func registerWrite(
     _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
@@ -60,9 +60,9 @@ struct ServiceContext {
     }
   }
 
-  /// Checks a write and makes its command.
+  /// Validates a write and builds its command.
   ///
-  /// - Parameter proceed: takes the command, if it needs more than to be submitted.
+  /// - Parameter proceed: receives the command if it needs more handling than a plain submit.
   func handle(
     _ call: NodeCall, _ method: Messages.Method, _ kind: CommandKind,
     proceed: ((Command) -> Void)? = nil, _ convert: @escaping RequestConverter
@@ -82,10 +82,10 @@ struct ServiceContext {
 
   // MARK: Large requests
 
-  /// Larger requests are checked by another thread, or all other calls would wait for them.
+  /// Larger requests are checked on another thread, so that they do not block all other calls.
   static let largeRequestSize = 64 << 10
-  /// A batch has many small parts, which take longer than as many bytes of one payload. Several
-  /// batches that arrive in one turn would hold up the leader's heartbeats.
+  /// Batches have a lower threshold, because many small items take longer to check than one payload
+  /// of the same size. Several batches that arrive in one turn would delay the leader's heartbeats.
   static let largeBatchSize = 2 << 10
 
   private func handleLarge(
@@ -128,7 +128,8 @@ struct ServiceContext {
       return LargeRequestResult(refusal: refusal.clientFailure)
     }
     do throws(Failure) {
-      // A batch may have more, since it is converted one item at a time and applied in steps.
+      // A batch may have more fields, since it is converted one item at a time and applied in
+      // steps.
       if method != Methods.ExecutionService.enqueueBatch {
         try method.requestRules.checkFieldCount(request)
       }
@@ -144,7 +145,7 @@ struct ServiceContext {
     }
   }
 
-  /// What the check of a request found for the header of its command.
+  /// The results of checking a request that are needed for its command's header.
   struct VersionCheckResult: Sendable {
     /// The result of `VersionCheck`.
     let refusal: Failure?
@@ -152,7 +153,7 @@ struct ServiceContext {
     let hash: Hash128
   }
 
-  /// A write whose command is made from the request.
+  /// Registers a write whose command is built by `make`.
   func registerWrite(
     _ router: inout Router, _ method: Messages.Method,
     make: @escaping (NodeCall) throws(Failure) -> Command
@@ -166,7 +167,7 @@ struct ServiceContext {
     }
   }
 
-  /// A read whose query's body is the request, byte for byte.
+  /// Registers a read whose query body is the request, byte for byte.
   func registerRead(_ router: inout Router, _ method: Messages.Method, _ kind: QueryKind) {
     node.serve(into: &router, method, .read) { call in
       do throws(Failure) {
@@ -200,8 +201,8 @@ struct ServiceContext {
     }
   }
 
-  /// Ends a call whose preliminary read has failed. The retry of a call with an idempotency key
-  /// gets the first answer, even if what it names is gone.
+  /// Ends a call whose preliminary read has failed. A retry with an idempotency key gets the
+  /// original response, even if the resource that it names no longer exists.
   func finish(
     _ call: NodeCall, _ answer: NodeAnswer, _ header: CommandHeader,
     render: @escaping (NodeAnswer) -> NodeAnswer = { $0 }
@@ -216,7 +217,7 @@ struct ServiceContext {
 
   // MARK: What the machine version in force acts on
 
-  /// Why a state-changing request is refused at the machine version in force; nil if it is
+  /// Returns the reason why a write is rejected at the active machine version, or nil if it is
   /// accepted.
   func refusal(of request: Bytes, _ method: Messages.Method) -> Failure? {
     VersionCheck.refusal(of: request, method, at: node.machineVersion)
@@ -228,7 +229,7 @@ struct ServiceContext {
 
   // MARK: Headers
 
-  /// The header of the command that a call becomes. Throws if the request is not admitted.
+  /// Builds the header of a call's command. Throws if the request is rejected.
   func header(
     _ kind: CommandKind, _ call: NodeCall, _ method: Messages.Method,
     session: RecordID = .none, versionCheck: VersionCheckResult? = nil
@@ -240,12 +241,15 @@ struct ServiceContext {
       else {
         throw Failure.field(
           "idempotency-key", .fieldInvalid,
-          "a key has 1 to 128 printable ASCII characters, this one has \(key.utf8.count) bytes")
+          """
+          invalid idempotency key (\(key.utf8.count) bytes): must be 1 to 128 printable ASCII \
+          characters
+          """)
       }
       let hash = versionCheck?.hash ?? Hash128(of: call.request)
       idempotency = .init(principal: principal, method: method.path, key: key, hash: hash)
       if principal != BuiltInPrincipal.anonymous {
-        // A program that has got its token since the first call must not run the work twice.
+        // A client that has obtained its token since the first call must not run the work twice.
         let earlier = CommandHeader.Idempotency(
           principal: BuiltInPrincipal.anonymous, method: method.path, key: key, hash: hash)
         if node.isAnswered(earlier) { idempotency = earlier }
@@ -255,7 +259,7 @@ struct ServiceContext {
     }
     let refusal =
       if let versionCheck { versionCheck.refusal } else { refusal(of: call.request, method) }
-    // A call that was answered before an upgrade gets the same answer again.
+    // A call that succeeded before an upgrade gets the same response again.
     if let refusal, idempotency.map(node.isAnswered) != true { throw refusal }
     var header = header(kind, of: call, session: session)
     header.idempotency = idempotency
@@ -263,18 +267,22 @@ struct ServiceContext {
     return header
   }
 
-  /// The value of `idempotency-ttl` as in `CommandHeader.Idempotency.ttl`.
+  /// Parses `idempotency-ttl` into the form of `CommandHeader.Idempotency.ttl`.
   static func keyTTL(_ text: String?) throws(Failure) -> UInt16 {
     guard let text else { return 0 }
     guard let duration = TimeSpan(text: text), duration > .zero else {
       throw Failure.field(
-        "idempotency-ttl", .fieldInvalid, "'\(text.prefix(bytes: 40))' is not a span such as 5m")
+        "idempotency-ttl", .fieldInvalid,
+        """
+        invalid duration '\(text.prefix(bytes: 40))': use a positive number and a unit, such \
+        as 5m
+        """)
     }
     return UInt16(exactly: (duration.microseconds - 1) / 1_000_000 + 1) ?? 0
   }
 
-  /// The header of a command that a message of a stream becomes. The trace of the call is that of
-  /// the whole stream, so the command has none.
+  /// Builds the header of the command for one message of a stream. The command has no trace,
+  /// because the call's trace covers the whole stream.
   func header(
     _ kind: CommandKind, of stream: NodeCall, session: RecordID = .none
   ) -> CommandHeader {
@@ -287,22 +295,25 @@ struct ServiceContext {
     try Freshness(call.metadata)
   }
 
-  /// Refuses another principal's session, for greetings, renewals and polls, which apply does not see.
+  /// Rejects the use of another principal's session in hellos, renewals and polls, which apply does
+  /// not see.
   func checkOwner(of session: RecordID, _ call: NodeCall) throws(Failure) {
     switch node.standing(of: call, in: session) {
     case .permitted: break
     case .foreign: throw Refusal.foreignSession.clientFailure
     case .claimable:
-      // If this fails, the next renewal tries again, or finds that another was faster.
+      // If this fails, the next renewal tries again, or finds that another principal claimed the
+      // session first.
       node.submit(Command(header(.claimSession, of: call, session: session)), for: nil) { _ in }
     }
   }
 
-  /// Parses a session's id from a request.
+  /// Parses a session ID from a request.
   static func session(_ text: String) throws(Failure) -> RecordID {
     guard let id = RecordID(text: text) else {
       throw Failure.field(
-        "session", .idInvalid, "'\(text.prefix(40))' is no id: 13 characters of Crockford base32")
+        "session", .idInvalid,
+        "invalid session ID '\(text.prefix(40))': must be 13 characters of Crockford base32")
     }
     return id
   }

@@ -3,10 +3,11 @@ internal import Messages
 public import Node
 internal import StateMachine
 
-/// The public API of a node: one file for each gRPC service. Each service checks a request, makes a
-/// command or a query of it, and answers. The replica makes all decisions.
+/// The public API of a node, with one file for each gRPC service. A service validates a request,
+/// turns it into a command or a query, and responds. The replica makes all decisions.
 public enum Services {
-  /// Registers every service of `node`. Must run on the node's loop, before its server listens.
+  /// Registers every service of `node`. Call this on the node's event loop, before its server
+  /// starts listening.
   public static func register(on node: Node, into router: inout Router) {
     node.clientFailure = { $0.failure($0.sentence) }
     let context = ServiceContext(node: node)

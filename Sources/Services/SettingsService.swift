@@ -4,7 +4,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.SettingsService`: every limit that apply consults.
+/// Implements `carillon.v1.SettingsService`, which manages all the limits that apply enforces.
 struct SettingsService {
   let context: ServiceContext
 
@@ -28,7 +28,7 @@ struct SettingsService {
 }
 
 extension UpdateSettingsRequest {
-  /// Release 0.2.0 accepts these fields and does not store them.
+  /// Warns about fields that release 0.2.0 accepts but does not store.
   var warningsDuringUpgrade: [String] {
     let retention = settings?.retention
     return [("completed", retention?.completed), ("failed", retention?.failed)].compactMap {

@@ -2,7 +2,7 @@ internal import Messages
 internal import Node
 internal import StateMachine
 
-/// `CheckAccess`, by the same rules as the call pipeline and apply.
+/// Implements `CheckAccess`, using the same rules as the call pipeline and apply.
 extension AccessService {
   func check(_ request: CheckAccessRequest, _ call: NodeCall) throws(Failure) -> CheckAccessResponse
   {
@@ -38,12 +38,14 @@ extension AccessService {
         && (method.name == name || "\(method.service).\(method.name)" == "carillon.v1.\(name)")
     }
     guard let found else {
-      throw .field("method", .fieldInvalid, "'\(name.prefix(80))' is no method, such as ExecuteJob")
+      throw .field(
+        "method", .fieldInvalid,
+        "unknown API method '\(name.prefix(80))': use a method name such as ExecuteJob")
     }
     return found
   }
 
-  /// Nil if the role alone decides.
+  /// Returns the kind of resource that the method acts on, or nil if the role alone decides.
   private static func resourceKind(of method: Messages.Method) -> Refusal.ResourceKind? {
     switch String(method.service) {
     case Methods.JobService.name, Methods.ScheduleService.name, Methods.ExecutionService.name: .job

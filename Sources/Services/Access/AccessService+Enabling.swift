@@ -4,7 +4,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Switching access control on, and the report of what that would do.
+/// Enables access control, and reports which callers it would lock out.
 extension AccessService {
   private static let maxReported = 1_000
 
@@ -12,7 +12,7 @@ extension AccessService {
     do throws(Failure) {
       let header = try context.header(.enableAccess, call, Methods.AccessService.enableAccess)
       let command = Command(header, body: call.request)
-      // A repeat must not be refused for what has happened since.
+      // A retry must not be rejected because of something that happened after the first call.
       if node.access.isOn { return context.submit(command, call) }
       ClusterService(context: context).gather(false, for: call) { status in
         if let obstacle = AccessService.obstacles(in: status).first, !node.access.isOn {
@@ -25,14 +25,15 @@ extension AccessService {
     }
   }
 
-  /// Why access control cannot be switched on.
+  /// Returns the reasons why access control cannot be enabled.
   static func obstacles(in status: ClusterStatus) -> [Failure] {
-    // Only a member's report of itself has an uptime.
+    // A member has an uptime only if it reported its own status.
     let voters = status.members.filter(\.voter)
     let answering = voters.count { $0.uptime != nil }
-    // Without this the command would stay in the log, and take effect whenever the voters return.
+    // Without this check the command would stay in the log and take effect whenever the voters
+    // return.
     guard answering > voters.count / 2 else {
-      let why = "only \(answering) of \(voters.count) voters answer: start the others first"
+      let why = "only \(answering) of \(voters.count) voters are responding: start the others first"
       return [Failure(.failedPrecondition, .quorumAtRisk, why)]
     }
     return status.members.compactMap { member in
@@ -41,14 +42,17 @@ extension AccessService {
       else { return nil }
       let why =
         member.uptime == nil
-        ? "does not answer, so it may speak plain text: start it, or remove it"
-        : "accepts plain text: start it with --tls-directory and without --allow-plaintext"
+        ? "is not responding, so it may accept unencrypted connections: start it or remove it"
+        : """
+        accepts unencrypted connections: restart it with --tls-directory and without \
+        --allow-plaintext
+        """
       return Failure(
-        .failedPrecondition, .plaintextMember, "\(member.name) at \(member.address) \(why)")
+        .failedPrecondition, .plaintextMember, "node \(member.name) at \(member.address) \(why)")
     }
   }
 
-  /// Each node knows its own callers.
+  /// Collects the report from all members, because each node knows only its own callers.
   func report(to call: NodeCall) {
     var report = AccessReport(enabled: node.access.isOn)
     if !report.enabled { report.callers = node.refusedCallers }
@@ -84,7 +88,7 @@ extension AccessService {
     }
   }
 
-  /// One row for each principal and host, the busiest first.
+  /// Merges the rows into one per principal and host, with the busiest first.
   private static func summed(_ rows: [AccessReport.Caller]) -> [AccessReport.Caller] {
     let sums = Dictionary(grouping: rows) { [$0.principal, $0.peer] }.values.map { rows in
       AccessReport.Caller(

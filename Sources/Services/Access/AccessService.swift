@@ -4,7 +4,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.AccessService`: tokens, sign-ins, bindings, the switch, audit events.
+/// Implements `carillon.v1.AccessService`: tokens, sign-ins, bindings, audit events, and enabling
+/// and disabling access control.
 struct AccessService {
   let context: ServiceContext
   var node: Node { context.node }
@@ -25,7 +26,7 @@ struct AccessService {
     context.registerWrite(&router, Method.signIn) { (call) throws(Failure) in
       let header = try context.header(.signIn, call, Method.signIn)
       let request = try SignInRequest(decoding: call.request)
-      // What is no hash may be the secret itself, and must not reach the log.
+      // A value that is not a hash may be the secret itself, which must not reach the log.
       guard request.secretHash.count == 32 else {
         throw Refusal.badSecretHash(bytes: request.secretHash.count).clientFailure
       }
@@ -52,12 +53,13 @@ struct AccessService {
     }
   }
 
-  /// Nil if it has proved nobody, which happens while access control is off.
+  /// Returns nil if the caller is anonymous, which is possible while access control is off.
   private func credential(of call: NodeCall) -> Credential? {
     call.requester.principal.name == BuiltInPrincipal.anonymous ? nil : node.credential(of: call)
   }
 
-  /// A read that is answered from this node's memory, once that is as fresh as the call asks.
+  /// Registers a read that is served from this node's memory, once that is as fresh as the call
+  /// requires.
   private func registerCurrent(
     _ router: inout Router, _ method: Messages.Method,
     _ handler: @escaping (NodeCall) throws(Failure) -> Void
@@ -74,13 +76,17 @@ struct AccessService {
     }
   }
 
-  /// Requests go into the log as they are, so a token in place of a name would be stored.
+  /// Rejects a token that was given in place of a name. Requests are logged unchanged, so the token
+  /// would be stored.
   private static func refuseSecret(_ names: String?...) throws(Failure) {
     for case let name? in names
     where name.hasPrefix(AccessToken.prefix) && name.count > AccessToken.length - 4 {
       throw .field(
         "token", .fieldInvalid,
-        "this is a token itself: give a name, or the id that 'clusterctl access tokens' shows")
+        """
+        this value is a secret token: use a name instead, or the ID shown by 'clusterctl access \
+        tokens'
+        """)
     }
   }
 }

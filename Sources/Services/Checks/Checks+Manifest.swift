@@ -4,7 +4,7 @@ internal import StateMachine
 internal import Units
 
 extension Checks {
-  /// Finds every mistake of a manifest, with its place in the text.
+  /// Finds every problem in a manifest, each with its position in the text.
   func problems(of manifest: Bytes) -> ValidateManifestResponse {
     typealias Problem = ValidateManifestResponse.Problem
     var response = ValidateManifestResponse()
@@ -30,7 +30,7 @@ extension Checks {
       ]
       return response
     }
-    // Report these alone, because the other messages would quote the NUL characters.
+    // Report only the NUL characters, because the other messages would quote them.
     for index in Checks.pointersToNUL(in: tree, maximum: ManifestCheck.maximum) {
       add(index, .fieldInvalid, Checks.nulMessage)
     }
@@ -70,7 +70,8 @@ extension Checks {
     return response
   }
 
-  /// What is wrong with a listener's filter. Apply refuses it too, but does not say why.
+  /// Returns the error in a listener's filter, if any. Apply also rejects an invalid filter, but
+  /// does not say why.
   static func filterFailure(at pointer: String, in manifest: JSON) -> Failure? {
     guard let text = manifest.value(at: pointer)?.text else { return nil }
     do throws(Failure) {
@@ -84,8 +85,9 @@ extension Checks {
     }
   }
 
-  /// What is wrong with the expressions and zones of a manifest's job, which apply cannot read.
-  /// - Parameter field: makes the place of a mistake from the keys that lead to it.
+  /// Returns the errors in the schedule expressions and time zones of a manifest's job, which apply
+  /// cannot parse.
+  /// - Parameter field: builds the path of an error from the keys that lead to it.
   func timingFailures(
     of handler: JSON, field: ([String]) -> String
   ) -> [(field: String, failure: Failure)] {
@@ -106,7 +108,7 @@ extension Checks {
     var schedules: [JSON] = []
     if case .array(let items) = handler["schedules"] { schedules = items }
     if !meansBoot(handler["schedule"]?.text) { check(["schedule"], expression) }
-    // Release 0.2.0 accepted any zone of a job without a schedule.
+    // Release 0.2.0 accepted any time zone for a job without a schedule.
     if handler["schedule"]?.text?.isEmpty == false || !schedules.isEmpty {
       check(["timezone"], zoneName)
     }
@@ -124,8 +126,9 @@ extension Checks {
     return failures
   }
 
-  /// A schema does not suit the manifest's schedule unless it takes an empty payload. That is left to
-  /// the apply, because an operator may have given the schedule a payload.
+  /// Checks only the schema itself. A manifest's schedule also needs a schema that accepts an empty
+  /// payload, but that is checked when the module is applied, because an operator may have given
+  /// the schedule a payload.
   private func schemaRefusal(of handler: JSON, at path: String) -> Failure? {
     guard version >= .v6, let schema = handler["payloadSchema"] else {
       return nil

@@ -8,7 +8,7 @@ extension Checks {
     if let first = failures(ofRules: rules, field: { "\(path)[\($0)]" }).first { throw first }
   }
 
-  /// - Parameter prefix: comes before the JSON pointer in the field of a failure.
+  /// - Parameter prefix: the text that precedes the JSON pointer in a failure's field.
   static func maskingFailures(in manifest: JSON, prefix: String = "") -> [Failure] {
     var found: [Failure] = []
     for list in ["/capabilities/jobs/handlers", "/capabilities/events/listeners"] {
@@ -23,7 +23,7 @@ extension Checks {
     return Array(found.prefix(ManifestCheck.maximum))
   }
 
-  /// What is beyond the bounds or no text is left to apply.
+  /// Skips rules that exceed the limits or are not strings, because apply rejects those.
   private static func failures(ofRules rules: [String?], field: (Int) -> String) -> [Failure] {
     rules.prefix(MaskingCheck.maxRules).enumerated().compactMap { index, rule in
       guard let rule, rule.utf8.count <= MaskingCheck.maxRuleBytes else { return nil }

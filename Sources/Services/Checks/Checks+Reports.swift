@@ -2,7 +2,7 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// Checks of what workers report, over a stream or by calls.
+/// Validates the reports that workers send, over a stream or in unary calls.
 extension Checks {
   static func complete(_ report: Complete, at path: String) throws(Failure) {
     try json(report.result, report.contentType, at: "\(path).result")
@@ -29,8 +29,8 @@ extension Checks {
     }
   }
 
-  /// Checks that the lines can be stored and read again. Measures a chunk that does not state its
-  /// length.
+  /// Checks that the lines can be stored and read back. Fills in the length of a chunk that does
+  /// not state one.
   static func log(_ chunk: LogChunk, at path: String) throws(Failure) -> LogChunk {
     guard !chunk.data.isEmpty else { return chunk }
     let (size, maximum) = (UInt64(chunk.data.count), StateMachine.maxLogBytes)
@@ -43,11 +43,11 @@ extension Checks {
     } catch {
       throw Failure.field(
         "\(path).data", .fieldInvalid,
-        "it is no encoded carillon.v1.LogLines, which carry a log's text: \(error.message)")
+        "the log data is not an encoded carillon.v1.LogLines message: \(error.message)")
     }
     guard !lines.isEmpty else {
       throw Failure.field(
-        "\(path).data", .fieldInvalid, "there is no line in these \(chunk.data.count) bytes")
+        "\(path).data", .fieldInvalid, "the log data (\(chunk.data.count) bytes) contains no lines")
     }
     guard chunk.uncompressedBytes == 0 else { return chunk }
     var measured = chunk

@@ -6,7 +6,8 @@ internal import StateMachine
 internal import Units
 
 extension Checks {
-  /// Apply refuses too many windows, and one without an expression.
+  /// Checks the windows' expressions and time zones. Apply rejects too many windows, and a window
+  /// without an expression.
   func windows(_ windows: [ExclusionWindow], at field: String) throws(Failure) {
     for (index, window) in windows.prefix(WindowCheck.maxCount).enumerated() {
       if !window.cron.isEmpty { try windowStart(window.cron, at: "\(field)[\(index)].cron") }
@@ -18,7 +19,7 @@ extension Checks {
     guard case .cron = try recurrence(text, anchor: .epoch, at: field) else {
       throw .field(
         field, .cronSyntax,
-        "a window begins by a cron expression such as '0 22 * * *', not by @every")
+        "a window cannot start with @every: use a cron expression, such as '0 22 * * *'")
     }
   }
 
@@ -29,7 +30,7 @@ extension Checks {
 }
 
 extension ServiceContext {
-  /// A write whose check needs the zone data.
+  /// Registers a write whose check needs the time zone data.
   func registerWrite<Request: WireMessage & SendableMetatype>(
     _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind, reading _: Request.Type,
     check: @escaping @Sendable (Request, Checks) throws(Failure) -> Void

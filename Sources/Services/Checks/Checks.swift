@@ -4,8 +4,9 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Checks JSON, cron expressions and zones before a write is proposed. Apply reads only its entry
-/// and replicated memory, and has neither the time nor the means for that. Usable on any thread.
+/// Validates JSON, cron expressions and time zones before a write is proposed. Apply cannot do
+/// this, because it must be fast and reads only its log entry and the replicated state. Safe to use
+/// on any thread.
 struct Checks: Sendable {
   private let zones: ZoneBundle?
   let version: UInt32
@@ -17,7 +18,7 @@ struct Checks: Sendable {
 
   // MARK: JSON
 
-  /// Payloads and the like are JSON unless their content type says otherwise.
+  /// Checks that a payload or similar value is valid JSON, unless it has another content type.
   static func json(
     _ bytes: Bytes, _ contentType: String, at field: @autoclosure () -> String
   ) throws(Failure) {
@@ -29,21 +30,21 @@ struct Checks: Sendable {
     }
   }
 
-  /// Describes what is wrong with a text, or with its encoding if that is the cause.
+  /// Describes a syntax error, or the text's encoding if that caused the error.
   static func sentence(_ error: JSON.SyntaxError, in bytes: Bytes) -> String {
     guard error.offset < 2, let text = try? TextFileDecoder.utf8(bytes), text != bytes else {
       return "\(error)"
     }
     return text.count == bytes.count - 3
-      ? "a byte order mark stands before the text: leave it out"
-      : "the text is UTF-16, not UTF-8"
+      ? "the text starts with a byte order mark: remove it"
+      : "the text is encoded as UTF-16: convert it to UTF-8"
   }
 
   // MARK: Definitions
 
   func job(_ job: Job?, at path: String) throws(Failure) {
     guard let job else {
-      throw Failure.field(path, .fieldInvalid, "the definition is missing")
+      throw Failure.field(path, .fieldInvalid, "a job definition is required")
     }
     try Checks.json(job.config, "", at: "\(path).config")
     for (index, step) in job.steps.enumerated() {
@@ -58,14 +59,14 @@ struct Checks: Sendable {
     _ = try zone(job.zone, at: "\(path).zone")
   }
 
-  /// Whether apply reads this schedule of a job as `at_boot`.
+  /// Whether apply treats this schedule expression as `at_boot`.
   func meansBoot(_ schedule: String?) -> Bool {
     schedule == Job.bootSchedule && version >= .v9
   }
 
   func schedule(_ schedule: Schedule?, at path: String) throws(Failure) {
     guard let schedule else {
-      throw Failure.field(path, .fieldInvalid, "the definition is missing")
+      throw Failure.field(path, .fieldInvalid, "a schedule definition is required")
     }
     try Checks.json(schedule.payload, schedule.contentType, at: "\(path).payload")
     _ = try zone(schedule.zone, at: "\(path).zone")
@@ -78,7 +79,7 @@ struct Checks: Sendable {
 
   // MARK: Times
 
-  /// `isStored`: the schedule was accepted earlier, under the rules of that time.
+  /// - Parameter isStored: whether the schedule was accepted earlier, under the rules of that time.
   func recurrence(
     _ schedule: Schedule, at path: String, isStored: Bool = false
   ) throws(Failure) -> Recurrence {
@@ -91,17 +92,18 @@ struct Checks: Sendable {
         try Checks.text(interval, at: "\(path).interval"), anchor: interval.anchorTime ?? anchor,
         at: "\(path).interval")
     case .atTime, nil:
-      throw Failure.field(path, .fieldInvalid, "give a cron expression, an interval or a time")
+      throw Failure.field(
+        path, .fieldInvalid, "a cron expression, an interval or a time is required")
     }
   }
 
-  /// The expression for an interval.
+  /// Returns the `@every` expression for an interval.
   static func text(_ interval: Messages.Interval, at path: String) throws(Failure) -> String {
     guard let unit = interval.unit.ending else {
-      throw Failure.field("\(path).unit", .fieldInvalid, "a unit from SECOND to YEAR is missing")
+      throw Failure.field("\(path).unit", .fieldInvalid, "a unit is required, from SECOND to YEAR")
     }
     guard interval.every > 0 else {
-      throw Failure.field("\(path).every", .fieldInvalid, "0 is no interval: from 1 up")
+      throw Failure.field("\(path).every", .fieldInvalid, "invalid interval 0: must be at least 1")
     }
     return "@every \(interval.every)\(unit)"
   }
@@ -111,7 +113,8 @@ struct Checks: Sendable {
   ) throws(Failure) -> Recurrence {
     do throws(CronError) {
       if isStored { return try Recurrence(parsing: text, anchor: anchor) }
-      // Before that version a node of release 0.1.0 may lead, and must be able to read it.
+      // Before version 3, the leader may be a node of release 0.1.0, which must be able to parse
+      // the expression.
       return try Recurrence(
         checking: text, anchor: anchor,
         allowsWraparound: version >= .v3)
@@ -133,12 +136,13 @@ struct Checks: Sendable {
     return failure
   }
 
-  /// The zone of that name in the replicated data; empty is UTC.
+  /// Looks up a time zone in the replicated data. An empty name means UTC.
   func zone(_ name: String, at field: String) throws(Failure) -> Zone {
     if name.isEmpty || name == "UTC" { return .utc }
     guard let bundle = zones else {
       throw Failure(
-        .unavailable, .notReady, "this node has no zone data yet", retryAfter: .milliseconds(100))
+        .unavailable, .notReady, "this node has not loaded time zone data yet: try again",
+        retryAfter: .milliseconds(100))
     }
     do throws(ZoneError) {
       return try bundle.zone(named: name)

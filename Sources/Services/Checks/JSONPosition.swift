@@ -1,14 +1,14 @@
 internal import Units
 
-/// The position of a value in a JSON text, so that users find a mistake in their file.
+/// The position of a value in a JSON text, which helps users to find an error in their file.
 struct JSONPosition: Hashable {
-  /// From 1; columns count bytes.
+  /// Lines and columns start at 1. Columns count bytes.
   var line = 1
   var column = 1
 
-  /// The position of the value at `pointer` or, if it is missing, of the innermost value around it.
+  /// Finds the value at `pointer` or, if it is missing, the innermost value that would contain it.
   ///
-  /// - Precondition: the text is valid JSON; otherwise the result is the beginning.
+  /// - Precondition: the text is valid JSON. Otherwise the result is the start of the text.
   init(of pointer: String, in text: Bytes) {
     var cursor = JSONCursor(text)
     var offset = cursor.skipValue().lowerBound

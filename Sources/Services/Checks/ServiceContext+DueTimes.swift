@@ -5,8 +5,9 @@ internal import StateMachine
 internal import Units
 
 extension ServiceContext {
-  /// Refuses to skip a time at which the schedule is not due: the caller would believe that a run is
-  /// left out. Any time can be taken back, since an edit may have left one that is no due time.
+  /// Rejects a request to skip a time at which the schedule does not run, because the caller would
+  /// believe that a run will be skipped. Any skip can be undone, since an edit may have left a skip
+  /// at a time that is no longer scheduled.
   func dueTimeCheck(of command: Command) -> StateCheck? {
     guard let request = try? SkipDueTimesRequest(decoding: command.body), !request.undo,
       (1...StateMachine.maxSkipped).contains(request.dueTimes.count),
@@ -21,11 +22,14 @@ extension ServiceContext {
         let nearest = stray.nearest.map(\.shortText)
         let remedy =
           nearest.isEmpty
-          ? "it has none to come"
-          : "the nearest \(nearest.count == 1 ? "is" : "are") \(nearest.joined(separator: " and "))"
+          ? "it has no upcoming runs"
+          : """
+          the nearest \(nearest.count == 1 ? "run is" : "runs are") at \
+          \(nearest.joined(separator: " and "))
+          """
         var failure = Failure.field(
           "due_times[\(stray.place)]", .fieldInvalid,
-          "\(request.dueTimes[stray.place].shortText) is no due time of this schedule: \(remedy)")
+          "the schedule has no run at \(request.dueTimes[stray.place].shortText): \(remedy)")
         failure.metadata = [Failure.Entry("nearest", nearest.joined(separator: ","))]
         return failure
       }
@@ -34,7 +38,7 @@ extension ServiceContext {
 }
 
 extension Instant {
-  /// RFC 3339, without the fraction of a whole second.
+  /// The time in RFC 3339 format, without a fraction if it is a whole second.
   var shortText: String {
     microseconds % 1_000_000 == 0 ? "\(description.dropLast(8))Z" : description
   }

@@ -3,14 +3,16 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Checks before the log that depend on the state: payloads and their schemas, due times to skip.
-/// Their refusals tell about records, and the state may change between a call and its repeat. So
-/// they come after the principal's rights, and after the first answer to an idempotency key.
+/// Checks that depend on the state and run before a command is logged: payload schemas, and
+/// scheduled times to skip. Their errors reveal information about records, and the state may change
+/// between a call and its retry. So the principal's permissions, and the stored response for an
+/// idempotency key, take precedence over these checks.
 extension ServiceContext {
-  /// Calls its argument once, on the event loop: with the refusal, or with nil.
+  /// A check that calls its argument once, on the event loop, with the failure or with nil.
   typealias StateCheck = (@escaping (Failure?) -> Void) -> Void
 
-  /// The check of a command whose body says all that is to be checked; nil if it needs none.
+  /// Returns the check for a command whose body contains everything to be checked, or nil if the
+  /// command needs no check.
   func stateCheck(of command: Command) -> StateCheck? {
     switch command.header.kind {
     case .createJob, .updateJob, .applyJobs: schemaChangeCheck(of: command)
@@ -32,8 +34,9 @@ extension ServiceContext {
       return node.submit(command, for: call, completion: completion)
     }
     if let denial = node.readMachine({ $0.denial(of: command) }) {
-      // The command itself stays out of the log, where a right granted meanwhile would let it pass
-      // unchecked. The tick gives the refusal the position and the delay of one from apply.
+      // The command itself must stay out of the log, where a permission granted in the meantime
+      // would let it pass unchecked. The tick gives the denial the same log position and delay as a
+      // denial from apply.
       return node.submit(Command(CommandHeader(.tick)), for: call) { answer in
         guard case .success = answer.result else { return completion(answer) }
         refuse(command, denial.clientFailure, at: answer.position, call, completion)
@@ -45,7 +48,8 @@ extension ServiceContext {
     }
   }
 
-  /// `isAnswered` knows a key only in the first half of its time, so the stored answer is looked up.
+  /// Fails the command unless its idempotency key has a stored response. The response is looked up
+  /// because `isAnswered` knows a key only during the first half of its lifetime.
   private func refuse(
     _ command: Command, _ failure: Failure, at position: LogPosition, _ call: NodeCall?,
     _ completion: @escaping NodeCompletion
@@ -62,7 +66,8 @@ extension ServiceContext {
     }
   }
 
-  /// Runs a check on another thread. Its result is a refusal if too many are waiting.
+  /// Runs a check on another thread. The result is a failure if too many checks are already
+  /// waiting.
   func checkOffLoop(
     bytes: Int, then done: @escaping (Failure?) -> Void, work: @escaping @Sendable () -> Failure?
   ) {
@@ -73,7 +78,7 @@ extension ServiceContext {
     bytes: Int, refused: (Failure) -> Void, then done: @escaping (Value) -> Void,
     work: @escaping @Sendable () -> Value
   ) {
-    // A small request may be dear, too.
+    // Even a small request can be expensive to check.
     if !node.runOffLoop(bytes: max(bytes, 16 << 10), work, then: done) {
       refused(ServiceContext.busy)
     }
@@ -81,6 +86,6 @@ extension ServiceContext {
 
   static let busy = Failure(
     .resourceExhausted, .quotaExceeded,
-    "this node is busy with other large requests: ask again, or send less in one",
+    "this node is busy with other large requests: try again, or send a smaller request",
     retryAfter: .milliseconds(200))
 }

@@ -3,46 +3,49 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Runs before every command, and refuses by name what the machine version in force does not act
-/// on. In the log another build could act on it.
+/// Rejects the methods and fields that the active machine version does not support, and names them.
+/// It runs before every command, because another build could act on such a field once it is in the
+/// log.
 enum VersionCheck {
-  /// Why a request is refused at `version`; nil if it is accepted.
+  /// Returns the reason why a request is rejected at `version`, or nil if it is accepted.
   static func refusal(
     of request: Bytes, _ method: Messages.Method, at version: UInt32
   ) -> Failure? {
     guard let since = method.since else {
       return Failure(
-        .internal, .internalError, "\(method.name) changes no state, so it is no command")
+        .internal, .internalError,
+        "internal error: the read-only method \(method.name) was submitted as a command")
     }
     guard since <= version else {
       var failure = Failure(
-        .unimplemented, .unimplemented, "\(method.name) \(newer(since, version))")
+        .unimplemented, .unimplemented, "this feature \(newer(since, version))")
       failure.metadata = [Failure.Entry("method", method.path)]
       return failure
     }
-    // Release 0.1.0 ignored unknown fields, so they are still ignored at the versions that it knows.
+    // Release 0.1.0 ignored unknown fields, so they are still ignored at the machine versions that
+    // it supports.
     let fields = method.requestRules.unsupportedFields(
       in: request, at: version, countsUnknown: version >= .v3)
     if fields.first?.cause == .malformed {
       return Failure(
         .invalidArgument, .messageMalformed,
-        "the request is no valid protobuf message, or nested too deeply")
+        "the request is not a valid protobuf message, or is nested too deeply")
     }
     return fields.isEmpty ? nil : failure(fields, version)
   }
 
   static func failure(_ fields: [UnsupportedField], _ version: UInt32) -> Failure {
-    // Unknown enum numbers were always an invalid argument, and clients may rely on that.
+    // An unknown enum number has always been an invalid argument, and clients may rely on that.
     let areInvalid = fields.allSatisfy { $0.cause == .unknown && $0.value != nil }
     var sentences: [String] = []
     let unsupported = fields.filter { $0.cause == .unsupported }
     if !unsupported.isEmpty {
-      sentences.append("this version does not support \(list(unsupported)): leave it out")
+      sentences.append("this release does not support \(list(unsupported)): omit it")
     }
     let unknown = fields.filter { $0.cause == .unknown }
     if !unknown.isEmpty {
       sentences.append(
-        "this build does not know \(list(unknown)): leave it out, or upgrade the cluster first")
+        "this release does not recognize \(list(unknown)): omit it, or upgrade the cluster first")
     }
     for field in fields {
       if case .deprecated(let reason) = field.cause {
@@ -53,7 +56,7 @@ enum VersionCheck {
       guard case .newer(let since) = field.cause else { continue }
       sentences.append("\(name(field)) \(newer(since, version))")
     }
-    // If an upgrade alone makes the request valid, the caller has made no mistake.
+    // If an upgrade alone would make the request valid, the caller has not made a mistake.
     let needed = fields.compactMap { field -> UInt32? in
       if case .newer(let since) = field.cause { since } else { nil }
     }
@@ -67,18 +70,20 @@ enum VersionCheck {
   }
 
   static func newer(_ since: UInt32, _ version: UInt32) -> String {
-    "exists since machine version \(since), and the cluster is at \(version): it works once all nodes "
-      + "run the newer release"
+    """
+    requires machine version \(since), but the cluster is at version \(version): upgrade all \
+    nodes first
+    """
   }
 
   private static func description(_ field: UnsupportedField) -> String {
     let subject = field.value.map { "\($0): " } ?? ""
     return switch field.cause {
-    case .unsupported: "\(subject)not supported by this version"
+    case .unsupported: "\(subject)not supported by this release"
     case .deprecated(let reason): "\(subject)deprecated. \(reason)"
-    case .newer(let since): "\(subject)exists since machine version \(since)"
-    case .unknown: "\(subject)not known to this build"
-    case .malformed: "no valid protobuf"
+    case .newer(let since): "\(subject)requires machine version \(since)"
+    case .unknown: "\(subject)not recognized by this release"
+    case .malformed: "not valid protobuf"
     }
   }
 

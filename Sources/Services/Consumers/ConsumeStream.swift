@@ -4,10 +4,11 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `Consume`: deliveries for credits, and acknowledgements on the same stream.
+/// Implements `Consume`: sends deliveries as the client grants credit, and receives
+/// acknowledgements on the same stream.
 ///
-/// What is in flight when the stream ends stays so until its deadline. The client may still be working
-/// on it, and may acknowledge it on another stream.
+/// When the stream ends, its deliveries stay in flight until their deadlines. The client may still
+/// be working on them, and may acknowledge them on another stream.
 final class ConsumeStream: GroupMember {
   let call: NodeCall
   let method = Methods.ConsumerService.consume
@@ -15,9 +16,9 @@ final class ConsumeStream: GroupMember {
   private let groups: ConsumerGroups
   private var group: ConsumerGroup?
   private var credit = 0
-  /// Acknowledgements and rejections that are not applied yet.
+  /// The number of acknowledgements and rejections that have not been applied yet.
   private var openCommands = 0
-  /// Results that were queued since the client stopped reading.
+  /// The number of results queued since the client stopped reading.
   private var unreadResults = 0
   private var isPaused = false
   private var isHalfClosed = false
@@ -73,8 +74,11 @@ final class ConsumeStream: GroupMember {
       group = try groups.join(self, consumer: open.consumer)
       report(request.sequence, nil)
     case (.open, _), (_, nil):
-      throw .field("open", .fieldInvalid, "it is the first message of a stream, and only that")
-    case (nil, _): throw .field("message", .fieldInvalid, "send credit, acknowledge or reject")
+      throw .field(
+        "open", .fieldInvalid, "a stream must send 'open' exactly once, as its first message")
+    case (nil, _):
+      throw .field(
+        "message", .fieldInvalid, "the message is empty: set credit, acknowledge or reject")
     case (.credit(let more), let group?):
       credit = min(credit + Int(more.count), ConsumeStream.maxCredit)
       group.wake()
@@ -108,7 +112,8 @@ final class ConsumeStream: GroupMember {
     }
   }
 
-  /// Reads no further message while too many are unanswered, or while the client reads no results.
+  /// Stops reading messages while too many are unanswered, or while the client is not reading
+  /// results.
   private func updateFlow() {
     guard !isOver else { return }
     if isHalfClosed, openCommands == 0, !isServed {
@@ -125,7 +130,8 @@ final class ConsumeStream: GroupMember {
 
   // MARK: To the client
 
-  /// A message without a sequence number is answered only if something is wrong.
+  /// Sends the result of a message. A message without a sequence number gets a result only if
+  /// something went wrong.
   private func report(_ sequence: UInt64, _ failure: Failure?, unknown: [DeliveryMark] = []) {
     guard !isOver, sequence > 0 || failure != nil || !unknown.isEmpty else { return }
     if !call.isWritable { unreadResults += 1 + unknown.count }

@@ -9,29 +9,32 @@ internal import Units
 protocol GroupMember: AnyObject {
   var call: NodeCall { get }
   var method: Messages.Method { get }
-  /// How many deliveries it can take at present.
+  /// The number of deliveries that the member can currently accept.
   var demand: Int { get }
-  /// Whether a new round should count on it.
+  /// Whether a new round should include this member.
   var isReady: Bool { get }
 
-  /// Ends a round that it has had a share in, which may be empty.
+  /// Gives the member its share of a finished round. The share may be empty.
   func receive(_ share: FetchResponse)
-  /// Nothing can be delivered. `liveOffset` is set if that is because all events are read.
+  /// Reports that nothing can be delivered. `liveOffset` is set if the reason is that all events
+  /// have been read.
   func foundNothing(liveOffset: UInt64?)
-  /// Ends the call, and leaves the group.
+  /// Ends the call and leaves the group.
   func fail(_ failure: Failure)
 }
 
-/// Serves the calls that wait for one consumer, in rounds: read events, commit their delivery, share
-/// them out. One round runs at a time, so the next one is as large as the demand has become meanwhile.
+/// Serves the calls that wait for one consumer. Each round reads events, commits their delivery and
+/// distributes them. Only one round runs at a time, so the next round covers all the demand that
+/// has built up in the meantime.
 ///
-/// Nothing here is needed for safety. A delivery that reaches nobody is made again after its deadline.
+/// Safety does not depend on this class: a delivery that reaches no client is repeated after its
+/// deadline.
 final class ConsumerGroup {
   let id: RecordID
   private let name: String
   private let node: Node
   private let groups: ConsumerGroups
-  /// Those that were served last are at the end.
+  /// The members, with the most recently served at the end.
   private var members: [any GroupMember] = []
   /// The members whose deliveries are being committed.
   private var served: [any GroupMember] = []
@@ -85,8 +88,8 @@ final class ConsumerGroup {
     node.turn.atEnd { [self] in plan() }
   }
 
-  /// New events are often not the consumer's. So that idle consumers cost a busy cluster little, all
-  /// groups together look for them in vain at most a thousand times a second.
+  /// Starts a round for new events, which often belong to other consumers. To keep idle consumers
+  /// cheap on a busy cluster, all groups together run at most a thousand empty rounds a second.
   private func wakeForEvents() {
     guard timer == nil else { return }
     let pause = lastEmptyRound + .milliseconds(Int64(max(5, groups.count))) - node.turn.now
@@ -114,7 +117,7 @@ final class ConsumerGroup {
         for member in waiting { member.foundNothing(liveOffset: liveOffset) }
         return endRound(again: false)
       }
-      // What is delivered for a call that has ended would wait for its deadline.
+      // Events delivered to a call that has ended would be stuck until their deadline.
       guard chosen.allSatisfy(\.isReady) else { return endRound(again: true) }
       served = chosen
       node.submit(Command(CommandHeader(.deliver), body: plan.command), for: nil) { [self] answer in
@@ -126,7 +129,7 @@ final class ConsumerGroup {
     }
   }
 
-  /// Deals the deliveries out one by one, so that all members have work.
+  /// Distributes the deliveries round-robin, so that every member gets work.
   private func share(_ response: FetchResponse, among chosen: [any GroupMember]) {
     let takers = chosen.filter { $0.demand > 0 && isPermitted($0) }
     guard !takers.isEmpty else { return }
@@ -148,7 +151,8 @@ final class ConsumerGroup {
     }
   }
 
-  /// Ends the call of a member that has lost its rights, or whose consumer is gone.
+  /// Ends the member's call and returns false if it has lost its permissions or its consumer was
+  /// deleted.
   private func isPermitted(_ member: any GroupMember) -> Bool {
     do throws(Failure) {
       if try groups.consumer(name, for: member) == id { return true }

@@ -3,17 +3,20 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// The groups of the consumers that calls wait for at this node, while it leads.
+/// The leader's consumer groups: one for each consumer that has waiting calls.
 final class ConsumerGroups {
   private let node: Node
   private var groups: [RecordID: ConsumerGroup] = [:]
 
   static let busy = Failure(
     .resourceExhausted, .quotaExceeded,
-    "too many calls wait for events, and a consumer serves up to \(ConsumerGroup.maxMembers): close some",
+    """
+    too many clients are waiting for events (the limit is \(ConsumerGroup.maxMembers) per \
+    consumer): close some, or try again later
+    """,
     retryAfter: .seconds(1))
   private static let leaderChanged = Failure(
-    .unavailable, .leaderChanged, "this node has stopped leading: ask again",
+    .unavailable, .leaderChanged, "this node is no longer the leader: try again",
     retryAfter: .milliseconds(20))
 
   init(_ node: Node) {
@@ -36,7 +39,8 @@ final class ConsumerGroups {
 
   func remove(_ id: RecordID) { groups[id] = nil }
 
-  /// Throws unless the member may have the consumer's events from this node.
+  /// Returns the consumer's ID. Throws unless the member may receive the consumer's events from
+  /// this node.
   func consumer(_ name: String, for member: any GroupMember) throws(Failure) -> RecordID {
     if let refusal = member.call.refusal { throw refusal }
     let (principal, method) = (member.call.requester.principal.name, String(member.method.name))

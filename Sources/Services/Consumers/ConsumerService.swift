@@ -4,7 +4,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.ConsumerService`. `OperationService` has the methods that start an operation.
+/// Implements `carillon.v1.ConsumerService`. The methods that start an operation are in
+/// `OperationService`.
 struct ConsumerService {
   let context: ServiceContext
 
@@ -72,7 +73,7 @@ struct ConsumerService {
     }
   }
 
-  /// A client that sends its "now" may be this far ahead of the leader.
+  /// How far a client's clock may be ahead of the leader's when the client sends its current time.
   private static let clockTolerance = TimeSpan.seconds(5)
 
   private func findOffset(
@@ -80,7 +81,8 @@ struct ConsumerService {
   ) throws(Failure) {
     let node = context.node
     guard time <= node.wallClock + ConsumerService.clockTolerance else {
-      let sentence = "\(time) has not come: give an earlier time, or pause the consumer until then"
+      let sentence =
+        "\(time) is in the future: use an earlier time, or pause the consumer until then"
       throw Failure(
         .outOfRange, .fieldInvalid, "\(field): \(sentence)",
         violations: [FieldViolation(field: field, description: sentence)])
@@ -89,7 +91,8 @@ struct ConsumerService {
       guard case .success(let bytes) = answer.result,
         let offset = EventSeekRequest.offsets(bytes).first
       else { return call.finish(answer) }
-      // 1 stays valid if retention moves the first offset before the command is applied.
+      // Offset 1 stays valid even if retention advances the first offset before the command is
+      // applied.
       then(offset <= node.readMachine { $0.firstEvent } ?? 0 ? 1 : offset)
     }
   }

@@ -5,13 +5,14 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `Fetch`: answers with the first deliveries that it gets, or empty when its time is over.
+/// Implements `Fetch`: responds with the first available deliveries, or with none when the wait is
+/// over.
 final class FetchPoll: GroupMember {
   let call: NodeCall
   let method = Methods.ConsumerService.fetch
   private let node: Node
   private let request: FetchRequest
-  /// Nil once the call has ended.
+  /// The call's group, or nil once the call has ended.
   private var group: ConsumerGroup?
   private var timer: Scheduled<Void>?
   private var isExpired = false
@@ -19,7 +20,8 @@ final class FetchPoll: GroupMember {
 
   private static let defaultCount = 100
   private static let maxWait = TimeSpan.seconds(300)
-  /// How long a call that does not wait lets the leader read past the events of others.
+  /// How long a call without a wait lets the leader scan past events that belong to other
+  /// consumers.
   private static let maxSearch = TimeSpan.seconds(10)
 
   init(_ call: NodeCall, _ node: Node) throws(Failure) {
@@ -50,7 +52,7 @@ final class FetchPoll: GroupMember {
       close()
       call.release()
     }
-    // A delivery that begins at the last moment needs time to arrive.
+    // A delivery that starts at the last moment needs time to reach the client.
     let left = call.deadline - node.turn.now
     let limit = max(left - .milliseconds(500), .microseconds(left.microseconds / 2))
     let duration = min(wait == .zero ? FetchPoll.maxSearch : wait, limit)
@@ -59,7 +61,7 @@ final class FetchPoll: GroupMember {
     ) {
       [self] in
       isExpired = true
-      // However short the wait, the call gets what there is.
+      // However short the wait is, the call receives the events that are already available.
       if hasLooked, group?.isServing(self) == false { receive(FetchResponse()) }
     }
   }

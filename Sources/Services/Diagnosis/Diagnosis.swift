@@ -5,15 +5,15 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `Diagnose`: gathers the facts and answers with the findings. It needs no leader, and waits for nobody
-/// longer than a few seconds.
+/// Implements `Diagnose`: gathers the facts and responds with the findings. It needs no leader, and
+/// never waits longer than a few seconds.
 struct Diagnosis {
   let node: Node
   let probe: HostProbe
 
-  /// How long the other members have to report their status.
+  /// How long to wait for the other members to report their status.
   static let memberPatience = TimeSpan.seconds(2)
-  /// How long another member has for its own diagnosis.
+  /// How long to wait for another member's own diagnosis.
   static let relayPatience = HostProbe.patience + .seconds(2)
 
   func start(_ request: DiagnoseRequest, _ call: NodeCall) throws(Failure) {
@@ -28,7 +28,7 @@ struct Diagnosis {
       missing -= 1
       if missing == 0 { answer(Findings(facts: facts).all.map { $0.encoded() }, call) }
     }
-    // It does not wait for the key file, whose disk may hang.
+    // Do not wait for the key file to be reread, because its disk may hang.
     facts.keyWarning = node.keyWarning
     KeySurvey(node: node).gather(for: call) { keys in
       facts.secretKeys = keys
@@ -44,7 +44,8 @@ struct Diagnosis {
     }
   }
 
-  /// A member that cannot answer is a finding, not a failure of the call.
+  /// Asks another member for its diagnosis. If it cannot respond, that is a finding and the call
+  /// still succeeds.
   private func relay(to id: NodeID, _ call: NodeCall) {
     let name = node.name(of: id)
     node.collect(
@@ -86,7 +87,7 @@ struct Diagnosis {
     return facts
   }
 
-  /// Asks with `GetStatus`, which every release serves.
+  /// Queries the members with `GetStatus`, which every release supports.
   private func askMembers(
     _ call: NodeCall, _ completion: @escaping ([Facts.Member], _ leaderWarnings: [Warning]) -> Void
   ) {
@@ -97,7 +98,7 @@ struct Diagnosis {
         isVoter: member.role == .voter || member.role == .leaving)
     }
     var leaderWarnings: [Warning] = []
-    /// Only the leader knows who is silent, and who is being sent a snapshot.
+    /// Only the leader knows which members are silent and which are receiving a snapshot.
     func learn(from status: ClusterStatus) {
       guard status.leader == status.node, status.term >= own.term.rawValue else { return }
       leaderWarnings = status.codedWarnings
@@ -130,7 +131,7 @@ struct Diagnosis {
         if status.isOK, let theirs = try? ClusterStatus(decoding: messages.first ?? []) {
           let isMember = theirs.cluster == own.cluster.description
           members[index].report = isMember ? report(of: member, theirs, sent: sent) : nil
-          members[index].failure = "another node answers there"
+          members[index].failure = "a different node responds at that address"
           if members[index].report != nil { learn(from: theirs) }
         } else {
           members[index].failure = member.connectFailure ?? Findings.reason(status)
@@ -141,7 +142,8 @@ struct Diagnosis {
     arrived()
   }
 
-  /// Nil if the status is not that member's: only a node's report of itself has an uptime.
+  /// Returns nil if the status did not come from that member. Only a node's own report has an
+  /// uptime.
   private func report(of member: MemberStatus, _ status: ClusterStatus, sent: Instant) -> Facts
     .Report?
   {
@@ -158,24 +160,27 @@ struct Diagnosis {
 
 extension Findings {
   static func reason(_ status: Status) -> String {
-    status.code == .deadlineExceeded ? "it is connected, and silent" : status.message
+    status.code == .deadlineExceeded
+      ? "the connection is open, but the request timed out" : status.message
   }
 
-  /// What to say about a member that was asked for its diagnosis and gave none.
+  /// Returns the finding for a member that did not respond to a request for its diagnosis.
   static func unanswered(by name: String, at asker: String, _ status: Status) -> DiagnoseResponse {
     guard status.code == .unimplemented else {
       return Finding.bad(
-        "gives \(asker) no diagnosis: \(reason(status))",
-        "start it, or restart it if it hangs, and check the network"
+        "did not send its diagnosis to \(asker): \(reason(status))",
+        "start the node, or restart it if it is hung, and check the network"
       ).of(name, "member")
     }
-    return Finding.warning("its release cannot check its own machine", "upgrade it").of(
+    return Finding.warning(
+      "the node's release is too old to check its own host", "upgrade the node"
+    ).of(
       name, "doctor")
   }
 }
 
 extension Node {
-  /// Nil if the name is empty or this node's.
+  /// Looks up another member. Returns nil if the name is empty or is this node's name.
   func otherMember(named text: String) throws(Failure) -> NodeID? {
     if text.isEmpty || text == options.name { return nil }
     let members = status().members

@@ -4,39 +4,40 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// What one node finds out about itself and its cluster. `Findings` judges it.
+/// The facts that one node gathers about itself and its cluster. `Findings` evaluates them.
 struct Facts {
-  /// A member of the cluster, this node included.
+  /// A member of the cluster, which may be this node.
   struct Member {
     var name: String
     var address = ""
     var isVoter = true
-    /// Nil if it did not answer.
+    /// The member's report, or nil if it did not respond.
     var report: Report?
-    /// Why it did not answer.
+    /// The reason why the member did not respond.
     var failure = ""
-    /// It is a voter from which the leader has heard nothing for seconds.
+    /// Whether the member is a voter that the leader has not heard from for several seconds.
     var isSilent = false
-    /// Of a snapshot that the leader is sending to it; 0 if none.
+    /// The progress of a snapshot that the leader is sending to the member, or 0 if there is none.
     var snapshotPercent = 0
   }
 
-  /// What a member says about itself.
+  /// A member's own report of its status.
   struct Report {
     var release = ""
     var applied: UInt64 = 0
     var committed: UInt64 = 0
-    /// Its clock minus this node's, give or take `clockError`.
+    /// The member's clock minus this node's clock, accurate to within `clockError`.
     var clockOffset = TimeSpan.zero
     var clockError = TimeSpan.zero
   }
 
   struct Certificate {
-    /// The paths of the node and of its console, the one that ends first at the front.
+    /// The certificate chains of the node and its console, ordered by expiry with the earliest
+    /// first.
     var inUse: [CertificateInUse] = []
     var acceptsPlaintext = true
     var isLoopback = true
-    /// Why changed files are not used.
+    /// The reason why changed certificate files could not be loaded.
     var problem: String?
     var warnings: [String] = []
   }
@@ -49,34 +50,34 @@ struct Facts {
 
   struct Worker {
     var name: String
-    /// What its host enforces, in the words of its supervisor.
+    /// The isolation that the worker's host enforces, as its supervisor describes it.
     var isolation: [String]
   }
 
   var name: String
   var now = Instant.epoch
-  /// Empty while the node belongs to no cluster.
+  /// Empty until the node has joined a cluster.
   var members: [Member] = []
   var leader: String?
   var isDisputed = false
-  /// The machine version in force, and the newest that this node knows.
+  /// The active machine version, and the newest one that this node supports.
   var machineVersion: UInt32 = 0
   var knownVersion: UInt32 = 0
-  /// The release of the cluster's zone data; nil if it has none.
+  /// The release of the cluster's time zone data, or nil if the cluster has none.
   var zones: String?
   var workers: [Worker] = []
-  /// Nil while the node belongs to no cluster.
+  /// The usage of idempotency keys, or nil until the node has joined a cluster.
   var keys: KeyUsage?
   var secretKeys: SecretKeys?
   var keyWarning: String?
   var notices = NoticeStatistics()
-  /// Nil while the node belongs to no cluster.
+  /// The cluster's alerts, or nil until the node has joined a cluster.
   var alerts: AlertReport?
   var trial = WorkerTrial()
-  /// Those of the leader's status.
+  /// The warnings in the leader's status.
   var leaderWarnings: [Warning] = []
   var certificate = Certificate()
   var space = Space()
-  /// Nil if the measurement did not return in time.
+  /// The measurements of the host, or nil if they timed out.
   var host: HostFacts?
 }

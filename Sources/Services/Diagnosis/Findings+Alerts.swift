@@ -2,14 +2,15 @@ internal import Messages
 internal import Node
 internal import StateMachine
 
-/// The cluster's alerts. They are warnings, because scripts take exit status 1 for a fault of the nodes.
+/// Reports the cluster's alerts. They are only warnings, because scripts treat exit status 1 as a
+/// problem with the nodes.
 extension Findings {
   var jobs: Finding? {
     guard let report = facts.alerts else { return nil }
-    // A pause is somebody's decision. Such jobs are the least urgent, so they come last.
+    // A pause is deliberate. Paused jobs are the least urgent, so they come last.
     let paused = report.jobs.unhealthy.filter { $0.health.reason == .paused }.map(\.name)
     let unhealthy = report.jobs.unhealthy.filter { $0.health.reason != .paused }
-    let mention = paused.isEmpty ? "" : "; paused, with runs waiting: \(Findings.list(paused))"
+    let mention = paused.isEmpty ? "" : "; paused with runs waiting: \(Findings.list(paused))"
     guard let first = unhealthy.first else {
       let count = report.jobs.healthy
       return .good("\(count) healthy \(count == 1 ? "job" : "jobs")\(mention)")
@@ -18,7 +19,7 @@ extension Findings {
       job.health.state.protoName?.lowercased() ?? "unhealthy"
     }
     return warning(
-      "the job '\(first.name)' is \(state(first)): \(first.health.message)", first.health.nextStep,
+      "job '\(first.name)' is \(state(first)): \(first.health.message)", first.health.nextStep,
       others: unhealthy.dropFirst().map { "\($0.name) (\(state($0)))" }, "Also unhealthy")
   }
 
@@ -34,20 +35,26 @@ extension Findings {
     warning(about: .expiringToken, facts.alerts?.tokens.map(\.principal), "Also expiring")
   }
 
-  /// Nil if the node has no worker of its own, or if all trials of that worker went well.
+  /// Returns nil if the node has no built-in worker, or if that worker passed all of its startup
+  /// tests.
   var trial: Finding? {
     if let failure = facts.trial.failure {
       return .bad(
-        "its worker takes no jobs: \(failure)",
-        "fix the cause, and the worker starts within five seconds; or restart the node with --workers 0"
+        "the node's worker is not accepting jobs: \(failure)",
+        """
+        fix the cause, and the worker will start within five seconds; or restart the node with \
+        --workers 0
+        """
       )
     }
     guard !facts.trial.timedOut.isEmpty else { return nil }
     return .warning(
-      "a trial timed out, so its worker runs jobs without this protection: "
+      "a startup test timed out, so the node's worker runs jobs without this protection: "
         + facts.trial.timedOut.joined(separator: "; "),
-      "look for a file system that hangs or an overloaded machine, then restart the node "
-        + "to repeat the trial"
+      """
+      check for a hung file system or an overloaded host, then restart the node to repeat the \
+      test
+      """
     )
   }
 
@@ -58,7 +65,7 @@ extension Findings {
       label)
   }
 
-  /// A check has one finding, so it explains the first alert and names the others.
+  /// Explains the first alert and only names the others, because a check has a single finding.
   private func warning(_ text: String, _ nextStep: String, others: [String], _ label: String)
     -> Finding
   {

@@ -3,7 +3,7 @@ internal import Messages
 internal import Units
 
 extension Findings {
-  /// Names the certificate that ends first, and every other one that needs attention.
+  /// Reports the certificate that expires first, and any others that need attention.
   var certificate: Finding {
     let (own, now) = (facts.certificate, facts.now)
     var texts: [String] = []
@@ -16,22 +16,28 @@ extension Findings {
       if isDue, !remedies.contains(remedy) { remedies.append(remedy) }
     }
     if !own.inUse.contains(where: { $0.use == .node }) {
-      let index = own.isLoopback ? "plain text on loopback" : "it speaks plain text beyond loopback"
-      texts.append("\(texts.isEmpty ? "none" : "the node has none"): \(index)")
+      let index =
+        own.isLoopback
+        ? "connections are unencrypted, but on loopback only"
+        : "connections over the network are unencrypted"
+      texts.append("\(texts.isEmpty ? "no certificate" : "no node certificate"): \(index)")
       if !own.isLoopback {
         remedies.append(
-          "make certificates with 'clusterctl cert init', and name them with tls.directory")
+          """
+          create certificates with 'clusterctl cert init', and set tls.directory to their \
+          directory
+          """)
       }
     } else if own.acceptsPlaintext {
-      texts.append("plain text is accepted too")
-      remedies.append("restart it without allowPlaintext once all nodes and clients use TLS")
+      texts.append("unencrypted connections are still accepted")
+      remedies.append("restart the node without allowPlaintext once all nodes and clients use TLS")
     }
     if let problem = own.problem {
-      texts.append("the changed files are not used: \(problem)")
-      remedies.append("correct the files before the next start")
+      texts.append("the changed certificate files cannot be loaded: \(problem)")
+      remedies.append("fix the files before the node next starts")
     }
-    // Each of them says what to do.
-    if !own.warnings.isEmpty { texts.append("its files need attention") }
+    // Each of these warnings includes its own remedy.
+    if !own.warnings.isEmpty { texts.append("the certificate files need attention") }
     remedies += own.warnings
     let isBad = own.inUse.contains { $0.urgency(at: now) >= .urgent }
     return Finding(

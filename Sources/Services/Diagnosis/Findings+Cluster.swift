@@ -3,19 +3,22 @@ internal import Units
 
 /// Checks that compare the members.
 extension Findings {
-  /// A leader that is further from the voters' median fires nothing (docs/guides/schedules.md).
+  /// A leader whose clock is further than this from the voters' median fires no schedules
+  /// (docs/guides/schedules.md).
   static let badClock = TimeSpan.milliseconds(500)
   static let doubtfulClock = TimeSpan.milliseconds(100)
-  /// By default a leader keeps 16,384 entries for members that lag.
+  /// By default, a leader keeps 16,384 entries for members that lag behind.
   static let badLag: UInt64 = 16_384
   static let doubtfulLag: UInt64 = 1_000
 
   var quorum: Finding {
     guard !facts.members.isEmpty else {
       return .bad(
-        "\(facts.name) belongs to no cluster yet",
-        "its log says why it is not let in: check the addresses in 'join', and that their cluster has "
-          + "a leader")
+        "\(facts.name) has not joined a cluster yet",
+        """
+        check the node's log for the reason, the addresses in its 'join' setting, and that the \
+        cluster has a leader
+        """)
     }
     let voters = facts.members.filter(\.isVoter)
     let missing = voters.filter { $0.report == nil || $0.isSilent }.map(\.name)
@@ -23,41 +26,48 @@ extension Findings {
     let count = "\(up) of \(voters.count) voters up"
     if up < majority {
       return .bad(
-        "\(count) as \(facts.name) sees it, and writes need \(majority)",
-        "bring back \(Findings.list(missing)), or the network to them; if their data is lost for good, "
-          + "see 'clusterctl recover --help'")
+        "\(facts.name) sees \(count), but writes need \(majority)",
+        """
+        bring \(Findings.list(missing)) back online, or repair the network; if the data is \
+        permanently lost, see 'clusterctl recover --help'
+        """)
     }
     if facts.isDisputed {
       return .bad(
-        "the voters' states differ and no majority agrees, so nothing is written",
-        "compare them with 'clusterctl cluster check'")
+        "the voters' states differ and no majority agrees, so all writes are blocked",
+        "compare the states with 'clusterctl cluster check'")
     }
     guard let leader = facts.leader else {
       return .bad(
-        "\(count), and \(facts.name) knows no leader",
-        "an election takes seconds at most; if this stays, read the voters' logs")
+        "\(count), but \(facts.name) sees no leader",
+        "an election takes a few seconds at most; if this persists, check the voters' logs")
     }
-    if up > majority { return .good("\(leader) leads; \(count), safe to lose \(up - majority)") }
-    if voters.count == 1 { return .good("\(leader) leads, and is the only voter") }
+    if up > majority {
+      return .good("\(leader) is the leader; \(count), safe to lose \(up - majority)")
+    }
+    if voters.count == 1 { return .good("\(leader) is the leader and the only voter") }
     return .warning(
-      "\(leader) leads; \(count), and the loss of one more stops all writes",
-      missing.isEmpty ? "add a third voter" : "bring back \(Findings.list(missing))")
+      "\(leader) is the leader; \(count), and losing one more would stop all writes",
+      missing.isEmpty ? "add a third voter" : "bring \(Findings.list(missing)) back online")
   }
 
   func presence(of member: Facts.Member) -> Finding {
     guard member.report != nil else {
       return .bad(
-        "does not answer \(facts.name) at \(member.address): \(member.failure)",
-        "start it, or restart it if it hangs, and check the network; if it is gone for good: "
-          + "clusterctl member replace \(member.name) --with ADDRESS")
+        "\(facts.name) gets no response from this node at \(member.address): \(member.failure)",
+        """
+        start the node, or restart it if it is hung, and check the network; if it is \
+        permanently lost, run 'clusterctl member replace \(member.name) --with ADDRESS'
+        """)
     }
-    guard member.isSilent else { return .good("answers at \(member.address)") }
+    guard member.isSilent else { return .good("responding at \(member.address)") }
     return .bad(
-      "answers, and the leader hears nothing from it",
-      "read its log, and check that it can connect to the leader")
+      "the node is running, but the leader receives no messages from it",
+      "check the node's log, and that it can connect to the leader")
   }
 
-  /// Only the part of a difference that the round trips cannot explain counts against a clock.
+  /// Only the part of a clock's offset that round-trip times cannot explain counts toward the
+  /// verdict.
   func clock(of member: Facts.Member) -> Finding? {
     let voters = facts.members.filter(\.isVoter).compactMap(\.report)
       .sorted { $0.clockOffset < $1.clockOffset }
@@ -77,8 +87,10 @@ extension Findings {
     return Finding(
       verdict: certain > Findings.badClock ? .bad : .warning, text: text,
       remedy:
-        "synchronize its clock (timedatectl set-ntp true); a leader that is 500 ms off fires no "
-        + "schedule", measured: offset)
+        """
+        synchronize the node's clock (timedatectl set-ntp true); a leader whose clock is off by \
+        500 ms fires no schedules
+        """, measured: offset)
   }
 
   func lag(of member: Facts.Member) -> Finding? {
@@ -86,16 +98,18 @@ extension Findings {
     let newest = facts.members.compactMap { $0.report?.committed }.max() ?? 0
     let lag = newest - min(newest, report.applied)
     let text =
-      lag == 0 ? "has applied every entry" : "\(lag) \(lag == 1 ? "entry" : "entries") behind"
+      lag == 0 ? "up to date with the log" : "\(lag) log \(lag == 1 ? "entry" : "entries") behind"
     if member.snapshotPercent > 0 {
       return .warning(
-        "\(text), and has \(member.snapshotPercent) % of a snapshot",
-        "wait for it; disk.snapshotRate at the leader limits the speed")
+        "\(text), and has received \(member.snapshotPercent)% of a snapshot",
+        """
+        wait for the transfer to finish; the leader's disk.snapshotRate setting limits its speed
+        """)
     }
     guard lag > Findings.doubtfulLag else { return .good(text) }
     return Finding(
       verdict: lag > Findings.badLag ? .bad : .warning, text: text,
-      remedy: "if this does not shrink, look at its disk, its processor and its network")
+      remedy: "if the lag does not shrink, check the node's disk, CPU and network")
   }
 
   var version: Finding? {
@@ -108,18 +122,28 @@ extension Findings {
         return "\(release) on \(Findings.list(names))"
       }
       return .warning(
-        "the releases differ: \(parts.joined(separator: "; ")); \(machine) is in force",
+        """
+        the nodes run different releases: \(parts.joined(separator: "; ")); the cluster is at \
+        \(machine)
+        """,
         "finish the upgrade, one node at a time")
     }
     guard facts.machineVersion < facts.knownVersion else {
       return .good("release \(first), \(machine)")
     }
     return .warning(
-      "\(machine) is in force, and \(facts.name) knows \(facts.knownVersion): newer features are refused",
-      "it rises by itself once every member is upgraded and answers; remove those that are gone")
+      """
+      the cluster is at \(machine), but \(facts.name) supports version \(facts.knownVersion): \
+      newer features are unavailable
+      """,
+      """
+      the version rises automatically once every member is upgraded and responding; remove any \
+      members that are permanently lost
+      """)
   }
 
-  /// Workers that name no isolation at all are programs of their own, and are left out.
+  /// Checks for control groups. Workers that report no isolation at all are custom programs, and
+  /// are ignored.
   var groups: Finding? {
     let workers = facts.workers.filter { !$0.isolation.isEmpty }
     guard !workers.isEmpty else { return nil }
@@ -128,13 +152,17 @@ extension Findings {
     ]
     let without = workers.filter { !needed.allSatisfy($0.isolation.contains) }.map(\.name)
     guard !without.isEmpty else {
-      let who = workers.count == 1 ? "the one worker" : "all \(workers.count) workers"
+      let who = workers.count == 1 ? "the only worker" : "all \(workers.count) workers"
       return .good("control groups limit memory and processes on \(who)")
     }
     return .warning(
-      "no control groups on \(Findings.list(without.sorted())): memory and processes are only sampled, "
-        + "and jobs with strict resources wait for another worker",
-      "the worker's log says why; run it alone in a systemd unit with Delegate=yes, or give its "
-        + "container a writable /sys/fs/cgroup")
+      """
+      no control groups on \(Findings.list(without.sorted())): memory and process limits are \
+      enforced only by sampling, and jobs with strict resource limits wait for another worker
+      """,
+      """
+      check the worker's log for the reason; run the worker in its own systemd unit with \
+      Delegate=yes, or give its container a writable /sys/fs/cgroup
+      """)
   }
 }

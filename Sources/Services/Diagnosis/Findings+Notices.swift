@@ -1,18 +1,18 @@
 internal import StateMachine
 
 extension Findings {
-  /// Nil while all recipients accept their notifications, and the heartbeat is delivered.
+  /// Returns nil while all recipients accept their notifications and the heartbeat is delivered.
   var notices: Finding? {
     var (problems, fixes) = ([String](), [String]())
     if let first = facts.notices.blocked.first {
       let recipients = Findings.list(facts.notices.blocked.map(\.recipient))
-      problems.append("notifications for \(recipients) are not delivered: \(first.reason)")
+      problems.append("notifications for \(recipients) are not being delivered: \(first.reason)")
       fixes.append(
         "'clusterctl notice list --undelivered' shows each reason; 'clusterctl notice retry' sends them "
           + "again, and 'clusterctl notice discard RECIPIENT' discards them")
     }
     if !facts.notices.heartbeatError.isEmpty {
-      problems.append("the heartbeat is not delivered: \(facts.notices.heartbeatError)")
+      problems.append("the heartbeat is not being delivered: \(facts.notices.heartbeatError)")
       fixes.append(
         "check the heartbeat URL with 'clusterctl notice setup', and that the leader can reach it")
     }

@@ -1,13 +1,14 @@
 internal import Messages
 internal import Units
 
-/// The checks of `clusterctl doctor` (docs/operate/monitoring.md#clusterctl-doctor), as functions of the facts alone. There is at most
-/// one finding for a node and a check; those about the whole cluster name no node.
+/// The checks of `clusterctl doctor` (docs/operate/monitoring.md#clusterctl-doctor), as pure
+/// functions of the facts. Each check has at most one finding per node. Findings about the whole
+/// cluster have no node name.
 struct Findings {
   let facts: Facts
 
   var all: [DiagnoseResponse] {
-    // A node without a cluster speaks for itself only.
+    // A node that has not joined a cluster reports only on itself.
     let cluster = facts.members.isEmpty ? facts.name : ""
     var found = [
       quorum.of(cluster, "quorum"), version?.of("", "version"), groups?.of("", "cgroups"),
@@ -31,13 +32,13 @@ struct Findings {
     return found.compactMap { $0 }
   }
 
-  /// At most eight of them.
+  /// Lists up to eight names, followed by the number of remaining ones.
   static func list(_ names: [String]) -> String {
     names.prefix(8).joined(separator: ", ")
       + (names.count > 8 ? " and \(names.count - 8) more" : "")
   }
 
-  /// `0.3 ms`, `12 ms`, `4.2 s`.
+  /// Formats a duration as `0.3 ms`, `12 ms` or `4.2 s`.
   static func text(_ duration: TimeSpan) -> String {
     let count = duration.microseconds.magnitude
     if count < 10_000 { return "\(count / 1_000).\(count / 100 % 10) ms" }

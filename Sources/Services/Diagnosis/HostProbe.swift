@@ -4,8 +4,8 @@ internal import NIOPosix
 internal import Node
 internal import Units
 
-/// Measures `HostFacts` off the loop. Calls share the measurement that is under way, so a disk that hangs
-/// holds one thread and no call.
+/// Measures `HostFacts` off the event loop. Calls share the measurement in progress, so a hung disk
+/// blocks only one thread and no call.
 final class HostProbe {
   private unowned let node: Node
   private var waiting: [(HostFacts?) -> Void] = []

@@ -5,14 +5,16 @@ internal import Scheduler
 internal import StateMachine
 internal import Units
 
-/// One call of `Forecast`. The event loop copies a part of the schedules, another thread computes
-/// their due times, and so on in turn: no step grows with the number of schedules.
+/// Implements one `Forecast` call. In alternating steps, the event loop copies some of the
+/// schedules and another thread computes their run times, so no step grows with the number of
+/// schedules.
 struct ForecastCall {
   private let call: NodeCall
   private let node: Node
   private let page: ForecastPage
 
-  /// What a call counts as while it works off the loop, which bounds how many do.
+  /// The request size that a call is charged while it works off the event loop. This limits how
+  /// many forecasts run at once.
   private static let weight = 1 << 20
 
   static func start(_ call: NodeCall, _ context: ServiceContext) throws(Failure) {
@@ -54,7 +56,7 @@ struct ForecastCall {
     let isHeld = node.heldSince != nil
     var windows: [String: Exclusions] = [:]
     for item in items {
-      // The job may have been deleted since.
+      // The job may have been deleted in the meantime.
       guard let job = node.readMachine({ $0.outlook(ofSchedule: item.schedule.id) }) else {
         continue
       }
@@ -97,18 +99,21 @@ struct ForecastCall {
     if !job.isEnabled { notes.append("will not run: the job is disabled") }
     if item.due < job.frozenUntil {
       let isTimed = job.frozenUntil != .distantFuture
-      notes.append(isTimed ? "will not run: frozen" : "will not run: frozen until further notice")
+      notes.append(
+        isTimed
+          ? "will not run: schedules are frozen"
+          : "will not run: schedules are frozen until further notice")
     }
     if notes.isEmpty {
       if item.due < job.runsFrozenUntil { notes.append("will wait: the queues are frozen") }
-      if isHeld { notes.append("may not run: the cluster is held after a restore") }
+      if isHeld { notes.append("may not run: the cluster is on hold after a restore") }
       if item.due < job.queuePausedUntil {
-        notes.append("will wait: the queue \(job.queue) is paused")
+        notes.append("will wait: queue '\(job.queue)' is paused")
       }
       if let cause = closed.stretch(from: item.due).cause {
-        notes.append("will wait: the queue \(job.queue) is closed by \(cause)")
+        notes.append("will wait: queue '\(job.queue)' is closed by \(cause)")
       }
-      if isBusy { notes.append("may not run: an earlier execution has not ended") }
+      if isBusy { notes.append("may not run: an earlier execution has not finished") }
     }
     if !item.transition.isEmpty { notes.append(item.transition) }
     return notes.joined(separator: "; ")

@@ -2,26 +2,28 @@ internal import Messages
 internal import Scheduler
 internal import Units
 
-/// The part of a forecast that a request asks for.
+/// The page of a forecast that a request selects.
 struct ForecastPage: Hashable, Sendable {
   /// The last position before the page.
   let after: Forecast.Position
-  /// Exclusive. It is in the token, so that a range that begins now ends alike on all pages.
+  /// The exclusive end of the range. The token carries it, so that a range starting now has the
+  /// same end on every page.
   let end: Instant
   let size: Int
-  /// A hash of what the request selects. A token is only valid for the same.
+  /// A hash of the request's range and filter. A token is valid only for the same selection.
   private let list: UInt64
 
   static let defaultSize = 50
   static let maxItems = 1_000
-  /// Counting the runs of a schedule up to a time takes a step for each day.
+  /// The forecast is limited because counting a schedule's runs up to a time takes one step per
+  /// day.
   static let furthestDays: Int64 = 1_100
 
   init(_ request: ForecastRequest, now: Instant) throws(Failure) {
     guard request.pageSize <= ForecastPage.maxItems else {
       throw .field(
         "page_size", .fieldInvalid,
-        "at most \(ForecastPage.maxItems) records are in a page, not \(request.pageSize)")
+        "page size \(request.pageSize) is too large: the limit is \(ForecastPage.maxItems)")
     }
     size = request.pageSize == 0 ? ForecastPage.defaultSize : Int(request.pageSize)
     let selection = ForecastRequest(range: request.range ?? TimeRange(), filter: request.filter)
@@ -31,7 +33,9 @@ struct ForecastPage: Hashable, Sendable {
       after = Forecast.Position(due: start, schedule: .none)
       end = request.range?.endTime ?? max(start, now) + .hours(24)
       guard start <= end else {
-        throw .field("range.end_time", .fieldInvalid, "it lies before the start, \(start)")
+        throw .field(
+          "range.end_time", .fieldInvalid,
+          "the end time must not be before the start time (\(start))")
       }
     } else {
       (after, end) = try ForecastPage.read(request.pageToken, of: list)
@@ -39,11 +43,11 @@ struct ForecastPage: Hashable, Sendable {
     guard end <= now + .hours(24 * ForecastPage.furthestDays) else {
       throw .field(
         "range.end_time", .fieldInvalid,
-        "a forecast ends at most \(ForecastPage.furthestDays) days from now")
+        "the end time must be within \(ForecastPage.furthestDays) days from now")
     }
   }
 
-  /// The token of the page after the one that ends at `last`.
+  /// Returns the token for the page that follows `last`.
   func token(after last: Forecast.Position) -> String {
     let words = [
       UInt64(bitPattern: last.due.microseconds), last.schedule.rawValue,
@@ -65,7 +69,10 @@ struct ForecastPage: Hashable, Sendable {
     else {
       throw .field(
         "page_token", .pageTokenInvalid,
-        "it is not of this forecast, or filter and range are not as they were: begin anew")
+        """
+        the page token is invalid, or belongs to a forecast with another filter or range: start \
+        again from the first page
+        """)
     }
     return (
       Forecast.Position(due: Instant(microseconds: due), schedule: RecordID(words[1])),

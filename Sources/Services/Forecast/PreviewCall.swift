@@ -6,13 +6,14 @@ internal import Scheduler
 internal import StateMachine
 internal import Units
 
-/// `PreviewSchedule`: when a stored schedule will run, or when a definition would.
+/// Implements `PreviewSchedule`: lists the run times of a stored schedule or of an unsaved
+/// definition.
 struct PreviewCall {
   private let request: PreviewScheduleRequest
   private let call: NodeCall
   private let node: Node
 
-  /// The most due times that one call may preview.
+  /// The maximum number of scheduled times that one call may preview.
   static let maxCount = 1_000
 
   static func start(_ call: NodeCall, _ context: ServiceContext) throws(Failure) {
@@ -20,7 +21,7 @@ struct PreviewCall {
     let request = try PreviewScheduleRequest(decoding: call.request)
     guard request.count <= maxCount else {
       throw Failure.field(
-        "count", .fieldInvalid, "\(request.count) due times, at most \(maxCount) are shown")
+        "count", .fieldInvalid, "cannot preview \(request.count) runs: the limit is \(maxCount)")
     }
     let preview = PreviewCall(request: request, call: call, node: node)
     guard !request.schedule.isEmpty else { return try preview.ofDefinition() }
@@ -39,7 +40,7 @@ struct PreviewCall {
   private func ofDefinition() throws(Failure) {
     guard var message = request.definition, let timing = message.timing else {
       throw Failure.field(
-        "definition", .fieldInvalid, "name a schedule, or give an expression to preview")
+        "definition", .fieldInvalid, "a schedule name or an expression to preview is required")
     }
     let expression: String
     switch timing {
@@ -55,8 +56,10 @@ struct PreviewCall {
     var response = try describe(state, message, isStored: false)
     if state.id == .none, spread >= .seconds(1), !expression.isEmpty {
       response.warnings.append(
-        "spread makes each of these times later by less than \(spread); the id decides by how much, "
-          + "so preview the schedule once it is created")
+        """
+        the spread delays each of these times by less than \(spread); the exact delay depends \
+        on the schedule's ID, so preview the schedule again after you create it
+        """)
     }
     guard !message.exclusions.isEmpty || !message.calendars.isEmpty else {
       return try finish(response, state)
@@ -69,9 +72,9 @@ struct PreviewCall {
       try Checks(node).windows(message.exclusions, at: "definition.exclusions")
       shown = try whole.mapError(\.clientFailure).get()
     } catch {
-      // Release 0.2.0 previews such a definition, so it is not refused.
+      // Release 0.2.0 previews such a definition, so this is only a warning.
       response.warnings.append(
-        "calendars and exclusions leave out none of these times: \(error.message)")
+        "this preview ignores calendars and exclusions: \(error.message)")
     }
     try finish(response, shown)
   }
@@ -84,24 +87,24 @@ struct PreviewCall {
       [.epoch, .distantFuture].contains($0.frozenUntil) ? nil : $0.frozenUntil
     }
     var response = try describe(state, message, isStored: true)
-    if let thaw { response.warnings.append("a freeze leaves out the due times before \(thaw)") }
+    if let thaw { response.warnings.append("runs before \(thaw) are skipped because of a freeze") }
     if let end = state.resumption {
-      response.warnings.append("a pause leaves out the due times before \(end)")
+      response.warnings.append("runs before \(end) are skipped because the schedule is paused")
     }
     let obstacles = [
       (state.isPaused && state.resumption == nil, "the schedule is paused"),
       (!state.isEnabled, "the schedule is disabled"),
-      (job?.isEnabled == false, "its job is disabled"),
+      (job?.isEnabled == false, "the job is disabled"),
       (job?.frozenUntil == .distantFuture, "schedules are frozen"),
-      (node.heldSince != nil, "the cluster is held after a restore"),
+      (node.heldSince != nil, "the cluster is on hold after a restore"),
     ]
     for (holds, text) in obstacles where holds {
-      response.warnings.append("none of these times runs while \(text)")
+      response.warnings.append("none of these runs will start while \(text)")
     }
     try finish(response, state, frozenUntil: thaw ?? .epoch)
   }
 
-  /// The answer without its times.
+  /// Returns the response without its run times.
   private func describe(
     _ state: ScheduleState, _ message: Schedule, isStored: Bool
   ) throws(Failure) -> PreviewScheduleResponse {
@@ -110,7 +113,7 @@ struct PreviewCall {
       response.words = "once"
     } else {
       var recurrence = try Checks(node).recurrence(message, at: "definition", isStored: isStored)
-      // The id decides what `H` stands for.
+      // The schedule's ID determines the value of `H`.
       if case .cron = recurrence, state.id != .none {
         recurrence =
           (try? Recurrence(parsing: state.expression, spread: state.id.rawValue, anchor: .epoch))
@@ -122,7 +125,8 @@ struct PreviewCall {
     return response
   }
 
-  /// Adds the times off the event loop: to count the runs before a distant `after_time` takes long.
+  /// Adds the run times off the event loop, because counting the runs before a distant `after_time`
+  /// is slow.
   private func finish(
     _ described: PreviewScheduleResponse, _ state: ScheduleState, frozenUntil: Instant = .epoch
   ) throws(Failure) {
@@ -145,7 +149,7 @@ struct PreviewCall {
 extension PreviewScheduleResponse {
   fileprivate func adding(_ preview: SchedulePreview) -> Self {
     var response = self
-    if preview.shift > .zero { response.words += ", \(preview.shift) later" }
+    if preview.shift > .zero { response.words += ", delayed by \(preview.shift)" }
     response.ends = preview.ends
     response.items = preview.runs.map {
       Item(
@@ -153,15 +157,16 @@ extension PreviewScheduleResponse {
         utcOffset: .seconds($0.time.offset))
     }
     if !preview.excluded.isEmpty {
-      let times = Findings.list(preview.excluded.map { "from \($0.due.shortText) by \($0.cause)" })
-      response.warnings.append("excluded, and not shown: \(times)")
+      let times = Findings.list(
+        preview.excluded.map { "from \($0.due.shortText) (by \($0.cause))" })
+      response.warnings.append("excluded runs are not shown: \(times)")
     }
     if preview.isCutShort {
-      response.warnings.append("every further due time in sight is excluded")
+      response.warnings.append("all later runs in the searched range are excluded")
     }
     if !preview.skipped.isEmpty {
       let times = Findings.list(preview.skipped.map(\.description))
-      response.warnings.append("skipped on request, and not shown: \(times)")
+      response.warnings.append("runs skipped on request are not shown: \(times)")
     }
     return response
   }

@@ -4,8 +4,8 @@ internal import Scheduler
 internal import StateMachine
 internal import Units
 
-/// `Release`. It first counts the due times that wait, in parts as a forecast does, because the
-/// leader decides them as soon as the command is applied.
+/// Implements `Release`. It counts the overdue scheduled runs first, because the leader handles
+/// them as soon as the command is applied. Like a forecast, it counts in steps.
 struct ReleaseCall {
   private let call: NodeCall
   private let context: ServiceContext

@@ -3,15 +3,15 @@ internal import Functions
 internal import Messages
 internal import Units
 
-/// What a deploy needs to know about the files of a bundle.
+/// The facts about a bundle's files that a deploy needs.
 struct BundleContents: Sendable {
   private var files: Set<String> = []
-  /// Whether each file with the ending of a function is a script.
+  /// For each file with the extension of a function, whether the file is a script.
   private var isScript: [String: Bool] = [:]
-  /// By file: the function that it defines and, as a script, would never call.
+  /// Maps a file to a function that it defines but would never call when run as a script.
   private var uncalled: [String: String] = [:]
 
-  /// Takes as long as unpacking, so call it on a thread that may block.
+  /// This is as slow as unpacking the bundle, so call it on a thread that may block.
   init(_ bundle: Bytes) throws {
     try BundleReader.read(bundle) { reader in
       while let entry = try reader.next() {
@@ -34,7 +34,8 @@ struct BundleContents: Sendable {
       isScript[entry.path] = HandlerFunction.isScript(
         isExecutable: entry.isExecutable, head: source)
     }
-    // Packages have thousands of files that only export, and none is a handler.
+    // Dependencies contain thousands of files that only export functions, and none of them is a
+    // handler.
     guard isScript[entry.path] != false, !entry.path.contains("node_modules/") else { return }
     uncalled[entry.path] = ScriptWarning.uncalledFunction(file: entry.path, source: source)
   }
@@ -49,13 +50,14 @@ struct BundleContents: Sendable {
     return HandlerFunction(named: handler).map { files.contains($0.file) } ?? false
   }
 
-  /// Why a job with this handler would fail, or do nothing; nil if nothing is known.
+  /// Returns a warning if a job with this handler would fail or do nothing, or nil if no problem is
+  /// known.
   func warning(job: String, handler: String) -> Warning? {
     if handler.isEmpty || isFunction(handler) { return nil }
     guard files.contains(handler) else {
       let file = HandlerFunction(named: handler)?.file ?? handler
       let hint = HandlerText.hint(handler).map { ": \($0)" } ?? ""
-      let text = "the job '\(job)' runs \(file), which is not in the bundle\(hint)"
+      let text = "job '\(job)' runs '\(file)', which is not in the bundle\(hint)"
       return Warning(.handlerNotInBundle, about: handler, message: text)
     }
     return uncalled[handler].map {
@@ -65,15 +67,19 @@ struct BundleContents: Sendable {
   }
 }
 
-/// What people write for a handler that no worker of Carillon runs.
+/// Hints for common mistakes in a handler's name, which Carillon's workers cannot run.
 enum HandlerText {
   static func hint(_ handler: String) -> String? {
     if handler.utf8.first == UInt8(ascii: "/") {
-      return "a handler is a path inside its module or the worker's handlers directory, never an "
-        + "absolute one; for a program of the host, give the job a command (--command)"
+      return """
+        a handler must be a relative path inside its module or the worker's handlers directory; \
+        to run a program on the host, give the job a command (--command)
+        """
     }
     guard handler.utf8.contains(UInt8(ascii: " ")) else { return nil }
-    return "a handler is one file and takes no arguments, so pass values in the job's config, "
-      + "or give the job a command (--command)"
+    return """
+      a handler is a single file and takes no arguments; pass values in the job's config, or \
+      give the job a command (--command)
+      """
   }
 }

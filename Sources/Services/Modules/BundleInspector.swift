@@ -6,16 +6,16 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Reads the contents of stored bundles, one at a time and off the event loop, so that memory holds one
-/// bundle however many deploys run.
+/// Reads the contents of stored bundles off the event loop. It reads one at a time, so that only
+/// one bundle is in memory however many deploys are running.
 final class BundleInspector {
-  /// Nil if there is no such bundle, or nobody can read it.
+  /// Receives nil if the bundle does not exist or is unreadable.
   typealias Completion = (Result<BundleContents?, Failure>) -> Void
 
   private let node: Node
   private var waiting: [(hash: ContentHash, call: NodeCall, completion: Completion)] = []
   private var bytes: Bytes = []
-  /// A deploy usually follows its dry run.
+  /// The last bundle inspected, cached because a deploy usually follows its dry run.
   private var last: (hash: ContentHash, contents: BundleContents)?
 
   init(node: Node) { self.node = node }
@@ -52,7 +52,7 @@ final class BundleInspector {
     NIOThreadPool.singleton.runIfActive(eventLoop: node.turn.eventLoop) {
       try BundleContents(bundle)
     }.assumeIsolated().whenComplete { [self] result in
-      // The first release stored bundles without reading them.
+      // The first release stored bundles without validating them.
       let contents = try? result.get()
       if let contents { last = (hash, contents) }
       finish(.success(contents))

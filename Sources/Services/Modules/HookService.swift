@@ -5,16 +5,18 @@ internal import Sealing
 internal import StateMachine
 internal import Units
 
-/// `CallHook`. A call with a signature gets here without credentials, and must learn nothing about the
-/// cluster unless the signature is right.
+/// Implements `CallHook`. A signed call arrives without credentials, and must learn nothing about
+/// the cluster unless its signature is valid.
 struct HookService {
   let context: ServiceContext
 
   private static let method = Methods.ModuleService.callHook
   private static let unknownSigner = Failure(
     .unauthenticated, .unauthenticated,
-    "the call has neither a token for this route nor a valid signature: check the address, the "
-      + "secret and the header")
+    """
+    the request has neither a token for this hook nor a valid signature: check the URL, the \
+    secret and the signature header
+    """)
 
   func register(into router: inout Router) {
     context.node.serve(into: &router, HookService.method, .write, checksLargeRequests: true) {
@@ -41,8 +43,11 @@ struct HookService {
     }
     let mismatch = Failure(
       .unauthenticated, .unauthenticated,
-      "the route '\(module)/\(route.route)' needs the header \(route.signatureHeader) with the "
-        + "HMAC-SHA256 of the body under the secret '\(route.secret)'")
+      """
+      missing or invalid signature: route '\(module)/\(route.route)' requires the header \
+      \(route.signatureHeader) with the HMAC-SHA256 of the body, keyed with the secret \
+      '\(route.secret)'
+      """)
     do throws(Failure) {
       if let refusal = node.readMachine({
         $0.refusal(ofSecret: route.secret, module: module, isJob: false)
@@ -66,7 +71,8 @@ struct HookService {
     }
   }
 
-  /// The senders of each secret are one principal, with idempotency keys of its own.
+  /// All senders that use the same secret count as one principal, which has its own idempotency
+  /// keys.
   private func signed(_ command: Command, with secret: String, _ call: NodeCall) -> Command {
     var command = command
     let signer = BuiltInPrincipal.signer(secret)
@@ -78,7 +84,7 @@ struct HookService {
     return command
   }
 
-  /// Only the state knows the route's event, and so the schema of the payload.
+  /// The route's event, and therefore the payload's schema, must be looked up in the state.
   private func submit(_ command: Command, _ request: CallHookRequest, _ call: NodeCall) {
     let payloads = context.node.readMachine { $0.eventName(of: request) }.map {
       Payloads(event: $0, Payload(bytes: request.payload, contentType: ""))

@@ -3,8 +3,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Submits the applies of modules. Apply cannot read a bundle, so the command gets what it needs to know
-/// about the files, and the answer gets warnings about them.
+/// Submits the commands that apply modules. The state machine cannot read a bundle, so this type
+/// adds the facts about the bundle's files to the command, and warnings about them to the response.
 struct ModuleDeploys {
   let context: ServiceContext
   let inspector: BundleInspector
@@ -59,13 +59,15 @@ struct ModuleDeploys {
       let more = warnings.count - ModuleDeploys.maxWarnings
       response.codedWarnings += warnings.prefix(ModuleDeploys.maxWarnings)
       if more > 0 {
-        response.codedWarnings.append(Warning(.moreWarnings, message: "and \(more) more"))
+        response.codedWarnings.append(
+          Warning(.moreWarnings, message: "and \(more) more \(more == 1 ? "warning" : "warnings")"))
       }
       completion(NodeAnswer(.success(response.encoded()), at: answer.position))
     }
   }
 
-  /// Reads the text, because a message cannot tell `"network": false` from an absent key.
+  /// Reads the manifest's text, because a decoded message cannot distinguish `"network": false`
+  /// from an absent key.
   static func ignoredKeyWarnings(in manifest: Bytes) -> [Warning] {
     let capabilities = (try? JSON(parsing: manifest))?["capabilities"]
     var warnings: [Warning] = []
@@ -93,7 +95,7 @@ struct ModuleDeploys {
 
   private typealias Handlers = [(job: String, handler: String)]
 
-  /// Those of the manifest, and those of the jobs that are attached to its module.
+  /// Returns the handlers that the manifest declares, and those of the jobs attached to its module.
   private func handlers(of request: ApplyModuleRequest) -> (declared: Handlers, attached: Handlers)
   {
     guard let check = context.node.readMachine({ $0.handlers(declaredBy: request) }) else {
@@ -106,7 +108,7 @@ struct ModuleDeploys {
   private static func tooEarly(_ handler: String, _ version: UInt32) -> Failure {
     Failure(
       .unimplemented, .unimplemented,
-      "the handler '\(handler)' is a function, which "
+      "handler '\(handler)' is a function, which "
         + VersionCheck.newer(MachineVersion.v9.rawValue, version))
   }
 }

@@ -4,8 +4,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.ModuleService`: bundles by content hash, and manifests that register their
-/// contents.
+/// Implements `carillon.v1.ModuleService`: bundles, which are stored by content hash, and the
+/// manifests that register their contents.
 struct ModuleService {
   let context: ServiceContext
 
@@ -50,7 +50,8 @@ struct ModuleService {
     }
   }
 
-  /// The log gets the manifest as strict JSON with a name, which every machine version reads.
+  /// The manifest is logged as strict JSON that includes the module's name, which every machine
+  /// version can read.
   private func apply(_ router: inout Router, _ method: Messages.Method, _ deploys: ModuleDeploys) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let checks = Checks(context.node)
@@ -67,8 +68,8 @@ struct ModuleService {
     }
   }
 
-  /// Apply does not read the store, so the earlier manifest is read first, and applied like a new
-  /// one. Apply refuses it if the module has changed since.
+  /// Apply does not read the store, so the earlier manifest is read first and then applied like a
+  /// new one. Apply rejects it if the module has changed since.
   private func rollback(_ router: inout Router, _ method: Messages.Method, _ deploys: ModuleDeploys)
   {
     let node = context.node
@@ -89,7 +90,7 @@ struct ModuleService {
     }
   }
 
-  /// The module from an answer to ApplyModule, with the changes of its jobs.
+  /// Extracts the module, with the changes to its jobs, from an `ApplyModule` response.
   private static func module(of answer: NodeAnswer) -> NodeAnswer {
     guard case .success(let bytes) = answer.result,
       let applied = try? ApplyModuleResponse(decoding: bytes)
@@ -101,8 +102,8 @@ struct ModuleService {
 }
 
 extension Checks {
-  /// Checks what apply does not: that a manifest is JSON, and that its schedules can be read. Apply
-  /// checks its structure.
+  /// Checks what apply does not: that the manifest is valid JSON and that its schedules can be
+  /// parsed. Apply checks its structure.
   func manifest(_ bytes: Bytes) throws(Failure) {
     if let refusal = ManifestCheck.sizeRefusal(bytes) { throw refusal.clientFailure }
     let manifest: JSON
@@ -133,8 +134,10 @@ extension Checks {
       if handler["timeout"]?.text != nil, version < .v3 {
         throw Failure.field(
           "manifest.capabilities.jobs.handlers[\(index)].timeout", .fieldInvalid,
-          "a unit is understood once all nodes run the newer release: write a whole number of "
-            + "milliseconds")
+          """
+          a timeout with a unit is not supported until all nodes are upgraded: use a whole \
+          number of milliseconds
+          """)
       }
       let failures = timingFailures(of: handler) { pointer in
         pointer.reduce("manifest.capabilities.jobs.handlers[\(index)]") {
@@ -146,14 +149,14 @@ extension Checks {
   }
 
   static let missingName =
-    "the module has no name: write one into the manifest, or send it beside the manifest as 'name'"
-  static let nulMessage = "holds a NUL character; text must not"
+    "the module has no name: add \"name\" to the manifest, or set 'name' in the request"
+  static let nulMessage = "text must not contain a NUL character"
 
-  /// Finds texts with a NUL character, as JSON pointers. A manifest's texts become fields of
-  /// messages, and one with a NUL character could never be read again. A handler's config and
-  /// schema stay JSON, where NUL is allowed.
+  /// Returns JSON pointers to the strings that contain a NUL character. A manifest's strings become
+  /// fields of messages, and a message with a NUL character could never be read again. A handler's
+  /// config and schema remain JSON, which allows NUL.
   static func pointersToNUL(in json: JSON, maximum: Int) -> [String] {
-    // Joined only for a find, since a key may be long and have many values below it.
+    // The path is joined only for a match, since a key may be long and have many values below it.
     var path: [String] = [""]
     var found: [String] = []
     func visit(_ json: JSON, under key: String) {

@@ -6,11 +6,13 @@ internal import Notices
 internal import StateMachine
 internal import Units
 
-/// Requests the heartbeat URL while this node leads. Each request follows an entry that was committed
-/// just before it, so the requests stop when the cluster loses its quorum or can no longer write.
+/// Requests the heartbeat URL while this node is the leader. Each request follows an entry that was
+/// committed just before it, so the requests stop when the cluster loses its quorum or can no
+/// longer write.
 final class Heartbeat {
   private static let defaultInterval = TimeSpan.minutes(1)
-  /// One lost request should not look like a dead cluster to a monitor with a long interval.
+  /// Retry soon, so that one lost request does not look like a dead cluster to a monitor with a
+  /// long interval.
   private static let retryDelay = TimeSpan.seconds(15)
 
   private let node: Node
@@ -24,8 +26,8 @@ final class Heartbeat {
     self.transfers = transfers
   }
 
-  /// Nil without a heartbeat. A cluster that is held after a restore runs no jobs, and may be a copy of
-  /// one that has died, so it sends none.
+  /// The heartbeat's settings, or nil if none should be sent. A cluster that is on hold after a
+  /// restore sends none, because it runs no jobs and may be a copy of a cluster that has died.
   private var settings: NoticeSettings? {
     guard node.isLeading, node.heldSince == nil else { return nil }
     return node.readMachine { $0.noticeSettings.hasHeartbeat ? $0.noticeSettings : nil }

@@ -2,7 +2,7 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// The part of an attempt's log that goes into a message.
+/// The part of an attempt's log that is included in a notification.
 struct LogExcerpt: Sendable {
   static let maxEndLines = 50
   static let maxEndBytes = 4_096
@@ -11,7 +11,7 @@ struct LogExcerpt: Sendable {
   var text: Bytes
   var part: SealNoticesCommand.LogPart
 
-  /// The last lines, from the last page of a log.
+  /// Takes the last lines from the last page of a log.
   init(endOf page: ListLogsResponse) {
     let lines = page.lines.suffix(LogExcerpt.maxEndLines)
     text = Bytes(LogExcerpt.end(of: LogExcerpt.text(of: lines), maxBytes: LogExcerpt.maxEndBytes))
@@ -20,8 +20,8 @@ struct LogExcerpt: Sendable {
     part = page.open ? .soFar : trailing.contains { $0.droppedBytes > 0 } ? .beforeLimit : .end
   }
 
-  /// The whole output, from the first and the last page of a log, which may overlap. Beyond `maxBytes`,
-  /// a line in the middle says how much is left out.
+  /// Takes the whole output from the first and last pages of a log, which may overlap. If it
+  /// exceeds `maxBytes`, a line in the middle says how much was omitted.
   init(head: ListLogsResponse, tail: ListLogsResponse, of execution: String, maxBytes: Int) {
     part = .output
     let tailStart = tail.lines.first?.offset ?? .max
@@ -40,8 +40,10 @@ struct LogExcerpt: Sendable {
     let end = LogExcerpt.end(of: unread > 0 ? second : all, maxBytes: maxBytes / 2)
     let omitted = UInt64(all.count - start.count - end.count) + unread
     let gap =
-      "\(start.last == 0x0A ? "" : "\n")[\(omitted) bytes are left out here. To read them, run: "
-      + "clusterctl execution logs \(execution)]\n"
+      """
+      \(start.last == 0x0A ? "" : "\n")[\(omitted) bytes omitted. To read them, run: clusterctl \
+      execution logs \(execution)]\n
+      """
     text = Bytes(start) + gap.utf8 + end
   }
 
@@ -57,7 +59,8 @@ struct LogExcerpt: Sendable {
     return text
   }
 
-  /// Whole lines, unless little would remain. It never ends within a character.
+  /// Returns the start of the text. It cuts at a line break unless too little would remain, and
+  /// never within a character.
   private static func start(of text: Bytes, maxBytes: Int) -> ArraySlice<UInt8> {
     guard text.count > maxBytes else { return text[...] }
     let cut =
@@ -66,7 +69,8 @@ struct LogExcerpt: Sendable {
     return text[..<cut]
   }
 
-  /// Whole lines, unless little would remain. It never begins within a character.
+  /// Returns the end of the text. It cuts at a line break unless too little would remain, and never
+  /// within a character.
   private static func end(of text: Bytes, maxBytes: Int) -> ArraySlice<UInt8> {
     guard text.count > maxBytes else { return text[...] }
     let lineEnd = text.suffix(maxBytes + 1).prefix(maxBytes / 2).firstIndex(of: 0x0A)

@@ -8,22 +8,25 @@ internal import Notices
 internal import StateMachine
 internal import Units
 
-/// Delivers notifications while this node leads: it seals a message, sends it, and records the result.
-/// The state machine says what is due, so a new leader continues at any of these steps.
+/// Delivers notifications while this node is the leader: it seals a message, sends it, and records
+/// the result. The state machine tracks what is due, so a new leader can continue from any of these
+/// steps.
 final class NoticeCourier {
   private static let interval = TimeAmount.milliseconds(500)
-  /// Bounds the reads and entries of one round.
+  /// Limits the reads and log entries of one round.
   private static let maxStartsPerRound = 32
-  /// After this many tries, about ten minutes, the content is suspected of causing an unclear failure.
+  /// After this many tries (about ten minutes), an unexplained failure is blamed on the message's
+  /// content.
   private static let maxUnclearTries: UInt32 = 10
 
   private let node: Node
   private let transfers: NoticeTransfers
   private let heartbeat: Heartbeat
   private var timer: Scheduled<Void>?
-  /// The recipients for which a step is under way.
+  /// The recipients for which a step is in progress.
   private var busy: Set<String> = []
-  /// Results that may not be in the log. They are proposed again, so that the message is not sent again.
+  /// Results that may not have reached the log. They are proposed again, so that the message is not
+  /// sent twice.
   private var unrecorded: [String: SettleNoticesCommand] = [:]
 
   init(_ node: Node, _ transfers: NoticeTransfers) {
@@ -61,7 +64,8 @@ final class NoticeCourier {
       if let command = node.readMachine({ $0.planMessage(for: recipient, at: now) }) {
         seal(command)
       } else {
-        // A leader that is deposed or not up to date would send what another has delivered.
+        // Without this barrier, a deposed or outdated leader could resend what another leader has
+        // delivered.
         node.query(Query(.barrier, []), for: nil) { [self] in send(to: recipient, after: $0) }
       }
     }
@@ -95,8 +99,8 @@ final class NoticeCourier {
       if let failure, outgoing.tries == 0 || result.isRejected, isActive {
         node.logger.warning(
           result.isRejected && outgoing.isShortened
-            ? "a notification was rejected, and is set aside"
-            : "a notice was not delivered, and will be tried again",
+            ? "a notification was rejected and will not be retried automatically"
+            : "a notification was not delivered and will be retried",
           metadata: ["recipient": "\(recipient)", "error": "\(failure.message)"])
       }
       record(result, for: recipient)

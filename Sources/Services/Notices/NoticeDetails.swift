@@ -5,15 +5,16 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Adds to a planned message what apply cannot read or compute: logs, and the jobs' masked definitions.
-/// Whatever cannot be read, as after retention, is left out and does not hold the message back.
+/// Adds the details that apply cannot read or compute to a planned message: logs, and the jobs'
+/// masked definitions. Anything that cannot be read, for example because retention has deleted it,
+/// is omitted and does not delay the message.
 final class NoticeDetails {
   private static let maxCommandBytes = 2_048
   private static let maxDescriptionBytes = 512
 
   private let node: Node
   private var command: SealNoticesCommand
-  /// By the name of the job, the version of its definition that ran.
+  /// Maps a job's name to the version of its definition that ran.
   private var versions: [String: UInt64] = [:]
 
   init(_ plan: SealNoticesCommand, at node: Node) {
@@ -62,7 +63,7 @@ final class NoticeDetails {
   private func read(
     _ detail: SealNoticesCommand.Detail, tail: Bool, then done: @escaping (NodeAnswer) -> Void
   ) {
-    // A page is a number of chunks, each of which has at least one line.
+    // The page size counts chunks, each of which has at least one line.
     let request = ListLogsRequest(
       execution: detail.execution, attempt: detail.attempt,
       pageSize: detail.logPart == .output ? 1_000 : UInt32(LogExcerpt.maxEndLines), tail: tail)
@@ -87,7 +88,7 @@ final class NoticeDetails {
     }
   }
 
-  /// Nil if the job has been deleted.
+  /// Returns nil if the job has been deleted.
   private func definition(for planned: SealNoticesCommand.JobDetail) -> Definition? {
     guard
       let current = node.readMachine({ $0.definitionForNotice(ofJob: planned.job, version: nil) })
@@ -101,9 +102,9 @@ final class NoticeDetails {
     return Definition(detail: detail, job: job, secrets: secrets)
   }
 
-  /// The default patterns apply even if the job has turned them off for its log, since a message leaves
-  /// the cluster. A text is masked before it is cut, so that the cut cannot hide a secret from the
-  /// masker.
+  /// Masks secrets in the job's definition. The default patterns apply even if the job has disabled
+  /// them for its log, since a message leaves the cluster. Text is masked before it is truncated,
+  /// so that truncation cannot hide a secret from the masker.
   private static func masked(_ definition: Definition) -> SealNoticesCommand.JobDetail {
     let job = definition.job
     let masker = Masker(secrets: definition.secrets, rules: job.masking?.rules ?? [])

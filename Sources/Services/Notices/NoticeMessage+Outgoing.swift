@@ -5,8 +5,8 @@ internal import StateMachine
 internal import Units
 
 extension NoticeMessage {
-  /// Apart from the zone data, it reads only what the log has fixed, so that a repeat is the same
-  /// message.
+  /// Apart from the time zone data, this reads only what the log has recorded, so a retry produces
+  /// the same message.
   init(_ outgoing: OutgoingNotices, zones: ZoneBundle?) {
     var console = outgoing.seal.consoleURL
     while console.hasSuffix("/") { console.removeLast() }
@@ -23,11 +23,13 @@ extension NoticeMessage {
       if !console.isEmpty { content.link = console + notice.consolePath }
       return content
     }
-    // A receiver that remembers the id of the rejected message must not drop the short one as a repeat.
+    // The short form needs its own ID, or a receiver that remembers the rejected message would drop
+    // it as a duplicate.
     self.init(id: outgoing.id + (outgoing.isShortened ? "-short" : ""), notices: contents)
   }
 
-  /// The message of `notice test`. It is as long as a real one, so that it meets a receiver's size limit.
+  /// The message that `notice test` sends. It is as long as a real one, so that it runs into the
+  /// same size limits at the receiver.
   static func sample(link: String, at time: Instant) -> NoticeMessage {
     var sample = NoticeContent(kind: .test, job: "test", time: time)
     sample.link = link
@@ -42,15 +44,16 @@ extension NoticeMessage {
 }
 
 extension NoticeContent {
-  /// - Parameter isShortened: leaves out all text that comes from the job, since any of it may be what
-  ///   the receiver has rejected. The error is usually the last line of the log.
+  /// - Parameter isShortened: omits all text that comes from the job, since the receiver may have
+  ///   rejected any of it. That includes the error, which is usually the last line of the log.
   fileprivate init(
     _ notice: JobNotice, _ detail: SealNoticesCommand.Detail?, _ job: SealNoticesCommand.JobDetail?,
     isShortened: Bool
   ) {
     var notice = notice
     notice.error = isShortened ? "" : JobHealth.readable(error: notice.error)
-    // The error has a row of its own, so only the reason for a wait is the cause in the health's message.
+    // The error is shown in its own row, so the health message gives only the reason for a wait as
+    // its cause.
     let waitReason = detail?.waitReason ?? ""
     let name = notice.job
     notice.health?.cause = waitReason
@@ -77,7 +80,7 @@ extension NoticeContent {
       execution.isEmpty ? "" : " To read the log, run: clusterctl execution logs \(execution)"
     guard !isShortened else {
       notes.append(
-        "The full message was rejected, so the job's log and command are left out." + logs)
+        "The full message was rejected, so the job's log and command are omitted." + logs)
       return
     }
     if let job { (command, handler, description) = (job.command, job.handler, job.description) }
@@ -121,21 +124,23 @@ extension JobNotice {
   fileprivate var foldingNote: String {
     let firstSecond = Instant(seconds: firstTime?.seconds ?? 0)
     guard kind == .output else {
-      return "This stands for \(count) notifications since \(firstSecond)."
+      return "This message replaces \(count) notifications since \(firstSecond)."
     }
     let runs =
       job.isEmpty ? "\(count) runs" : count == 2 ? "1 earlier run" : "\(count - 1) earlier runs"
     return
-      "Too many notifications were waiting, so the output of \(runs) since \(firstSecond) is left "
-      + "out. To find it, run: clusterctl execution list\(job.isEmpty ? "" : " --job \(job)")"
+      """
+      Too many notifications were waiting, so the output of \(runs) since \(firstSecond) is \
+      omitted. To find it, run: clusterctl execution list\(job.isEmpty ? "" : " --job \(job)")
+      """
   }
 
-  /// Why the run failed; empty for the output of a run that succeeded.
+  /// The reason why the run failed. Empty for the output of a successful run.
   private var failure: String {
     let reported = error.isEmpty ? "" : ": \(error)"
     switch reason {
     case "TIMEOUT": return "the run reached its timeout\(reported)"
-    case "ATTEMPT_LOST": return "the attempt was interrupted and is not repeated\(reported)"
+    case "ATTEMPT_LOST": return "the attempt was interrupted and will not be retried\(reported)"
     case "POISONED": return "too many attempts in a row were interrupted\(reported)"
     default:
       guard exitCode != 0 else { return error }
@@ -145,18 +150,20 @@ extension JobNotice {
     }
   }
 
-  /// For a failure, and for the notifications that have no `health`, such as those of machine version 9.
+  /// The description of a failure, or of a notification without `health`, such as those of machine
+  /// version 9.
   fileprivate var sentence: String {
     if job.isEmpty, kind != .output {
-      return "too many notifications were waiting to name each job"
+      return "too many notifications were waiting to list each job separately"
     }
     let duration = limit?.exactText ?? ""
     switch (kind, reason) {
     case (.failed, _), (.output, _): return failure
-    case (.ranTooLong, "LATE"): return "the run had not ended by the time at which it should have"
+    case (.ranTooLong, "LATE"): return "the run did not finish by its expected time"
     case (.ranTooLong, _): return "the job was still running after \(duration)"
     case (.didNotStart, "EXPIRED"): return "the run expired before it could start"
-    case (.didNotStart, "MISSED"): return "the cluster missed a scheduled run and will not run it"
+    case (.didNotStart, "MISSED"):
+      return "the cluster missed a scheduled run and will not run it late"
     case (.didNotStart, "QUEUE_FULL"):
       return "a scheduled run was skipped because its queue is full"
     case (.didNotStart, _): return "the run was still waiting after \(duration)"
@@ -164,7 +171,7 @@ extension JobNotice {
       return "to approve it, run: clusterctl execution approve \(execution)"
     case (.noSuccess, _):
       let last = lastSuccessTime.map { "since \(Instant(seconds: $0.seconds))" } ?? "yet"
-      return "no success \(last), and one is expected every \(duration)"
+      return "no successful run \(last), but one is expected every \(duration)"
     default: return ""
     }
   }

@@ -4,7 +4,8 @@ internal import Notices
 internal import StateMachine
 internal import Units
 
-/// How a recipient is reached. Each try makes it anew, so a corrected URL or secret takes effect.
+/// The destination and send policy for a recipient. It is rebuilt for each try, so a corrected URL
+/// or secret takes effect.
 struct NoticeRoute: Sendable {
   let destination: NoticeDestination
   private(set) var policy: SendPolicy
@@ -34,7 +35,7 @@ struct NoticeRoute: Sendable {
         password: try node.line(ofSecret: settings.smtpPasswordSecret) ?? "",
         allowsPlaintext: settings.allowPlaintext)
       destination = .mail(relay, to: channel.addresses)
-      // Mail goes only to the server that an admin has named in these settings.
+      // Email goes only to the server that an admin has named in these settings.
       policy.allowedHosts = ["*"]
     }
   }
@@ -65,7 +66,8 @@ extension NoticeChannel {
 }
 
 extension Node {
-  /// A secret without the line break with which a file or `echo` ends; nil for an empty name.
+  /// Returns a secret without the trailing line break that a file or `echo` adds, or nil if the
+  /// name is empty.
   func line(ofSecret name: String) throws(Failure) -> String? {
     guard !name.isEmpty else { return nil }
     var value = try openSecret(named: name)

@@ -5,7 +5,8 @@ internal import Notices
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.NoticeService`. Its handlers keep it, and with it the courier, alive.
+/// Implements `carillon.v1.NoticeService`. Its registered handlers keep it alive, and the courier
+/// with it.
 final class NoticeService {
   private static let maxTests = 8
 
@@ -56,7 +57,7 @@ final class NoticeService {
     if let problem { throw .field(field, .fieldInvalid, problem) }
   }
 
-  /// Checks each field by itself, since a mask may leave the others as they are.
+  /// Checks each field separately, since an update mask may leave the others unchanged.
   private static func check(_ settings: NoticeSettings) throws(Failure) {
     let policies = [
       ("allowed_hosts", SendPolicy(allowedHosts: settings.allowedHosts)),
@@ -75,14 +76,15 @@ final class NoticeService {
         DestinationCheck.problem(of: .mail(relay, to: []), policy: nil), "settings.smtp_url")
     }
     if settings.smtpUser.utf8.contains(where: { $0 < 0x20 }) {
-      try refuse("it must have no line breaks or control characters", "settings.smtp_user")
+      try refuse(
+        "the user name must not contain line breaks or control characters", "settings.smtp_user")
     }
     try check(url: settings.consoleUrl, "settings.console_url")
     try check(url: settings.heartbeatUrl, "settings.heartbeat_url")
     let domain = settings.mailDomain
     if !domain.isEmpty, DestinationCheck.problem(ofAddress: "root@\(domain)") != nil {
       try refuse(
-        "invalid mail domain '\(domain.prefix(bytes: 80))': write a name such as example.org",
+        "invalid email domain '\(domain.prefix(bytes: 80))': use a name such as example.org",
         "settings.mail_domain")
     }
   }
@@ -119,7 +121,8 @@ final class NoticeService {
     }
   }
 
-  /// Hosts, secrets and the mail server may be set up after the channel, so their absence is no refusal.
+  /// Allowed hosts, secrets and the mail server may be set up after the channel, so their absence
+  /// is only a warning.
   private func warnings(about answer: NodeAnswer) -> AnswerWarnings? {
     guard let channel = try? NoticeChannel(decoding: answer.result.get()) else { return nil }
     var problem = channel.addresses.first.flatMap(obstacle(for:))
@@ -130,7 +133,9 @@ final class NoticeService {
       problem = error.message
     }
     return problem.flatMap {
-      AnswerWarnings(["its notifications will wait: \($0)"], in: \NoticeChannel.warnings)
+      AnswerWarnings(
+        ["notifications to this channel cannot be delivered yet: \($0)"],
+        in: \NoticeChannel.warnings)
     }
   }
 
@@ -148,7 +153,8 @@ final class NoticeService {
     } else if node.readMachine({ $0.noticeChannel(named: recipient) }) == nil {
       guard !settings.mailDomain.isEmpty else {
         var failure = Refusal.notFound(.noticeChannel, name: recipient).clientFailure
-        failure.message += "; to mail this name, run 'clusterctl notice setup --mail-domain DOMAIN'"
+        failure.message +=
+          "; to send email to a user name, run 'clusterctl notice setup --mail-domain DOMAIN'"
         throw failure
       }
       let address = settings.address(of: recipient)
@@ -158,7 +164,7 @@ final class NoticeService {
     guard runningTests < NoticeService.maxTests else {
       throw Failure(
         .resourceExhausted, .quotaExceeded,
-        "\(runningTests) test notifications are under way: wait for one to end",
+        "\(runningTests) test notifications are already in progress: wait for one to finish",
         retryAfter: .seconds(1))
     }
     let message = NoticeMessage.sample(

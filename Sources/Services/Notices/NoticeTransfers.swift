@@ -7,8 +7,8 @@ internal import StateMachine
 internal import Synchronization
 internal import Units
 
-/// Makes single tries off the event loop. The loop collects their results, because a transfer may outlive
-/// the loop and could then not call it.
+/// Runs individual delivery attempts off the event loop. The loop polls for their results, because
+/// a transfer may outlive the loop and could then not call back into it.
 final class NoticeTransfers {
   private final class Results: Sendable {
     let outcomes = Mutex<[(id: UInt64, outcome: SendOutcome)]>([])
@@ -23,7 +23,8 @@ final class NoticeTransfers {
 
   init(_ node: Node) { self.node = node }
 
-  /// - Parameter done: gets nil if the receiver took the message. It may be called at once.
+  /// - Parameter done: receives nil if the receiver accepted the message. It may be called
+  ///   immediately.
   func send(
     to recipient: String, _ compose: @escaping @Sendable () -> NoticeMessage,
     then done: @escaping (SendFailure?) -> Void
@@ -39,7 +40,8 @@ final class NoticeTransfers {
     }
   }
 
-  /// - Parameter done: gets nil if the receiver answered with success. It may be called at once.
+  /// - Parameter done: receives nil if the receiver responded with success. It may be called
+  ///   immediately.
   func pingHeartbeat(of settings: NoticeSettings, then done: @escaping (SendFailure?) -> Void) {
     let url: String
     do throws(Failure) {
@@ -48,7 +50,7 @@ final class NoticeTransfers {
       return done(SendFailure(message: error.message))
     }
     var policy = SendPolicy(settings)
-    // Like the mail server, it is a host that an admin has named in these settings.
+    // Like the mail server, this host was named by an admin in these settings.
     policy.allowedHosts = ["*"]
     start(then: done) { [sender, policy] in await sender.ping(url, policy: policy) }
   }
@@ -82,7 +84,9 @@ final class NoticeTransfers {
         switch outcome {
         case .failed(let failure): failure
         case .sent(let refused):
-          refused.first.map { SendFailure(message: "\($0.address) was refused: \($0.reply)") }
+          refused.first.map {
+            SendFailure(message: "the mail server rejected \($0.address): \($0.reply)")
+          }
         }
       running.removeValue(forKey: id)?.done(failure)
     }

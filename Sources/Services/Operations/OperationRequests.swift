@@ -2,7 +2,8 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// Reads the requests that start an operation, and refuses what is wrong whatever the state is.
+/// Parses the requests that start an operation, and rejects those that are invalid regardless of
+/// the state.
 enum OperationRequests {
   typealias Reading = (spec: OperationSpec, isDryRun: Bool)
 
@@ -22,7 +23,9 @@ enum OperationRequests {
     guard request.payload.isEmpty, request.contentType.isEmpty else {
       throw .field(
         "payload", .fieldInvalid,
-        "executions found by a filter keep their payloads: name them by id")
+        """
+        cannot replace the payload of executions selected by a filter: select them by ID instead
+        """)
     }
     spec.failedOnly = request.failedOnly
     spec.keepsDefinition = request.keepDefinition
@@ -75,7 +78,8 @@ enum OperationRequests {
     // An unset variable in a script must not select everything.
     guard !ids.isEmpty || !filter.allSatisfy(\.isWhitespace) else {
       throw .field(
-        "selection.ids", .fieldInvalid, "give ids or a filter; 'state:*' selects all executions")
+        "selection.ids", .fieldInvalid,
+        "execution IDs or a filter are required; the filter 'state:*' selects all executions")
     }
     guard ids.isEmpty || filter.isEmpty else {
       throw Refusal.exclusive("selection.filter", other: "selection.ids").clientFailure
@@ -106,7 +110,7 @@ enum OperationRequests {
   static let maxDueTimes: UInt64 = 1_000_000
   private static let maxDays: Int64 = 3_660
 
-  /// Why a range has fewer due times than its length suggests.
+  /// Explains why a range contains fewer scheduled runs than its length suggests.
   static func warnings(
     about range: OperationSpec.Backfill, of schedule: ScheduleState, count: UInt64
   ) -> [String] {
@@ -115,19 +119,21 @@ enum OperationRequests {
     if isInterval, range.start < schedule.intervalAnchor, schedule.start <= schedule.intervalAnchor
     {
       warnings.append(
-        "the interval has no due times before it starts, at \(schedule.intervalAnchor): to make up "
-          + "earlier ones, give the schedule an earlier "
+        """
+        the interval has no runs before its start at \(schedule.intervalAnchor): to backfill \
+        earlier runs, give the schedule an earlier 
+        """
           + (schedule.anchor == .epoch ? "start_time" : "anchor_time"))
     } else if range.start < schedule.start {
-      warnings.append("the schedule has no due times before its start_time, \(schedule.start)")
+      warnings.append("the schedule has no runs before its start time, \(schedule.start)")
     }
     if schedule.end != .epoch, schedule.end < range.end {
-      warnings.append("the schedule has no due times after its end_time, \(schedule.end)")
+      warnings.append("the schedule has no runs after its end time, \(schedule.end)")
     }
-    return count == 0 && warnings.isEmpty ? ["the schedule is never due in this range"] : warnings
+    return count == 0 && warnings.isEmpty ? ["the schedule has no runs in this range"] : warnings
   }
 
-  /// - Parameter now: the range ends here at the latest.
+  /// - Parameter now: the latest possible end of the range.
   static func backfill(_ request: BackfillScheduleRequest, now: Instant) throws(Failure)
     -> OperationSpec.Backfill
   {
@@ -139,23 +145,29 @@ enum OperationRequests {
     backfill.end = min(request.range?.endTime ?? now, now)
     guard start < now else {
       throw .field(
-        "range.start_time", .fieldInvalid, "\(start) has not come: a backfill makes up the past")
+        "range.start_time", .fieldInvalid,
+        "\(start) is in the future: a backfill can only cover past runs")
     }
     guard start < backfill.end else {
       throw Refusal.endsBeforeStart("range.end_time").clientFailure
     }
     guard start > .epoch else {
       throw .field(
-        "range.start_time", .fieldInvalid, "\(start) is too early: begin after 1970-01-01")
+        "range.start_time", .fieldInvalid, "\(start) is too early: use a time after 1970-01-01")
     }
     guard backfill.end - start <= .hours(24 * maxDays) else {
-      throw .field("range", .fieldInvalid, "it is longer than \(maxDays) days: split it")
+      throw .field(
+        "range", .fieldInvalid,
+        "the range is longer than \(maxDays) days: split it into shorter ranges")
     }
     switch request.overlap {
     case .unspecified, .bufferAll: backfill.overlap = .bufferAll
     case .allow: backfill.overlap = .allow
     case .skip: backfill.overlap = .skip
-    default: throw .field("overlap", .fieldInvalid, "a backfill takes BUFFER_ALL, ALLOW or SKIP")
+    default:
+      throw .field(
+        "overlap", .fieldInvalid,
+        "a backfill supports only the overlap policies BUFFER_ALL, ALLOW and SKIP")
     }
     backfill.spacing = try OperationSpec.spacing(of: request.rate)
     return backfill

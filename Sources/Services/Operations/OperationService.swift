@@ -4,7 +4,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.OperationService`, and the methods of other services that start an operation.
+/// Implements `carillon.v1.OperationService`, and the methods of other services that start an
+/// operation.
 struct OperationService {
   let context: ServiceContext
 

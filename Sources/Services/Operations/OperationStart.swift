@@ -5,14 +5,16 @@ internal import Scheduler
 internal import StateMachine
 internal import Units
 
-/// A call that starts an operation: it counts, and then answers the dry run or proposes the start.
+/// Handles a call that starts an operation. It counts the affected items, and then responds to a
+/// dry run or proposes the start.
 struct OperationStart {
   private let call: NodeCall
   private let context: ServiceContext
   private let header: CommandHeader
   private let began: Monotonic
 
-  /// How long a call counts. A dry run then answers a lower bound; else the leader counts on.
+  /// How long a call may spend counting. After that, a dry run reports a lower bound, and for a
+  /// real start the leader continues the count.
   private static let countTime = (dryRun: TimeSpan.seconds(10), start: TimeSpan.seconds(1))
 
   init(
@@ -37,7 +39,7 @@ struct OperationStart {
       guard !call.isEnded else { return call.release() }
       let now = node.turn.now
       let limit = isDryRun ? OperationStart.countTime.dryRun : OperationStart.countTime.start
-      // Half of the caller's time is left for the rest.
+      // Leave half of the caller's time for the rest of the call.
       guard start.tally.isComplete || now - began >= min(limit, call.deadline - now) else {
         return count(start, .stale, isDryRun: isDryRun)
       }
@@ -50,12 +52,14 @@ struct OperationStart {
     var warnings: [String] = []
     if let first = shortfall?.trimmedBefore {
       warnings.append(
-        "retention has removed the events before #\(first), which may be in the range")
+        "the range may be incomplete, because retention has deleted the events before #\(first)")
     }
     if let first = shortfall?.unreadFrom {
       warnings.append(
-        "the consumer has yet to handle events from #\(first) on: it gets those anyway, so the replay "
-          + "skips them")
+        """
+        the replay skips events from #\(first) onward, because the consumer has not handled \
+        them yet and will receive them anyway
+        """)
     }
     return AnswerWarnings(warnings, in: \Operation.warnings)
   }
@@ -101,23 +105,35 @@ struct OperationStart {
       spec.subject = "\(found.job)/\(found.name)"
       spec.backfill.schedule = id
       let range = spec.backfill
-      // It takes about as long as the check of a request of this size.
+      // Counting takes about as long as checking a request of this size.
       context.checkOffLoop(bytes: 1 << 20, refused: { fail($0) }) {
         (found: (runs: UInt64, excluded: UInt64)?) in
         guard let found else {
-          return fail(.field("range", .fieldInvalid, "it has too many windows to count: split it"))
+          return fail(
+            .field(
+              "range", .fieldInvalid,
+              """
+              the range contains too many exclusion windows to count its runs: split it into \
+              shorter ranges
+              """))
         }
         let count = range.runsExcluded ? found.excluded : found.runs
         if let failure = skip?.refusalOfBackfill(finding: count) { return fail(failure) }
         let maximum = OperationRequests.maxDueTimes
         guard count <= maximum else {
           return fail(
-            .field("range", .fieldInvalid, "it has \(count) due times, at most \(maximum) may be"))
+            .field(
+              "range", .fieldInvalid,
+              """
+              the range contains \(count) scheduled runs, but the limit is \(maximum): split it \
+              into shorter ranges
+              """))
         }
         var warnings = OperationRequests.warnings(
           about: range, of: schedule, count: found.runs + found.excluded)
         if found.excluded > 0, skip == nil {
-          warnings.append("calendars and exclusions leave out \(found.excluded) of its due times")
+          warnings.append(
+            "calendars and exclusions skip \(found.excluded) of the scheduled runs in this range")
         }
         finish(
           StartOperationCommand(spec, Tally(complete: count)), isDryRun: request.validateOnly,
@@ -147,10 +163,10 @@ struct OperationStart {
     fail(NodeAnswer(.failure(failure), at: context.node.appliedPosition))
   }
 
-  /// A repeat gets the first answer, even if what it names is gone.
+  /// A retry gets the original response, even if the resource that it names no longer exists.
   private func fail(_ answer: NodeAnswer) { context.finish(call, answer, header, render: render) }
 
-  /// `RequeueExecutions` has the operation in a field of its answer.
+  /// `RequeueExecutions` returns the operation in a field of its response.
   private func render(_ answer: NodeAnswer) -> NodeAnswer {
     guard header.kind == .startRequeue, case .success(let bytes) = answer.result,
       let operation = try? Operation(decoding: bytes)
@@ -163,13 +179,17 @@ struct OperationStart {
 }
 
 extension Skip {
-  /// Whoever names a skip does not expect a due time to run again.
+  /// Rejects a backfill that could repeat a run, which a user who names a skip does not expect.
   fileprivate func refusalOfBackfill(finding found: UInt64) -> Failure? {
     guard !madeUpBy.isEmpty || count != 0 && count != found else { return nil }
     let why =
       madeUpBy.isEmpty
-      ? "has \(count) due times and its range \(found), as others ran between or a definition changed"
-      : "is made up by \(madeUpBy)"
-    return Failure(.failedPrecondition, .fieldInvalid, "the skip \(why): give a range instead")
+      ? """
+      covers \(count) runs but its time range now contains \(found), because other runs took \
+      place in between or a definition changed
+      """
+      : "was already backfilled by operation \(madeUpBy)"
+    return Failure(
+      .failedPrecondition, .fieldInvalid, "this skip \(why): specify a time range instead")
   }
 }

@@ -7,22 +7,24 @@ internal import Units
 struct Payload: Sendable {
   var bytes: Bytes
   var contentType: String
-  /// The path of the message that holds it, with its dot; empty for the request itself.
+  /// The path of the message that contains the payload, including the trailing dot. Empty for the
+  /// request itself.
   var path = ""
 }
 
-/// The payload schema of a job or an event type. Usable on any thread; the first one that
-/// needs it compiles it.
+/// The payload schema of a job or an event type. It is safe to use on any thread, and is compiled
+/// on first use.
 final class PayloadSchema: Sendable {
   let name: String
   private let isOfJob: Bool
   let source: Bytes
   private let compiled = Mutex<Result<Schema, SchemaError>?>(nil)
 
-  /// The work of all checks for one request: on the event loop, and on another thread.
+  /// The work allowed for all checks of one request, on the event loop and on another thread
+  /// respectively.
   static let budgetOnLoop = WorkBudget(units: 100_000)
   static let budget = WorkBudget(units: 100_000_000)
-  /// Of parsing one byte.
+  /// The work units charged for parsing one byte.
   private static let unitsPerByte = 4
 
   init(job: String, source: Bytes) {
@@ -41,7 +43,7 @@ final class PayloadSchema: Sendable {
 
   func schema() throws(SchemaError) -> Schema {
     if let known = compiled.withLock({ $0 }) { return try known.get() }
-    // Outside of the lock, for which the event loop must not wait.
+    // Compile outside the lock, because the event loop must not wait for it.
     let result = Result<Schema, SchemaError> { () throws(SchemaError) in
       try Schema(parsing: source)
     }
@@ -49,7 +51,8 @@ final class PayloadSchema: Sendable {
     return try result.get()
   }
 
-  /// Why the payload is refused; nil if it satisfies the schema. An empty one counts as `{}`.
+  /// Returns the reason why the payload is rejected, or nil if it matches the schema. An empty
+  /// payload counts as `{}`.
   func refusal(
     of payload: Payload, _ budget: inout WorkBudget
   ) throws(WorkBudget.Exceeded) -> Failure? {
@@ -59,19 +62,22 @@ final class PayloadSchema: Sendable {
     } catch {
       return Failure(
         .failedPrecondition, .schemaMismatch,
-        "this build cannot enforce the payload schema of \(owner), so change that first: "
-          + "\(error.pointer): \(error.message)")
+        """
+        this release cannot enforce the payload schema of \(owner), so change the schema first: \
+        \(error.pointer): \(error.message)
+        """)
     }
     var value = JSON.object([])
     if !payload.bytes.isEmpty {
       guard payload.contentType.isEmpty || payload.contentType == "application/json" else {
         return .field(
           "\(payload.path)content_type", .schemaMismatch,
-          "\(owner) has a payload schema, so its payloads are application/json")
+          "the content type must be application/json, because \(owner) has a payload schema")
       }
       try budget.spend(payload.bytes.count * PayloadSchema.unitsPerByte)
       do throws(JSON.SyntaxError) {
-        // Also refuses a repeated key, of which the handler might read the unchecked value.
+        // Parsing also rejects duplicate keys, since the handler might read the value that was not
+        // checked.
         value = try JSON(parsing: payload.bytes)
       } catch {
         return .field(
@@ -82,23 +88,23 @@ final class PayloadSchema: Sendable {
     return mismatches.isEmpty ? nil : failure(mismatches, in: payload)
   }
 
-  /// The same, where the budget is all that the request gets.
+  /// Like `refusal(of:_:)`, but rejects the payload if the budget runs out.
   func finalRefusal(of payload: Payload, _ budget: inout WorkBudget) -> Failure? {
     do throws(WorkBudget.Exceeded) {
       return try refusal(of: payload, &budget)
     } catch {
       let why =
         switch error {
-        case .work: "takes too long: send less in one request, or simplify the schema"
-        case .depth: "goes through too many schemas inside each other: nest the payload less deeply"
+        case .work: "takes too long: send less data per request, or simplify the schema"
+        case .depth: "passes through too many nested schemas: nest the payload less deeply"
         }
       return .field(
         "\(payload.path)payload", .schemaMismatch,
-        "its check against the schema of \(owner) \(why)")
+        "validating the payload against the schema of \(owner) \(why)")
     }
   }
 
-  /// Stays within the 8 KiB of metadata that stock gRPC clients accept.
+  /// Builds a failure that stays within the 8 KiB of metadata that standard gRPC clients accept.
   private func failure(_ mismatches: [Mismatch], in payload: Payload) -> Failure {
     let field = "\(payload.path)payload"
     var violations: [FieldViolation] = []
@@ -109,14 +115,15 @@ final class PayloadSchema: Sendable {
       violations.append(FieldViolation(field: field + pointer, description: mismatch.message))
       size += field.utf8.count + pointer.utf8.count + mismatch.message.utf8.count
       if size < 600 || sentences.isEmpty {
-        sentences.append("\(pointer.isEmpty ? "it" : pointer) \(mismatch.message)")
+        sentences.append("\(pointer.isEmpty ? "the payload" : pointer) \(mismatch.message)")
       }
     }
     if sentences.count < mismatches.count { sentences.append("and more") }
-    let subject = payload.bytes.isEmpty ? "an empty payload counts as {}, which does" : "it does"
+    let subject =
+      payload.bytes.isEmpty ? "an empty payload counts as {}, which does" : "the payload does"
     return Failure(
       .invalidArgument, .schemaMismatch,
-      "\(field): \(subject) not satisfy the schema of \(owner): "
+      "\(field): \(subject) not match the schema of \(owner): "
         + sentences.joined(separator: "; "),
       violations: violations, metadata: [Failure.Entry(isOfJob ? "job" : "event_type", name)])
   }

@@ -2,7 +2,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// The schemas of jobs and event types by their version, and which jobs have none. On the event loop.
+/// Caches the schemas of jobs and event types by version, and remembers which jobs have none. Use
+/// it only on the event loop.
 final class SchemaCache {
   private struct Entry {
     var number: UInt64
@@ -16,7 +17,7 @@ final class SchemaCache {
   /// The cache is emptied at this weight, which also removes deleted jobs.
   private static let maxWeight = 128 << 20
 
-  /// Nil if the job has no schema, or does not exist.
+  /// Returns nil if the job has no schema or does not exist.
   func schema(of job: JobReference, at node: Node) -> PayloadSchema? {
     guard let stamp = node.stamp(of: job) else { return nil }
     let known = entries[stamp.job]

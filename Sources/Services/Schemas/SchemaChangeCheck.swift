@@ -4,17 +4,18 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Checks the schemas that a command defines: that each can be enforced, and that the payloads of its
-/// job's schedules satisfy it. Nobody would be there to be told when such a schedule is due.
+/// Checks the schemas that a command defines: each must be enforceable, and the payloads of the
+/// job's schedules must match it. A mismatch is reported now, because there is no caller to report
+/// it to when the schedule fires.
 struct SchemaChangeCheck {
   let context: ServiceContext
   let done: (Failure?) -> Void
 
-  /// The most schedules that one turn of the event loop reads.
+  /// The maximum number of schedules that one turn of the event loop reads.
   private static let partSize = 1_024
 
-  /// Continues with the schedules of the first change from the id `from` on.
-  /// - Parameter budget: what is left for the whole request.
+  /// Continues with the schedules of the first change, starting at the ID `from`.
+  /// - Parameter budget: the remaining budget of the whole request.
   func run(
     _ changes: ArraySlice<SchemaChange>, _ known: PayloadSchema? = nil, from: RecordID = .none,
     budget: WorkBudget = PayloadSchema.budget
@@ -31,7 +32,7 @@ struct SchemaChangeCheck {
       + (from == .none ? change.newPayloads : [])
     let size = payloads.reduce(change.schema.count) { $0 + $1.payload.count }
     let stored = context.schemas.schema(of: .nameOrID(change.name), at: context.node)
-    // A job that keeps its schema is not refused for it.
+    // A job's unchanged schema is not checked again, so it cannot cause a rejection.
     let version = stored?.source == change.schema ? nil : context.node.machineVersion
     context.checkOffLoop(bytes: size, refused: done) { (failure: Failure?, left: WorkBudget) in
       if let failure { return done(failure) }
@@ -69,8 +70,8 @@ struct SchemaChangeCheck {
       let name = "\(change.name)/\(schedule.name)"
       let remedy =
         change.replacedSchedules.contains(schedule.name)
-        ? "the payload of the schedule '\(name)' does not satisfy it"
-        : "change or delete the schedule '\(name)' first"
+        ? "schedule '\(name)' has a payload that the schema rejects"
+        : "change or delete schedule '\(name)' first"
       var failure = Failure.field(field, .schemaMismatch, "\(remedy): \(refusal.message)")
       failure.metadata = [Failure.Entry("job", change.name), Failure.Entry("schedule", name)]
       return failure
@@ -80,34 +81,39 @@ struct SchemaChangeCheck {
 }
 
 extension PayloadSchema {
-  /// Why the schema cannot be enforced as it is meant, by every node that may lead; nil if it can.
+  /// Returns the reason why some possible leader could not enforce the schema as intended, or nil
+  /// if all can.
   func definitionRefusal(at field: String, version: UInt32) -> Failure? {
     do throws(SchemaError) {
       let schema = try schema()
       if let conflict = schema.dialectConflict { throw conflict }
       guard version < .v9, var feature = schema.firstNewFeature else { return nil }
-      feature.message += " works once all nodes run release 0.3.0 or a newer one"
+      feature.message += " requires release 0.3.0 or later on all nodes"
       throw feature
     } catch {
       return .field(field + error.pointer.prefix(bytes: 400), .fieldInvalid, error.message)
     }
   }
 
-  /// Why the job cannot have a `schedule` of its own, which has no payload; nil if it can.
+  /// Returns the reason why the job cannot use its `schedule` field, which has no payload, or nil
+  /// if it can.
   func scheduleRefusal(at field: String, _ budget: inout WorkBudget) -> Failure? {
     guard let refusal = finalRefusal(of: Payload(bytes: [], contentType: ""), &budget) else {
       return nil
     }
     var failure = Failure.field(
       field, .schemaMismatch,
-      "this schedule has no payload, so create one with a payload instead: \(refusal.message)")
+      """
+      this schedule cannot have a payload, so create a separate schedule with one instead: \
+      \(refusal.message)
+      """)
     failure.metadata = [Failure.Entry("job", name), Failure.Entry("schedule", "\(name)/default")]
     return failure
   }
 }
 
 extension ServiceContext {
-  /// Nil if the command defines no schema.
+  /// Returns nil if the command defines no schema.
   func schemaChangeCheck(of command: Command) -> StateCheck? {
     guard let changes = node.readMachine({ $0.schemaChanges(of: command) }), !changes.isEmpty else {
       return nil

@@ -4,18 +4,18 @@ internal import StateMachine
 internal import Units
 
 extension ServiceContext {
-  /// The schemas of those of the events that have one, by the events' names.
+  /// Maps the names of the events that have a schema to their schemas.
   func eventSchemas(of events: [EventDraft]) -> [String: PayloadSchema] {
     guard !events.isEmpty, node.hasEventTypes else { return [:] }
     var found: [String: PayloadSchema] = [:]
-    // Apply refuses a request that has more.
+    // Apply rejects a request with more events than this.
     for name in Set(events.prefix(ReportRules.maxEvents).map(\.name)) {
       found[name] = schemas.schema(ofEvent: name, at: node)
     }
     return found
   }
 
-  /// Checks that the schemas which a command gives to event types can be enforced, and then runs `next`.
+  /// Checks that the event type schemas in a command can be enforced, and then runs `next`.
   func eventSchemaCheck(of command: Command, then next: StateCheck? = nil) -> StateCheck? {
     guard let given = node.readMachine({ $0.eventSchemas(definedBy: command) }), !given.isEmpty
     else { return next }

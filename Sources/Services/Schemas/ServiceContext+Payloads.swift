@@ -4,23 +4,24 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// The payloads of a request. They are only listed if one of its jobs or events has a schema.
+/// The payloads of a request. They are listed only if one of the request's jobs or events has a
+/// schema.
 struct Payloads: Sendable {
   typealias Item = (job: JobReference, payload: Payload)
 
   enum OfJobs {
-    /// Most requests have one, which needs no allocation.
+    /// Most requests have a single payload, which needs no allocation.
     case one(Item)
     case listed(jobs: [JobReference], @Sendable () -> [Item])
   }
 
   var ofJobs: OfJobs
-  /// About the bytes that `list` reads.
+  /// The approximate number of bytes that `list` reads.
   var size: Int
-  /// The attempt whose follow-ups and events they are.
+  /// The attempt that reported these follow-ups and events, if any.
   var report: (execution: String, token: UInt64)? = nil
   var events: [EventDraft] = []
-  /// Of the list of events; nil if the request itself holds the payload.
+  /// The path of the list of events, or nil if the request itself holds the payload.
   var eventPath: String? = nil
 }
 
@@ -51,7 +52,7 @@ extension Payloads {
     self.init(events: [draft], at: nil)
   }
 
-  /// Nil if it has neither follow-ups nor events.
+  /// Returns nil if the report has neither follow-ups nor events.
   init?(of report: Complete) {
     guard !report.enqueues.isEmpty || !report.events.isEmpty else { return nil }
     self.init(
@@ -62,7 +63,7 @@ extension Payloads {
     (events, eventPath) = (report.events, "complete.events")
   }
 
-  /// Nil if it has no events.
+  /// Returns nil if the report has no events.
   init?(of failure: Fail) {
     guard !failure.events.isEmpty else { return nil }
     self.init(events: failure.events, at: "fail.events")
@@ -76,7 +77,7 @@ extension Payloads {
     }
   }
 
-  /// The payloads that have a schema, each with it.
+  /// Pairs each payload that has a schema with that schema.
   fileprivate func paired(
     _ byJob: [JobReference: PayloadSchema], _ byEvent: [String: PayloadSchema]
   ) -> [(PayloadSchema, Payload)] {
@@ -90,7 +91,7 @@ extension Payloads {
     return pairs
   }
 
-  /// - Parameter path: of the list of requests.
+  /// - Parameter path: the path of the list of requests.
   static func items(_ requests: [EnqueueRequest], at path: String) -> [Item] {
     requests.enumerated().flatMap { place, request -> [Item] in
       let payload = Payload(
@@ -101,12 +102,13 @@ extension Payloads {
   }
 }
 
-/// Checks payloads against the schemas of their jobs and event types, at the leader and before the log.
+/// Checks payloads against the schemas of their jobs and event types. This runs on the leader,
+/// before the command is logged.
 extension ServiceContext {
-  /// Larger payloads are checked by another thread.
+  /// Larger payloads are checked on another thread.
   private static let largePayloadsSize = 16 << 10
 
-  /// Nil if none of them has a schema.
+  /// Returns nil if none of the payloads has a schema.
   func stateCheck(of payloads: Payloads) -> StateCheck? {
     var found: [JobReference: PayloadSchema] = [:]
     func find(_ job: JobReference) {
@@ -119,7 +121,7 @@ extension ServiceContext {
     let byEvent = eventSchemas(of: payloads.events)
     guard !found.isEmpty || !byEvent.isEmpty else { return nil }
     let size = payloads.events.reduce(payloads.size) { $0 + 64 + $1.payload.count }
-    // The repeat of a report creates nothing, and gets its first answer whatever the schemas say.
+    // A repeated report creates nothing, and gets its original response regardless of the schemas.
     if let (execution, token) = payloads.report,
       node.readMachine({ $0.isRunning(Complete(execution: execution, token: token)) }) != true
     {
@@ -160,7 +162,7 @@ extension ServiceContext {
     }
   }
 
-  /// Of a command that creates, changes or triggers a schedule.
+  /// Returns the payload check for a command that creates, updates or triggers a schedule.
   func schedulePayloadCheck(of command: Command) -> StateCheck? {
     guard let given = node.readMachine({ $0.schedulePayload(of: command) }) else { return nil }
     let payload = Payload(

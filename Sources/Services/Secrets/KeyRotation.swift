@@ -4,8 +4,8 @@ internal import Sealing
 internal import StateMachine
 internal import Units
 
-/// `RotateSecretKey`: seals the values again, one entry after the other. What is left to do follows from
-/// the state, so the next leader goes on when the call reaches it.
+/// Implements `RotateSecretKey`: re-encrypts the secrets, one log entry at a time. The remaining
+/// work is derived from the state, so a new leader continues when the call reaches it.
 final class KeyRotation {
   private let call: NodeCall
   private let node: Node
@@ -17,8 +17,8 @@ final class KeyRotation {
   init(_ request: RotateSecretKeyRequest, _ call: NodeCall, _ node: Node) throws(Failure) {
     let id = UInt64(request.key, radix: 16).map { KeyID($0) }
     guard request.key.isEmpty || id?.description == request.key else {
-      // It is not quoted, because it may be the key itself.
-      throw .field("key", .fieldInvalid, "it is not a key's id, which has 16 hexadecimal digits")
+      // The value is not quoted, because it may be the key itself.
+      throw .field("key", .fieldInvalid, "invalid key ID: must be 16 hexadecimal digits")
     }
     key = try node.sealingKey(id)
     (self.call, self.node, isForced) = (call, node, request.force)
@@ -28,17 +28,19 @@ final class KeyRotation {
   func start() {
     KeySurvey(node: node).gather(for: call) { [self] survey in
       var obstacles = survey.nodes.filter { !$0.keys.contains(response.key) }.map {
-        $0.answered ? "\($0.node) lacks the key \(key.id)" : "\($0.node) does not answer"
+        $0.answered ? "\($0.node) does not have key \(key.id)" : "\($0.node) is not responding"
       }
       let own = node.keyRing.ids.map(\.description)
       obstacles += survey.keys.filter { $0.secrets > 0 && !own.contains($0.id) }.map {
-        "\(node.options.name) lacks the old key \($0.id)"
+        "\(node.options.name) does not have the old key \($0.id)"
       }
       guard isForced || obstacles.isEmpty else {
         return call.fail(
           .keyProblem(
-            "\(Findings.list(obstacles)): give every node a key file with the old and the new key "
-              + "first, or force the rotation"))
+            """
+            \(Findings.list(obstacles)): first give every node a key file with both the old and \
+            the new key, or force the rotation
+            """))
       }
       response.warnings = obstacles
       node.query(Query(.barrier, []), for: call) { [self] answer in
@@ -74,7 +76,10 @@ final class KeyRotation {
   private func finish() {
     if !unreadable.isEmpty {
       response.warnings.append(
-        "these cannot be opened, so set them again: \(Findings.list(unreadable.sorted()))")
+        """
+        cannot decrypt these secrets, so set their values again: \
+        \(Findings.list(unreadable.sorted()))
+        """)
     }
     call.respond(response.encoded(), at: node.appliedPosition)
   }

@@ -5,8 +5,8 @@ internal import Sealing
 internal import StateMachine
 internal import Units
 
-/// Asks the members which keys they have. Only the leader uses its keys, so a wrong file at another node
-/// would otherwise show at the next failover.
+/// Asks the members which keys they have. Only the leader uses its keys, so a wrong key file on
+/// another node would otherwise go unnoticed until the next failover.
 struct KeySurvey {
   let node: Node
 
@@ -38,7 +38,8 @@ struct KeySurvey {
       ) { reply in
         let name = node.name(of: member).withoutNUL
         let holder = (try? SecretKeys(decoding: reply.get()))?.nodes.first { $0.node == name }
-        all.nodes.append(holder ?? SecretKeys.Holder(node: name, problem: "it does not answer"))
+        all.nodes.append(
+          holder ?? SecretKeys.Holder(node: name, problem: "the node is not responding"))
         finishIfComplete()
       }
     }
@@ -46,36 +47,41 @@ struct KeySurvey {
 }
 
 extension SecretKeys {
-  /// Without secrets, the last key of any node may become the first active one.
+  /// Lists the problems with the nodes' keys. While there are no secrets, the last key of any node
+  /// may become the first active key.
   fileprivate var problems: [String] {
     let needed = keys.isEmpty ? Set(nodes.compactMap(\.keys.last)).sorted() : keys.map(\.id)
     var problems = needed.compactMap { id -> String? in
       let lacking = nodes.filter { $0.answered && !$0.keys.contains(id) }.map(\.node)
       guard !lacking.isEmpty else { return nil }
       return
-        "the key \(id) is missing at \(Findings.list(lacking)): all nodes need the same key file"
+        "key \(id) is missing on \(Findings.list(lacking)): all nodes need the same key file"
     }
     if let active = keys.first(where: \.active), keys.count > 1 {
       problems.append(
-        "older keys still seal some values: run 'clusterctl secret key rotate \(active.id)'")
+        """
+        some secrets are still encrypted with older keys: run 'clusterctl secret key rotate \
+        \(active.id)'
+        """)
     }
     return problems
   }
 }
 
 extension Findings {
-  /// Nil if no node has a key and none needs one.
+  /// Returns nil if no node has a key and none needs one.
   var secretKeys: Finding? {
     guard let survey = facts.secretKeys else { return nil }
     guard survey.warnings.isEmpty else {
-      return .warning(survey.warnings.joined(separator: "; "), "see 'clusterctl secret key list'")
+      return .warning(
+        survey.warnings.joined(separator: "; "), "run 'clusterctl secret key list' for details")
     }
-    return survey.keys.first.map { .good("every node that answers has the key \($0.id)") }
+    return survey.keys.first.map { .good("every responding node has key \($0.id)") }
   }
 
   var keyFile: Finding? {
     guard let warning = facts.keyWarning else { return nil }
-    let remedy = "give it the cluster's key file, readable by the node's user only"
+    let remedy = "give the node the cluster's key file, readable only by the node's user"
     return facts.secretKeys?.keys.isEmpty == false
       ? .bad(warning, remedy) : .warning(warning, remedy)
   }

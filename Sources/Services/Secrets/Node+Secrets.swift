@@ -5,7 +5,7 @@ internal import StateMachine
 internal import Units
 
 extension Node {
-  /// For the node's own use, whatever modules the secret is for.
+  /// Decrypts a secret for the node's own use, regardless of the modules that it is restricted to.
   func openSecret(named name: String) throws(Failure) -> Bytes {
     try open(readMachine { $0.sealedSecret(named: name) }, named: name)
   }
@@ -13,18 +13,19 @@ extension Node {
   func open(_ sealed: SealedValue?, named name: String) throws(Failure) -> Bytes {
     guard let sealed else { throw Refusal.notFound(.secret, name: name).clientFailure }
     do { return try keyRing.open(sealed, named: name) } catch {
-      throw .keyProblem("\(options.name) cannot open the secret '\(name)': \(error)")
+      throw .keyProblem("\(options.name) cannot decrypt secret '\(name)': \(error)")
     }
   }
 
-  /// - Parameter id: nil for the last key of the file.
+  /// - Parameter id: the key to use, or nil for the last key in the file.
   func sealingKey(_ id: KeyID?) throws(Failure) -> SecretKey {
     do { return try keyRing.key(id) } catch {
-      throw .keyProblem("\(options.name) cannot seal secrets: \(error)")
+      throw .keyProblem("\(options.name) cannot encrypt secrets: \(error)")
     }
   }
 
-  /// What would fail if this node led; nil if nothing, or if neither it nor the cluster uses secrets.
+  /// Describes what would fail if this node became the leader. It is nil if nothing would, or if
+  /// neither the node nor the cluster uses secrets.
   var keyWarning: String? {
     let needed = readMachine { $0.secretKeys.map(\.id) } ?? []
     guard options.keyFile != nil || !needed.isEmpty else { return nil }
@@ -32,17 +33,17 @@ extension Node {
       _ = try keyRing.key(needed.first { !keyRing.ids.contains($0) })
       return nil
     } catch {
-      return "\(options.name) cannot open secrets: \(error)".withoutNUL
+      return "\(options.name) cannot decrypt secrets: \(error)".withoutNUL
     }
   }
 
-  /// About the secrets that a job or a hook names and would not get.
+  /// Returns warnings about secrets that a job or hook refers to but would not receive.
   func warnings(aboutSecrets names: [String], module: String, isJob: Bool) -> [Warning] {
     Set(names).sorted().compactMap { name in
       readMachine { $0.refusal(ofSecret: name, module: module, isJob: isJob) }.map {
         Warning(
           .secretUnavailable, about: name,
-          message: "its \(isJob ? "attempts" : "calls") will fail: \($0.sentence)")
+          message: "\(isJob ? "runs of this job" : "calls to this hook") will fail: \($0.sentence)")
       }
     }
   }

@@ -6,7 +6,8 @@ internal import Sealing
 internal import StateMachine
 internal import Units
 
-/// Secrets. A value is sealed before it becomes a command, and opened after its use is committed.
+/// Implements `carillon.v1.SecretService`. A value is encrypted before it becomes a command, and
+/// decrypted only after its use has been committed.
 struct SecretService {
   let context: ServiceContext
 
@@ -33,7 +34,8 @@ struct SecretService {
     }
   }
 
-  /// An admin who has just changed the key file need not wait for the node to notice.
+  /// Rereads the key file before each call, so that an admin who has just changed it need not wait
+  /// for the node to notice.
   private func serve(
     _ router: inout Router, _ method: Messages.Method, _ kind: MethodKind,
     _ handler: @escaping (NodeCall) throws(Failure) -> Void
@@ -47,7 +49,8 @@ struct SecretService {
     }
   }
 
-  /// The request is always encoded again, since its bytes may have a value that a later one overrides.
+  /// The request is always re-encoded, because its bytes may contain a plaintext value that a later
+  /// occurrence of the field overrides.
   private func write<Request: WireMessage>(
     _ call: NodeCall, _ method: Messages.Method, _ kind: CommandKind,
     _ field: WritableKeyPath<Request, Secret?>
@@ -66,7 +69,7 @@ struct SecretService {
     if !secret.value.isEmpty {
       let key = try node.sealingKey(node.readMachine { $0.activeSecretKey })
       request[keyPath: field]?.value = key.seal(secret.value, named: secret.name).encoded()
-      // The first call may have come before a rotation.
+      // The first call may have been made before a key rotation.
       hashes = ([key] + node.keyRing.keys).map { $0.fingerprint(of: plain) }
     }
     let headers = try hashes.map { hash throws(Failure) in
@@ -83,13 +86,17 @@ struct SecretService {
   private func warnings(about secret: Secret) -> [String] {
     var warnings: [String] = []
     if (1..<Masker.minSecretBytes).contains(secret.value.count) {
-      warnings.append("a value of fewer than \(Masker.minSecretBytes) bytes is not masked in logs")
+      warnings.append(
+        """
+        the value is shorter than \(Masker.minSecretBytes) bytes, so it will not be masked in \
+        logs
+        """)
     }
     let users = node.readMachine {
       $0.sealedSecret(named: secret.name) == nil ? nil : $0.users(ofSecret: secret.name)
     }
     if let refused = users?.filter(\.isRefused).map(\.user), !refused.isEmpty {
-      warnings.append("these name it, and may not use it: \(Findings.list(refused))")
+      warnings.append("the secret is referenced by \(Findings.list(refused)), which may not use it")
     }
     return warnings
   }
@@ -98,7 +105,8 @@ struct SecretService {
     let name = try DeleteSecretRequest(decoding: call.request).secret
     let users = node.readMachine { $0.users(ofSecret: name).map(\.user) } ?? []
     let warnings =
-      users.isEmpty ? [] : ["these name it, and fail without it: \(Findings.list(users))"]
+      users.isEmpty
+      ? [] : ["the secret is used by \(Findings.list(users)), which will fail without it"]
     context.submit(
       Command(try context.header(.deleteSecret, call, Method.deleteSecret), body: call.request),
       call,
@@ -116,7 +124,8 @@ struct SecretService {
     }
   }
 
-  /// The command has no idempotency key: a stored answer would outlive the lease, and pass the audit.
+  /// The command has no idempotency key, because a stored response would outlive the lease and
+  /// bypass the audit log.
   private func resolve(_ call: NodeCall) throws(Failure) {
     try context.checkVersion(of: call.request, Method.resolveSecrets)
     let request = try ResolveSecretsRequest(decoding: call.request)
@@ -125,7 +134,7 @@ struct SecretService {
     node.submit(command, for: call) { answer in
       guard case .success(let sealed) = answer.result else { return call.finish(answer) }
       if let values = try? open(sealed) { return call.respond(values, at: answer.position) }
-      // The last read may have met the file while it was being written.
+      // The key file may have been only partly written when it was last read.
       node.rereadKeyFile {
         call.finish(
           NodeAnswer(Result { () throws(Failure) in try open(sealed) }, at: answer.position))

@@ -4,13 +4,13 @@ internal import NIOCore
 internal import Node
 internal import Units
 
-/// Streams a backup in pieces, at most at the requested rate and no faster than the client receives
-/// them: `SaveSnapshot`. Pieces are read one at a time, on a thread that may block.
+/// Implements `SaveSnapshot`: streams a backup in pieces, no faster than the requested rate or than
+/// the client receives them. Pieces are read one at a time, on a thread that may block.
 final class BackupStream {
   private let call: NodeCall
   private let node: Node
   private let backup: Backup
-  /// Bytes a second; 0 sets no limit.
+  /// The rate limit in bytes per second, or 0 for no limit.
   private let rate: UInt64
   private var offset: UInt64
   /// When the next piece may be sent, if there is a limit.
@@ -30,7 +30,7 @@ final class BackupStream {
       return BackupStream(backup, call, node, request.rate, request.offset).sendNext()
     }
     node.auditLater(call)
-    // If the client disconnects meanwhile, the backup is kept for a while and then dropped.
+    // If the client disconnects in the meantime, the backup is kept for a while and then deleted.
     node.beginBackup { result in
       switch result {
       case .failure(let failure): call.fail(failure, at: node.appliedPosition)

@@ -7,26 +7,27 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Checks an uploaded bundle before its last chunk makes it complete. A bundle that no worker could
-/// unpack is refused here with the reason, and does not fail at every attempt.
+/// Checks an uploaded bundle before its last chunk completes it. A bundle that workers could not
+/// unpack is rejected here with the reason, instead of failing in every attempt.
 ///
-/// Bundles are checked one at a time, on another thread, and all chunks but the last are read back
-/// from the state. So memory holds one bundle, however many are uploaded, and the node's event loop
-/// unpacks none. The result is not replicated, because nodes may have different libraries.
+/// Bundles are checked one at a time on another thread, and all chunks except the last are read
+/// back from the state. So only one bundle is in memory however many are being uploaded, and the
+/// event loop never unpacks one. The result is not replicated, because nodes may have different
+/// libraries.
 final class BundleCheck {
-  /// How many uploads may wait; further ones are told to retry.
+  /// The maximum number of waiting uploads. Further clients are asked to retry.
   static let waitingLimit = 64
 
   struct Upload {
     var call: NodeCall
     var hash: ContentHash
-    /// The number of chunks in the state, which does not have the last one yet.
+    /// The number of chunks in the state, which does not include the last chunk yet.
     var chunks: UInt32
     var last: Bytes
-    /// The chunk that this client sent before the last one; empty if there is none.
+    /// The chunk that this client sent before the last one, or empty if there is none.
     var newest: Bytes
-    /// The hash of the chunks that this client has sent, without the last one; nil if it continues
-    /// an upload.
+    /// The hash of the chunks that this client has sent, excluding the last one. Nil if the client
+    /// is resuming an upload.
     var sent: SHA256?
     /// Whether the result is still needed.
     var isWanted: () -> Bool
@@ -35,11 +36,12 @@ final class BundleCheck {
   }
 
   enum Decision: Sendable {
-    /// Apply may decide about the last chunk.
+    /// The last chunk can be submitted, and apply makes the final decision.
     case usable
-    /// The chunks in the state stay: they may be of another client whose upload is right.
+    /// The upload fails but the stored chunks are kept, because they may belong to another client's
+    /// valid upload.
     case refused(Failure)
-    /// The chunks in the state are of no use to anybody.
+    /// The upload fails and the stored chunks should be deleted, because no client can use them.
     case useless(Failure)
   }
 
@@ -56,7 +58,8 @@ final class BundleCheck {
       return upload.completion(
         .refused(
           Failure(
-            .resourceExhausted, .notReady, "\(waiting.count) other bundles wait to be checked",
+            .resourceExhausted, .notReady,
+            "\(waiting.count) other bundles are waiting to be checked: try again later",
             retryAfter: .seconds(1))))
     }
     waiting.append(upload)
@@ -85,7 +88,7 @@ final class BundleCheck {
     guard chunk < upload.chunks else { return read(upload) }
     var body = upload.hash.bytes
     body.append(bigEndian: chunk)
-    // Read the chunk although the bundle is not complete.
+    // This flag reads the chunk even though the bundle is incomplete.
     body.append(1)
     node.query(Query(.bundleChunk, body), .stale, for: upload.call) { [self] answer in
       switch answer.result {
@@ -98,7 +101,9 @@ final class BundleCheck {
           return finish(
             upload,
             .useless(
-              Failure(.dataLoss, .bundleCorrupt, "a chunk of the bundle cannot be read")))
+              Failure(
+                .dataLoss, .bundleCorrupt,
+                "a stored chunk of the bundle is unreadable: upload the bundle again")))
         }
         bytes += part.data
         collect(upload)
@@ -114,7 +119,8 @@ final class BundleCheck {
     NIOThreadPool.singleton.runIfActive(eventLoop: node.turn.eventLoop) { () -> Decision in
       var sent = sent
       sent?.update(last[...])
-      // Chunks are stored in order: if the newest is another client's, this one has stored none.
+      // Chunks are stored in order, so if the newest one came from another client, this client has
+      // stored none.
       let isOwn = bytes.dropLast(last.count).suffix(newest.count) == newest[...]
       return BundleCheck.decide(bytes, named: hash, sent: sent?.finish(), isOwn: isOwn)
     }.assumeIsolated().whenComplete { [self] result in
@@ -123,9 +129,9 @@ final class BundleCheck {
   }
 
   /// - Parameters:
-  ///   - bytes: the chunks in the state, and the client's last one.
-  ///   - sent: the hash of everything that the client has sent; nil if it continues an upload.
-  ///   - isOwn: whether the newest chunk in the state is this client's.
+  /// - bytes: the chunks in the state, followed by the client's last chunk.
+  /// - sent: the hash of everything that the client has sent, or nil if it is resuming an upload.
+  /// - isOwn: whether the newest chunk in the state came from this client.
   static func decide(
     _ bytes: Bytes, named hash: ContentHash, sent: ContentHash?, isOwn: Bool
   ) -> Decision {
@@ -137,11 +143,11 @@ final class BundleCheck {
       try BundleReader.check(bytes)
       return .usable
     } catch {
-      // Bytes that do not match the hash are refused by apply, with a message that says so.
+      // Apply rejects bytes that do not match the hash, with a message that says so.
       guard ContentHash(of: bytes) == hash else { return .usable }
       return .useless(
         Failure.field(
-          "data", .bundleCorrupt, "no worker could unpack this bundle: \(error.description)"))
+          "data", .bundleCorrupt, "cannot unpack the bundle: \(error.description)"))
     }
   }
 }

@@ -6,21 +6,21 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Receives a bundle and splits it into chunks of one size, each of which is a command. After an
-/// interruption the stored chunks are kept, so that the next upload continues at `Bundle.received`.
+/// Receives a bundle and splits it into fixed-size chunks, each of which becomes a command. The
+/// stored chunks survive an interruption, so the next upload can resume at `Bundle.received`.
 final class BundleUpload {
   private let call: NodeCall
   private let context: ServiceContext
   private let checker: BundleCheck
   private var hash: ContentHash?
   private var size: UInt64 = 0
-  /// Bytes received and not yet stored as a chunk.
+  /// The bytes that have been received but not yet stored as a chunk.
   private var pending: Bytes = []
-  /// The offset of the first of them.
+  /// The offset of the first pending byte.
   private var offset: UInt64 = 0
-  /// The hash of the chunks that this client has sent; nil if it continues an upload.
+  /// The hash of the chunks that this client has sent, or nil if it is resuming an upload.
   private var sent: SHA256?
-  /// The chunk that this client sent last and that was accepted.
+  /// The last chunk that was accepted from this client.
   private var newest: Bytes = []
   private var isSubmitting = false
   private var isChecked = false
@@ -64,12 +64,16 @@ final class BundleUpload {
     if hash == nil {
       guard let named = ContentHash(text: request.hash) else {
         throw Failure.field(
-          "hash", .fieldInvalid, "'\(request.hash.prefix(80))' is no SHA-256 in hexadecimal")
+          "hash", .fieldInvalid,
+          "invalid hash '\(request.hash.prefix(80))': must be a SHA-256 hash in hexadecimal")
       }
       guard (1...BundleChunkCommand.bundleSizeLimit).contains(request.size) else {
         throw Failure.field(
           "size", .payloadTooLarge,
-          "\(request.size) bytes, a bundle has 1 to \(BundleChunkCommand.bundleSizeLimit)")
+          """
+          invalid bundle size \(request.size): must be between 1 and \
+          \(BundleChunkCommand.bundleSizeLimit) bytes
+          """)
       }
       hash = named
       size = request.size
@@ -77,12 +81,16 @@ final class BundleUpload {
       guard offset % UInt64(BundleChunkCommand.chunkBytes) == 0, offset <= size else {
         throw Failure.field(
           "offset", .fieldInvalid,
-          "\(offset) is not where the bundle's upload stands: ask GetBundle for `received`")
+          """
+          cannot resume the upload at offset \(offset): use the number of bytes that the bundle \
+          reports as 'received'
+          """)
       }
       if offset == 0 { sent = SHA256() }
     }
     if request.crc32c != 0, request.crc32c != CRC32C(request.data).value {
-      throw Failure.field("data", .bundleCorrupt, "the bytes do not match their CRC32C: send again")
+      throw Failure.field(
+        "data", .bundleCorrupt, "the data does not match its CRC32C checksum: send it again")
     }
     guard
       request.offset == 0 && offset == 0 && pending.isEmpty
@@ -90,11 +98,12 @@ final class BundleUpload {
     else {
       throw Failure.field(
         "offset", .fieldInvalid,
-        "\(request.offset) does not follow \(offset + UInt64(pending.count))")
+        "expected offset \(offset + UInt64(pending.count)), but got \(request.offset)")
     }
     pending += request.data
     guard offset + UInt64(pending.count) <= size else {
-      throw Failure.field("data", .bundleCorrupt, "more bytes than the \(size) that were announced")
+      throw Failure.field(
+        "data", .bundleCorrupt, "the upload is larger than its declared size of \(size) bytes")
     }
     if pending.count > 4 * BundleChunkCommand.chunkBytes { call.pause() }
     advance()
@@ -104,7 +113,7 @@ final class BundleUpload {
   private func advance() {
     guard !isSubmitting, !isOver, let hash else {
       if isHalfClosed && hash == nil && !isOver {
-        finish(Failure.field("hash", .fieldInvalid, "nothing was sent"))
+        finish(Failure.field("hash", .fieldInvalid, "the upload ended before any data was sent"))
       }
       return
     }
@@ -113,7 +122,7 @@ final class BundleUpload {
       if isHalfClosed {
         finish(
           Failure.field(
-            "data", .bundleCorrupt, "the stream ended after \(offset) of \(size) bytes"))
+            "data", .bundleCorrupt, "the upload ended after \(offset) of \(size) bytes"))
       }
       return
     }
@@ -131,7 +140,8 @@ final class BundleUpload {
     }
   }
 
-  /// Adds a chunk to `sent` before it is stored, on another thread because that takes milliseconds.
+  /// Adds a chunk to `sent` before it is stored. Hashing takes milliseconds, so it runs on another
+  /// thread.
   private func addToHash(_ command: BundleChunkCommand) {
     guard let sent else { return store(command) }
     let chunk = command.bytes
@@ -172,7 +182,8 @@ final class BundleUpload {
     context.node.submit(Command(header, body: command.encoded()), for: nil, completion: completion)
   }
 
-  /// Checks the bundle before its last chunk is submitted, because that makes it usable.
+  /// Checks the bundle before its last chunk is submitted, because that chunk makes the bundle
+  /// usable.
   private func check(_ last: BundleChunkCommand) {
     checker.check(
       BundleCheck.Upload(
@@ -192,7 +203,8 @@ final class BundleUpload {
         }))
   }
 
-  /// Has the stored chunks deleted: apply drops a bundle whose end does not fit its hash.
+  /// Deletes the stored chunks by submitting an empty last chunk: apply drops a completed bundle
+  /// that does not match its hash.
   private func discardChunks(_ last: BundleChunkCommand, _ failure: Failure) {
     guard last.chunk > 0 else { return finish(failure) }
     var command = last
@@ -202,8 +214,8 @@ final class BundleUpload {
     }
   }
 
-  /// How much the state has under the hash if that is more than this bundle: another client sent
-  /// other bytes and broke off.
+  /// Returns the number of bytes stored under the hash if it exceeds this bundle's size. That
+  /// happens when another client sent different bytes and then stopped.
   private static func excess(_ answer: NodeAnswer) -> UInt64? {
     guard case .success(let bytes) = answer.result,
       let bundle = (try? UploadBundleResponse(decoding: bytes))?.bundle, !bundle.complete
@@ -217,7 +229,9 @@ final class BundleUpload {
     end.chunk = UInt32(received / UInt64(BundleChunkCommand.chunkBytes))
     discardChunks(
       end,
-      Failure(.dataLoss, .bundleCorrupt, "other bytes were sent under this hash: upload it again"))
+      Failure(
+        .dataLoss, .bundleCorrupt,
+        "an earlier upload stored different data under this hash: upload the bundle again"))
   }
 
   private func finish(_ failure: Failure) {
@@ -238,14 +252,18 @@ final class BundleDownload {
   init(_ request: DownloadBundleRequest, _ call: NodeCall, _ node: Node) throws(Failure) {
     guard let hash = ContentHash(text: request.hash) else {
       throw Failure.field(
-        "hash", .fieldInvalid, "'\(request.hash.prefix(80))' is no SHA-256 in hexadecimal")
+        "hash", .fieldInvalid,
+        "invalid hash '\(request.hash.prefix(80))': must be a SHA-256 hash in hexadecimal")
     }
     guard request.offset % UInt64(BundleChunkCommand.chunkBytes) == 0,
       request.offset < BundleChunkCommand.bundleSizeLimit
     else {
       throw Failure.field(
         "offset", .fieldInvalid,
-        "a download goes on at a multiple of \(BundleChunkCommand.chunkBytes) bytes")
+        """
+        invalid offset \(request.offset): must be a multiple of \
+        \(BundleChunkCommand.chunkBytes) bytes within the bundle
+        """)
     }
     self.hash = hash
     self.call = call
@@ -279,7 +297,7 @@ final class BundleDownload {
         guard let response = try? DownloadBundleResponse(decoding: bytes) else {
           isOver = true
           return call.fail(
-            Failure(.dataLoss, .bundleCorrupt, "a chunk of the bundle cannot be read"),
+            Failure(.dataLoss, .bundleCorrupt, "a stored chunk of the bundle is unreadable"),
             at: node.appliedPosition)
         }
         call.send(bytes)

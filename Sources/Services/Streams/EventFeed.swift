@@ -3,29 +3,30 @@ internal import Messages
 internal import Node
 internal import StateMachine
 
-/// Delivers new events to the subscribers of a node that have read all earlier ones. Each event is
+/// Delivers new events to the node's subscribers that have read all earlier events. Each event is
 /// read and encoded once, and an index of the filters finds its subscribers.
 ///
-/// A node has two feeds. That for filters with predicates works off the event loop, and when it falls
-/// behind, the other does not.
+/// A node has two feeds. The feed for filters with predicates works off the event loop, and does
+/// not delay the other feed when it falls behind.
 final class EventFeed {
   private let node: Node
   private let hasPredicates: Bool
-  /// Worked on one after the other, which keeps each subscriber's events in order. There is one for the
-  /// page that was read last, and one for each subscriber that is catching up.
+  /// The rounds run one at a time, which keeps each subscriber's events in order. There is one
+  /// round for the most recently read page, and one for each subscriber that is catching up.
   private var rounds: Deque<(round: FeedRound, only: UInt64?, done: () -> Void)> = []
-  /// `next`, when subscribers were last offered a progress mark.
+  /// The value of `next` when subscribers were last offered a progress mark.
   private var marked: UInt64 = 0
   private var subscribers: [UInt64: Subscriber] = [:]
   private var filters = EventFilters()
   private var lastID: UInt64 = 0
   /// The next offset to read.
   private var next: UInt64 = 0
-  /// The items read last. A subscriber that is slightly behind gets them from here: when a thousand
-  /// subscribe at once, each would otherwise read the same pages to catch up with the feed.
+  /// The most recently read items, which serve subscribers that are slightly behind. Otherwise,
+  /// when a thousand clients subscribe at once, each would read the same pages to catch up with the
+  /// feed.
   private var recent: Deque<StoredEvents.Item> = []
   private var recentBytes = 0
-  /// `recent` holds every item from this offset on.
+  /// `recent` holds every item from this offset onward.
   private var recentFrom: UInt64 = 0
   private var watch: WatchID?
   private var isReading = false
@@ -40,13 +41,14 @@ final class EventFeed {
   private static let recentItemLimit = 1_000
   private static let recentByteLimit = 2 << 20
 
-  /// Adds a subscriber that has everything before `offset`. It calls `start` when it can receive
-  /// events.
+  /// Adds a subscriber that has received everything before `offset`. The subscriber calls `start`
+  /// when it is ready for events.
   ///
-  /// - Parameter end: that of the log, if the subscriber has just reached it. Only such a one may start
-  ///   an idle feed: later subscribers would wait while the feed reads the first one's history.
-  /// - Returns: its id, or nil if the subscriber has to read alone: it is too far behind, or the node
-  ///   has as many watchers as it may.
+  /// - Parameter end: the end of the log, if the subscriber has just reached it. Only such a
+  ///   subscriber may start an idle feed, or later subscribers would have to wait while the feed
+  ///   reads the first one's history.
+  /// - Returns: the subscriber's ID, or nil if it must read by itself because it is too far behind
+  ///   or the node has reached its limit of watchers.
   func join(_ subscriber: Subscriber, from offset: UInt64, end: UInt64?) -> UInt64? {
     if subscribers.isEmpty && !isReading {
       guard let end else { return nil }
@@ -73,7 +75,8 @@ final class EventFeed {
     return lastID
   }
 
-  /// Gives a subscriber that has just joined what the feed has read from its offset on.
+  /// Sends a newly joined subscriber the items that the feed has already read, starting at
+  /// `offset`.
   func start(_ id: UInt64, from offset: UInt64) {
     guard let matcher = subscribers[id]?.matcher else { return }
     let missed = recent.reversed().prefix { $0.offsets.upperBound > offset }
@@ -111,14 +114,14 @@ final class EventFeed {
 
   private func distribute(_ page: StoredEvents) {
     let items = Array(page)
-    // Set before the delivery, in which subscribers may leave and join again.
+    // Set this before the delivery, during which subscribers may leave and join again.
     next = items.last?.offsets.upperBound ?? next
     for item in items { keep(item) }
     hasNewEvents = hasNewEvents || next < page.end
     run(FeedRound(items, filters)) { [self, lastID] in
       if next - marked >= Subscriber.markSpacing {
         marked = next
-        // Later ones have not caught up yet.
+        // Subscribers that joined later have not caught up yet.
         for (id, subscriber) in subscribers where id <= lastID {
           subscriber.sendProgress(before: next)
         }

@@ -1,15 +1,15 @@
 internal import Messages
 internal import StateMachine
 
-/// An index of subscribers' filters. Finding the subscribers of an event costs no more with more
-/// filters that do not match.
+/// An index of the subscribers' filters. Filters that do not match an event add nothing to the cost
+/// of finding its subscribers.
 struct EventFilters: Sendable {
-  /// The source and key that a filter asks for; nil for any.
+  /// The source and key that a filter requires. Nil matches any value.
   private struct Origin: Hashable {
     var source: String?
     var key: String?
 
-    /// By bytes, like `EventMatcher`.
+    /// Compares bytes, as `EventMatcher` does.
     static func == (left: Origin, right: Origin) -> Bool {
       (left.source ?? "").utf8.elementsEqual((right.source ?? "").utf8)
         && (left.key ?? "").utf8.elementsEqual((right.key ?? "").utf8)
@@ -23,7 +23,7 @@ struct EventFilters: Sendable {
   /// The other filters.
   private var plain: Index = [:]
   private var members: Set<UInt64> = []
-  /// The filters that the index alone does not decide.
+  /// The filters with a predicate, which the index alone cannot evaluate.
   private(set) var predicates: [UInt64: EventMatcher] = [:]
 
   var ids: [UInt64] { members.sorted() }
@@ -55,7 +55,8 @@ struct EventFilters: Sendable {
     if matcher.includesSystem { change(&all) } else { change(&plain) }
   }
 
-  /// Without regard to predicates, in the order in which they were inserted.
+  /// Returns the subscribers whose filters match, ignoring predicates, in the order in which they
+  /// were inserted.
   func subscribers(of event: EventRecord) -> [UInt64] {
     var found: Set<UInt64> = []
     for source in event.source.isEmpty ? [nil] : [nil, event.source] {

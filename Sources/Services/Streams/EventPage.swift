@@ -2,7 +2,8 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// What one subscriber gets of some stored events. It is built off the event loop.
+/// A page of stored events, filtered and encoded for one subscriber. It is built off the event
+/// loop.
 struct EventPage: Sendable {
   enum Item: Sendable {
     case event(offset: UInt64, response: Bytes)
@@ -10,13 +11,13 @@ struct EventPage: Sendable {
   }
 
   private(set) var items: [Item] = []
-  /// Where the next page begins.
+  /// The offset at which the next page starts.
   let next: UInt64
   /// The end of the log or of the requested range, if the page reaches it.
   let end: UInt64?
 
   static let maxEvents = 1_000
-  /// About ten milliseconds, after which others get the thread.
+  /// About ten milliseconds of work, after which the thread is yielded to other subscribers.
   static let maxWork = 100_000
 
   init(_ stored: StoredEvents, _ matcher: EventMatcher, since: Instant?, _ visibility: Visibility?)

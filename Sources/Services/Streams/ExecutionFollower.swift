@@ -4,11 +4,11 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Streams an execution's changes of state, progress and log lines from a position, without a gap
-/// and without a repeat, until it has ended: `FollowExecution`.
+/// Implements `FollowExecution`: streams an execution's state changes, progress and log lines from
+/// a given position until it ends, without gaps or duplicates.
 ///
-/// A watch only signals a change, which is then read. One read is in progress at a time, so a slow
-/// client costs nothing but its position.
+/// A watch only signals that something changed, and the change is then read. Only one read is in
+/// progress at a time, so a slow client costs nothing except its position.
 final class ExecutionFollower {
   private let call: NodeCall
   private let node: Node
@@ -20,10 +20,10 @@ final class ExecutionFollower {
   private var isOver = false
   private var progress: ExecutionProgress?
   private var children = FlowChanges()
-  /// Whether the pass over the children began after the execution had ended.
+  /// Whether the current pass over the children started after the execution had ended.
   private var isLastPass = false
 
-  /// Chunks of one page.
+  /// The number of log chunks in one page.
   static let pageSize: UInt32 = 100
 
   static func start(
@@ -59,7 +59,8 @@ final class ExecutionFollower {
       case .failure(let failure): fail(failure, answer.position)
       case .success(let bytes):
         guard let state = try? Execution(decoding: bytes), let id = RecordID(text: state.id) else {
-          return fail(Failure(.internal, .internalError, "the execution cannot be read"), .zero)
+          return fail(
+            Failure(.internal, .internalError, "cannot decode the execution's record"), .zero)
         }
         watch = node.watch(execution: id) { [weak self] _ in
           self?.hasChanges = true
@@ -68,7 +69,11 @@ final class ExecutionFollower {
         guard watch != nil else {
           return fail(
             Failure(
-              .resourceExhausted, .quotaExceeded, "too many callers follow at this node",
+              .resourceExhausted, .quotaExceeded,
+              """
+              too many clients are following executions on this node: try again later, or use \
+              another node
+              """,
               retryAfter: .seconds(1)), .zero)
         }
         readChanges()
@@ -76,7 +81,8 @@ final class ExecutionFollower {
     }
   }
 
-  /// Identifies a state of the execution. A state is sent when this differs from the last one sent.
+  /// Identifies a state of the execution. A state is sent only if its key differs from the last one
+  /// sent.
   static func key(of state: Execution) -> String {
     "\(state.state.rawValue)-\(state.attempt)-\(state.cancelling ? 1 : 0)"
   }
@@ -97,7 +103,8 @@ final class ExecutionFollower {
       case .failure(let failure): fail(failure, answer.position)
       case .success(let bytes):
         guard let state = try? Execution(decoding: bytes) else {
-          return fail(Failure(.internal, .internalError, "the execution cannot be read"), .zero)
+          return fail(
+            Failure(.internal, .internalError, "cannot decode the execution's record"), .zero)
         }
         sendChanges(of: state)
         if request.omitLogs { return finishRead(state) }
@@ -107,7 +114,7 @@ final class ExecutionFollower {
   }
 
   private func sendChanges(of state: Execution) {
-    // The final state is sent after the last line.
+    // The final state is sent after the last log line.
     let key = ExecutionFollower.key(of: state)
     if key != position.lastState && !state.hasEnded {
       position.lastState = key
@@ -130,11 +137,12 @@ final class ExecutionFollower {
       case .failure(let failure): fail(failure, answer.position)
       case .success(let bytes):
         guard let page = try? ListLogsResponse(decoding: bytes) else {
-          return fail(Failure(.internal, .internalError, "the log cannot be read"), .zero)
+          return fail(
+            Failure(.internal, .internalError, "cannot decode the execution's log"), .zero)
         }
         let isEnd = page.nextPageToken.isEmpty
         if isEnd && page.open && page.lines.count <= Int(position.skip) {
-          // Nothing is new; the next chunk triggers the watch.
+          // There are no new lines. The next chunk will trigger the watch.
           return finishRead(state)
         }
         for line in page.lines.dropFirst(Int(position.skip)) {
@@ -147,10 +155,11 @@ final class ExecutionFollower {
           position.skip = 0
         } else if !isEnd {
           position.logs = page.nextPageToken
-          // Another node may have made the page longer, and sent lines of what is the next one here.
+          // Another node may have used a longer page, and already sent lines that are on this
+          // node's next page.
           position.skip -= UInt32(page.lines.count)
         }
-        // There may be more, which is read once the client has received these.
+        // There may be more lines, which are read once the client has received these.
         isReading = false
         hasChanges = true
         readChanges()

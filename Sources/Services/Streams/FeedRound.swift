@@ -1,9 +1,11 @@
 internal import StateMachine
 internal import Units
 
-/// Finds the receivers of some items of a feed, in steps of bounded work, on any thread.
+/// Finds the receivers of a batch of feed items, in steps of limited work. It may run on any
+/// thread.
 struct FeedRound: Sendable {
-  /// Rights may change before the event is sent, so there is a verdict for each way to see it.
+  /// A subscriber's permissions may change before the event is sent, so the filter is evaluated for
+  /// both the whole and the redacted event.
   struct Receiver: Sendable {
     var id: UInt64
     var matchesWhole = true
@@ -19,10 +21,11 @@ struct FeedRound: Sendable {
 
   private var items: ArraySlice<StoredEvents.Item>
   private let filters: EventFilters
-  /// Those that are left of the first item.
+  /// The subscribers that remain to be checked for the first item.
   private var candidates: ArraySlice<UInt64>?
 
-  /// What a message counts, so that a step leaves the event loop a thousand to send at most.
+  /// The work charged per message, so that one step gives the event loop at most a thousand
+  /// messages to send.
   private static let workToSend = EventPage.maxWork / 1_000
 
   init(_ items: [StoredEvents.Item], _ filters: EventFilters) {

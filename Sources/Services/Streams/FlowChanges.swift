@@ -1,8 +1,8 @@
 internal import Messages
 
-/// Finds the executions below a followed one whose states have not been sent yet.
+/// Finds the descendants of a followed execution whose current states have not been sent yet.
 struct FlowChanges {
-  /// Of the next page; empty between two passes.
+  /// The token of the next page. Empty between two passes.
   private(set) var pageToken = ""
   private var sent: [String: String] = [:]
 

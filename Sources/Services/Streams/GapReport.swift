@@ -1,15 +1,16 @@
 internal import Messages
 internal import StateMachine
 
-/// Tells a subscriber about offsets without events.
+/// Reports offsets without events to a subscriber.
 ///
-/// Retention by type may remove every other event. Who gets all events can count offsets, and is told of
-/// each hole. For the others the holes of a page are one message, sent in the place of the last, so that
-/// a client can still resume after any gap's last offset.
+/// Retention by event type may delete every other event. A subscriber to all events can count
+/// offsets, so it receives a message for each hole. For other subscribers, the holes of a page are
+/// merged into one message. It is sent at the position of the last hole, so that a client can still
+/// resume after the last offset of any gap.
 struct GapReport {
   private let listsEachHole: Bool
   private var firstHole: UInt64 = 0
-  /// Offsets in holes that were not reported yet.
+  /// The number of offsets in holes that have not been reported yet.
   private var count: UInt64 = 0
 
   private static let trimmed = "trimmed by retention"
@@ -26,14 +27,14 @@ struct GapReport {
       count += offsets.upperBound - offsets.lowerBound
       return cause == .hole && !listsEachHole ? [] : holes(before: offsets.upperBound)
     case .unused: reason = "the log went on here after a restore or a recovery"
-    case .damaged: reason = "this node cannot read its record"
+    case .damaged: reason = "this node cannot read the event's record"
     }
     let gap = SubscribeResponse.Gap(
       firstOffset: offsets.lowerBound, lastOffset: offsets.upperBound - 1, reason: reason)
     return holes(before: offsets.lowerBound) + [gap]
   }
 
-  /// Reports what is left, for example before a mark lets the client resume behind it.
+  /// Reports the remaining holes, for example before a mark would let the client resume after them.
   mutating func holes(before end: UInt64) -> [SubscribeResponse.Gap] {
     guard count > 0 else { return [] }
     var gap = SubscribeResponse.Gap(

@@ -1,16 +1,18 @@
 internal import DequeModule
 
-/// Lets a few subscribers read history at a time, the others in the order of their arrival. That bounds
-/// the pages in memory, their work on other threads, and what one turn of the event loop sends.
+/// Lets only a few subscribers read history at a time. The others wait in order of arrival. This
+/// limits the pages in memory, the work on other threads, and how much one turn of the event loop
+/// sends.
 final class ReadTurns {
   static let maxReading = 4
 
-  /// A subscriber waits once at most, so `NodeLimits.watchers` limits them.
+  /// Each subscriber has at most one entry, so `NodeLimits.watchers` limits this queue.
   private var waiting: Deque<() -> Bool> = []
   private var reading = 0
   private var isStarting = false
 
-  /// - Parameter start: returns whether it began to read. If so, `finish` has to follow.
+  /// - Parameter start: returns whether it started a read. If it did, `finish` must be called
+  ///   afterwards.
   func add(_ start: @escaping () -> Bool) {
     waiting.append(start)
     startNext()

@@ -4,11 +4,11 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Streams events from an offset, a time or now, without a gap between history and present:
-/// `Subscribe`.
+/// Implements `Subscribe`: streams events from an offset, a time or the present, without a gap
+/// between past and new events.
 ///
-/// A subscriber reads history by itself and joins the feed as soon as the feed holds the next
-/// event. If it cannot keep up, it leaves the feed and reads on from there.
+/// A subscriber reads history by itself, and joins the feed as soon as the feed holds its next
+/// event. If it cannot keep up, it leaves the feed and continues reading by itself.
 final class Subscriber {
   private let call: NodeCall
   private let node: Node
@@ -17,24 +17,24 @@ final class Subscriber {
   private let request: SubscribeRequest
   let matcher: EventMatcher
   private var gaps: GapReport
-  /// The last offset that a message told of.
+  /// The last offset that a sent message covered.
   private var lastSent: UInt64 = 0
-  /// The next offset to send; nil until it is known.
+  /// The next offset to send, or nil until it is known.
   private var next: UInt64?
-  /// Muted while the subscriber is in the feed.
+  /// The watch for new events, which is muted while the subscriber is in the feed.
   private var watch: WatchID?
-  /// Its id in the feed.
+  /// The subscriber's ID in the feed.
   private var feedID: UInt64?
   private var isReading = false
   private var hasNewEvents = true
   private var isOver = false
   private var hasSentLiveMark = false
-  /// The newest offset when the call arrived.
+  /// The newest offset at the time when the call arrived.
   private var end: UInt64 = 0
   /// The end of the log, if the last read reached it.
   private var reachedEnd: UInt64?
 
-  /// Offsets without a message after which a progress mark is due.
+  /// A progress mark is sent after this many offsets without a message.
   static let markSpacing: UInt64 = 1_000
 
   private var startTime: Instant? {
@@ -54,8 +54,8 @@ final class Subscriber {
     self.feed = feed
   }
 
-  /// Begins when `queue` has found the newest event: what was published before the call is never
-  /// missed.
+  /// Starts once `queue` has found the newest event, so that events published before the call are
+  /// never missed.
   func start(in queue: SubscriberQueue) {
     call.onCancel { [self] _ in
       close()
@@ -67,10 +67,11 @@ final class Subscriber {
     guard let watch else {
       return fail(
         Failure(
-          .resourceExhausted, .quotaExceeded, "too many callers subscribe at this node",
+          .resourceExhausted, .quotaExceeded,
+          "too many clients are subscribed on this node: try again later, or use another node",
           retryAfter: .seconds(1)), .zero)
     }
-    // It only keeps the place: `begin` looks for new events anyway.
+    // The watch only reserves a watcher slot, because `begin` looks for new events anyway.
     node.mute(watch)
     isReading = true
     queue.add { [self] in begin($0) }
@@ -79,7 +80,7 @@ final class Subscriber {
   private func begin(_ newest: SubscriberQueue.NewestEvent) {
     guard !isOver else { return }
     isReading = false
-    // The read was for several subscribers.
+    // The read was shared by several subscribers, so it did not check this caller's permissions.
     if let refusal = call.refusal { return fail(refusal, .zero) }
     if let watch { node.unwatch(watch) }
     watchEvents()
@@ -98,7 +99,8 @@ final class Subscriber {
     read(Query(.eventOffsets, times.encoded())) { answer, _ in
       EventSeekRequest.offsets(answer)
     } then: { [self] offsets in
-      // If no stored event is older, trimmed ones may have been wanted: that gap is reported.
+      // If no stored event is older, the caller may have wanted events that were trimmed, so that
+      // gap is reported.
       begin(at: offsets[1] > offsets[0] ? offsets[1] : 1)
     }
   }
@@ -122,7 +124,7 @@ final class Subscriber {
       call.isWritable
     else { return }
     hasNewEvents = false
-    // The live mark promises everything that was published before the call.
+    // The live mark promises that everything published before the call has been sent.
     if !request.historyOnly, from > end, joinFeed(from: from) { return }
     let query = StoredEvents.query(
       from: from, before: request.historyOnly ? end + 1 : .max, limit: EventPage.maxEvents)
@@ -133,7 +135,7 @@ final class Subscriber {
     }
   }
 
-  /// Reads at this node, which may lag behind the leader, and runs `work` off the event loop.
+  /// Reads from this node, which may lag behind the leader, and runs `work` off the event loop.
   private func read<Value: Sendable>(
     _ query: Query, _ work: @escaping @Sendable (Bytes, Visibility?) -> Value,
     then: @escaping (Value) -> Void
@@ -175,7 +177,7 @@ final class Subscriber {
       close()
       return call.finish()
     } else if !joinFeed(from: page.next) && !hasNewEvents {
-      // If the feed cannot take the subscriber, it continues alone.
+      // If the feed cannot take the subscriber, it continues reading by itself.
       sendLiveMark(before: page.next)
     }
     readNext()
@@ -191,7 +193,7 @@ final class Subscriber {
     return true
   }
 
-  /// Sends a gap, or an event that matches the filter as the caller sees it.
+  /// Sends a gap, or an event that matches the filter in the form that the caller may see.
   func deliver(_ match: FeedRound.Match, as receiver: FeedRound.Receiver) {
     let offsets = match.item.offsets.clamped(to: (next ?? 0)..<UInt64.max)
     guard !isOver, let feedID, !offsets.isEmpty else { return }
@@ -200,7 +202,8 @@ final class Subscriber {
     case .missing(_, let cause): send(gaps.gaps(for: offsets, cause))
     case .event(let event):
       if let startTime, event.time < startTime { return }
-      // Events are read for all subscribers alike, so this is where each gets only what it may see.
+      // Events are read once for all subscribers, so each subscriber's permissions are applied
+      // here.
       let visibility = node.visibility(for: call)
       if let visibility, visibility.shown(event) == nil { return }
       let redacted = visibility?.showsSessions == false ? Visibility.redacted(event) : nil
@@ -219,7 +222,8 @@ final class Subscriber {
 
   // MARK: Messages
 
-  /// Sent once, so that a client can tell a filter without matches from a delay.
+  /// Sends the live mark once, so that a client can distinguish a filter without matches from a
+  /// delay.
   func sendLiveMark(before offset: UInt64) {
     guard !hasSentLiveMark else { return }
     hasSentLiveMark = true

@@ -5,15 +5,15 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Lets new subscribers begin, each with the offset of the newest event.
+/// Starts new subscribers, giving each the offset of the newest event.
 ///
-/// When a thousand clients subscribe at once, the calls of other clients must not wait for all of
-/// them. Subscribers that arrive in one turn of the event loop therefore share a read, and a few of
-/// them begin in each turn.
+/// When a thousand clients subscribe at once, other clients' calls must not wait for all of them.
+/// So the subscribers that arrive in one turn of the event loop share a read, and only a few of
+/// them start in each turn.
 final class SubscriberQueue {
-  /// What a read found.
+  /// The result of looking up the newest event.
   struct NewestEvent {
-    /// 0 if there was no event yet.
+    /// The event's offset, or 0 if there have been no events yet.
     var offset: Result<UInt64, Failure>
     var position: LogPosition
   }
@@ -24,14 +24,14 @@ final class SubscriberQueue {
 
   private let turn: Turn
   private let read: (@escaping Begin) -> Void
-  /// Subscribers that need a read which begins after their arrival. Each has a watcher, so
-  /// `NodeLimits.watchers` limits them and those in `ready`.
+  /// Subscribers that need a read that starts after their arrival. Each has a watcher, so
+  /// `NodeLimits.watchers` limits this list and `ready`.
   private var arrived: [Begin] = []
   private var ready: Deque<(begin: Begin, newest: NewestEvent)> = []
   private var isScheduled = false
 
-  /// - Parameter read: finds the newest event that was published before it was called, and calls
-  ///   back on the loop.
+  /// - Parameter read: finds the newest event published before it was called, and calls back on the
+  ///   event loop.
   init(_ turn: Turn, read: @escaping (@escaping Begin) -> Void) {
     self.turn = turn
     self.read = read

@@ -5,17 +5,16 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Answers a call with an execution or an operation once it has ended, or as it is shortly before the
-/// deadline.
+/// Responds to a call with an execution or operation once it has ended, or with its current state
+/// shortly before the deadline.
 struct Waiter {
   let get: Query
   let call: NodeCall
   let node: Node
   var render: (NodeAnswer) -> NodeAnswer = { $0 }
 
-  /// How long before the deadline the call is answered with the execution as it is. Stock clients
-  /// round the timeout that they send up by as much as a hundredth, and give up by their own,
-  /// shorter one.
+  /// How long before the deadline the current state is returned. Standard gRPC clients round up the
+  /// timeout that they send by as much as 1%, but give up at their own, earlier deadline.
   private static func margin(_ left: TimeSpan) -> TimeSpan {
     .microseconds(min(left.microseconds / 4, 50_000 + left.microseconds / 100))
   }
@@ -30,7 +29,8 @@ struct Waiter {
     }
   }
 
-  /// - Parameter unfinished: gives the id of the record in an answer, unless it has ended.
+  /// - Parameter unfinished: returns the ID of the record in a response, or nil if the record has
+  ///   ended.
   func start(_ unfinished: @escaping (Bytes) -> RecordID?) {
     node.query(get, for: call) { answer in
       guard case .success(let bytes) = answer.result, let id = unfinished(bytes) else {
@@ -65,7 +65,11 @@ struct Waiter {
     guard registration != nil else {
       return call.fail(
         Failure(
-          .resourceExhausted, .quotaExceeded, "too many callers wait at this node",
+          .resourceExhausted, .quotaExceeded,
+          """
+          too many clients are waiting for results on this node: try again later, or use \
+          another node
+          """,
           retryAfter: .seconds(1)))
     }
     call.onCancel { _ in
@@ -79,7 +83,7 @@ struct Waiter {
         in: .microseconds(wait.microseconds)
       ) { answerIfEnded(isLast: true) }
     }
-    // It may have ended between the read and the watch.
+    // The record may have ended between the read and the start of the watch.
     answerIfEnded()
   }
 }

@@ -2,8 +2,8 @@ internal import Messages
 internal import Node
 internal import Units
 
-/// Adds the warnings about a request to its encoded answer. They come from the request and are never
-/// stored, so the repeat of a call with an idempotency key gets them too.
+/// Adds the warnings about a request to its encoded response. They are derived from the request and
+/// never stored, so a retry with an idempotency key gets them too.
 struct AnswerWarnings: Sendable {
   private let add: @Sendable (Bytes) -> Bytes
 
@@ -15,7 +15,7 @@ struct AnswerWarnings: Sendable {
     }
   }
 
-  /// Nil without warnings, so that the answer is passed on as it is.
+  /// Returns nil if there are no warnings, so that the response is passed on unchanged.
   init?<Answer: WireMessage>(
     _ warnings: [String],
     in field: @autoclosure () -> any WritableKeyPath<Answer, [String]> & Sendable
@@ -24,7 +24,7 @@ struct AnswerWarnings: Sendable {
     self.init(Answer.self) { [field = field()] in $0[keyPath: field] += warnings }
   }
 
-  /// The same for an answer whose warnings have codes.
+  /// Like `init(_:in:)` above, for a response whose warnings have codes.
   init?<Answer: WireMessage & HasCodedWarnings>(_ warnings: [Warning], in _: Answer.Type) {
     guard !warnings.isEmpty else { return nil }
     self.init(Answer.self) { $0.codedWarnings += warnings }
@@ -39,8 +39,8 @@ extension NodeAnswer {
   func with(_ warnings: AnswerWarnings?) -> NodeAnswer { warnings?.added(to: self) ?? self }
 }
 
-/// The warnings about the items of a batch. Each sentence stands once, at the first item that it is
-/// about, or the answer to 10,000 items would be too large for a client.
+/// The warnings about the items of a batch. Each warning appears only once, on the first item that
+/// it applies to, or the response to 10,000 items would be too large for a client.
 struct ItemWarnings: Sendable {
   private var found: [(warning: Warning, item: Int, count: Int)] = []
 
@@ -63,23 +63,25 @@ struct ItemWarnings: Sendable {
   func forEach(below count: Int, _ body: (_ item: Int, _ warning: Warning) -> Void) {
     for (warning, item, all) in found where item < count {
       var warning = warning
-      if all > 1 { warning.message += " (this and \(all - 1) more of the request)" }
+      if all > 1 { warning.message += " (applies to this item and \(all - 1) more)" }
       body(item, warning)
     }
   }
 }
 
-/// Collects the warnings about a batch of enqueues while it is converted.
+/// Collects the warnings about a batch of enqueue requests while it is converted.
 struct BatchWarnings: Sendable {
   private var warnings = ItemWarnings()
-  /// The items that ask to be refused if their key is taken.
+  /// The indexes of the items that ask to be rejected if their deduplication key is in use.
   private var refusing: [Int] = []
 
-  /// A batch is refused only as a whole. Refusing it for its own keys would lose all of its other items,
-  /// which earlier releases created.
+  /// A batch can only be rejected as a whole. Rejecting it for duplicate keys within itself would
+  /// lose all of its other items, which earlier releases created.
   private static let equalKeys =
-    "deduplication.conflict REFUSE has no effect between the items of one batch: an earlier item has "
-    + "this dedup_key, and its execution is kept"
+    """
+    deduplication.conflict REFUSE has no effect between the items of one batch: an earlier item \
+    has the same deduplication key, and its execution is kept
+    """
 
   mutating func add(_ request: EnqueueRequest, at index: Int) {
     warnings.add(request.warnings, about: index)

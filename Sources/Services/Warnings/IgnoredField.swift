@@ -3,8 +3,9 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// A field of a request that is accepted although it has no effect. Earlier releases accepted it, so it
-/// is not refused; the answer warns instead. A field leaves its table when it begins to act.
+/// A request field that is accepted although it has no effect. Earlier releases accepted it, so the
+/// response carries a warning instead of an error. Remove a field from its table when it gains an
+/// effect.
 struct IgnoredField<Message>: Sendable {
   let path: String
   let why: String
@@ -19,20 +20,20 @@ struct IgnoredField<Message>: Sendable {
   var sentence: String { "\(path) has no effect: \(why)" }
 }
 
-/// A request, or a part of one, that has such fields.
+/// A request, or part of a request, that has fields without effect.
 protocol HasIdleFields {
   static var idleFields: [IgnoredField<Self>] { get }
 }
 
 extension HasIdleFields {
-  /// One for each idle field that is set. Without any, nothing is allocated.
+  /// Returns one warning for each ignored field that is set. Allocates nothing if there are none.
   ///
-  /// - Parameter mask: of an update, which reads no other fields.
+  /// - Parameter mask: the mask of an update, which reads no other fields.
   func ignoredFieldWarnings(mask: [String] = []) -> [String] {
     ignoredFields(mask: mask).map(\.message)
   }
 
-  /// The same warnings with their codes.
+  /// Like `ignoredFieldWarnings(mask:)`, but returns warnings with codes.
   func ignoredFields(mask: [String] = []) -> [Warning] {
     var warnings: [Warning] = []
     for field in Self.idleFields where field.isSet(self) {
@@ -47,7 +48,8 @@ extension HasIdleFields {
 }
 
 extension IgnoredField {
-  /// A request's target without a mode changes that of its job.
+  /// These fields are ignored only with the mode ONE. A request's target without a mode modifies
+  /// the job's target.
   fileprivate static func ofTarget(_ target: @escaping @Sendable (Message) -> Target?) -> [Self] {
     Target.spreadFields.map { path, isSet in
       Self(path, Target.runsOnce) { target($0).map { $0.mode == .one && isSet($0) } ?? false }
@@ -57,15 +59,18 @@ extension IgnoredField {
 
 extension Job: HasIdleFields {
   static let idleFields: [IgnoredField<Job>] = [
-    IgnoredField("concurrency.key_pointer", "the job has no concurrency.limit_per_key") {
+    IgnoredField("concurrency.key_pointer", "concurrency.limit_per_key is not set") {
       $0.concurrency?.keyPointer.isEmpty == false && $0.concurrency?.limitPerKey == 0
     },
-    IgnoredField("approval", "it is empty, so executions start without one: set approval.by") {
+    IgnoredField(
+      "approval", "it is empty, so executions start without approval; set approval.by to require it"
+    ) {
       $0.approval == Approval()
     },
-    IgnoredField("retry.max_delay", "retry.delay is longer, and every wait is that long") {
+    IgnoredField("retry.max_delay", "retry.delay is longer, so every retry waits for retry.delay") {
       guard let delay = $0.retry?.delay, let maximum = $0.retry?.maxDelay else { return false }
-      // Answers show the default maximum, and clients send it back; a fixed wait needs none.
+      // Responses show the default maximum, and clients send it back. A fixed backoff needs no
+      // maximum.
       return delay > maximum && !($0.retry?.backoff == .fixed && maximum == .seconds(300))
     },
   ]
@@ -75,7 +80,8 @@ extension EnqueueRequest: HasIdleFields {
   static let idleFields: [IgnoredField<EnqueueRequest>] =
     IgnoredField.ofTarget { $0.target } + [
       IgnoredField(
-        "deduplication.conflict", "the request has no dedup_key, unless its job gives it one"
+        "deduplication.conflict",
+        "the request has no deduplication key, unless the job supplies one"
       ) {
         guard let rule = $0.deduplication, $0.dedupKey.isEmpty, rule.keyPointer.isEmpty else {
           return false
@@ -87,14 +93,16 @@ extension EnqueueRequest: HasIdleFields {
 
 extension EnqueueRequest {
   var warnings: [String] {
-    // Most requests have neither, and the table would take longer than all other checks.
+    // Most requests set neither field, and searching the table would take longer than all other
+    // checks.
     var warnings: [String] =
       switch (target, deduplication) {
       case (nil, nil): []
       default: ignoredFieldWarnings()
       }
     if let startByTime, startByTime != .epoch, startByTime <= Node.wallClock {
-      warnings.append("start_by_time has passed, so an execution that has not started expires")
+      warnings.append(
+        "start_by_time is in the past, so the execution expires unless it has already started")
     }
     return warnings
   }
@@ -103,7 +111,9 @@ extension EnqueueRequest {
 extension ExecuteJobRequest: HasIdleFields {
   static let idleFields: [IgnoredField<ExecuteJobRequest>] =
     IgnoredField.ofTarget { $0.target } + [
-      IgnoredField("wait", "validate_only starts nothing") { $0.wait && $0.validateOnly }
+      IgnoredField("wait", "a dry run starts no execution to wait for") {
+        $0.wait && $0.validateOnly
+      }
     ]
 }
 
@@ -117,7 +127,7 @@ extension RequeueExecutionsRequest: HasIdleFields {
 
 extension UpdateJobRequest: HasIdleFields {
   static let idleFields = [
-    IgnoredField<UpdateJobRequest>("name", "a job cannot be renamed, so create another one") {
+    IgnoredField<UpdateJobRequest>("name", "a job cannot be renamed; create a new job instead") {
       $0.updateMask == ["name"]
     }
   ]
@@ -125,20 +135,22 @@ extension UpdateJobRequest: HasIdleFields {
 
 extension Hello: HasIdleFields {
   static let idleFields = [
-    IgnoredField<Hello>("unanswered", "send those changes again, which applies none of them twice")
-    {
+    IgnoredField<Hello>(
+      "unanswered", "send those messages again instead; none of them will be applied twice"
+    ) {
       !$0.unanswered.isEmpty
     }
   ]
 }
 
 extension UpdateScheduleRequest {
-  /// A schedule that is found by its id keeps its name and its job. Only the answer has those.
+  /// A schedule that is updated by ID keeps its name and its job. Only the response contains those,
+  /// so the warnings are computed from it.
   var warnings: AnswerWarnings? {
     guard let new = schedule else { return nil }
     let (name, job, mask) = (new.name, new.job, updateMask)
     let (isByID, isDryRun) = (!new.id.isEmpty, validateOnly)
-    let why = "a schedule keeps its name and its job, so create another one"
+    let why = "a schedule cannot be renamed or moved to another job; create a new schedule instead"
     return AnswerWarnings(Schedule.self) { answer in
       let now = (isDryRun ? nil : answer.updateTime) ?? Node.wallClock
       answer.warnings += answer.definitionWarnings(mask: mask, now: now)

@@ -3,12 +3,14 @@ internal import StateMachine
 internal import Units
 
 extension Job {
-  /// About fields whose effect depends on others, so an update asks the job that it has produced.
+  /// Returns warnings about fields whose effect depends on other fields. For an update, call this
+  /// on the resulting job.
   ///
-  /// - Parameter deniesNetwork: the request has an explicit false, which a message cannot show.
+  /// - Parameter deniesNetwork: whether the request explicitly sets `resources.network` to false,
+  ///   which a decoded message cannot show.
   func launchWarnings(deniesNetwork: Bool) -> [Warning] {
     var warnings: [Warning] = []
-    let outside = "it acts in a sandbox, and the job's isolation is not sandbox"
+    let outside = "it applies only in a sandbox; set the job's isolation to sandbox"
     let isOutside = isolation != .sandbox
     for (path, isIdle, why) in [
       ("shell", !isCommand && !shell.isEmpty, "the job has no command"),
@@ -25,7 +27,10 @@ extension Job {
     }
     warnings += flowWarnings
     if command.contains("\r\n") {
-      let text = "the command has Windows line ends, which a shell does not know"
+      let text = """
+        the command has Windows (CRLF) line endings, which a shell does not understand: convert \
+        them to LF
+        """
       warnings.append(Warning(.windowsLineEndings, message: text))
     }
     return warnings
@@ -50,7 +55,7 @@ extension Job {
     return fields.filter(\.isSet).map { Job.warning(besideSteps: $0.path) }
   }
 
-  /// The fields of `flowWarnings`, as a manifest names them.
+  /// The fields that `flowWarnings` checks, under their names in a manifest.
   static let idleKeysBesideSteps = [
     "config", "placement", "resources", "secrets", "environment", "user", "pools", "rate",
     "concurrencyPerKey", "retries", "timeout", "progressTimeout",
@@ -58,7 +63,10 @@ extension Job {
 
   static func warning(besideSteps field: String) -> Warning {
     let text =
-      "\(field) has no effect: a job with steps runs on no worker, so set it on the steps' jobs"
+      """
+      \(field) has no effect: a job with steps does not itself run on a worker; set the field \
+      on the steps' jobs instead
+      """
     return Warning(.fieldWithoutEffect, about: field, message: text)
   }
 }

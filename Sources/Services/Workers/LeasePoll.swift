@@ -5,8 +5,9 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `LeaseExecutions`: a long poll by a worker without a stream. It answers as soon as there is a
-/// lease, with at most the requested number, or without any when its wait is over.
+/// Implements `LeaseExecutions`, the long poll for workers without a stream. It responds as soon as
+/// there is a lease, with at most the requested number of leases, or with none when the wait is
+/// over.
 final class LeasePoll {
   private let call: NodeCall
   private let node: Node
@@ -17,14 +18,15 @@ final class LeasePoll {
   private var remainingBytes = LeasePoll.byteLimit
   private var timer: Scheduled<Void>?
   private var isAnswering = false
-  /// The session was drained before this poll.
+  /// Whether the session was already draining before this poll.
   private var isDrained = false
   private var isOver = false
 
-  /// The most leases for one poll, and the longest wait.
+  /// The maximum number of leases and the maximum wait for one poll.
   static let leaseLimit = 1_000
   static let maxWait = TimeSpan.seconds(60)
-  /// The most bytes of several leases in one answer: stock clients accept messages of 4 MiB.
+  /// The maximum total size of a response with several leases. Standard gRPC clients accept
+  /// messages of up to 4 MiB.
   static let byteLimit = 3 << 20
 
   static func register(
@@ -38,7 +40,10 @@ final class LeasePoll {
         guard request.count <= LeasePoll.leaseLimit else {
           throw Failure.field(
             "count", .fieldInvalid,
-            "\(request.count) leases, a poll takes 1 to \(LeasePoll.leaseLimit)")
+            """
+            cannot lease \(request.count) executions at once: the limit is \
+            \(LeasePoll.leaseLimit)
+            """)
         }
         guard node.hasSession(session) else { throw WorkerService.unknownSession }
         try context.checkOwner(of: session, call)
@@ -58,8 +63,8 @@ final class LeasePoll {
   }
 
   private func start(_ request: LeaseExecutionsRequest) {
-    // End the poll half a second before the call's deadline, or at once if less is left, so that
-    // nothing is granted to a client that has given up.
+    // End the poll half a second before the call's deadline, or immediately if less time is left,
+    // so that no lease is granted to a client that has given up.
     let wait = min(request.wait ?? LeasePoll.maxWait, LeasePoll.maxWait)
     let left = call.deadline - node.turn.now - .milliseconds(500)
     call.onCancel { [self] _ in
@@ -85,16 +90,16 @@ final class LeasePoll {
         guard !isOver else { return }
         let bytes = node.traced(lease: granted, for: call)
         guard let lease = try? Lease(decoding: bytes) else { return }
-        // A lease that does not fit is left out. The worker's next `last_grant` does not cover it,
-        // so the next poll gets it again.
+        // A lease that does not fit is omitted. The worker's next `last_grant` does not cover it,
+        // so the next poll receives it again.
         remainingBytes -= bytes.count
         guard leases.isEmpty || remainingBytes >= 0 else { return }
         leases.append(lease)
         answerLater()
       },
       cancel: { [self] _, _, _, _ in answerLater() },
-      // Answer at once only if the drain is new. Otherwise a drained worker that goes on polling
-      // would get one answer after the other.
+      // Respond immediately only if the drain is new. Otherwise a draining worker that keeps
+      // polling would spin in a tight loop.
       drain: { [self] _ in if !isDrained { answerLater() } },
       ended: { [self] why in
         guard !isOver else { return }
@@ -104,18 +109,19 @@ final class LeasePoll {
         case .closed: call.fail(WorkerService.unknownSession, at: node.appliedPosition)
         case .replaced:
           call.fail(
-            Failure(.aborted, .sessionExpired, "another poll of this session took over"),
+            Failure(.aborted, .sessionExpired, "a newer poll for this session replaced this one"),
             at: node.appliedPosition)
         case .leaderChanged:
           call.fail(
             Failure(
-              .unavailable, .leaderChanged, "another node leads: poll there",
+              .unavailable, .leaderChanged,
+              "this node is no longer the leader: poll the new leader",
               retryAfter: .milliseconds(20)), at: node.appliedPosition)
         }
       })
   }
 
-  /// All that is granted in one turn goes in one answer.
+  /// Defers the response, so that it includes all leases granted in this turn.
   private func answerLater() {
     guard !isAnswering else { return }
     isAnswering = true
@@ -125,7 +131,7 @@ final class LeasePoll {
   private func answer() {
     guard !isOver else { return }
     close()
-    // The poll may have begun in another's session before access control was on.
+    // The poll may have started in another principal's session before access control was enabled.
     guard node.standing(of: call, in: session) != .foreign else {
       return call.fail(Refusal.foreignSession.clientFailure, at: node.appliedPosition)
     }

@@ -5,9 +5,9 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `CloseSession`. A report that the session's host has rebooted is checked against what only the
-/// leader knows: a clone of the host has the same files and another boot id, but the original keeps
-/// renewing its session.
+/// Implements `CloseSession`. A report that the session's host has rebooted is verified against
+/// information that only the leader has. A clone of the host has the same files and a different
+/// boot ID, but the original keeps renewing its session.
 struct SessionClosing {
   let context: ServiceContext
   private var node: Node { context.node }
@@ -22,7 +22,7 @@ struct SessionClosing {
     guard let request = try? CloseSessionRequest(decoding: call.request), let crash = request.crash,
       crash.evidence == .rebooted, let id = RecordID(text: request.session)
     else { return context.submit(command, call) }
-    // A linearizable read, since a new leader may not have applied the session yet.
+    // The read is linearizable, since a new leader may not have applied the session yet.
     node.query(Query(.barrier, []), for: call) { answer in
       guard case .success = answer.result else { return call.finish(answer) }
       guard node.readMachine({ $0.session(id) })?.matches(crash) == true else {
@@ -59,11 +59,13 @@ struct SessionClosing {
 
   private static let leaderChanged = Failure(
     .unavailable, .leaderChanged,
-    "the leader changed while the crash report was checked: try again",
+    "the leader changed while the crash report was being checked: try again",
     retryAfter: .milliseconds(50))
 
   private static let stillAlive = Failure(
     .failedPrecondition, .fieldInvalid,
-    "the session's worker is still running, so this host is probably a clone of its host: give each "
-      + "worker its own name and data directory")
+    """
+    the session's worker is still running, so this host is probably a clone of that worker's \
+    host: give each worker its own name and data directory
+    """)
 }

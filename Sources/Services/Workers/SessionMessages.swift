@@ -3,9 +3,10 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// What the leader tells a worker about its session, alike over a stream and by calls.
+/// Builds the leader's messages to a worker about its session, for both streams and unary calls.
 extension Node {
-  /// Leases that the worker names and does not own any more are left out, and it must kill them.
+  /// Omits the leases that the worker lists but no longer owns. The worker must kill those
+  /// attempts.
   func welcome(to id: RecordID, _ hello: Hello) -> Welcome {
     let owned = Set(leases(of: id).map(\.token.rawValue))
     var welcome = Welcome(session: id.text, ttl: settings?.ttl)
@@ -18,19 +19,22 @@ extension Node {
     welcome.warnings = hello.warnings(beside: welcome)
     if RecordID(text: hello.session) == id, let session = readMachine({ $0.session(id) }) {
       welcome.warnings += session.differences(from: hello).map {
-        "\($0) has no effect: a session keeps what it was opened with, so open another one"
+        """
+        \($0) has no effect: a session keeps the values that it was opened with; open a new \
+        session to change them
+        """
       }
     }
     return welcome
   }
 
-  /// Nil while the machine version in force has none.
+  /// Returns nil if the active machine version does not support capabilities.
   func capabilities(of session: RecordID) -> Capabilities? {
     guard machineVersion >= .v9 else { return nil }
     return readMachine { $0.session(session)?.capabilities } ?? Capabilities()
   }
 
-  /// Nil unless the session drains.
+  /// Returns nil unless the session is draining.
   func drainMessage(for session: RecordID) -> WorkResponse.Drain? {
     readMachine { $0.session(session).flatMap { $0.isDraining ? $0.drain.message : nil } }
   }
@@ -44,7 +48,7 @@ extension Node {
       reason: note.isEmpty ? reason.text : "\(reason.text): \(note)", grace: grace)
   }
 
-  /// The attempts that the worker is asked to end, without those that it says have ended.
+  /// Returns the attempts that the worker must stop, except those that it reports as ended.
   func cancelMessages(for session: RecordID, held: [HeldLease]) -> [WorkResponse.Cancel] {
     let ended = Set(held.filter(\.ended).map(\.token))
     return leases(of: session).compactMap { lease in
@@ -59,11 +63,17 @@ extension Hello {
     var warnings = ignoredFieldWarnings()
     if let ttl, let inForce = welcome.ttl, ttl != inForce {
       warnings.append(
-        "ttl has no effect: the session's is \(inForce), the cluster's setting session_ttl")
+        """
+        ttl has no effect: the session uses the cluster's session_ttl setting, which is \
+        \(inForce)
+        """)
     }
     if !session.isEmpty, RecordID(text: session) != RecordID(text: welcome.session) {
       warnings.append(
-        "the session that was named is over, and this is a new one: kill what it held")
+        """
+        the requested session has ended, so a new one was opened: kill the old session's \
+        attempts
+        """)
     }
     return warnings
   }
@@ -74,7 +84,7 @@ extension CancelReason {
     switch self {
     case .requested: "cancelled"
     case .timeout: "timeout"
-    case .terminatedByOverlap: "another run of its schedule took over"
+    case .terminatedByOverlap: "replaced by a newer run of its schedule"
     case .jobDeleted: "its job was deleted"
     }
   }

@@ -4,8 +4,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `OpenSession`. Like the `Hello` of a stream, it continues the session that it names if that still
-/// lives, and opens a new one otherwise.
+/// Implements `OpenSession`. Like a stream's `Hello`, it resumes the named session if that is still
+/// open, and otherwise opens a new one.
 struct SessionOpening {
   let context: ServiceContext
   private var node: Node { context.node }
@@ -17,7 +17,7 @@ struct SessionOpening {
         let command = Command(try context.header(.openSession, call, method), body: call.request)
         node.renewToken(of: call)
         guard let id = RecordID(text: hello.session) else { return open(command, hello, call) }
-        // A linearizable read, since a new leader may not have applied the session yet.
+        // The read is linearizable, since a new leader may not have applied the session yet.
         node.query(Query(.barrier, []), for: call) { answer in
           guard case .success = answer.result else { return call.finish(answer) }
           guard node.hasSession(id), (try? context.checkOwner(of: id, call)) != nil else {
@@ -41,7 +41,8 @@ struct SessionOpening {
     context.submit(command, call, warnings: warnings)
   }
 
-  /// Renews the session, because the worker counts the `ttl` of the answer from this call.
+  /// Renews the session, because the worker measures the response's `ttl` from the time of this
+  /// call.
   private func resume(_ id: RecordID, _ hello: Hello, _ call: NodeCall) {
     node.renew(session: id, lastGrant: hello.lastGrant, held: hello.held.map { RecordID($0.token) })
     {

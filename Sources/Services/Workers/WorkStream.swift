@@ -4,24 +4,24 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// A worker's `Work` stream at the leader: its session, its credits, and the answers to its
-/// messages. Ends when the session ends, when the client disconnects, or when another node leads.
+/// A worker's `Work` stream on the leader: its session, its credits, and the responses to its
+/// messages. The stream ends when the session ends, the client disconnects, or the leader changes.
 final class WorkStream {
   private let call: NodeCall
   private let context: ServiceContext
   private var node: Node { context.node }
   private var session: RecordID?
-  /// A Hello is being answered; other messages are refused meanwhile.
+  /// Whether a Hello is being processed. Other messages are rejected in the meantime.
   private var isAnsweringHello = false
   private var isSettingCapabilities = false
   private var isOver = false
-  /// Whether the worker was told to drain by a deadline.
+  /// Whether the worker was asked to drain by a deadline.
   private var hasDeadline = false
-  /// Answers that leave together at the end of the turn.
+  /// The results that are sent together at the end of the turn.
   private var results: [WorkResponse.Result] = []
   private var isFlushing = false
-  /// State-changing messages that are not answered yet. Their limit bounds how much of the leader's
-  /// batches one worker may fill.
+  /// The number of state-changing messages that have no result yet. Limiting it bounds how much of
+  /// the leader's batches one worker can fill.
   private var unanswered = 0
 
   static let unansweredLimit = 4_096
@@ -52,14 +52,17 @@ final class WorkStream {
     do throws(Failure) {
       guard let request = try decoded(bytes) else { return }
       guard let message = request.message else {
-        throw Failure.field("message", .fieldInvalid, "a message of the Work stream is empty")
+        throw Failure.field(
+          "message", .fieldInvalid,
+          "the message is empty: set one of its fields, such as hello or beat")
       }
       let refusal = context.refusal(of: bytes, Methods.WorkerService.work)
       if let refusal, !message.hasResult { throw refusal }
       if case .hello(let hello) = message { return try handleHello(hello) }
       guard let session, !isAnsweringHello else {
         throw Failure(
-          .failedPrecondition, .sessionExpired, "say Hello, and wait for Welcome, before anything")
+          .failedPrecondition, .sessionExpired,
+          "send Hello and wait for Welcome before sending any other message")
       }
       if let refusal { return answer(refusal, request.sequence) }
       if !message.hasResult { try context.checkOwner(of: session, call) }
@@ -74,9 +77,9 @@ final class WorkStream {
     }
   }
 
-  /// Decodes a message. Returns nil for an unreadable report about one attempt, which is refused
-  /// alone: the end of the stream would stop all other attempts of this worker, and the worker
-  /// would send the report again on the next stream.
+  /// Decodes a message. Returns nil for an unreadable report about one attempt, which is rejected
+  /// individually. Ending the stream would stop all of the worker's other attempts, and the worker
+  /// would resend the report on the next stream.
   private func decoded(_ bytes: Bytes) throws(Failure) -> WorkRequest? {
     do throws(Failure) {
       try WorkRequest.rules.checkFieldCount(bytes)
@@ -107,8 +110,8 @@ final class WorkStream {
       node.renew(
         session: session, lastGrant: request.lastGrant, held: beat.held.map { RecordID($0.token) }
       ) { [self] isConfirmed in
-        // An unconfirmed renewal gets no answer: the worker has its own deadline, and sees the
-        // stream end.
+        // An unconfirmed renewal gets no response, because the worker has its own deadline and sees
+        // the stream end.
         guard isConfirmed else { return }
         send(
           .beat(
@@ -148,7 +151,8 @@ final class WorkStream {
     }
   }
 
-  /// Ignores a change while another is in flight. The next beat shows that, and the worker repeats it.
+  /// Ignores a change while another one is in flight. The next beat reveals this, and the worker
+  /// repeats the change.
   private func set(_ capabilities: Capabilities, of session: RecordID) {
     guard !isSettingCapabilities, capabilities != node.capabilities(of: session) else { return }
     isSettingCapabilities = true
@@ -170,12 +174,12 @@ final class WorkStream {
     let header = context.header(kind, of: call, session: session)
     context.submit(Command(header, body: body), after: check, for: nil) { [self] answer in
       unanswered -= 1
-      // Messages that were held back arrive at once, and may reach the limit again.
+      // Messages that were held back arrive immediately, and may reach the limit again.
       if unanswered == WorkStream.unansweredLimit - 1 { call.resume() }
       var result = WorkResponse.Result(sequence: sequence)
       if case .failure(let failure) = answer.result {
-        // Another leader may have accepted the message, so it is not refused: the worker repeats it
-        // there.
+        // Another leader may have accepted the message, so it is not rejected. The worker resends
+        // it to that leader.
         if failure.code == .unavailable { return finish(failure) }
         result.error = ItemError(failure)
       }
@@ -188,7 +192,7 @@ final class WorkStream {
     }
   }
 
-  /// Answers a message that was refused before it became a command.
+  /// Responds to a message that was rejected before it became a command.
   private func answer(_ refusal: Failure, _ sequence: UInt64) {
     results.append(WorkResponse.Result(sequence: sequence, error: ItemError(refusal)))
     flushLater()
@@ -199,13 +203,15 @@ final class WorkStream {
   private func handleHello(_ hello: Hello) throws(Failure) {
     guard session == nil, !isAnsweringHello else {
       throw Failure(
-        .failedPrecondition, .fieldInvalid, "a stream has one Hello: open another for the next")
+        .failedPrecondition, .fieldInvalid,
+        "Hello was already sent on this stream: open a new stream to send another")
     }
     isAnsweringHello = true
     node.renewToken(of: call)
     guard !hello.session.isEmpty else { return open(hello) }
     let known = try ServiceContext.session(hello.session)
-    // A linearizable read, so that a session that was lost a moment ago does not seem to live.
+    // The read is linearizable, so that a session that has just been lost does not appear to be
+    // open.
     let get = Query(.getWorker, GetWorkerRequest(worker: known.text).encoded())
     node.query(get, for: nil) { [self] answer in
       guard !isOver else { return }
@@ -213,7 +219,7 @@ final class WorkStream {
       case .failure(let failure) where failure.reason == .notFound: open(hello)
       case .failure(let failure): finish(failure)
       case .success(let bytes):
-        // The name of another worker may equal the id of the lost session.
+        // Another worker's name may equal the ID of the lost session.
         let isKnown = (try? Worker(decoding: bytes))?.id == known.text
         guard isKnown else { return open(hello) }
         do throws(Failure) { try context.checkOwner(of: known, call) } catch {
@@ -236,7 +242,8 @@ final class WorkStream {
         guard let opened = try? OpenSessionResponse(decoding: bytes),
           let id = RecordID(text: opened.welcome?.session ?? "")
         else {
-          return finish(Failure(.internal, .internalError, "the new session cannot be read"))
+          return finish(
+            Failure(.internal, .internalError, "cannot decode the new session's record"))
         }
         var fresh = hello
         fresh.lastGrant = 0
@@ -265,11 +272,12 @@ final class WorkStream {
     SessionSink(
       lease: { [self] lease, _ in
         guard !isOver else { return }
-        // The stream may have attached to another's session before access control was on.
+        // The stream may have attached to another principal's session before access control was
+        // enabled.
         if let session, node.isForeign(session, to: call) {
           return finish(Refusal.foreignSession.clientFailure)
         }
-        // The lease is encoded already: it becomes field 1 of the response as it is.
+        // The lease is already encoded, so it becomes field 1 of the response unchanged.
         call.send(WorkStream.wrap(node.traced(lease: lease, for: call)))
       },
       cancel: { [self] execution, token, reason, grace in
@@ -289,8 +297,8 @@ final class WorkStream {
         send(.drain(drain))
       },
       resume: { [self] in
-        // The worker only has to learn that the deadline is gone, so it is moved beyond every
-        // attempt.
+        // The worker only needs to learn that the deadline no longer applies, so it is moved past
+        // the end of any attempt.
         guard hasDeadline else { return }
         let never = node.wallClock + .hours(24 * 366)
         send(.drain(WorkResponse.Drain(deadlineTime: never)))
@@ -304,14 +312,16 @@ final class WorkStream {
       finish(
         Failure(
           .failedPrecondition, .sessionExpired,
-          "the session is over: kill what it held and open another"))
+          "the session has ended: kill its attempts and open a new session"))
     case .replaced:
-      // The session belongs to the other stream, which a detach would cut off.
+      // The session now belongs to the other stream, which a detach would disconnect.
       session = nil
-      finish(Failure(.aborted, .sessionExpired, "another stream of this session took over"))
+      finish(
+        Failure(.aborted, .sessionExpired, "a newer stream for this session replaced this one"))
     case .leaderChanged(let leader):
       var failure = Failure(
-        .unavailable, .leaderChanged, "another node leads: say Hello there",
+        .unavailable, .leaderChanged,
+        "this node is no longer the leader: reconnect to the new leader",
         retryAfter: .milliseconds(20))
       if let leader { failure.metadata = [Failure.Entry("leader", leader.description)] }
       finish(failure)
@@ -334,7 +344,7 @@ final class WorkStream {
     }
   }
 
-  /// `WorkResponse` with `lease` (field 1, a message) around an encoded lease.
+  /// Wraps an encoded lease in a `WorkResponse`, as its `lease` field (field 1, a message).
   static func wrap(_ lease: Bytes) -> Bytes {
     var bytes: Bytes = []
     bytes.reserveCapacity(lease.count + 6)
@@ -367,7 +377,7 @@ final class WorkStream {
 }
 
 extension WorkRequest.Message {
-  /// Whether it is answered by a result of its own, so that a refusal need not end the stream.
+  /// Whether the message gets its own result, so that rejecting it need not end the stream.
   fileprivate var hasResult: Bool {
     switch self {
     case .complete, .fail, .log, .progress, .extend: true

@@ -4,13 +4,13 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `ListWorkers`. The list of workers is replicated; only the leader knows whether they request
-/// work.
+/// Implements `ListWorkers`. The list is replicated, but only the leader knows whether the workers
+/// are requesting work.
 struct WorkerList {
   let context: ServiceContext
   private var node: Node { context.node }
 
-  /// How long the leader has to answer that.
+  /// How long to wait for that information from the leader.
   private static let leaderTimeout = TimeSpan.milliseconds(500)
 
   func register(_ router: inout Router) {
@@ -24,7 +24,7 @@ struct WorkerList {
           else { return call.finish(answer) }
           addSeenTimes(list, call) { list in
             var list = list
-            // A node that asks needs the ids, and hides them itself.
+            // A forwarding node needs the IDs, and hides them itself.
             if !call.requester.isForwarded, let visibility = node.visibility(for: call) {
               list.workers = list.workers.map { visibility.view(of: $0) }
             }

@@ -4,14 +4,14 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `GetWorker` and `DrainWorker`. The session of a crashed worker may outlast the start of its
-/// successor, so a name that several sessions have means the only one that is connected. Only the
-/// leader knows which that is.
+/// Implements `GetWorker` and `DrainWorker`. A crashed worker's session may still exist after its
+/// successor has started, so a name that several sessions share refers to the only connected one.
+/// Only the leader knows which that is.
 struct WorkerLookup {
   let context: ServiceContext
   private var node: Node { context.node }
 
-  /// How long a follower waits for the leader before it answers that the name is ambiguous.
+  /// How long a follower waits for the leader before it reports the name as ambiguous.
   private static let leaderTimeout = TimeSpan.seconds(2)
 
   func register(_ router: inout Router) {
@@ -58,8 +58,8 @@ struct WorkerLookup {
     }
   }
 
-  /// The sessions with this name if there are several. Empty otherwise, and if the name is a session's
-  /// id.
+  /// Returns the sessions with this name if there are several. Returns none otherwise, or if the
+  /// name is a session's ID.
   private func sessions(sharing name: String) -> [RecordID] {
     let all = node.readMachine { $0.allSessions } ?? []
     let named = all.filter { $0.name == name }.map(\.id)

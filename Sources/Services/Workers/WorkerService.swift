@@ -4,8 +4,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.WorkerService`: the `Work` stream, and unary calls with the same functions for
-/// plain clients.
+/// Implements `carillon.v1.WorkerService`: the `Work` stream, and equivalent unary calls for simple
+/// clients.
 struct WorkerService {
   let context: ServiceContext
 
@@ -25,7 +25,7 @@ struct WorkerService {
     context.registerRead(&router, Method.listChildResults, .listChildResults)
   }
 
-  /// Reports of a session, which apply finds in the request.
+  /// Registers a session's reports. Apply finds the session in the request.
   private func sessionWrites(_ router: inout Router) {
     typealias Method = Methods.WorkerService
     context.registerWrite(&router, Method.completeExecution, .complete) {
@@ -82,10 +82,10 @@ struct WorkerService {
   }
 
   static let notRenewed = Failure(
-    .unavailable, .leaderChanged, "the renewal was not confirmed by a quorum: again",
+    .unavailable, .leaderChanged, "a quorum did not confirm the session's renewal: try again",
     retryAfter: .milliseconds(50))
 
   static let unknownSession = Failure(
     .failedPrecondition, .sessionExpired,
-    "there is no such session: kill what it held and open another")
+    "session not found: kill its attempts and open a new session")
 }
