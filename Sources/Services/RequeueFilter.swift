@@ -25,7 +25,8 @@ struct RequeueFilter: Sendable {
         done(.success(RequeueFilter(matches: Set(ids.compactMap { RecordID(text: $0) }))))
       } catch {
         guard error.code == .invalidArgument else { return done(.failure(error)) }
-        done(.success(RequeueFilter(matches: [], mistake: error.message)))
+        let mistake = error.violations.first?.description ?? error.message
+        done(.success(RequeueFilter(matches: [], mistake: mistake)))
       }
     }
   }

@@ -215,7 +215,7 @@ struct ServiceContext {
     }
   }
 
-  // MARK: What the machine version in force acts on
+  // MARK: Machine version checks
 
   /// Returns the reason why a write is rejected at the active machine version, or nil if it is
   /// accepted.

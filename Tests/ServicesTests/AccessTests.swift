@@ -7,11 +7,11 @@ import Units
 
 @testable import Services
 
-/// Access control at real nodes.
+/// Tests access control on real nodes.
 @Suite(.serialized) struct AccessTests {
   typealias Method = Methods.AccessService
 
-  @Test("every method refuses a stranger, and can-i agrees with what the call does")
+  @Test("every method rejects an unknown caller, and can-i agrees with the real call")
   func everyMethod() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await cluster.enableAccess()
@@ -44,7 +44,8 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a new token works at once at every node, and its records have its principal and trace")
+  @Test(
+    "a new token works immediately on every node, and its records carry its principal and trace")
   func creators() async throws {
     let cluster = try await ServiceCluster.start()
     try await cluster.enableAccess()
@@ -71,7 +72,8 @@ import Units
   }
 
   @Test(
-    "revoking a token ends its idle streams at every node, and no others", .tags(.timingSensitive))
+    "revoking a token ends its idle streams on every node, and no other streams",
+    .tags(.timingSensitive))
   func revocation() async throws {
     let cluster = try await ServiceCluster.start()
     let stranger = try await cluster.subscribe(1, by: nil)
@@ -96,7 +98,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a key from before a program had its token still holds, and other keys are each one's own")
+  @Test("an idempotency key survives a client getting a token, and other keys are per principal")
   func idempotencyKeys() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await ServicesTests.job(cluster)
@@ -113,7 +115,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a stream ends with its token's term, and with its role")
+  @Test("a stream ends when its token expires or its role is revoked")
   func expiry() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await cluster.enableAccess()
@@ -128,7 +130,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("subscribers of one feed each get what they may see")
+  @Test("subscribers that share a feed each receive only what they may see")
   func subscribers() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await cluster.enableAccess()
@@ -151,7 +153,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a session from before the switch keeps its lease, and then belongs to one worker")
+  @Test("a session opened before access control keeps its lease, and then belongs to one worker")
   func sessions() async throws {
     let cluster = try await ServiceCluster.start()
     try await ServicesTests.job(cluster)
@@ -191,7 +193,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a quota limits open streams and a worker's reports, and never its renewals")
+  @Test("a quota limits open streams and a worker's reports, but never its renewals")
   func quotas() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await cluster.enableAccess()
@@ -221,7 +223,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("an upload beyond the quota of bytes is slowed down, and loses nothing")
+  @Test("an upload that exceeds the byte quota is throttled without losing data")
   func slowUpload() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await cluster.enableAccess()
@@ -243,7 +245,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("refusals at a follower reach the log as sums, and a handover is noted before it begins")
+  @Test("a follower logs its denials as totals, and a handover is audited before it starts")
   func refusalsAreAudited() async throws {
     let cluster = try await ServiceCluster.start()
     try await cluster.enableAccess()
@@ -257,7 +259,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("the report names the callers of all nodes who would be refused")
+  @Test("the access report lists the callers on all nodes that would be rejected")
   func report() async throws {
     let cluster = try await ServiceCluster.start()
     _ = try await WorkStreamTests.open(cluster, 1)
@@ -277,7 +279,7 @@ import Units
   }
 
   @Test(
-    "access control needs a quorum, and TLS beyond loopback",
+    "enabling access control needs a quorum, and TLS on non-loopback addresses",
     arguments: [
       ("127.0.0.1", .unspecified, 2, nil), ("127.0.0.1", .unspecified, 1, .quorumAtRisk),
       ("192.0.2.1", .tls, 3, nil), ("192.0.2.1", .tls, 2, .plaintextMember),
@@ -296,7 +298,7 @@ import Units
     #expect(AccessService.obstacles(in: status).first?.reason == reason)
   }
 
-  @Test("before all nodes know access control, it is refused and nothing reaches the log")
+  @Test("enabling access control is rejected, and not logged, until all nodes support it")
   func olderNodes() async throws {
     let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 4 }
     for method in [Method.enableAccess, Method.createToken, Method.disableAccess] {

@@ -7,7 +7,7 @@ import Units
 
 @testable import Services
 
-/// Uploaded bundles. One that no worker could unpack is refused before it can be used.
+/// Tests bundle uploads. A bundle that workers could not unpack is rejected before it can be used.
 @Suite struct BundleTests {
   /// Runs a command in an empty directory and returns the file `out` that it creates.
   private static func made(_ command: String) throws -> Bytes {
@@ -19,7 +19,7 @@ import Units
     return Bytes(try Data(contentsOf: URL(fileURLWithPath: directory.path + "/out")))
   }
 
-  /// - Parameter named: the bundle whose hash the client gives, if it is not that of `bytes`.
+  /// - Parameter named: the bundle whose hash the client declares, if that differs from `bytes`.
   private static func upload(
     _ bytes: Bytes, as named: Bytes? = nil, from start: Int = 0, upTo end: Int? = nil,
     to cluster: ServiceCluster
@@ -56,11 +56,11 @@ import Units
       let status = try await BundleTests.upload(bytes, to: cluster)
       #expect(status?.code == .invalidArgument)
       #expect(status?.message.contains("'link' is a link") ?? false, "\(status?.message ?? "")")
-      // Nothing of it is kept.
+      // No part of the rejected bundle is kept.
       #expect(try await BundleTests.received(bytes, cluster) == nil)
     }
     let whole = try BundleTests.made("\(noise); tar -czf out a")
-    // An upload breaks off after the first chunk and is resumed. The check still covers the whole
+    // An upload is interrupted after the first chunk and resumed. The check still covers the whole
     // bundle.
     #expect(try await BundleTests.upload(whole, upTo: 256 << 10, to: cluster)?.code != .ok)
     #expect(try await BundleTests.received(whole, cluster) == 256 << 10)
@@ -69,7 +69,8 @@ import Units
     try await cluster.stop()
   }
 
-  /// An upload breaks off. Before it is resumed, another client sends other bytes under its hash.
+  /// An upload is interrupted. Before it is resumed, another client sends different bytes under its
+  /// hash.
   @Test func wrongDataDeletesNoChunksOfACorrectUpload() async throws {
     let cluster = try await ServiceCluster.start(1)
     let whole = try BundleTests.made("head -c 600000 /dev/urandom > a; tar -czf out a")
@@ -83,11 +84,11 @@ import Units
     #expect(try await BundleTests.received(whole, cluster) == UInt64(first))
     #expect(try await BundleTests.upload(whole, from: first, to: cluster)?.code == .ok)
     #expect(try await BundleTests.received(whole, cluster) == UInt64(whole.count))
-    // What a wrong client has stored itself is deleted, or it would spoil the next upload.
+    // The chunks that a faulty client stored are deleted, or they would corrupt the next upload.
     let next = try BundleTests.made("head -c 600000 /dev/urandom > a; tar -czf out a")
     #expect(try await BundleTests.upload(wrong, as: next, to: cluster)?.code == .dataLoss)
     #expect(try await BundleTests.received(next, cluster) == nil)
-    // Nor may what it stored behind the chunks of a right client stay.
+    // Chunks that it appended after those of a correct client must be deleted too.
     let short = try BundleTests.made("head -c 300000 /dev/urandom > a; tar -czf out a")
     #expect(try await BundleTests.upload(short, upTo: first, to: cluster)?.code != .ok)
     let long = Bytes(repeating: 7, count: 3 * first + 1_000)

@@ -5,7 +5,7 @@ import Messages
 import Testing
 import Units
 
-/// Fields whose effect the walk over all requests (`InteropTests/fields`) cannot see at its one node.
+/// Tests the fields whose effect `InteropTests/fields` cannot observe on its single node.
 @Suite struct ClusterFieldTests {
   @Test func statusZonesAndReplacement() async throws {
     let cluster = try await ServiceCluster.start()

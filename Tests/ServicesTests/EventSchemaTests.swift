@@ -26,7 +26,8 @@ import Units
       try await cluster.refuses(
         Events.publishEvents,
         PublishEventsRequest(events: Array(repeating: good, count: count) + [bad]),
-        "events[\(count)].payload: it does not satisfy the schema of event type 'vm.*': /size ")
+        "events[\(count)].payload: the payload does not match the schema of event type 'vm.*': /size "
+      )
     }
     let request = PublishEventsRequest(events: [good])
     let first: PublishEventsResponse = try await cluster.ask(
@@ -49,7 +50,7 @@ import Units
 
     try await cluster.accepts(
       Events.updateEventType, UpdateEventTypeRequest(eventType: eventType("false")))
-    try await cluster.refuses(Events.publishEvents, request, "it is not allowed")
+    try await cluster.refuses(Events.publishEvents, request, "the payload is not allowed")
     #expect(try await cluster.ask(0, Events.publishEvents, request, key: "k") == first)
     let shown: EventType = try await cluster.ask(
       1, Events.getEventType, GetEventTypeRequest(eventType: "vm.*"))

@@ -8,7 +8,7 @@ import Units
 @testable import Services
 
 @Suite struct FindingsTests {
-  /// Three voters, seen from n1.
+  /// A healthy cluster of three voters, as seen from n1.
   static var healthy: Facts {
     var facts = Facts(name: "n1", now: Instant(seconds: 1_000_000))
     facts.members = ["n1", "n2", "n3"].map {
@@ -38,7 +38,7 @@ import Units
     return facts
   }
 
-  /// Changes the healthy facts, and expects exactly these findings not to be good.
+  /// Changes the healthy facts, and expects exactly these findings to be warnings or bad.
   private func expect(
     _ expected: [String], saying words: String = "",
     sourceLocation: SourceLocation = #_sourceLocation,
@@ -85,10 +85,10 @@ import Units
   }
 
   @Test func quorum() {
-    expect(["/quorum warning", "n3/member bad"], saying: "bring back n3") {
+    expect(["/quorum warning", "n3/member bad"], saying: "bring n3 back online") {
       $0.members[2].report = nil
     }
-    expect(["/quorum warning", "n3/member bad"], saying: "hears nothing") {
+    expect(["/quorum warning", "n3/member bad"], saying: "receives no messages") {
       $0.members[2].isSilent = true
     }
     expect(["/quorum bad", "n2/member bad", "n3/member bad"], saying: "writes need 2") {
@@ -99,7 +99,7 @@ import Units
     expect(["/quorum bad"], saying: "cluster check") { $0.isDisputed = true }
     expect(["/quorum warning"], saying: "third voter") { $0.members.removeLast() }
     expect([]) { $0.members.removeLast(2) }
-    expect(["n1/quorum bad"], saying: "no cluster") { $0.members = [] }
+    expect(["n1/quorum bad"], saying: "not joined a cluster") { $0.members = [] }
   }
 
   @Test func clocks() {
@@ -110,11 +110,11 @@ import Units
     expect(["n3/clock bad"], saying: "2.0 s behind") {
       $0.members[2].report?.clockOffset = .seconds(-2)
     }
-    // The node that measures is the wrong one.
+    // The measuring node is the one with the wrong clock.
     expect(["n1/clock bad"], saying: "behind") {
       for index in 1...2 { $0.members[index].report?.clockOffset = .seconds(2) }
     }
-    // A slow answer is not a wrong clock.
+    // A slow response is not mistaken for a wrong clock.
     expect([]) {
       $0.members[2].report?.clockOffset = .milliseconds(900)
       $0.members[2].report?.clockError = .milliseconds(900)
@@ -123,29 +123,31 @@ import Units
 
   @Test func lagAndVersions() {
     expect([]) { $0.members[0].report?.applied = 49_000 }
-    expect(["n1/lag warning"], saying: "1001 entries") { $0.members[0].report?.applied = 48_999 }
+    expect(["n1/lag warning"], saying: "1001 log entries") {
+      $0.members[0].report?.applied = 48_999
+    }
     expect(["n1/lag bad"]) { $0.members[0].report?.applied = 0 }
-    expect(["n1/lag warning"], saying: "40 % of a snapshot") {
+    expect(["n1/lag warning"], saying: "40% of a snapshot") {
       $0.members[0].report?.applied = 0
       $0.members[0].snapshotPercent = 40
     }
     expect(["/version warning"], saying: "0.9 on n3; 1.0 on n1, n2") {
       $0.members[2].report?.release = "0.9"
     }
-    expect(["/version warning"], saying: "machine version 6 is in force") { $0.machineVersion = 6 }
+    expect(["/version warning"], saying: "is at machine version 6") { $0.machineVersion = 6 }
   }
 
   @Test func machine() {
     expect(["n1/sync warning"]) { $0.host?.syncs = [.milliseconds(21)] }
     expect(["n1/sync bad"]) { $0.host?.syncs = [.milliseconds(251)] }
     expect(["n1/sync bad"], saying: "Input/output") { $0.host?.syncError = "Input/output error" }
-    expect(["n1/sync bad"], saying: "does not finish") { $0.host = nil }
+    expect(["n1/sync bad"], saying: "did not finish") { $0.host = nil }
     expect(["n1/disk warning"]) { $0.space.free = .mebibytes(2_047) }
     expect(["n1/disk bad"]) { $0.space.level = .low }
     expect(["n1/disk bad"]) { $0.space.level = .critical }
-    expect(["n1/files warning"], saying: "leaves 640") { $0.host?.fileLimit = 1_024 }
+    expect(["n1/files warning"], saying: "leaves only 640") { $0.host?.fileLimit = 1_024 }
     expect(["n1/files bad"]) { $0.host?.openFiles = 60_000 }
-    expect(["n1/zones warning"], saying: "upgrade tzdata there") { $0.host?.zones = "2024a" }
+    expect(["n1/zones warning"], saying: "upgrade tzdata on the host") { $0.host?.zones = "2024a" }
     expect(["n1/zones warning"], saying: "zones update") { $0.host?.zones = "2026a" }
     expect(["n1/zones warning"], saying: "install tzdata") { $0.host?.zones = nil }
     expect(["n1/zones warning"], saying: "UTC only") { $0.zones = nil }
@@ -176,7 +178,8 @@ import Units
     expect(["n1/certificate bad"], saying: "'CN=other' ends in 2 days") {
       $0.certificate.inUse.insert(other, at: 0)
     }
-    // A short term that has just begun is good, and hides no later end that is near for its term.
+    // A short-lived certificate that was just issued is fine, but must not hide one that expires
+    // later and is near the end of its own validity period.
     let short = CertificateInUse(use, subject: "CN=short", start: now, end: now + .hours(48))
     expect([]) { $0.certificate.inUse.insert(short, at: 0) }
     other.end = now + .hours(100)
@@ -198,10 +201,13 @@ import Units
   @Test(
     arguments: [
       ("debug", "", nil, "4 parts for 3600s"), ("trace", "worker", 5, "1 parts for 5s"),
-      ("", "", nil, "level: '' is not one of trace, debug, info"),
-      ("debug", "raft", nil, "label: 'raft' is not one of node, worker, gateway, daemon"),
-      ("debug", "", -1, "expires_after: a change lasts for up to 7 days"),
-      ("debug", "", 604_801, "expires_after: a change lasts for up to 7 days"),
+      ("", "", nil, "level: unknown value '': use one of trace, debug, info"),
+      (
+        "debug", "raft", nil,
+        "label: unknown value 'raft': use one of node, worker, gateway, daemon"
+      ),
+      ("debug", "", -1, "expires_after: invalid duration"),
+      ("debug", "", 604_801, "expires_after: invalid duration"),
     ] as [(String, String, Int64?, String)])
   func everyChangeIsBounded(_ level: String, _ label: String, _ seconds: Int64?, _ expected: String)
   {

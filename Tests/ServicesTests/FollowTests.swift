@@ -10,7 +10,7 @@ import Units
 @Suite(.serialized) struct FollowTests {
   typealias Executions = Methods.ExecutionService
 
-  @Test("a follower goes on after the tail, whenever and however that was read")
+  @Test("a follower continues after the tail, regardless of when and how the tail was read")
   func tailThenFollow() async throws {
     let cluster = try await ServiceCluster.start()
     var job = Job(name: "a", handler: "run")
@@ -19,7 +19,7 @@ import Units
     let id = try await WorkStreamTests.enqueue(cluster)
     var written: [String] = []
     var offset: UInt64 = 0
-    // Each with the number of lines that were written before.
+    // Each position is paired with the number of lines written before it.
     var positions: [(text: String, after: Int)] = []
     var followers: [(stream: Stream, after: Int)] = []
 

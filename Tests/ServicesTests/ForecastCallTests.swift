@@ -23,11 +23,11 @@ import Units
     }
     let day = try await page(ForecastRequest())
     #expect(day.items.count == 48 && day.nextPageToken.isEmpty)
-    // Far enough ahead not to be decided during the test.
+    // This time is far enough ahead that it does not fire during the test.
     let start = try #require(day.items.last?.dueTime)
     try await cluster.refuses(
       Schedules.skipDueTimes, SkipDueTimesRequest(schedule: "a", dueTimes: [start + .minutes(1)]),
-      "the nearest are \(start.description.dropLast(8))Z and ")
+      "the nearest runs are at \(start.description.dropLast(8))Z and ")
     try await cluster.accepts(
       Schedules.skipDueTimes, SkipDueTimesRequest(schedule: "a", dueTimes: [start + .hours(1)]))
 

@@ -29,7 +29,7 @@ import Units
       0, Methods.ScheduleService.forecast, ForecastRequest(range: range))
     #expect(
       forecast.items.map(\.note) == [
-        "will not run: frozen", "will wait: the queues are frozen", "",
+        "will not run: schedules are frozen", "will wait: the queues are frozen", "",
       ])
 
     let soon = try #require(try await cluster.status(0).time) + .seconds(2)
@@ -40,7 +40,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("before all nodes know freezes and sign-ins, both are refused and the list is empty")
+  @Test("until all nodes support freezes and sign-ins, both are rejected and the list is empty")
   func olderNodes() async throws {
     let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 6 }
     for method in [

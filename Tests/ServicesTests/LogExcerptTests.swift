@@ -6,7 +6,7 @@ import Units
 @testable import Services
 
 @Suite struct LogExcerptTests {
-  /// Each line has ten bytes with its line break.
+  /// Each line is ten bytes long, including its line break.
   private func page(_ numbers: Range<Int>) -> ListLogsResponse {
     ListLogsResponse(
       lines: numbers.map {

@@ -5,7 +5,7 @@ import NodeTestKit
 import Testing
 import Units
 
-/// No kind of call gets a list of any length past the node that reads it.
+/// The node that receives a request limits the length of its lists, in every kind of call.
 @Suite(.serialized) struct LongListTests {
   static let many = FieldCount.maxInMessage + 1
 
@@ -64,8 +64,8 @@ import Units
   @Test func filterOfASubscriptionIsBounded() async throws {
     let cluster = try await ServiceCluster.start(1)
     let cases = [
-      (256, 64, ""), (257, 1, "filter.names: 257 are given, at most 256 may be"),
-      (1, 16_385, "filter.names: it has 16385 bytes, at most 16384 are allowed"),
+      (256, 64, ""), (257, 1, "filter.names: too many items (257): the limit is 256"),
+      (1, 16_385, "filter.names: the text is too long (16385 bytes): the limit is 16384 bytes"),
     ]
     for (count, bytes, refusal) in cases {
       let names = Array(repeating: String(repeating: "n", count: bytes), count: count)
@@ -78,11 +78,13 @@ import Units
     let filter = EventFilter(source: String(repeating: "s", count: 4_097))
     let stream = try await cluster.open(
       0, Methods.EventService.subscribe, SubscribeRequest(filter: filter).encoded(), closes: true)
-    #expect(try await stream.waitForEnd()?.message.hasPrefix("filter.source: it has 4097") == true)
+    #expect(
+      try await stream.waitForEnd()?.message.hasPrefix("filter.source: the text is too long (4097")
+        == true)
     try await cluster.stop()
   }
 
-  /// The path of each text below the long key would be a copy of that key.
+  /// The path of each string below the long key would contain a copy of that key.
   @Test(arguments: [100_000, 1 << 20]) func manifestWithManyMistakesIsCheap(_ key: Int) async throws
   {
     let cluster = try await ServiceCluster.start(1)
@@ -91,7 +93,8 @@ import Units
     let applied = try await cluster.call(
       0, Methods.ModuleService.applyModule, ApplyModuleRequest(manifest: manifest))
     #expect(applied.code == .invalidArgument)
-    #expect(applied.text.hasPrefix(key < 1 << 20 ? "manifest/kkk" : "manifest: it has"))
+    #expect(
+      applied.text.hasPrefix(key < 1 << 20 ? "manifest/kkk" : "manifest: the value is too large"))
     try await cluster.stop()
   }
 }

@@ -9,12 +9,12 @@ import Testing
 import Units
 
 extension ServicesTests {
-  /// Membership changes through the API. They succeed, or are refused with a reason and change
-  /// nothing.
+  /// Tests membership changes through the API. Each succeeds, or is rejected with a reason and
+  /// changes nothing.
   @Suite(.serialized) struct MemberTests {
     typealias Cluster = Methods.ClusterService
 
-    @Test("wrong changes are refused with a reason, and change nothing")
+    @Test("invalid changes are rejected with a reason, and change nothing")
     func refusals() async throws {
       let cluster = try await ServiceCluster.start()
       let first = try await cluster.leader()
@@ -31,7 +31,7 @@ extension ServicesTests {
       }
       try await refused(
         Cluster.addMember, AddMemberRequest(address: "nowhere", name: "n4"), .invalidArgument,
-        "'nowhere' is no address")
+        "invalid address 'nowhere'")
       try await refused(
         Cluster.addMember, AddMemberRequest(address: "127.0.0.1:9", name: "#4"), .invalidArgument,
         "does not begin with #")
@@ -44,20 +44,21 @@ extension ServicesTests {
         "n2 (#2) is at")
       try await refused(
         Cluster.promoteMember, PromoteMemberRequest(member: "n9"), .notFound,
-        "there is no member 'n9'; the members are n1 (#1), n2 (#2), n3 (#3)")
+        "member 'n9' not found; the members are n1 (#1), n2 (#2), n3 (#3)")
       try await refused(
         Cluster.promoteMember, PromoteMemberRequest(member: "n1"), .notFound, "it votes already")
       try await refused(
         Cluster.promoteMember, PromoteMemberRequest(member: "#77"), .notFound, "#77 is no learner")
       try await refused(
         Cluster.replaceMember, ReplaceMemberRequest(member: "n1", name: "n7"), .invalidArgument,
-        "say at which address")
+        "an address is required")
       try await refused(
         Cluster.removeMember,
         RemoveMemberRequest(
           member: "n1", expectedConfigurationIndex: before.configurationIndex + 1),
         .aborted, "the configuration in force is that of entry \(before.configurationIndex)")
-      // The third node is down. Without the second there would be two voters, of which one answers.
+      // The third node is down. Removing the second would leave two voters, of which only one
+      // responds.
       await cluster.nodes[third].stop()
       try await cluster.eventually("a silent voter") {
         let answer = try await cluster.call(
@@ -119,7 +120,8 @@ extension ServicesTests {
 
       var options = cluster.host.options("n4", join: [cluster.nodes[0].address])
       options.listen = address
-      // Another node with this name but another address is refused, and uses up no number.
+      // Another node with this name but a different address is rejected, and does not use up a
+      // member number.
       var stranger = options
       stranger.listen = Address(host: "127.0.0.1", port: 0)
       stranger.dataDirectory = cluster.host.path("stranger")
@@ -155,8 +157,8 @@ extension ServicesTests {
       try await cluster.stop()
     }
 
-    /// A wiped node answers at the member's address, but it is not that member.
-    @Test("a member that has lost its disk is not up, even if a node answers at its address")
+    /// A wiped node responds at the member's address, but it is not that member.
+    @Test("a member that has lost its disk is not up, even if a node responds at its address")
     func wipedIsNotUp() async throws {
       let cluster = try await ServiceCluster.start { $0.replica.replaceAfter = .minutes(10) }
       if try await cluster.leader() == 2 {
@@ -170,7 +172,7 @@ extension ServicesTests {
       options.listen = cluster.nodes[2].address
       let wiped = try await cluster.host.start(options)
       try await cluster.eventually("n3 is missed") { try await cluster.status(0).votersUp == 2 }
-      // The wiped node is refused and asks again every 50 ms. The status is read often enough to
+      // The wiped node is rejected and retries every 50 ms. The status is read often enough to
       // cover several of these requests.
       for _ in 0..<300 {
         for node in 0..<2 {
@@ -182,7 +184,7 @@ extension ServicesTests {
       try await cluster.stop()
     }
 
-    @Test("a leader that is removed hands over first")
+    @Test("a leader that is being removed transfers its leadership first")
     func leaderIsRemoved() async throws {
       let cluster = try await ServiceCluster.start()
       try await cluster.eventually("nothing is in progress") {

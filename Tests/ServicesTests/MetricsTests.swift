@@ -12,7 +12,7 @@ import Units
 @testable import Node
 @testable import StateMachine
 
-/// The metrics of real nodes.
+/// Tests the metrics of real nodes.
 @Suite struct MetricsTests {
   struct Page {
     var lines: [String]
@@ -21,7 +21,7 @@ import Units
       lines = bytes.split(separator: 10).map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// The sum of the series that begin with `start`; nil if there is none.
+    /// Returns the sum of the series that begin with `start`, or nil if there are none.
     subscript(start: String) -> Double? {
       let values = series(start).compactMap { $0.split(separator: " ").last.flatMap { Double($0) } }
       return values.isEmpty ? nil : values.reduce(0, +)
@@ -55,7 +55,7 @@ import Units
       return Page(bytes)
     }
 
-    /// A value at each node.
+    /// Returns a metric's value on each node.
     func each(_ start: String) async -> [Double?] {
       var values: [Double?] = []
       for node in sources.indices { values.append(await page(node)[start]) }
@@ -176,7 +176,8 @@ import Units
     try await cluster.services.stop()
   }
 
-  /// A node that leads again applies entries as the leader that its earlier process has counted.
+  /// A restarted node that becomes the leader again reapplies entries that its previous process
+  /// already counted.
   @Test func leaderCountsNothingOfTheLogThatItAppliesAgain() async throws {
     var cluster = try await Cluster(1)
     try await cluster.create("a")

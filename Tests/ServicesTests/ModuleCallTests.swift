@@ -5,7 +5,7 @@ import Units
 
 @testable import Services
 
-/// Calls that read the store before they are decided, and their answers to a repeated request.
+/// Tests calls that read the store before they are applied, and their responses to a retry.
 @Suite struct ModuleCallTests {
   typealias Modules = Methods.ModuleService
   typealias Executions = Methods.ExecutionService
@@ -38,7 +38,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a dry run requeues nothing, and a repeated requeue gets the first answer")
+  @Test("a dry run requeues nothing, and a retried requeue gets the original response")
   func requeue() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await ServicesTests.job(cluster)
@@ -77,7 +77,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a manifest's mistakes are reported with their lines")
+  @Test("a manifest's errors are reported with their line numbers")
   func validate() async throws {
     let cluster = try await ServiceCluster.start(1)
     let text = #"""

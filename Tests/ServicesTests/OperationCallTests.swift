@@ -60,7 +60,7 @@ import Units
     let cases: [(Messages.Method, any WireMessage, String)] = [
       (
         cancel, CancelExecutionsRequest(selection: Selection(filter: " ")),
-        "selection.ids: give ids or a filter"
+        "selection.ids: execution IDs or a filter are required"
       ),
       (
         cancel, CancelExecutionsRequest(selection: Selection(filter: "job")),
@@ -77,8 +77,8 @@ import Units
         "priority: "
       ),
       (makeUp, backfill(9, 9), "range.end_time: "),
-      (makeUp, backfill(1 << 35, 1 << 36), "has not come"),
-      (makeUp, backfill(1, 2_000_001), "it has 2000000 due times"),
+      (makeUp, backfill(1 << 35, 1 << 36), "is in the future"),
+      (makeUp, backfill(1, 2_000_001), "contains 2000000 scheduled runs"),
       (makeUp, backfill(1, 9, .cancelOther), "overlap: "),
     ]
     for (method, request, sentence) in cases {

@@ -38,7 +38,8 @@ import Units
     let cluster = try await start(2)
     try await cluster.refuses(
       Executions.enqueue, EnqueueRequest(job: "boot", payload: bad),
-      "payload: it does not satisfy the schema of job 'boot': /vm must match the pattern ^vm-")
+      "payload: the payload does not match the schema of job 'boot': /vm must match the pattern ^vm-"
+    )
     try await cluster.refuses(Executions.enqueue, EnqueueRequest(job: "boot"), "/vm is required")
     var other = EnqueueRequest(job: "boot", payload: good)
     other.contentType = "text/plain"
@@ -116,7 +117,7 @@ import Units
     try await cluster.refuses(Modules.applyModule, module("\(daily),\(schema)"), "0/schedule: ")
     try await cluster.accepts(Modules.applyModule, module(daily))
     try await cluster.refuses(Modules.applyModule, module("\(daily),\(schema)"), "'boot/default'")
-    // The schedule goes in the same step in which the schema comes.
+    // The schedule is removed by the same apply that adds the schema.
     try await cluster.accepts(Modules.applyModule, module(schema))
     try await cluster.refuses(Executions.enqueue, EnqueueRequest(job: "boot"), "/vm is required")
     try await cluster.stop()
@@ -140,7 +141,7 @@ import Units
     #expect(try await ReportTests.result(stream, 11).error == nil)
 
     try await cluster.accepts(Jobs.updateJob, UpdateJobRequest(job: job("false")))
-    try await cluster.refuses(Executions.enqueue, request, "it is not allowed")
+    try await cluster.refuses(Executions.enqueue, request, "the payload is not allowed")
     #expect(try await cluster.ask(0, Executions.enqueue, request, key: "k") == first)
     let other = EnqueueRequest(job: "boot", payload: bad)
     let reused = try await cluster.call(0, Executions.enqueue, other, key: "k")
@@ -189,14 +190,14 @@ import Units
       of: Payload(bytes: Bytes("{\(members.joined(separator: ","))}".utf8), contentType: ""),
       &budget)
     #expect(failure?.reason == .schemaMismatch && failure?.violations.count ?? 0 > 1)
-    // The message is percent-encoded, the details are base64.
+    // The message is percent-encoded, and the details are base64-encoded.
     #expect(
       3 * (failure?.message.utf8.count ?? 0) + (failure?.statusDetails.count ?? 0) * 4 / 3 < 7_500)
   }
 }
 
 extension ServiceCluster {
-  /// Asks the last node, which forwards to the leader if there are several.
+  /// Calls the last node, which forwards to the leader if there are several nodes.
   func accepts(
     _ method: Messages.Method, _ request: some WireMessage, at: SourceLocation = #_sourceLocation
   ) async throws {

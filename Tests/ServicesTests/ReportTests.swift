@@ -6,7 +6,8 @@ import Units
 
 @testable import Services
 
-/// Invalid reports and manifests. Each is refused by itself, without an effect on others.
+/// Tests invalid reports and manifests. Each is rejected individually, without affecting the
+/// others.
 @Suite(.serialized) struct ReportTests {
   static func result(_ stream: Stream, _ sequence: UInt64) async throws -> WorkResponse.Result {
     try await stream.next("result \(sequence)") { bytes -> WorkResponse.Result? in
@@ -17,7 +18,7 @@ import Units
     }
   }
 
-  @Test("a report that cannot be read is refused, and the stream goes on")
+  @Test("an unreadable report is rejected, and the stream continues")
   func unreadable() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await ServicesTests.job(cluster)
@@ -63,7 +64,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("log lines without a length are kept, and other bytes are refused")
+  @Test("log lines without a length are stored, and other bytes are rejected")
   func lines() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await ServicesTests.job(cluster)
@@ -93,7 +94,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a manifest with a NUL character is refused, and the error names the field")
+  @Test("a manifest with a NUL character is rejected, and the error names the field")
   func manifest() async throws {
     let cluster = try await ServiceCluster.start(1)
     let texts = [
@@ -108,7 +109,8 @@ import Units
         0, Methods.ModuleService.applyModule,
         ApplyModuleRequest(manifest: Bytes(#"{"name": "nul-text", \#(text)}"#.utf8)))
       #expect(answer.code == .invalidArgument)
-      #expect(answer.text.hasPrefix("\(path): holds a NUL character"), "\(answer.text)")
+      #expect(
+        answer.text.hasPrefix("\(path): text must not contain a NUL character"), "\(answer.text)")
     }
     let modules: ListModulesResponse = try await cluster.ask(
       0, Methods.ModuleService.listModules, ListModulesRequest())
@@ -116,7 +118,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("every node reports a worker that has free slots and asks for no work")
+  @Test("every node reports a worker that has free slots but requests no work")
   func idle() async throws {
     let cluster = try await ServiceCluster.start(3)
     try await ServicesTests.job(cluster)
@@ -133,7 +135,9 @@ import Units
         let seen = list.workers.first(where: { $0.id == welcome.session })?.seenTime
         guard let seen, let now = status.time else { return false }
         return now - seen > .seconds(5)
-          && status.warnings.contains { $0.contains("the worker w (\(welcome.session)) has room") }
+          && status.warnings.contains {
+            $0.contains("worker w (\(welcome.session)) has free slots")
+          }
       }
       let status = try await cluster.status(node)
       #expect(!status.warnings.contains { $0.contains(lost.session) }, "\(status.warnings)")

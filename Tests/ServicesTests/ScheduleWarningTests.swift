@@ -6,7 +6,7 @@ import Units
 @testable import Services
 
 @Suite struct ScheduleWarningTests {
-  @Test("previews and backfills say what will not run")
+  @Test("previews and backfills warn about runs that will not happen")
   func previewsAndBackfills() async throws {
     typealias Method = Methods.ScheduleService
     let cluster = try await ServiceCluster.start(1)
@@ -23,7 +23,9 @@ import Units
     let planned = try await preview(PreviewScheduleRequest(definition: definition))
     #expect(
       planned.items.map(\.dueTime) == [start + .hours(2), start + .hours(26)] && planned.ends)
-    #expect(planned.warnings.map { $0.prefix { $0 != " " } } == ["spread", "calendars"])
+    #expect(planned.warnings.count == 2)
+    #expect(planned.warnings.first?.hasPrefix("the spread delays") == true)
+    #expect(planned.warnings.last?.contains("ignores calendars and exclusions") == true)
 
     let _: Schedule = try await cluster.ask(
       0, Method.createSchedule, CreateScheduleRequest(schedule: schedule))
@@ -38,14 +40,14 @@ import Units
       0, Method.pauseSchedule, PauseScheduleRequest(schedule: "a/s"))
     let stored = try await preview(PreviewScheduleRequest(schedule: "a/s"))
     #expect(stored.items.first?.dueTime == next && stored.items.count == 2)
-    #expect(stored.warnings == ["none of these times runs while the schedule is paused"])
+    #expect(stored.warnings == ["none of these runs will start while the schedule is paused"])
 
     var hourly = Schedule(name: "hourly", job: "a")
     hourly.timing = .interval(Interval(every: 1, unit: .hour))
     hourly = try await cluster.ask(
       0, Method.createSchedule, CreateScheduleRequest(schedule: hourly))
     let range = TimeRange(startTime: try #require(hourly.createTime) - .hours(24))
-    for (name, words) in [("a/hourly", "before it starts"), ("a/s", "before its start_time")] {
+    for (name, words) in [("a/hourly", "before its start at"), ("a/s", "before its start time")] {
       let plan: Operation = try await cluster.ask(
         0, Method.backfillSchedule,
         BackfillScheduleRequest(schedule: name, range: range, validateOnly: true))

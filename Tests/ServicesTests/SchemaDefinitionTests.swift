@@ -11,10 +11,10 @@ import Units
       at: "s", version: version.rawValue)?.message
   }
 
-  /// A leader of release 0.2.0 would refuse every payload of such a job.
+  /// A leader of release 0.2.0 would reject every payload of such a job.
   @Test(arguments: [#"{"discriminator":{}}"#, #"{"pattern":"(?!a)"}"#, #"{"items":[true]}"#])
   func newFeaturesWaitForTheEndOfAnUpgrade(_ text: String) {
-    #expect(refusal(text, at: .v6)?.contains("once all nodes run release 0.3.0") == true)
+    #expect(refusal(text, at: .v6)?.contains("requires release 0.3.0 or later") == true)
     #expect(refusal(text, at: .v9) == nil)
   }
 

@@ -20,7 +20,8 @@ import Units
     }
   }
 
-  /// Stored values depend on the format. This one was made with Node's crypto module.
+  /// The format must not change, because stored values depend on it. This value was created with
+  /// the crypto module of Node.js.
   @Test func storedValueOpens() throws {
     let text = "ATO45Aeh73jVhviMnBqUv+KncScdsAs2rgtnWOoP+Bl2jLk8y5hDrDIeHzY="
     let sealed = try #require(SealedValue(Base64.decode(Bytes(text.utf8)[...]) ?? []))

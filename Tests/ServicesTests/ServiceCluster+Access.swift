@@ -1,12 +1,12 @@
 import Messages
 import Units
 
-/// In these tests a principal's token is its name.
+/// In these tests, a principal's token is its name.
 extension ServiceCluster {
   func enableAccess() async throws {
     let request = EnableAccessRequest(secretHash: ContentHash(of: Bytes("admin".utf8)).bytes)
     let _: AccessStatus = try await ask(0, Methods.AccessService.enableAccess, request)
-    // A linearizable read, after which the node has applied it.
+    // After a linearizable read, the node is sure to have applied the change.
     for node in nodes.indices {
       let _: WhoAmIResponse = try await ask(
         node, Methods.AccessService.whoAmI, Empty(), by: "admin")

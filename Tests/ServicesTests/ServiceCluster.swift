@@ -34,8 +34,8 @@ final class ServiceCluster: Sendable {
     for number in 1...count {
       var options = host.options(
         "n\(number)", founds: number == 1, join: nodes.map(\.address))
-      // A long timeout, since a node may be silent for a while if the machine is busy with other
-      // tests.
+      // The timeout is long, since a node may be silent for a while if the machine is busy with
+      // other tests.
       options.replica.raft.electionTimeout = .seconds(2)
       change(&options)
       newest = min(newest, options.machineVersion)
@@ -99,12 +99,11 @@ final class ServiceCluster: Sendable {
     var body: Bytes
   }
 
-  /// Calls the node, and repeats the call while a newly elected leader is not ready.
+  /// Calls the node, and retries while it is temporarily unavailable, as a newly elected leader is.
   ///
-  /// - Parameters:
-  ///   - key: the idempotency key.
-  ///   - token: a bearer token.
-  ///   - trace: a W3C `traceparent`.
+  /// - Parameter key: the idempotency key.
+  /// - Parameter token: a bearer token.
+  /// - Parameter trace: a W3C `traceparent`.
   func call(
     _ node: Int, _ method: Messages.Method, _ request: some WireMessage, key: String? = nil,
     as token: String? = nil, trace: String? = nil, timeout: TimeSpan = .seconds(30)
@@ -116,7 +115,8 @@ final class ServiceCluster: Sendable {
     var answer = Answer(code: .unavailable, text: "", body: [])
     try await eventually("a leader that is ready") {
       answer = try await callOnce(node, method, request, metadata, timeout)
-      return answer.code != .unavailable || !answer.text.hasSuffix("ask again")
+      let isTemporary = answer.text.contains("try again") || answer.text.hasSuffix("ask again")
+      return answer.code != .unavailable || !isTemporary
     }
     return answer
   }
@@ -141,7 +141,7 @@ final class ServiceCluster: Sendable {
     }.get()
   }
 
-  /// The decoded answer. A failure is recorded as an issue.
+  /// Returns the decoded response. A failure is recorded as an issue.
   func ask<Response: WireMessage>(
     _ node: Int, _ method: Messages.Method, _ request: some WireMessage,
     as type: Response.Type = Response.self, key: String? = nil, by token: String? = nil
@@ -174,7 +174,7 @@ final class ServiceCluster: Sendable {
     try await ask(node, Methods.ClusterService.getStatus, GetStatusRequest())
   }
 
-  /// The index of the leading node.
+  /// Returns the index of the leader.
   func leader() async throws -> Int {
     for _ in 0..<500 {
       for node in nodes.indices {

@@ -8,18 +8,19 @@ import Units
 
 @testable import Services
 
-/// The API against real nodes.
+/// Tests the API on real nodes.
 @Suite(.serialized) struct ServicesTests {
   typealias Executions = Methods.ExecutionService
 
-  @Test("a node compacts its state, also when another one is asked")
+  @Test("a node compacts its state, even if the request is sent to another node")
   func compact() async throws {
     let cluster = try await ServiceCluster.start()
     try await ServicesTests.job(cluster)
     let method = Methods.MaintenanceService.compact
     let names = try await cluster.status(0).members.map(\.name)
     for name in names {
-      // A compaction writes what the store had only in memory. A follower's may still be empty.
+      // A compaction flushes what the store had only in memory. A follower's store may still be
+      // empty.
       try await eventually("\(name) has written its state") {
         let sizes: CompactResponse = try await cluster.ask(0, method, CompactRequest(node: name))
         return sizes.bytesAfter > 0
@@ -29,7 +30,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("an ended execution is deleted once, and a repeated call gets the first answer")
+  @Test("a finished execution is deleted once, and a retry gets the original response")
   func delete() async throws {
     let cluster = try await ServiceCluster.start()
     try await ServicesTests.job(cluster)
@@ -63,7 +64,7 @@ import Units
       0, Methods.JobService.createJob, CreateJobRequest(job: Job(name: "a", handler: "run")))
   }
 
-  @Test("AwaitExecution answers at the end of the execution, or with its state before the deadline")
+  @Test("AwaitExecution responds when the execution ends, or with its state before the deadline")
   func awaited() async throws {
     typealias Executions = Methods.ExecutionService
     let cluster = try await ServiceCluster.start(1)
@@ -97,7 +98,7 @@ import Units
       TransferLeadershipRequest(member: "n\(next + 1)"))
     #expect(moved.leader == "n\(next + 1)")
     #expect(try await cluster.leader() == next)
-    // A transfer without a target, asked of a follower: leadership moves once, and the next leader
+    // A follower receives a transfer without a target. Leadership moves once, and the next leader
     // does not hand it back.
     let before = try await cluster.status(0).term
     let away: TransferLeadershipResponse = try await cluster.ask(
@@ -148,7 +149,7 @@ import Units
     batch.requests[7].labels = (0..<100_000).map { Label("l\($0)", "") }
     let full = try await cluster.call(1, Executions.enqueueBatch, batch)
     #expect(full.code == .invalidArgument)
-    #expect(full.text == "requests[7].labels: 100000 are given, at most 64 may be")
+    #expect(full.text == "requests[7].labels: too many items (100000): the limit is 64")
     try await cluster.stop()
   }
 
@@ -173,7 +174,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("with a nearly full disk only writes that make the state grow are refused")
+  @Test("with a nearly full disk, only writes that grow the state are rejected")
   func diskFull() async throws {
     let cluster = try await ServiceCluster.start(1) { $0.limits.diskLow = ByteCount(1 << 50) }
     var refused = try await cluster.call(
@@ -194,7 +195,7 @@ import Units
   }
 
   @Test(
-    "new zone data moves the schedules that the answer names, and older data needs force")
+    "new time zone data moves the schedules listed in the response, and older data needs force")
   func zones() async throws {
     typealias Cluster = Methods.ClusterService
     let cluster = try await ServiceCluster.start(1)
@@ -234,7 +235,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a schedule keeps its zone if new zone data lacks it")
+  @Test("a schedule keeps its time zone if new time zone data lacks it")
   func zoneNamesStay() async throws {
     typealias Cluster = Methods.ClusterService
     let cluster = try await ServiceCluster.start(1)
@@ -259,7 +260,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("ambiguous expressions are refused or get a warning")
+  @Test("ambiguous expressions are rejected or get a warning")
   func dialects() async throws {
     let cluster = try await ServiceCluster.start(1)
     func preview(_ cron: String) async throws -> ServiceCluster.Answer {
@@ -275,7 +276,7 @@ import Units
     let round = try PreviewScheduleResponse(decoding: try await preview("0 7 * * FRI-MON").body)
     #expect(round.words == "at 07:00 on Friday to Monday, UTC" && round.warnings.isEmpty)
     try await cluster.stop()
-    // A node of release 0.1.0 may lead this cluster, and it cannot read the expression.
+    // A node of release 0.1.0 may lead this cluster, and it cannot parse the expression.
     let old = try await ServiceCluster.start(1) { $0.machineVersion = 2 }
     try await ServicesTests.job(old)
     var schedule = Schedule(name: "s", job: "a")
@@ -306,14 +307,14 @@ import Units
     return block() + block() + Bytes("\nTST-\(offset / 3_600)\n".utf8)
   }
 
-  @Test("followers and subscribers get everything once, also when the leader changes")
+  @Test("followers and subscribers receive everything once, even when the leader changes")
   func followThroughALeaderChange() async throws {
     let cluster = try await ServiceCluster.start()
     try await ServicesTests.job(cluster)
     let first = try await cluster.leader()
     let made: EnqueueResponse = try await cluster.ask(
       0, Executions.enqueue, EnqueueRequest(job: "a"))
-    // One follower and one subscriber each at the old leader and at another node.
+    // The old leader and one other node each have a follower and a subscriber.
     var follows: [Stream] = []
     var subscriptions: [Stream] = []
     for node in [first, (first + 1) % 3] {

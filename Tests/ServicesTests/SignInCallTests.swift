@@ -13,7 +13,7 @@ import Units
     SignInRequest(secretHash: ContentHash(of: Bytes(secret.utf8)).bytes, ticket: ticket)
   }
 
-  @Test("a ticket serves for one sign-in at any node, and signing out ends its streams")
+  @Test("a ticket allows one sign-in on any node, and signing out ends that sign-in's streams")
   func ticket() async throws {
     let cluster = try await ServiceCluster.start()
     let early = try await cluster.call(1, Method.signIn, request("early"))
@@ -34,7 +34,7 @@ import Units
       #expect(try await code(node, Method.whoAmI, "t") == .unauthenticated)
       #expect(try await code(node, Methods.JobService.listJobs, "s") == .ok)
       let second = try await cluster.call(node, Method.signIn, request("other"), as: "t")
-      #expect(second.code == .unauthenticated && second.text.contains("used already"))
+      #expect(second.code == .unauthenticated && second.text.contains("already been used"))
     }
     let stream = try await cluster.subscribe(1, by: "s")
     #expect(try await code(2, Method.signOut, "ada") == .failedPrecondition)

@@ -15,7 +15,7 @@ import Units
     var options = cluster.host.options("n1")
     #expect(refusal(options) == nil)
     options.machineVersion -= 1
-    // The node runs on, and the check sees what it has flushed.
+    // The node keeps running, so the check sees only what it has flushed.
     try await eventually("a flushed state", within: .seconds(5)) { refusal(options) != nil }
     await cluster.nodes[0].stop()
     let end = try #require(refusal(options))

@@ -11,7 +11,7 @@ import Units
 
 @testable import Services
 
-/// A node of an older build may still answer clients while the other nodes refuse it.
+/// A node of an older build may still respond to clients while the other nodes reject it.
 @Test func voterThatIsSilentToTheLeaderIsNotUp() throws {
   let now = Instant.epoch + .seconds(100)
   func member(_ id: UInt64, silence: TimeSpan?) -> ClusterMember {
@@ -37,7 +37,7 @@ import Units
 }
 
 @Test(
-  "the status warns of a certificate from 30 days before its end on",
+  "the status warns about a certificate during the 30 days before it expires",
   arguments: [
     (TimeSpan.hours(24 * 30 + 1), nil),
     (.hours(24 * 30), "ends in 30 days, on 2026-03-01: clusterctl cert renew pki n1"),
@@ -54,19 +54,19 @@ func endOfCertificate(left: TimeSpan, words: String?) {
   }
 }
 
-@Test("the status warns of files that are not used, and of plain text")
+@Test("the status warns about certificate files that cannot be loaded, and about plaintext")
 func otherCertificateWarnings() {
   let warnings = ClusterService.certificateWarnings(
     "n1", [], .mixed, "KEY does not belong to FILE", at: .epoch)
   #expect(
     warnings.map(\.message) == [
-      "n1 does not use its changed certificate files: KEY does not belong to FILE",
-      "n1 still accepts plain text: restart it without --allow-plaintext once all nodes and clients "
-        + "use TLS",
+      "n1 cannot load its changed certificate files: KEY does not belong to FILE",
+      "n1 still accepts unencrypted connections: restart it without --allow-plaintext "
+        + "once all nodes and clients use TLS",
     ])
 }
 
-@Test("the status warns of a key that everybody can read, until somebody has changed that")
+@Test("the status warns about a world-readable key until its permissions are fixed")
 func exposedKey() async throws {
   let certificates = try TestCertificates(nodes: ["n1"])
   let key = try #require(certificates.files("n1").key)
@@ -98,7 +98,7 @@ func transports() async throws {
       try await cluster.status(node).members.map(\.transport) == [.mixed, .plaintext]
     }
     let status = try await cluster.status(node)
-    #expect(status.warnings.contains { $0.hasPrefix("n1 still accepts plain text") })
+    #expect(status.warnings.contains { $0.hasPrefix("n1 still accepts unencrypted connections") })
     #expect(status.members.map { $0.certificateEndTime != nil } == [true, false])
     #expect(status.members.map { $0.certificates.map(\.use) } == [[.node, .authority], []])
   }
@@ -106,8 +106,8 @@ func transports() async throws {
   withExtendedLifetime(certificates) {}
 }
 
-/// Somebody begins to move a cluster to TLS, and forgets `--allow-plaintext`.
-@Test("a node in plain text says in its status why a node that speaks TLS only is down")
+/// An operator starts moving a cluster to TLS, and forgets `--allow-plaintext`.
+@Test("a plaintext node's status explains why a TLS-only node appears to be down")
 func forgottenPlaintext() async throws {
   let certificates = try TestCertificates(nodes: ["n1"])
   let cluster = try await ServiceCluster.start(2)
@@ -133,9 +133,9 @@ func forgottenPlaintext() async throws {
   withExtendedLifetime(certificates) {}
 }
 
-/// The connection for calls is made when it is first needed, and may fail while the older one for
-/// Raft's messages goes on.
-@Test("the status says why a member that takes part has reported nothing")
+/// The connection for calls is opened on first use, and may fail while the older connection for
+/// Raft's messages keeps working.
+@Test("the status explains why a replicating member has not reported its own status")
 func memberWithoutFigures() async throws {
   let certificates = try TestCertificates(nodes: ["n1", "n2"])
   let foreign = try TestCertificates(nodes: ["n1"])
@@ -143,19 +143,19 @@ func memberWithoutFigures() async throws {
     $0.tls = NodeTLS(files: certificates.files($0.name))
     $0.tls?.allowsPlaintext = true
   }
-  // Or the node would read them and use them again.
+  // Otherwise the node would reload the files and use them again.
   Directory.remove(certificates.files("n1").authority)
   try #require(cluster.nodes[0].credentials).replace(with: foreign.set("n1"))
   try await cluster.eventually("the reason at the other node") {
     try await cluster.status(1).warnings.contains {
-      $0.hasPrefix("the figures of n1 are missing: ") && $0.contains("is not trusted here")
+      $0.hasPrefix("cannot get the status of n1: ") && $0.contains("is not trusted here")
     }
   }
   try await cluster.stop()
   withExtendedLifetime(certificates) {}
 }
 
-/// Without certificates the status has no field that older clients do not know.
+/// Without certificates, the status has no field that older clients do not know.
 @Test func plainTextIsNamedOnceANodeHasACertificate() {
   var status = ClusterStatus()
   status.members = (1...3).map { ClusterMember(name: "n\($0)", id: $0, uptime: .seconds(1)) }
@@ -170,7 +170,7 @@ func memberWithoutFigures() async throws {
   let cluster = try await ServiceCluster.start(2)
   cluster.nodes[1].onLoop { $0.consoleURL = "https://n2.example:7680" }
   for node in 0..<2 {
-    // A member that takes half a second to answer is listed without its figures.
+    // A member that takes half a second to respond is listed without its statistics.
     try await cluster.eventually("the address of n2's console") {
       let list: ListMembersResponse = try await cluster.ask(
         node, Methods.ClusterService.listMembers, ListMembersRequest())

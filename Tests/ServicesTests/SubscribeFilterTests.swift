@@ -9,7 +9,7 @@ import Units
 @Suite struct SubscribeFilterTests {
   typealias Method = Methods.EventService
 
-  /// Each has its index as its payload. Returns their offsets.
+  /// Publishes events whose payloads are their indexes, and returns their offsets.
   @discardableResult
   private func publish(_ names: [String], _ cluster: ServiceCluster, by who: String? = nil)
     async throws -> [UInt64]

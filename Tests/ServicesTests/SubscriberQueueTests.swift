@@ -7,7 +7,7 @@ import Units
 
 @testable import Services
 
-/// Clients that subscribe together must not hold up the other work of a node.
+/// Clients that subscribe at the same time must not delay a node's other work.
 struct SubscriberQueueTests {
   private static func newest(_ offset: UInt64) -> SubscriberQueue.NewestEvent {
     SubscriberQueue.NewestEvent(offset: .success(offset), position: .zero)
@@ -41,7 +41,7 @@ struct SubscriberQueueTests {
     try await group.shutdownGracefully()
   }
 
-  /// A read that is under way may miss what was published before a later call.
+  /// A read that is already in progress may miss events published before a later call.
   @Test func laterSubscriberGetsAReadOfItsOwn() async throws {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()

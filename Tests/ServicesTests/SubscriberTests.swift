@@ -71,7 +71,7 @@ import Units
       let stream = try await cluster.open(0, Method.subscribe, request.encoded(), closes: true)
       subscriptions.append((request, stream))
     }
-    // The first subscriber stops reading for a while, so that the feed goes on without it.
+    // The first subscriber stops reading for a while, so that the feed continues without it.
     try await subscribe(slowFilter)
     for _ in 0..<15 { try await subscribe(SubscriberTests.filter(&random)) }
     try await cluster.eventually("all met the present") {
@@ -107,7 +107,7 @@ import Units
     try await cluster.stop()
   }
 
-  /// An event that is published while a client subscribes is before the client's mark, or it is
+  /// An event that is published while a client subscribes either precedes the client's mark, or is
   /// delivered without waiting for a later event.
   @Test func nothingIsMissedAtTheBeginning() async throws {
     let cluster = try await ServiceCluster.start(1)

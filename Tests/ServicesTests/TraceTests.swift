@@ -6,7 +6,7 @@ import Telemetry
 import Testing
 import Units
 
-/// The spans of real nodes. The test is the worker, and makes no spans of attempts.
+/// Tests the spans of real nodes. The test acts as the worker, and creates no spans for attempts.
 @Suite(.serialized) struct TraceTests {
   static let client = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
   static let enqueueName = "carillon.v1.ExecutionService/Enqueue"
@@ -58,7 +58,8 @@ import Units
       return try #require(find())
     }
 
-    /// The names from the root to the span; a parent that no node recorded by its `traceparent`.
+    /// Returns the span names from the root to this span. A parent that no node recorded appears as
+    /// its `traceparent`.
     func path(to span: TraceSpan) -> [String] {
       guard let parent = span.parent else { return [span.name] }
       return (spans.first { $0.context == parent }.map(path) ?? [parent.traceparent]) + [span.name]
@@ -163,7 +164,7 @@ import Units
     try await traced.cluster.stop()
   }
 
-  @Test("without traces a lease has what the client sent, valid or not")
+  @Test("without tracing, a lease carries the client's traceparent, valid or not")
   func off() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await ServicesTests.job(cluster)

@@ -6,9 +6,9 @@ import Units
 
 @testable import Services
 
-/// A request that the current machine version does not support is refused before it is logged.
+/// A request that the active machine version does not support is rejected before it is logged.
 @Suite(.serialized) struct VersionCheckTests {
-  @Test("a refusal names every field, and says what to do")
+  @Test("the error names every unsupported field, and says what to do")
   func sentences() throws {
     let method = Methods.SettingsService.updateSettings
     let request = UpdateSettingsRequest(settings: Settings(historyAge: .hours(1), historyCount: 1))
@@ -22,11 +22,11 @@ import Units
     let newer = VersionCheck.failure([UnsupportedField(path: "job.rate", cause: .newer(4))], 3)
     #expect(
       newer.message
-        == "job.rate exists since machine version 4, and the cluster is at 3: it works once all "
-        + "nodes run the newer release")
+        == "job.rate requires machine version 4, but the cluster is at version 3: "
+        + "upgrade all nodes first")
   }
 
-  @Test("fields without a name are refused from version 3 on, as release 0.1.0 ignored them")
+  @Test("unknown fields are rejected only from version 3, because release 0.1.0 ignored them")
   func unknownFields() throws {
     // Field 99, a number.
     let request = EnqueueRequest(job: "a").encoded() + [0x98, 0x06, 0x01]
@@ -35,7 +35,7 @@ import Units
     #expect(VersionCheck.refusal(of: request, method, at: 2) == nil)
     let failure = try #require(VersionCheck.refusal(of: request, method, at: 3))
     #expect(failure.violations.map(\.field) == ["field 99"])
-    #expect(failure.message.hasPrefix("this build does not know field 99"))
+    #expect(failure.message.hasPrefix("this release does not recognize field 99"))
   }
 
   @Test("an unknown enum number is an invalid argument")
@@ -45,10 +45,10 @@ import Units
     let method = Methods.JobService.deleteJob
     let failure = try #require(VersionCheck.refusal(of: request.encoded(), method, at: 3))
     #expect(failure.code == .invalidArgument && failure.reason == .fieldInvalid)
-    #expect(failure.message.hasPrefix("this build does not know live_executions 9"))
+    #expect(failure.message.hasPrefix("this release does not recognize live_executions 9"))
   }
 
-  @Test("a request that readers may understand differently is refused as malformed")
+  @Test("a request that decoders could interpret differently is rejected as malformed")
   func oddBytes() throws {
     let method = Methods.ExecutionService.enqueue
     let request = EnqueueRequest(job: "a").encoded() + [0xA0, 0x86, 0x80, 0x80, 0x10, 0x01]
@@ -57,14 +57,14 @@ import Units
     #expect(failure.code == .invalidArgument && failure.reason == .messageMalformed)
   }
 
-  @Test("a method that no version in force serves is refused")
+  @Test("a method that the active machine version does not support is rejected")
   func methods() throws {
     let later = try #require(
       VersionCheck.refusal(of: [], Methods.ExecutionService.enqueue, at: 0))
-    #expect(later.message.hasPrefix("Enqueue exists since machine version 1"))
+    #expect(later.message.hasPrefix("this feature requires machine version 1"))
   }
 
-  @Test("what is refused is never logged")
+  @Test("a rejected request is never logged")
   func notLogged() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await ServicesTests.job(cluster)
@@ -84,13 +84,13 @@ import Units
       #expect(answer.code == .unimplemented, "\(answer.text)")
       #expect(answer.text.contains("\(field) is deprecated"), "\(answer.text)")
     }
-    // The leader's own commands may come between.
+    // The leader may log its own commands in between.
     let after = try await cluster.status(0).committed
     #expect(after - before < UInt64(requests.count / 4), "\(before) to \(after)")
     try await cluster.stop()
   }
 
-  @Test("a worker's report with an unsupported field is answered, and its stream goes on")
+  @Test("a worker's report with an unsupported field gets an error, and its stream continues")
   func workStream() async throws {
     let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 8 }
     try await ServicesTests.job(cluster)

@@ -5,7 +5,7 @@ import Units
 @testable import Services
 @testable import StateMachine
 
-/// What clients read for a refusal.
+/// Tests the messages that clients see for refusals.
 @Suite struct WordingTests {
   /// Every kind of refusal: each number that can be decoded, with 1 in all of its fields.
   static let refusals: [Refusal] = (1...255).compactMap { (number: Int) in
@@ -35,7 +35,26 @@ import Units
     }
   }
 
-  /// Text from a client is truncated in the answer, however long it was.
+  /// Users of `clusterctl` and the console never see the names of methods.
+  @Test func denialNamesTheRoleAndNotTheMethod() {
+    for method in Methods.all where method.role != .unspecified && method.role != .anyone {
+      let name = String(method.name)
+      let sentence = Denial("ann", AccessRights(), method: name, needs: method.role).sentence
+      #expect(!sentence.contains(name), "\(sentence)")
+      #expect(sentence.contains("the \(method.role.name) role, but ann has no role"), "\(sentence)")
+    }
+  }
+
+  @Test(arguments: [
+    ("channel.on", "all jobs"), ("channel.format", "sends email"), ("job.target.count", "ALL"),
+    ("channel.signing_secret", "Slack"), ("deduplication.window", "THROTTLE"),
+    ("manifest/schedules/0/anchorTime", "'every'"), ("validate_only", "no effect here"),
+  ])
+  func fieldWithoutEffectIsExplained(field: String, words: String) {
+    #expect(Refusal.meaningless(field).sentence.contains(words))
+  }
+
+  /// Text from a client is truncated in the message, however long it is.
   @Test func longTextIsCut() {
     let name = String(repeating: "x", count: 100_000)
     #expect(Refusal.notFound(.job, name: name).sentence.utf8.count < 200)

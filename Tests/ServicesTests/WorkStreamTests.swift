@@ -6,7 +6,7 @@ import Units
 
 @testable import Services
 
-/// A worker's stream, message by message, against real nodes.
+/// Tests a worker's stream on real nodes, message by message.
 @Suite(.serialized) struct WorkStreamTests {
   static let method = Methods.WorkerService.work
 
@@ -53,7 +53,7 @@ import Units
     return made.execution
   }
 
-  @Test("a second stream takes over the session, and the end of the first one does not change that")
+  @Test("a second stream takes over the session, and keeps it when the first stream ends")
   func replaced() async throws {
     let cluster = try await ServiceCluster.start()
     try await ServicesTests.job(cluster)
@@ -89,7 +89,7 @@ import Units
     #expect(again.stillHeld == [held])
     let complete = Complete(execution: lease.execution, token: lease.token, result: [0x31])
     for sequence in [7, 8] as [UInt64] {
-      // The second report repeats the first, as if the first answer was lost.
+      // The second report repeats the first, as if the first response had been lost.
       try await second.send(WorkRequest(sequence: sequence, message: .complete(complete)))
       let result = try await second.next("a result") { bytes -> WorkResponse.Result? in
         guard case .results(let results)? = try? WorkResponse(decoding: bytes).message else {
@@ -105,7 +105,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a worker learns of a drain at once, and again when it reconnects")
+  @Test("a worker learns of a drain immediately, and again when it reconnects")
   func drain() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await ServicesTests.job(cluster)
@@ -127,7 +127,7 @@ import Units
     let _: Worker = try await cluster.ask(
       0, Methods.WorkerService.drainWorker,
       DrainWorkerRequest(worker: welcome.session, undo: true))
-    // Credit that the worker sent while it was drained still counts.
+    // Credit that the worker sent while it was draining still counts.
     #expect(try await WorkStreamTests.lease(second).execution == execution)
     try await cluster.stop()
   }

@@ -143,7 +143,7 @@ final class NoticeService {
     node.readMachine { $0.noticeObstacle(for: recipient) }
   }
 
-  // MARK: A sample
+  // MARK: Test notifications
 
   private func test(_ recipient: String, _ call: NodeCall) throws(Failure) {
     guard !recipient.isEmpty else { throw Refusal.required("recipient").clientFailure }

@@ -129,9 +129,9 @@ final class BundleCheck {
   }
 
   /// - Parameters:
-  /// - bytes: the chunks in the state, followed by the client's last chunk.
-  /// - sent: the hash of everything that the client has sent, or nil if it is resuming an upload.
-  /// - isOwn: whether the newest chunk in the state came from this client.
+  ///   - bytes: the chunks in the state, followed by the client's last chunk.
+  ///   - sent: the hash of everything that the client has sent, or nil if it is resuming an upload.
+  ///   - isOwn: whether the newest chunk in the state came from this client.
   static func decide(
     _ bytes: Bytes, named hash: ContentHash, sent: ContentHash?, isOwn: Bool
   ) -> Decision {

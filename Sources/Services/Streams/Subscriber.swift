@@ -110,7 +110,7 @@ final class Subscriber {
     readNext()
   }
 
-  // MARK: Reading alone
+  // MARK: Reading outside the feed
 
   private func watchEvents() {
     watch = node.watchEvents { [weak self] _, _ in
@@ -252,7 +252,7 @@ final class Subscriber {
     call.send(response)
   }
 
-  // MARK: Ends
+  // MARK: Closing
 
   func fail(_ failure: Failure, _ position: LogPosition) {
     close()

@@ -2,7 +2,7 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// The alerts as the API gives them, each with what is wrong and what to do.
+/// Converts the alerts to their API form, each with a description of the problem and the next step.
 extension AlertReport {
   func count(of kind: Alert.Kind) -> Int {
     switch kind {
@@ -15,7 +15,7 @@ extension AlertReport {
     }
   }
 
-  /// The first few of a kind.
+  /// Returns the first few alerts of one kind.
   func alerts(of kind: Alert.Kind) -> [Alert] {
     let limit = AlertReport.maxDetailed
     return switch kind {
@@ -50,8 +50,10 @@ extension AlertReport {
     Alert(
       kind: .absentHost, subject: host.name,
       message: "The host has been away for \(AlertReport.text(now - host.since)).",
-      nextStep: "Start the host or its worker. If it is gone for good, remove it with "
-        + "'clusterctl host forget \(AlertReport.argument(host.name))'.", time: host.since)
+      nextStep: """
+        Start the host or its worker. If the host is permanently gone, remove it with \
+        'clusterctl host forget \(AlertReport.argument(host.name))'.
+        """, time: host.since)
   }
 
   private func alert(about recipient: UnreachableRecipient) -> Alert {
@@ -61,8 +63,10 @@ extension AlertReport {
       message:
         "Notifications are not being delivered: \(reason)\(reason.hasSuffix(".") ? "" : ".")",
       nextStep:
-        "Fix the mail server or the channel. If the recipient is wrong, drop its notifications "
-        + "with 'clusterctl notice discard \(AlertReport.argument(recipient.name))'.",
+        """
+        Fix the mail server or the channel. If the recipient is wrong, discard its \
+        notifications with 'clusterctl notice discard \(AlertReport.argument(recipient.name))'.
+        """,
       time: recipient.since)
   }
 
@@ -70,12 +74,17 @@ extension AlertReport {
     let age = AlertReport.text(now - (consumer.oldestPending ?? now))
     let behind = consumer.lag == 1 ? "1 event" : "\(consumer.lag) events"
     let check =
-      consumer.job.isEmpty ? "Check the program that reads it" : "Check its job '\(consumer.job)'"
+      consumer.job.isEmpty
+      ? "Check the program that reads from the consumer"
+      : "Check the consumer's job '\(consumer.job)'"
     return Alert(
       kind: .laggingConsumer, subject: consumer.name,
-      message: "The consumer is \(behind) behind, and the oldest has waited for \(age).",
-      nextStep: "\(check), or skip the events with 'clusterctl consumer seek \(consumer.name) "
-        + "--to-end'. If such a delay is normal, raise its --lagging-after.",
+      message:
+        "The consumer is \(behind) behind, and its oldest event has been waiting for \(age).",
+      nextStep: """
+        \(check), or skip the events with 'clusterctl consumer seek \(consumer.name) --to-end'. \
+        If this delay is normal, raise the consumer's --lagging-after.
+        """,
       time: consumer.oldestPending)
   }
 
@@ -88,17 +97,20 @@ extension AlertReport {
       token.end > now
       ? " Workers that use it will then be locked out, and their jobs will stop running."
       : " Workers that use it are locked out, so their jobs have stopped running."
-    let replace = token.isRenewable ? "Start its worker, which renews it, or replace" : "Replace"
+    let replace =
+      token.isRenewable ? "Start the token's worker, which will renew it, or replace" : "Replace"
     return Alert(
       kind: .expiringToken, subject: token.principal,
       message: "The token \(token.id) \(when)." + (token.isForWorkers ? effect : ""),
       nextStep:
-        "\(replace) it with 'clusterctl access rotate \(token.id)'. If nobody uses it, revoke "
-        + "it with 'clusterctl access revoke --id \(token.id)'.", time: token.end)
+        """
+        \(replace) the token with 'clusterctl access rotate \(token.id)'. If it is no longer \
+        used, revoke it with 'clusterctl access revoke --id \(token.id)'.
+        """, time: token.end)
   }
 
-  /// Workers choose the names of their hosts, so a name that a shell would interpret is not put into a
-  /// command that people copy.
+  /// Returns the name for use in a suggested command, or a placeholder if a shell would interpret
+  /// it. Workers choose their own host names, and users copy these commands.
   private static func argument(_ name: String) -> String {
     let isPlain = name.allSatisfy {
       $0.isASCII && ($0.isLetter || $0.isNumber || "._-@+".contains($0))
@@ -106,7 +118,7 @@ extension AlertReport {
     return isPlain && !name.hasPrefix("-") ? name : "NAME"
   }
 
-  /// Rounds down to two units at most: `42s`, `3h20m`, `1d23h`.
+  /// Rounds a duration down to at most two units: `42s`, `3h20m`, `1d23h`.
   private static func text(_ duration: TimeSpan) -> String {
     let unit: TimeSpan =
       duration < .minutes(1) ? .seconds(1) : duration < .hours(24) ? .minutes(1) : .hours(1)

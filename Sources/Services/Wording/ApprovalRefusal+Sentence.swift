@@ -3,18 +3,29 @@ internal import StateMachine
 extension ApprovalRefusal {
   var sentence: String {
     switch rule {
-    case .notWanted: "this execution needs no approval"
-    case .approved: "'\(principal)' has already approved this execution: to stop it, cancel it"
+    case .notWanted: "this execution does not require approval"
+    case .approved:
+      """
+      '\(principal)' has already approved this execution: cancel the execution if it should not \
+      run
+      """
     case .own:
-      "'\(principal)' asked for this execution, and its job has approval.not_self: somebody else has "
-        + "to approve it"
+      """
+      '\(principal)' requested this execution, and its job forbids self-approval \
+      (approval.not_self): someone else must approve it
+      """
     case .anonymous:
-      "its job has approval.not_self, and without access control all callers are '\(principal)', who "
-        + "asked for this execution: enable access control, or remove not_self and ask anew"
+      """
+      this job forbids self-approval (approval.not_self), but without access control every \
+      caller is '\(principal)', who requested this execution: enable access control, or remove \
+      not_self and run the job again
+      """
     case .replaced:
-      "its payload is at revision \(revision), and this approval is for another: look at the execution "
-        + "again, and approve revision \(revision)"
-    case .expired: "the time for a decision about this execution has passed"
+      """
+      the execution's payload is now at revision \(revision), but this approval is for a \
+      different revision: review the execution again, and approve revision \(revision)
+      """
+    case .expired: "the deadline to approve or reject this execution has passed"
     }
   }
 }

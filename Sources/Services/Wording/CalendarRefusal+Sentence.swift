@@ -4,9 +4,12 @@ extension CalendarRefusal {
   var sentence: String {
     switch rule {
     case .badDay:
-      "'\(text)' is no day such as 2027-12-24, 12-24 for every year, or 2027-12-24..2028-01-02"
-    case .inUse: "the schedule '\(text)' names it: change the schedule first"
-    case .shortWindow: "a window lasts at least 1s: give its span"
+      """
+      invalid day '\(text)': use a date (2027-12-24), a yearly date (12-24) or a range \
+      (2027-12-24..2028-01-02)
+      """
+    case .inUse: "the calendar is used by schedule '\(text)': remove it from the schedule first"
+    case .shortWindow: "a window needs a duration of at least 1s"
     }
   }
 }

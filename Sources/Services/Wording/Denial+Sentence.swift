@@ -2,43 +2,56 @@ internal import Messages
 internal import StateMachine
 
 extension Denial {
-  /// `night-shift may run and pause jobs of module datacenter; deleting needs admin`.
-  var sentence: String {
-    let abilities = rights.grants.prefix(3).map(\.ability).joined(separator: ", and ")
-    let more = rights.grants.count > 3 ? ", among other things" : ""
-    let has =
-      abilities.isEmpty ? "\(principal) has no role" : "\(principal) may \(abilities)\(more)"
-    guard rights.has(role) else { return "\(has); \(activity) needs \(role.name)" }
+  /// For example: `deleting a job requires the admin role, but night-shift may only run and pause jobs of
+  /// module datacenter: ask an admin for access`.
+  var sentence: String { "\(requirement), but \(principal) \(abilities): ask an admin for access" }
+
+  private var requirement: String {
+    let needsRole = "\(activity) requires the \(role.name) role"
+    guard rights.has(role) else { return needsRole }
     if kind == .module, ["CreateJob", "UpdateJob", "ApplyJobs"].contains(method) {
-      let module = name.isEmpty ? "any module" : "the module '\(name.prefix(80))'"
-      return
-        "\(has); setting what a job runs, where, as whom or with which secrets, or weakening its "
-        + "isolation or masking, needs the right to apply \(module)"
+      let module = name.isEmpty ? "any module" : "module '\(name.prefix(80))'"
+      return """
+        changing a job's program, placement, user or secrets, or weakening its isolation or masking, \
+        requires permission to apply \(module)
+        """
     }
-    let scope =
-      switch (kind, name) {
-      case (.settings, _): "the whole cluster"
-      case (_, ""): "each \(kind.name) that it touches"
-      default: "the \(kind.name) '\(name.prefix(80))'"
-      }
-    return "\(has); \(activity) needs \(role.name) for \(scope)"
+    return switch (kind, name) {
+    case (.settings, _): "\(needsRole) for the whole cluster"
+    case (_, ""): "\(needsRole) for every \(kind.name) involved"
+    default: "\(needsRole) for \(kind.name) '\(name.prefix(80))'"
+    }
   }
 
+  private var abilities: String {
+    guard !rights.grants.isEmpty else { return "has no role" }
+    let listed = rights.grants.prefix(3).map(\.ability).joined(separator: ", and ")
+    return rights.grants.count > 3
+      ? "has other permissions (such as to \(listed))" : "may only \(listed)"
+  }
+
+  /// Describes the call without naming its API method, which users of `clusterctl` and the console never
+  /// see. Programs find the method in the error's metadata.
   private var activity: String {
     switch method {
-    case "DeleteJob", "DeleteModule": "deleting"
-    case "ApplyJobs" where role == .admin: "pruning"
-    case "ExecuteJob", "Enqueue", "EnqueueBatch", "TriggerSchedule": "running"
-    case "PublishEvents": "publishing"
+    case "DeleteJob": "deleting a job"
+    case "DeleteModule": "deleting a module"
+    case "ApplyJobs" where role == .admin: "pruning jobs"
+    case "ExecuteJob", "Enqueue", "EnqueueBatch", "TriggerSchedule": "running a job"
+    case "PublishEvents": "publishing events"
     case "CallHook": "calling this hook"
-    case "Work": "working"
-    default: role == .viewer ? "reading" : method
+    case "asking for others": "checking another principal's access"
+    case _ where role == .worker: "acting as a worker"
+    case _ where role == .viewer: "viewing this information"
+    case _ where method.contains("Secret"): "managing secrets"
+    case _ where method.contains("Notice"): "managing notifications"
+    default: "this action"
     }
   }
 }
 
 extension AccessGrant {
-  /// `run and pause jobs of module datacenter`.
+  /// Describes what the grant allows, such as `run and pause jobs of module datacenter`.
   fileprivate var ability: String {
     var text =
       switch role {

@@ -3,8 +3,8 @@ internal import Node
 internal import Units
 
 extension ServiceContext {
-  /// The stored answer to a call with an idempotency key has no text for people. This adds again
-  /// why the execution waits, if it still waits for the same reason.
+  /// Restores the explanation of why an execution is waiting, if it still waits for the same
+  /// reason. The stored response to a call with an idempotency key contains no human-readable text.
   func withWaitingDetail(_ answer: NodeAnswer) -> NodeAnswer {
     guard case .success(let bytes) = answer.result, var execution = try? Execution(decoding: bytes),
       let waiting = execution.waiting, waiting.detail.isEmpty,

@@ -4,22 +4,34 @@ extension FlowRefusal {
   var sentence: String {
     let first = names.first ?? ""
     return switch rule {
-    case .cycle: "these wait for each other: \(names.joined(separator: " -> "))"
+    case .cycle:
+      "dependency cycle: \(names.joined(separator: " -> ")); remove one of these dependencies"
     case .unknownStep:
-      "there is no step '\(first)': the steps are \(names.dropFirst().joined(separator: ", "))"
+      "unknown step '\(first)': the steps are \(names.dropFirst().joined(separator: ", "))"
     case .tooDeep:
-      "at '\(first)' the flow has more than \(limit) levels of children (the setting flow_depth)"
+      """
+      the flow is nested more than \(limit) levels deep at '\(first)': flatten it, or raise the \
+      flow_depth setting
+      """
     case .takesNoChildren:
-      "'\(first)' runs as steps or on several hosts, and takes no other children or target: make it "
-        + "a step or a child itself"
+      """
+      job '\(first)' has steps or runs on several hosts, so it cannot take additional children \
+      or another target: make it a step or a child of another job instead
+      """
     case .childRequeued:
-      "the execution \(first) is a child of \(names.last ?? ""): requeue the flow's top execution, "
-        + "which repeats only what did not complete"
+      """
+      execution \(first) is a child of \(names.last ?? "") and cannot be requeued by itself: \
+      requeue the flow's top-level execution, which repeats only the parts that did not complete
+      """
     case .stillEnding:
-      "children of the execution \(first) are still being cancelled: try again later"
+      "the children of execution \(first) are still being cancelled: try again later"
     case .memoryFull:
-      "live flows hold \(limit >> 20) MiB of payloads and members: wait for some, or cancel them"
-    case .notForChild: "a child cannot have it: set it on the flow's top execution"
+      """
+      unfinished flows have reached their memory limit (\(limit >> 20) MiB of payloads and \
+      members): wait for some to finish, or cancel them
+      """
+    case .notForChild:
+      "this field is not allowed on a child: set it on the flow's top-level execution"
     }
   }
 }

@@ -4,15 +4,24 @@ extension GateRefusal {
   var sentence: String {
     switch rule {
     case .keyFull:
-      "at most \(limit) executions with the fairness key '\(name)' may wait in the queue '\(queue)'"
+      """
+      queue '\(queue)' has reached its limit of \(limit) waiting executions for the fairness \
+      key '\(name)': try again later, or raise the queue's per-key depth limit
+      """
     case .tooManyClaimSets:
-      "live executions may have \(limit) different sets of pools of their own: wait for some, or "
-        + "give the pools to their jobs"
+      """
+      unfinished executions have reached the limit of \(limit) different sets of pools: wait \
+      for some to finish, or set the pools on the jobs instead of on individual executions
+      """
     case .notItsOwn where name.isEmpty:
-      "hold: the execution has no key or not exactly one pool: name a pool, or hold its job or queue"
+      """
+      hold: cannot tell what to hold, because the execution has no key or does not have exactly \
+      one pool: name a pool, or hold its job or queue
+      """
     case .notItsOwn:
-      "hold.name: '\(name.prefix(100))' is not the execution's own key, job, queue or pool"
-    case .tooManyHolds: "hold: \(limit) holds are in force, as many as there may be"
+      "hold.name: '\(name.prefix(100))' is not this execution's key, job, queue or pool"
+    case .tooManyHolds:
+      "hold: the limit of \(limit) active holds has been reached: release one first"
     }
   }
 }

@@ -4,20 +4,27 @@ extension HostRefusal {
   var sentence: String {
     switch rule {
     case .hostOnline:
-      "the host '\(name)' has a connected worker: stop the worker first, or wait until the cluster "
-        + "notices that it is gone"
+      """
+      host '\(name)' still has a connected worker: stop the worker first, or wait until the \
+      cluster notices that it is gone
+      """
     case .hostHasAttempts:
-      "\(number == 1 ? "1 attempt still counts" : "\(number) attempts still count") as running on the "
-        + "host '\(name)': find them with 'clusterctl execution list --host \(name) --state running', "
-        + "and end them with 'clusterctl execution abandon'"
+      """
+      \(number == 1 ? "1 attempt still counts" : "\(number) attempts still count") as running \
+      on host '\(name)': find them with 'clusterctl execution list --host \(name) --state \
+      running', and end them with 'clusterctl execution abandon'
+      """
     case .notRunning:
       "execution \(name) has no running attempt to abandon: to end it, use 'clusterctl execution cancel'"
     case .otherAttempt:
       "execution \(name) is now running attempt \(number), not the one in the request: check it again "
         + "before you abandon it"
     case .workerInContact:
-      "the cluster has not lost contact with the worker '\(name)': cancel the execution instead. If the "
-        + "worker has only just died, try again shortly; --force abandons the attempt anyway"
+      """
+      worker '\(name)' is still in contact with the cluster: cancel the execution instead. If \
+      the worker has only just died, try again shortly, or use --force to abandon the attempt \
+      anyway
+      """
     }
   }
 }

@@ -2,16 +2,21 @@ internal import StateMachine
 
 extension KeyUsage {
   static let remedy =
-    "let clients send idempotency-ttl with their keys, or lower the setting idempotency_age, or raise "
-    + "idempotency_keys"
+    """
+    have clients send idempotency-ttl with their keys, lower the idempotency_age setting, or \
+    raise the idempotency_keys setting
+    """
 
-  /// Nil while there is room. It has no count, so that the warnings of all nodes are one in a status.
+  /// A warning, or nil while the table has spare capacity. It omits the current count, so that all
+  /// nodes' warnings are identical and appear only once in the status.
   var warning: String? {
     guard isHigh else { return nil }
-    let table = "the table of \(limit) idempotency keys"
+    let table = "the idempotency key table (\(limit) keys)"
     return isFull
-      ? "\(table) is full, so work and events with a new key are refused"
-      : "\(table) is at least \(KeyUsage.warningPercent) % full; when it is full, work and events "
-        + "with a new key are refused"
+      ? "\(table) is full, so executions and events with a new key are rejected"
+      : """
+      \(table) is at least \(KeyUsage.warningPercent)% full; once it is full, executions and \
+      events with a new key will be rejected
+      """
   }
 }

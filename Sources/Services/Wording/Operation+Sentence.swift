@@ -4,7 +4,7 @@ internal import StateMachine
 internal import Units
 
 extension ServiceContext {
-  /// Adds the sentences to an answer that is an `Operation`.
+  /// Adds the description and error messages to a response that is an `Operation`.
   func worded(_ answer: NodeAnswer) -> NodeAnswer {
     guard case .success(let bytes) = answer.result, let operation = try? Operation(decoding: bytes)
     else { return answer }
@@ -14,7 +14,7 @@ extension ServiceContext {
   func worded(_ operation: Operation) -> Operation {
     var operation = operation
     operation.description = operation.sentence
-    // The record may be newer than the answer, but its errors of items only get more.
+    // The record may be newer than the response, but its item errors are only ever appended to.
     guard let id = RecordID(text: operation.id),
       let record = node.readMachine({ $0.operations[id] })
     else {
@@ -35,7 +35,7 @@ extension Operation {
     let filter = selection.map { $0.filter.isEmpty ? "" : " where \($0.filter)" } ?? ""
     let named = selection?.ids.count ?? 0
     func which(_ noun: String) -> String {
-      named == 0 ? "\(noun)s\(filter)" : named == 1 ? "1 \(noun) by id" : "\(named) \(noun)s by id"
+      named == 0 ? "\(noun)s\(filter)" : named == 1 ? "1 \(noun) by ID" : "\(named) \(noun)s by ID"
     }
     switch kind {
     case .cancel: return "cancel \(which("execution"))"
@@ -46,12 +46,14 @@ extension Operation {
       return "requeue consumer \(subject)'s \(which("dead letter"))"
     case .discard: return "discard \(which("dead letter"))"
     case .requeue: return "requeue \(which("execution"))"
-    case .purge: return "cancel what waits in queue \(subject)\(filter)"
+    case .purge: return "cancel waiting executions in queue \(subject)\(filter)"
     case .reprioritize:
-      return "give priority \(priority) to what waits in queue \(subject)\(filter)"
+      return "set priority \(priority) on waiting executions in queue \(subject)\(filter)"
     case .backfill:
       return
-        "make up \(subject) from \(range?.startTime ?? .epoch) until \(range?.endTime ?? .epoch)"
+        """
+        backfill \(subject) from \(range?.startTime ?? .epoch) until \(range?.endTime ?? .epoch)
+        """
     default: return ""
     }
   }

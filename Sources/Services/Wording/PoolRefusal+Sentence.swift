@@ -4,15 +4,20 @@ extension PoolRefusal {
   var sentence: String {
     let (who, remedy) =
       job.isEmpty
-      ? ("a live execution", "wait for its end, or cancel it")
-      : ("the job '\(job)'", "change the job first")
+      ? ("an unfinished execution", "wait for it to finish, or cancel it")
+      : ("job '\(job)'", "change the job first")
     return switch rule {
     case .claimTooLarge:
-      "it claims \(claim) units of the pool '\(pool)', which has \(units), and would never start: "
-        + "claim fewer, or enlarge the pool"
+      """
+      a claim of \(claim) units can never be met, because pool '\(pool)' has only \(units): \
+      claim fewer units, or enlarge the pool
+      """
     case .poolTooSmall:
-      "\(who) claims \(claim) units of the pool '\(pool)', which would have \(units): \(remedy)"
-    case .claimed: "\(who) claims the pool '\(pool)': \(remedy)"
+      """
+      cannot shrink pool '\(pool)' to size \(units), because \(who) claims \(claim) units of \
+      it: \(remedy)
+      """
+    case .claimed: "pool '\(pool)' is still used by \(who): \(remedy)"
     }
   }
 }

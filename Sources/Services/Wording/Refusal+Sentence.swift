@@ -2,8 +2,8 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// The message that a client gets for a refusal: what was wrong, and what would be right. It is
-/// neither stored nor compared between nodes, so a release may improve the wording.
+/// The error messages for refusals. Each says what is wrong and what to do. They are neither stored
+/// nor compared between nodes, so any release may improve them.
 extension Refusal {
   /// The failure that a client receives.
   var clientFailure: Failure {
@@ -25,270 +25,402 @@ extension Refusal {
     case .host(let refusal): refusal.sentence
     case .approval(let refusal): refusal.sentence
     case .pool(let refusal): refusal.sentence
-    case .foreignSession: "this session belongs to another principal: open one of your own"
+    case .foreignSession: "this session belongs to another principal: open a new session"
     case .lastAdmin:
-      "this would leave no admin of the whole cluster with a token for another hour: make one first, "
-        + "with 'clusterctl access grant NAME admin'"
+      """
+      this change would leave no cluster-wide admin whose token is valid for at least another \
+      hour: create one first with 'clusterctl access grant NAME admin'
+      """
     case .belongsToAnother(.binding, let principal):
-      "\(principal) has a binding of this name: choose another name"
+      "a binding with this name already exists for \(principal): choose another name"
     case .belongsToAnother(_, let principal):
-      "this secret or subject proves \(principal) already: use another one, or revoke that"
+      """
+      this token or certificate subject already identifies \(principal): use a different one, \
+      or revoke the existing one
+      """
     case .badSecretHash(let bytes):
-      "it has \(bytes) bytes: draw a secret, and send the 32 bytes of its SHA-256"
+      "expected the 32-byte SHA-256 hash of a random secret, but got \(bytes) bytes"
     case .publisherScope:
-      "events have no queue, and only those of hooks have a module: narrow a publisher by names, "
-        + "as 'deploy.*'"
+      """
+      a publisher can only be restricted by event names, such as 'deploy.*': events have no \
+      queue, and only hook events have a module
+      """
     case .signIn(let rule): rule.sentence
 
     // A field of the request.
-    case .required("channel.url"): "a channel needs one of addresses, url and url_secret"
-    case .required(let field) where field.hasSuffix(".handler"): "it is required, or a command"
-    case .required: "it is required"
+    case .required("channel.url"): "a channel needs a destination: set addresses, url or url_secret"
+    case .required(let field) where field.hasSuffix(".handler"):
+      "a handler or a command is required"
+    case .required: "a value is required"
     case .badLaunch(_, let rule, let text): rule.sentence(about: quoted(text))
     case .badPointer(_, let text):
-      "\(quoted(text)) is no JSON pointer: it begins with '/', as '/vm/name', and writes '~' as '~0'"
+      """
+      invalid JSON pointer \(quoted(text)): it must start with '/', as in '/vm/name', and '~' \
+      must be written as '~0'
+      """
     case .unreadable:
-      "the request cannot be decoded: it is cut, or a text in it is no UTF-8 or holds a NUL character"
+      """
+      cannot decode the request: it is truncated, or contains text that is not UTF-8 or has a \
+      NUL character
+      """
     case .textTooLong(_, let bytes, let maximum):
-      "it has \(bytes) bytes, at most \(maximum) are allowed"
+      "the text is too long (\(bytes) bytes): the limit is \(maximum) bytes"
     case .tooLarge(_, let bytes, let maximum):
-      "it has \(bytes) bytes, at most \(maximum) are allowed"
-    case .tooMany(_, let count, let maximum): "\(count) are given, at most \(maximum) may be"
+      "the value is too large (\(bytes) bytes): the limit is \(maximum) bytes"
+    case .tooMany(_, let count, let maximum): "too many items (\(count)): the limit is \(maximum)"
     case .outOfRange(let field, let value, let minimum, let maximum)
     where Refusal.isDurationSetting(field) || field.hasSuffix("rate.period"):
-      "it is \(TimeSpan.milliseconds(minimum).exactText) to \(TimeSpan.milliseconds(maximum).exactText), "
-        + "not \(TimeSpan.milliseconds(value).exactText)"
+      """
+      \(TimeSpan.milliseconds(value).exactText) is out of range: must be between \
+      \(TimeSpan.milliseconds(minimum).exactText) and \
+      \(TimeSpan.milliseconds(maximum).exactText)
+      """
     case .outOfRange(_, let value, let minimum, let maximum):
-      "it is \(minimum) to \(maximum), not \(value)"
+      "\(value) is out of range: must be between \(minimum) and \(maximum)"
     case .durationOutOfRange(_, let value, let maximum):
-      "\(value < .zero ? value.description : value.exactText) is not between 0s and \(maximum.exactText)"
+      """
+      \(value < .zero ? value.description : value.exactText) is out of range: must be between \
+      0s and \(maximum.exactText)
+      """
     case .timeOutOfRange(_, let after, let latest):
-      "it has to be after \(Instant(seconds: after.seconds)), the cluster's time, and at most "
-        + "\((latest - after).milliseconds / 86_400_000) days later"
-    case .unknownValue(_, let value): "\(value) is no value that can stand here"
+      """
+      the time must be after the cluster's current time (\(Instant(seconds: after.seconds))), \
+      and at most \((latest - after).milliseconds / 86_400_000) days later
+      """
+    case .unknownValue(_, let value): "the enum value \(value) is not valid for this field"
     case .badName(_, let kind, let name): sentence(kind, name)
     case .badID(_, let text):
-      "\(quoted(text)) is no id: those are 13 characters of 0-9 and A-Z"
-    case .badHash: "it is the SHA-256 of the bundle: 64 hexadecimal digits"
-    case .badPath(_, let path): "\(quoted(path)) is no path inside the bundle, as 'jobs/sync.py'"
-    case .badLabelKey(_, let key): "the key \(quoted(key)) has not 1 to 63 bytes"
-    case .givenTwice(_, let name): "\(quoted(name)) is given twice"
-    case .exclusive(_, let other): "give it or \(other), not both"
-    case .endsBeforeStart: "it lies before the start"
-    case .emptyExpression: "the expression is empty"
+      "invalid ID \(quoted(text)): must be 13 characters from 0-9 and A-Z"
+    case .badHash: "invalid bundle hash: must be a SHA-256 hash of 64 hexadecimal digits"
+    case .badPath(_, let path):
+      """
+      invalid path \(quoted(path)): must be a relative path inside the bundle, such as \
+      'jobs/sync.py'
+      """
+    case .badLabelKey(_, let key): "invalid label key \(quoted(key)): must be 1 to 63 bytes long"
+    case .givenTwice(_, let name): "\(quoted(name)) is specified more than once"
+    case .exclusive(_, let other): "cannot be combined with \(other): use only one of them"
+    case .endsBeforeStart: "the end time must be after the start time"
+    case .emptyExpression: "the expression is empty: use a cron expression such as '0 2 * * *'"
     case .notUpdatable(.consumer, "job"):
-      "a consumer serves either clients or a job for all its life: create another one"
+      """
+      cannot switch a consumer between serving clients and running a job: create a new consumer \
+      instead
+      """
     case .notUpdatable(let kind, let path): sentence(kind, notUpdatable: path)
     case .reservedSource:
-      "'carillon' is the source of the runtime's own events: take another"
-    case .jsonSyntax(_, let line, let column): "it is no JSON at line \(line), column \(column)"
-    case .wrongType(_, let expected): "\(expected.name) is expected here"
+      "the source 'carillon' is reserved for built-in events: choose another source"
+    case .jsonSyntax(_, let line, let column): "invalid JSON at line \(line), column \(column)"
+    case .wrongType(_, let expected): "expected \(expected.name)"
     case .unknownMember(_, let allowed):
-      "it is not known here; allowed are \(allowed.joined(separator: ", "))"
-    case .meaningless: "it says nothing here: leave it out"
+      "unknown key: the allowed keys are \(allowed.joined(separator: ", "))"
+    case .meaningless(let field): "\(Refusal.whyMeaningless(field)): omit it"
     case .numberExpected(_, let minimum, let maximum):
-      "a whole number from \(minimum) to \(maximum) is expected here"
-    case .noTiming: "when it is due is required: one of cron, interval and at_time"
+      "expected a whole number between \(minimum) and \(maximum)"
+    case .noTiming:
+      "a schedule needs a cron expression, an interval or a time: set cron, interval or at_time"
     case .unsupportedHere(_, let instead):
-      "it is not supported here: "
-        + (instead.isEmpty ? "leave it out" : "give \(instead.joined(separator: ", "))")
+      "this field is not supported here: "
+        + (instead.isEmpty ? "omit it" : "use \(instead.joined(separator: ", ")) instead")
     case .chunkSize(let bytes):
-      "every chunk but the last has \(BundleChunkCommand.chunkBytes) bytes, this one has \(bytes)"
+      """
+      invalid chunk size \(bytes): every chunk except the last must be \
+      \(BundleChunkCommand.chunkBytes) bytes
+      """
     case .rerunNotConfirmed:
-      "what ran at the time of the backup is tried again, as after the loss of its worker: say that "
-        + "this is wanted"
+      """
+      executions that were running at the time of the backup will be retried, as if their \
+      workers had been lost: set this field to confirm
+      """
 
     // Events and consumers.
     case .badSelector(_, let text):
-      "\(LabelSelector.problem(of: text) ?? "it cannot be read"); a selector is like 'host = db1' or "
-        + "'rack = b4 AND cores >= 16'"
+      """
+      \(LabelSelector.problem(of: text) ?? "invalid selector"); use a selector such as 'host = \
+      db1' or 'rack = b4 AND cores >= 16'
+      """
     case .tooManyPlacements(let maximum):
-      "live executions may have \(maximum) different placements of their own: wait for some, or "
-        + "cancel them"
-    case .badFilter: "it is no filter over events, such as 'payload.size > 10'"
+      """
+      unfinished executions have reached the limit of \(maximum) different placement overrides: \
+      wait for some to finish, or cancel them
+      """
+    case .badFilter: "invalid event filter: use an expression such as 'payload.size > 10'"
     case .offsetOutOfRange(_, let offset, let first, let last):
-      "#\(offset) is outside the log: "
+      "offset #\(offset) is outside the event log: "
         + (first > last
-          ? "it is empty, and the next event is #\(first)" : "it has #\(first) to #\(last)")
-    case .needsSetting(_, let setting): "it acts only on a consumer that has '\(setting)'"
+          ? "the log is empty, and the next event will be #\(first)"
+          : "the log contains #\(first) to #\(last)")
+    case .needsSetting(_, let setting): "this field requires a consumer with '\(setting)'"
     case .notDelivered(_, let offset):
-      "this consumer has made no such delivery of event #\(offset): send the offset and the token of a "
-        + "delivery; nothing was changed"
+      """
+      no delivery of event #\(offset) matches, so nothing was changed: send the offset and \
+      token of a delivery from this consumer
+      """
     case .foreignEvent(_, let name):
-      "this job may not emit \(quoted(name)) while the setting confine_roles is on: add it to its "
-        + "module's emitters; without a module, its worker needs the role publisher for it"
+      """
+      this job may not emit \(quoted(name)) while the confine_roles setting is on: add the \
+      event to its module's emitters or, if the job has no module, grant its worker the \
+      publisher role for the event
+      """
     case .undeclaredEvent(_, let name):
-      "\(quoted(name)) has no event type, and the setting events_must_be_declared is on: add it to a "
-        + "module's emitters, or use 'clusterctl event type create'"
+      """
+      event \(quoted(name)) has no event type, which the events_must_be_declared setting \
+      requires: add it to a module's emitters, or run 'clusterctl event type create'
+      """
     case .eventTypeFull(let type, let cap, _):
       "event type \(quoted(type)) has reached its hard cap of \(cap) bytes: let its consumers catch "
         + "up, discard their dead letters, or raise hard_cap_bytes"
     case .badHardCap:
-      "a hard cap needs consumers_win, is at least 1 KiB, and lies above retention.bytes; "
-        + "by default it is 1 GiB"
+      """
+      a hard cap requires consumers_win, and must be at least 1 KiB and greater than \
+      retention.bytes; the default is 1 GiB
+      """
     case .eventTypeInUse(let type, let module):
-      "module \(quoted(module)) declares event type \(quoted(type)): take it out of the manifest first"
+      """
+      event type \(quoted(type)) is declared by module \(quoted(module)): remove it from the \
+      manifest first
+      """
     case .builtInEventType(let name):
-      "\(quoted(name)) is one of the runtime's own events: create a type of that name to give it a "
-        + "retention"
+      """
+      \(quoted(name)) is a built-in event: to set its retention, create an event type with that \
+      name
+      """
     case .emitterConflict(_, let module):
-      "module \(quoted(module)) declares another one for this event: give the same, or leave it to "
-        + "one of the modules"
+      """
+      module \(quoted(module)) declares a different value for this event: use the same value, \
+      or set it in only one of the modules
+      """
     case .tooManyTypePatterns(let count):
-      "\(count) event types have a wildcard, as many as may: delete some, or use a full name"
+      """
+      the limit of \(count) event types with a wildcard has been reached: delete some, or use a \
+      full event name
+      """
     case .consumerHasJob(let name):
-      "consumer \(quoted(name)) gives its events to a job: create another one for clients"
+      """
+      consumer \(quoted(name)) delivers its events to a job, so clients cannot read from it: \
+      create a separate consumer for clients
+      """
 
     // Resources that the request names.
-    case .notFound(let kind, let name): "there is no \(kind.name) \(quoted(name))"
+    case .notFound(let kind, let name): "\(kind.name) \(quoted(name)) not found"
     case .unknownReference(let field, let kind, let name) where field.hasPrefix("binding."):
-      "there is no \(kind.name) \(quoted(name)): name one that 'clusterctl \(kind.name) list' shows"
+      """
+      \(kind.name) \(quoted(name)) not found: run 'clusterctl \(kind.name) list' to see the \
+      available names
+      """
     case .unknownReference(_, .calendar, let name):
-      "there is no calendar \(quoted(name)): create it with 'clusterctl calendar create'"
+      "calendar \(quoted(name)) not found: create it with 'clusterctl calendar create'"
     case .unknownReference(_, .pool, let name):
-      "there is no pool \(quoted(name)): create it with 'clusterctl pool create'"
+      "pool \(quoted(name)) not found: create it with 'clusterctl pool create'"
     case .unknownReference(_, let kind, let name):
-      "there is no \(kind.name) \(quoted(name)), or it is being deleted"
+      "\(kind.name) \(quoted(name)) does not exist or is being deleted"
     case .ambiguous(_, .schedule, let name, let count):
-      "\(count) schedules are named \(quoted(name)): write 'job/\(name.prefix(80))'"
+      """
+      \(count) schedules are named \(quoted(name)): include the job's name, as in \
+      'JOB/\(name.prefix(80))'
+      """
     case .ambiguous(_, .worker, let name, let count):
-      "\(count) workers are named \(quoted(name)): "
-        + "give the session's id, which 'clusterctl worker list' shows"
+      """
+      \(count) workers are named \(quoted(name)): use the session ID shown by 'clusterctl \
+      worker list'
+      """
     case .ambiguous(_, .token, let name, let count):
-      "\(quoted(name)) has \(count) tokens: give the id, which 'clusterctl access tokens' shows"
+      "\(quoted(name)) has \(count) tokens: use the ID shown by 'clusterctl access tokens'"
     case .ambiguous(_, let kind, let name, let count):
-      "\(count) \(kind.plural) are named \(quoted(name)): give the id"
-    case .exists(let kind, let name, _): "there is a \(kind.name) \(quoted(name)) already"
+      "\(count) \(kind.plural) are named \(quoted(name)): use the ID instead"
+    case .exists(let kind, let name, _): "\(kind.name) \(quoted(name)) already exists"
     case .scheduleExists(let name, let job):
-      "the job \(quoted(job)) has a schedule \(quoted(name)) already"
+      "job \(quoted(job)) already has a schedule named \(quoted(name))"
     case .keptWhileLive(let job, _):
-      "the job \(quoted(job)) is deleted, and kept until its last execution has ended"
+      """
+      job \(quoted(job)) is being deleted, and its name stays in use until its last execution \
+      finishes: wait, or choose another name
+      """
     case .jobDeleted(let job, let live):
-      "the job \(quoted(job)) is deleted; \(live) of its executions still live"
+      "job \(quoted(job)) has been deleted, but still has \(unfinished(live))"
     case .noModuleVersion(let module, let release):
       release.isEmpty
-        ? "no earlier version of the module \(quoted(module)) is kept"
-        : "no version \(quoted(release)) of the module \(quoted(module)) is kept"
+        ? "module \(quoted(module)) has no earlier version to roll back to"
+        : "version \(quoted(release)) of module \(quoted(module)) not found"
     case .definitionGone(let id, let version, let newest):
-      "the execution \(id) was made with version \(version) of its job, and only the newest, \(newest), "
-        + "is kept: leave keep_definition out, or bring the definition back first"
+      """
+      execution \(id) was created with version \(version) of its job, but only the latest \
+      version (\(newest)) is stored: requeue it without keep_definition, or restore the old \
+      definition first
+      """
     case .moduleDisabled(let job, let module):
-      "the job \(quoted(job)) belongs to the module \(quoted(module)), which is disabled: enable that"
+      """
+      job \(quoted(job)) belongs to module \(quoted(module)), which is disabled: enable the \
+      module first
+      """
     case .versionMismatch(let kind, let id, 0, _):
-      "the \(kind.name) \(quoted(id)) is deleted, and another has its name: read it again and decide anew"
+      """
+      \(kind.name) \(quoted(id)) has been deleted, and another \(kind.name) now has its name: \
+      reload and try again
+      """
     case .versionMismatch(let kind, let name, let has, let expected):
-      "\(kind.name) \(quoted(name)) has version \(has), not \(expected): read it again and decide anew"
+      """
+      \(kind.name) \(quoted(name)) is at version \(has), but the request expected version \
+      \(expected): reload it and try again
+      """
     case .foreignJob(let job):
-      "the job \(quoted(job)) exists, and is not from this module's manifest: job names are unique in "
-        + "the cluster, so name the handler otherwise, or delete that job"
+      """
+      job \(quoted(job)) already exists and does not come from this module's manifest: job \
+      names are unique across the cluster, so rename the handler or delete the existing job
+      """
 
     // The state of a resource.
     case .jobHasLiveExecutions(let job, let live):
-      "\(live) executions of \(quoted(job)) live: say whether to cancel them or to let them end"
+      """
+      job \(quoted(job)) has \(unfinished(live)): choose whether to cancel that work or let it \
+      finish
+      """
     case .executionLive(let id, let state):
-      "the execution \(id) is \(state.name): only one that has ended can be requeued or deleted"
-    case .executionEnded(let id): "there is no live execution \(id): it has ended, or never was"
-    case .executionGone: "there is no such execution, or it was deleted before"
-    case .jobOfExecutionDeleted(let id): "the job of the execution \(id) is deleted"
-    case .duplicateExecution(let id): "the execution \(id) lives under this dedup key"
-    case .moduleEnabled(let name): "the module \(quoted(name)) is enabled: disable it first"
+      """
+      execution \(id) is still \(state.name): only finished executions can be requeued or \
+      deleted
+      """
+    case .executionEnded(let id): "execution \(id) has already finished or does not exist"
+    case .executionGone: "the execution does not exist or has already been deleted"
+    case .jobOfExecutionDeleted(let id): "the job of execution \(id) has been deleted"
+    case .duplicateExecution(let id): "execution \(id) already holds this deduplication key"
+    case .moduleEnabled(let name): "module \(quoted(name)) is still enabled: disable it first"
     case .routeDisabled(let module):
-      "the module \(quoted(module)) is disabled, and so are its hooks: enable it first"
-    case .sessionExpired(let id): "the session \(id) is not open any more: say hello anew"
+      """
+      module \(quoted(module)) is disabled, so its hooks cannot be called: enable the module \
+      first
+      """
+    case .sessionExpired(let id): "session \(id) has ended: open a new session"
     case .logGap(let end, let offset):
-      "the log of this attempt ends at \(end), the chunk begins at \(offset)"
+      """
+      the log chunk starts at offset \(offset), but the attempt's log ends at offset \(end): \
+      resend from there
+      """
     case .chunkGap(let chunks, let given, _):
-      "\(chunks) chunks of the bundle are here, so that the next is \(chunks), not \(given)"
+      """
+      expected chunk \(chunks) of the bundle, but got chunk \(given): resume the upload from \
+      there
+      """
     case .bundleCorrupt(let found, let named):
-      "what came has the hash \(found), not \(named): upload it again"
-    case .bundleUnknown(let hash): "the bundle \(hash) was never uploaded"
+      "the uploaded data has the hash \(found) instead of \(named): upload it again"
+    case .bundleUnknown(let hash): "bundle \(hash) not found: upload it first"
     case .bundleIncomplete(let hash, let received):
-      "only \(received) bytes of the bundle \(hash) are here: go on uploading"
+      "bundle \(hash) is incomplete (\(received) bytes received): finish uploading it first"
     case .zonesChanged(let inForce, let replaced):
-      "the zone data in force is \(inForce), not \(replaced): read it again"
-    case .newestMember(let node): "\(node) is the newest number, which stays known"
-    case .dueTimeDecided(let due): "\(due) is decided already: only coming due times can be changed"
+      """
+      the cluster's time zone data is \(inForce), but the request expected \(replaced): reload \
+      it and try again
+      """
+    case .newestMember(let node):
+      """
+      the record of member \(node) cannot be deleted, because it has the highest member number, \
+      which must never be reused
+      """
+    case .dueTimeDecided(let due):
+      "the run at \(due) has already started or been skipped: only upcoming runs can be changed"
     case .rightsLost(let principal):
-      "\(principal) started it and has lost the right to: start it again for the rest"
-    case .operationEnded(let id): "the operation \(id) has ended"
+      """
+      \(principal) started this operation but no longer has permission for it: start it again \
+      to process the remaining items
+      """
+    case .operationEnded(let id): "operation \(id) has already finished"
 
     // Limits.
-    case .entryFull: "too many records in one batch of commands: try again, with less at once"
+    case .entryFull:
+      "the cluster is creating too many records at once: try again, or send a smaller request"
     case .queueFull(let queue, let waiting, let maximum):
-      "queue \(quoted(queue)) holds \(waiting) of at most \(maximum) waiting executions"
+      """
+      queue \(quoted(queue)) is full (\(waiting) executions waiting, limit \(maximum)): try \
+      again later, or raise its depth limit
+      """
     case .quota(let kind, let count) where kind == .token || kind == .binding:
-      "there are \(count) \(kind.plural), as many as may be: revoke some"
+      "limit reached: the cluster already has \(count) \(kind.plural); revoke some first"
     case .quota(.freeze, let count):
-      "\(count) freezes are in force, as many as may be: end one with 'clusterctl unfreeze'"
+      "limit reached: \(count) freezes are already active; end one with 'clusterctl unfreeze'"
     case .quota(.operation, let count):
-      "\(count) operations run, as many as may: wait for one, or cancel one"
+      """
+      limit reached: \(count) operations are already running; wait for one to finish, or cancel \
+      one
+      """
     case .quota(.queue, let count):
-      "there are \(count) queues, as many as may be, and none can be deleted: use one that exists"
+      """
+      limit reached: the cluster already has \(count) queues, and queues cannot be deleted; use \
+      an existing queue
+      """
     case .quota(let kind, let count) where [.job, .schedule, .session, .consumer].contains(kind):
-      "there are \(count) \(kind.plural), as many as may be: delete some, or raise the setting"
+      """
+      limit reached: the cluster already has \(count) \(kind.plural); delete some, or raise the \
+      '\(kind.plural)' setting
+      """
     case .quota(let kind, let count):
-      "there are \(count) \(kind.plural), as many as may be: delete some"
+      "limit reached: the cluster already has \(count) \(kind.plural); delete some first"
     case .idempotencyKeysFull(let count):
-      "\(count) idempotency keys are kept, as many as the setting allows: try again later or write "
-        + "without a key; keys that come with an idempotency-ttl leave sooner"
+      """
+      the idempotency key table is full (\(count) keys): try again later, send the request \
+      without a key, or raise the idempotency_keys setting; keys sent with an idempotency-ttl \
+      expire sooner
+      """
     case .idempotencyKeyReused:
-      "this idempotency key came before with another body: take a new key for a new request"
+      """
+      this idempotency key was already used for a different request: use a new key for each new \
+      request
+      """
     case .tooManyListeners(let event, let count):
-      "\(count) listeners match \(quoted(event)), more than one event may start"
+      """
+      too many listeners (\(count)) match event \(quoted(event)): remove some, or narrow their \
+      patterns
+      """
     case .filtersTooCostly:
-      "up to here the filters of listeners cost more than one request may: publish fewer or "
-        + "smaller events at once, or simplify the filters"
+      """
+      evaluating the listeners' filters exceeded the request's work limit at this event: \
+      publish fewer or smaller events at once, or simplify the filters
+      """
     case .delayedEventsFull(let count, let bytes, _):
-      "\(count) delayed events with \(bytes) bytes wait, which leaves no room for these: try again "
-        + "later, or cancel some"
+      """
+      no capacity for these delayed events, because \(count) are already waiting (\(bytes) \
+      bytes): try again later, or cancel some
+      """
     case .hookCallsFull(let count):
-      "\(count) calls of hooks are remembered, as many as may be: try again later, or shorten the "
-        + "'dedup' windows of routes"
+      """
+      limit reached: \(count) hook calls are already stored for deduplication; try again later, \
+      or shorten the routes' 'dedup' windows
+      """
     case .chainTooDeep(let depth):
-      "this chain of causes is \(depth) deep, as deep as the setting chain_depth allows"
+      """
+      this chain of events and executions has reached the maximum depth of \(depth): check for \
+      a loop, or raise the chain_depth setting
+      """
     case .chainTooLong(let root, let made, let maximum):
-      "what \(root) caused has led to \(made) executions, of \(maximum) that the setting chain_budget "
-        + "allows"
+      """
+      the chain of events that started with \(root) has created \(made) executions, and the \
+      limit is \(maximum): check for a loop, or raise the chain_budget setting
+      """
     }
   }
 
-  /// Users' text for a sentence, truncated if it is long.
-  private func quoted(_ text: String) -> String {
+  /// Quotes a user's text for a message, and truncates it if it is long.
+  func quoted(_ text: String) -> String {
     text.utf8.count > 80 ? "'\(text.prefix(bytes: 80))…'" : "'\(text)'"
   }
 
-  private func sentence(_ kind: NameKind, _ name: String) -> String {
-    if name.isEmpty { return "a name is required" }
-    let maximum = kind == .worker ? 255 : 128
-    guard name.utf8.count <= maximum else {
-      return "the name has \(name.utf8.count) bytes, at most \(maximum) are allowed"
-    }
-    return switch kind {
-    case .plain:
-      "\(quoted(name)) is no name: it has a-z, 0-9, '.', '_' and '-', and begins with one of the first "
-        + "two"
-    case .event:
-      "\(quoted(name)) is no event name: dotted parts of letters, digits, '_' and '-', as "
-        + "'vm.created'"
-    case .pattern:
-      "\(quoted(name)) is no pattern: parts of a name or '*', and '**' at the end, as 'vm.**'"
-    case .worker: "\(quoted(name)) cannot name a worker"
-    case .principal: "\(quoted(name)) stands for callers without credentials: choose another name"
-    case .secret:
-      "\(quoted(name)) cannot name a secret: at most 128 of a-z, 0-9, '.', '_', '-' and '/', where each "
-        + "part begins with a letter or digit, as in db/password"
-    case .header: "\(quoted(name)) cannot name a header: write one like X-Hub-Signature-256"
-    case .glob:
-      "\(quoted(name)) is no pattern: letters, digits, '.', '_', '-', '/', and '*' for any text"
-    case .address:
-      "\(quoted(name)) is no mail address: write one like ops@example.org, without a name"
-    case .recipient:
-      "\(quoted(name)) is neither a mail address like ops@example.org nor a channel's name"
-    case .subject: "\(quoted(name)) is no subject of a certificate, as 'CN=ci,O=Example'"
+  private func unfinished(_ count: Int) -> String {
+    "\(count) unfinished \(count == 1 ? "execution" : "executions")"
+  }
+
+  /// Names the condition under which a field would have an effect, if there is one.
+  private static func whyMeaningless(_ field: String) -> String {
+    switch field.split(whereSeparator: { $0 == "." || $0 == "/" }).last {
+    case "on": "this field has no effect unless the channel is subscribed to all jobs or to modules"
+    case "format": "the Slack format has no effect on a channel that sends email"
+    case "signing_secret": "a signing secret has no effect on an email or Slack channel"
+    case "count": "a count has no effect when the target's mode is ALL"
+    case "window": "a window has no effect unless the conflict policy is THROTTLE or DEBOUNCE"
+    case "anchorTime": "an anchor time has no effect unless the schedule is an interval ('every')"
+    default: "this field has no effect here"
     }
   }
 
-  /// Apply checks the spans among the settings as milliseconds.
+  /// Whether the field is a duration setting. Apply checks those as numbers of milliseconds.
   private static func isDurationSetting(_ field: String) -> Bool {
     if field.contains("notify.") || ["settings.digest_window", "settings.timeout"].contains(field) {
       return true
@@ -301,8 +433,10 @@ extension Refusal {
     let fields =
       switch kind {
       case .consumer:
-        "mode, filter, max_in_flight, max_deliveries, acknowledge_timeout, backoff, description, job, "
-          + "coalesce, reenter, labels; a seek moves it"
+        """
+        mode, filter, max_in_flight, max_deliveries, acknowledge_timeout, backoff, description, \
+        job, coalesce, reenter, labels; to change its position, seek the consumer
+        """
       case .noticeChannel:
         "description, addresses, url, url_secret, format, signing_secret, all_jobs, modules, on"
       case .calendar: "description, zone, days, windows, labels"
@@ -316,29 +450,13 @@ extension Refusal {
         "description, schema, retention, hard_cap_bytes, consumers_win, owner, labels"
       default: kind.updatableFields?.joined(separator: ", ") ?? ""
       }
-    return "\(quoted(path)) is no field that can be updated"
-      + (fields.isEmpty ? "" : ": those are \(fields)")
+    return "cannot update field \(quoted(path))"
+      + (fields.isEmpty ? "" : ": the fields that can be updated are \(fields)")
   }
 }
 
 extension Refusal.ResourceKind {
   fileprivate var plural: String { self == .settings ? name : "\(name)s" }
-}
-
-extension Refusal.SignInRule {
-  fileprivate var sentence: String {
-    switch self {
-    case .accessOff: "access control is off, so nobody has to sign in"
-    case .noCredential: "a sign-in needs a token, or a client certificate that an admin has granted"
-    case .credentialEnded: "this credential was revoked or has ended: sign in with a valid one"
-    case .ticketUsed: "this ticket was used already: make a new one"
-    case .ticketForTicket: "a ticket makes no other ticket: leave 'ticket' out"
-    case .noSignIn:
-      "only a token that SignIn made can sign out: an admin revokes others with 'clusterctl access "
-        + "revoke'"
-    case .notRotatable: "a sign-in cannot be rotated: name the token that it was made with"
-    }
-  }
 }
 
 extension Refusal.JSONKind {
@@ -348,11 +466,11 @@ extension Refusal.JSONKind {
     case .list: "a list"
     case .string: "a string"
     case .flag: "true or false"
-    case .duration: "a span such as \"60s\", or a whole number of milliseconds from 1 up,"
+    case .duration: "a duration such as \"60s\", or a positive whole number of milliseconds"
     case .time: "a time such as \"2027-03-01T08:00:00+01:00\""
-    case .interval: "a whole number with one of s, m, h, d, w, mo and y, such as \"90m\","
-    case .size: "a size from 1 byte to 1024TiB, such as 4096, \"100KiB\" or \"2GiB\","
-    case .timing: "one of the keys cron, every and at"
+    case .interval: "a whole number followed by s, m, h, d, w, mo or y, such as \"90m\""
+    case .size: "a size between 1 byte and 1024TiB, such as 4096, \"100KiB\" or \"2GiB\""
+    case .timing: "an object with one of the keys cron, every or at"
     }
   }
 }

@@ -3,16 +3,20 @@ internal import StateMachine
 extension SecretRefusal {
   var sentence: String {
     switch rule {
-    case .keyChanged: "the key of the secrets was changed meanwhile: try again"
-    case .leaseNotHeld: "this session holds no lease with this execution and token"
-    case .notOfJob: "the execution's job does not name the secret '\(name)'"
+    case .keyChanged: "the encryption key for secrets changed during the request: try again"
+    case .leaseNotHeld: "this session does not hold a lease with that execution and token"
+    case .notOfJob: "secret '\(name)' is not listed in the secrets of this execution's job"
     case .foreignModule where module.isEmpty:
-      "the secret '\(name)' is only for certain modules, and the job is in none"
+      """
+      secret '\(name)' is restricted to certain modules, but the job does not belong to a module
+      """
     case .foreignModule:
-      "the secret '\(name)' is not for the module '\(module)': an admin sets its modules with "
-        + "'clusterctl secret update'"
-    case .noJobs: "the secret '\(name)' is for hooks and notices, and no job gets it"
-    case .unsigned: "the route's secret was changed during the call: send it again"
+      """
+      secret '\(name)' is not available to module '\(module)': an admin can change its modules \
+      with 'clusterctl secret update'
+      """
+    case .noJobs: "secret '\(name)' is reserved for hooks and notifications, so jobs cannot use it"
+    case .unsigned: "the route's secret changed during the request: send it again"
     }
   }
 }

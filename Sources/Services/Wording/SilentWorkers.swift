@@ -1,17 +1,22 @@
 internal import Messages
 
-/// Describes silent workers that keep attempts with `without_contact`. Only the leader knows them, so a
-/// diagnosis on another node takes their names from the warnings of the leader's status.
+/// Describes silent workers that keep their attempts because of `without_contact`. Only the leader
+/// knows about them, so a diagnosis on another node takes their names from the warnings in the
+/// leader's status.
 enum SilentWorkers {
   private static let remedy =
-    "check their hosts; those executions stay RUNNING until their job's without_contact or timeout "
-    + "has passed"
+    """
+    check the workers' hosts; the executions stay RUNNING until their job's without_contact \
+    period or timeout has passed
+    """
 
+  /// Nodes of release 0.3.0 find this warning in the leader's status by its opening words, so keep them.
   private static func problem(_ names: [String]) -> String {
     "silent workers hold attempts that may go on without contact: \(Findings.list(names))"
   }
 
-  /// Workers on absent hosts get a warning of their own, so that it can be omitted beside the alerts.
+  /// Workers on absent hosts get a separate warning, so that it can be omitted when the alerts
+  /// already report those hosts.
   static func warnings(_ workers: [(name: String, isHostAbsent: Bool)]) -> [Warning] {
     [false, true].compactMap { isHostAbsent -> Warning? in
       let names = workers.filter { $0.isHostAbsent == isHostAbsent }.map(\.name)

@@ -359,7 +359,7 @@ final class WorkStream {
     return bytes
   }
 
-  // MARK: The end
+  // MARK: Closing
 
   private func finish(_ failure: Failure) { finish(Status(failure)) }
 

@@ -1,0 +1,55 @@
+internal import StateMachine
+
+extension Refusal {
+  /// The message for an invalid name, with the rules for its kind.
+  func sentence(_ kind: NameKind, _ name: String) -> String {
+    if name.isEmpty { return "a name is required" }
+    let maximum = kind == .worker ? 255 : 128
+    guard name.utf8.count <= maximum else {
+      return "the name is too long (\(name.utf8.count) bytes): the limit is \(maximum) bytes"
+    }
+    return switch kind {
+    case .plain:
+      """
+      invalid name \(quoted(name)): use only a-z, 0-9, '.', '_' and '-', and start with a \
+      letter or digit
+      """
+    case .event:
+      """
+      invalid event name \(quoted(name)): use letters, digits, '_' and '-' in parts separated \
+      by dots, such as 'vm.created'
+      """
+    case .pattern:
+      """
+      invalid event pattern \(quoted(name)): each part must be a name or '*', and only the last \
+      may be '**', as in 'vm.**'
+      """
+    case .worker: "invalid worker name \(quoted(name)): must be 1 to 255 bytes long"
+    case .principal:
+      "the name \(quoted(name)) is reserved for callers without credentials: choose another name"
+    case .secret:
+      """
+      invalid secret name \(quoted(name)): use up to 128 characters from a-z, 0-9, '.', '_', \
+      '-' and '/', and start each part with a letter or digit, as in db/password
+      """
+    case .header: "invalid header name \(quoted(name)): use a name such as X-Hub-Signature-256"
+    case .glob:
+      """
+      invalid pattern \(quoted(name)): use letters, digits, '.', '_', '-' and '/', with '*' to \
+      match any text
+      """
+    case .address:
+      """
+      invalid email address \(quoted(name)): use a plain address such as ops@example.org, \
+      without a display name
+      """
+    case .recipient:
+      """
+      invalid recipient \(quoted(name)): use an email address such as ops@example.org, or the \
+      name of a channel
+      """
+    case .subject:
+      "invalid certificate subject \(quoted(name)): use a form such as 'CN=ci,O=Example'"
+    }
+  }
+}

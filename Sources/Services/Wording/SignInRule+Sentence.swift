@@ -1,0 +1,21 @@
+internal import StateMachine
+
+extension Refusal.SignInRule {
+  var sentence: String {
+    switch self {
+    case .accessOff: "access control is off, so there is no need to sign in"
+    case .noCredential:
+      "signing in requires a token, or a client certificate that an admin has granted access to"
+    case .credentialEnded: "this credential has expired or been revoked: sign in with a valid one"
+    case .ticketUsed: "this sign-in ticket has already been used: create a new one"
+    case .ticketForTicket: "a ticket cannot be used to create another ticket: omit 'ticket'"
+    case .noSignIn:
+      """
+      only a token that was created by signing in can sign out: an admin can revoke other \
+      tokens with 'clusterctl access revoke'
+      """
+    case .notRotatable:
+      "a sign-in cannot be rotated: rotate the token that was used to sign in instead"
+    }
+  }
+}
