@@ -2,7 +2,7 @@ internal import Files
 internal import Recovery
 internal import Units
 
-/// Where `snapshot save` writes: a file, or standard output for `-`.
+/// The destination of `snapshot save`: a file, or standard output for `-`.
 enum BackupTarget {
   case file(BackupDownload)
   case output(BackupStream)
@@ -17,13 +17,13 @@ enum BackupTarget {
     }
     guard !Terminal.isOutputTerminal else {
       throw Problem(
-        "a backup is not written to a terminal", hint: "name a file, or send it into a pipe",
+        "cannot write a backup to a terminal", hint: "specify a file, or redirect standard output",
         status: .usage)
     }
     self = .output(BackupStream(name: "standard output"))
   }
 
-  /// Bytes written so far: the offset at which to continue.
+  /// The number of bytes written so far, which is the offset at which to resume.
   var count: UInt64 {
     switch self {
     case .file(let download): download.count
@@ -31,10 +31,10 @@ enum BackupTarget {
     }
   }
 
-  /// Discards what was written, for another backup.
+  /// Discards the bytes written so far, in order to start a new backup.
   func restart() throws(Problem) {
     guard case .file(let download) = self else {
-      throw BackupTarget.incomplete("the node that sent the backup has lost it")
+      throw BackupTarget.incomplete("the node that was sending the backup no longer has it")
     }
     try offline { () throws(RecoveryFailure) in try download.restart() }
   }
@@ -56,7 +56,7 @@ enum BackupTarget {
       return try offline { () throws(RecoveryFailure) in try download.finish(progress: progress) }
     case .output(var stream):
       guard let trailer = stream.trailer else {
-        throw BackupTarget.incomplete("the backup came damaged, or only in part")
+        throw BackupTarget.incomplete("the received backup is damaged or incomplete")
       }
       stream.append(trailer)
       try Terminal.printData(trailer)
@@ -66,22 +66,24 @@ enum BackupTarget {
 
   private static func incomplete(_ why: String) -> Problem {
     Problem(
-      "\(why); what went to standard output is useless", hint: "take the backup again",
+      "\(why); discard the data that was written to standard output", hint: "take the backup again",
       status: .tryAgain)
   }
 }
 
 extension Backups {
-  /// Like `inspect`, for the backup on standard input.
+  /// Like `inspect`, but reads the backup from standard input.
   static func inspectInput() throws(Problem) -> BackupReport {
     guard !Terminal.isInputTerminal else {
-      throw Problem("- is standard input, which is a terminal", hint: "name a file", status: .usage)
+      throw Problem(
+        "cannot read a backup from a terminal",
+        hint: "specify a file instead of '-', or redirect standard input", status: .usage)
     }
     var stream = BackupStream(name: "standard input")
     do throws(FileError) {
       while let chunk = try Files.chunk(from: 0) { stream.append(chunk) }
     } catch {
-      throw Problem("standard input cannot be read: \(error.reason)", status: .disk)
+      throw Problem("cannot read standard input: \(error.reason)", status: .disk)
     }
     return try offline { () throws(RecoveryFailure) in try stream.finish() }
   }

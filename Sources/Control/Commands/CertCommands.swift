@@ -6,33 +6,43 @@ internal import Units
 
 struct CertCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "cert", abstract: "Make, renew and show the certificates for TLS.",
+    commandName: "cert", abstract: "Create, renew and show TLS certificates.",
     discussion: """
-      A cluster has a private authority of its own. Its certificate tells nodes and clients whom to
-      trust, and its key makes further certificates.
+      Each cluster has its own private certificate authority (CA). Nodes and clients use the \
+      CA's certificate to verify each other, and the CA's key signs new certificates.
       """,
     subcommands: [CertInit.self, CertRenew.self, CertShow.self], aliases: ["certs"])
 }
 
 struct CertInit: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "init", abstract: "Make an authority, and certificates for nodes and clients.",
+    commandName: "init", abstract: "Create a CA and certificates for nodes and clients.",
     discussion: """
-      Needs no cluster. Makes what is missing in the directory, so that nodes and clients can be
-      added later, and changes nothing that exists. A node's hosts are the names and addresses at
-      which others connect to it.
+      Creates the certificate authority (CA) and the requested certificates in a directory. \
+      Existing files are never changed, so you can run the command again to add nodes and \
+      clients. It does not need a running cluster.
+
+      For each node, list the host names and IP addresses that others use to connect to it.
 
       Examples:
-        clusterctl cert init pki --node n1=10.0.0.1 --node n2=10.0.0.2 --node n3=10.0.0.3
+        clusterctl cert init pki --node n1=10.0.0.1 --node n2=10.0.0.2 \\
+          --node n3=10.0.0.3
         clusterctl cert init pki --node n4=10.0.0.4,n4.example.org --client alice
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The directory to create or to add to.", completion: .directory)
+  @Argument(
+    help: "The directory for the certificates. It is created if necessary.", completion: .directory)
   var directory: String
-  @Option(help: ArgumentHelp("A node and its hosts; may be repeated.", valueName: "name=host,…"))
+  @Option(
+    help: ArgumentHelp(
+      "Create a certificate for this node and its hosts. Can be repeated.", valueName: "name=host,…"
+    ))
   var node: [String] = []
-  @Option(help: ArgumentHelp("A person or program; may be repeated.", valueName: "name"))
+  @Option(
+    help: ArgumentHelp(
+      "Create a client certificate for this person or program. Can be repeated.", valueName: "name")
+  )
   var client: [String] = []
   @OptionGroup var validity: ValidityOptions
 
@@ -40,7 +50,9 @@ struct CertInit: AsyncParsableCommand {
     let directory = try CertificateDirectory(path: directory.checkedPath())
     let nodes = try NodeHosts.requests(node)
     guard !client.contains("") else {
-      throw Problem("the name of a client is empty", hint: "is a variable unset?", status: .usage)
+      throw Problem(
+        "the name given to --client is empty", hint: "check whether a shell variable is unset",
+        status: .usage)
     }
     let names = nodes.map(\.name) + client
     try NodeHosts.checkOnce(names)
@@ -48,8 +60,8 @@ struct CertInit: AsyncParsableCommand {
     let made = try withCertificates { () throws(CertificateProblem) in
       try directory.create(nodes: nodes, clients: client, days: days, at: TimeText.now())
     }
-    // Programs get what they asked for, whether it was made now or before. The authority was not
-    // asked for by those who add a node, and must not be copied to it.
+    // Structured output lists every requested certificate, whether it is new or already existed. It
+    // omits the CA when nodes are only added, because the CA must not be copied to them.
     let withAuthority = names.isEmpty || made.contains { $0.path == directory.path + "/ca" }
     let present = try withCertificates { () throws(CertificateProblem) in
       try directory.present(names, withAuthority: withAuthority)
@@ -64,10 +76,11 @@ struct CertInit: AsyncParsableCommand {
 
 struct CertRenew: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "renew", abstract: "Make certificates again that end soon.",
+    commandName: "renew", abstract: "Renew certificates.",
     discussion: """
-      Needs no cluster. Without names, renews all that end within 30 days. Each renewed certificate
-      has a new key, and the same hosts as before unless --node names others.
+      Renews the named certificates, or, without names, all certificates that expire within 30 \
+      days. Each renewed certificate gets a new key, and keeps its hosts unless you give new \
+      ones with --node. The command does not need a running cluster.
 
       Examples:
         clusterctl cert renew pki
@@ -76,11 +89,13 @@ struct CertRenew: AsyncParsableCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The directory that 'cert init' made.", completion: .directory)
+  @Argument(help: "The directory that 'clusterctl cert init' created.", completion: .directory)
   var directory: String
-  @Argument(help: "Nodes and clients; 'ca' is the authority.") var names: [String] = []
+  @Argument(help: "The nodes and clients to renew. Use 'ca' for the certificate authority.")
+  var names: [String] = []
   @Option(
-    help: ArgumentHelp("A node and its new hosts; may be repeated.", valueName: "name=host,…"))
+    help: ArgumentHelp(
+      "Renew this node's certificate with new hosts. Can be repeated.", valueName: "name=host,…"))
   var node: [String] = []
   @OptionGroup var validity: ValidityOptions
 
@@ -90,8 +105,9 @@ struct CertRenew: AsyncParsableCommand {
     try NodeHosts.checkOnce(nodes.map(\.name))
     guard names.isEmpty || nodes.isEmpty else {
       throw Problem(
-        "--node is for certificates with other hosts, and names are for those with the same",
-        hint: "renew one kind after the other", status: .usage)
+        "cannot combine --node with certificate names",
+        hint: "run the command twice: with names to keep the hosts, and with --node to change them",
+        status: .usage)
     }
     let days = try validity.checked()
     let made = try withCertificates { () throws(CertificateProblem) in
@@ -111,11 +127,11 @@ struct CertRenew: AsyncParsableCommand {
 
 struct CertShow: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "show", abstract: "Show certificates in files, or those that nodes use.",
+    commandName: "show", abstract: "Show certificates stored in files or used by nodes.",
     discussion: """
-      With --endpoint, asks the nodes for the certificates that they show to everybody, and trusts
-      none of them. To see whether a node uses a renewed certificate, compare the fingerprints,
-      which -o name prints alone.
+      With --endpoint, connects to the nodes and shows the certificates that they present, \
+      without verifying them. To check whether a node uses a renewed certificate, compare the \
+      fingerprints; -o name prints only those.
 
       Examples:
         clusterctl cert show pki
@@ -124,7 +140,7 @@ struct CertShow: AsyncParsableCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "A directory or a file with certificates.", completion: .file())
+  @Argument(help: "A certificate file, or a directory of certificates.", completion: .file())
   var path: String?
 
   func run() async throws {
@@ -144,8 +160,8 @@ struct CertShow: AsyncParsableCommand {
       }
     } else {
       throw Problem(
-        "give either a directory or file, or --endpoint",
-        hint: "as in 'clusterctl cert show pki'", status: .usage)
+        "specify either a path or --endpoint",
+        hint: "for example: clusterctl cert show pki", status: .usage)
     }
     if !found.isEmpty || problems.isEmpty {
       Printer(format: global.outputFormat).trees(

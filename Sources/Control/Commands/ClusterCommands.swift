@@ -4,17 +4,19 @@ internal import Units
 
 struct ClusterGroup: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "cluster", abstract: "Check the cluster as a whole.",
+    commandName: "cluster", abstract: "Check the consistency of the cluster.",
     subcommands: [ClusterCheck.self])
 }
 
 struct ClusterCheck: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "check", abstract: "Compare the states of all nodes at one entry of the log.",
+    commandName: "check", abstract: "Check that all nodes have the same state.",
     discussion: """
-      Writes a marker into the log. At that entry each node reports the digest of everything that it
-      has applied and, with --full, of everything in its store. A node that differs from a majority
-      stops taking part in the cluster. Exit status 1 if a node differs or does not report.
+      Writes a marker to the replicated log. When a node reaches the marker, it reports a \
+      digest of everything that it has applied and, with --full, of all its stored data. A node \
+      that differs from the majority stops participating in the cluster.
+
+      Exits with status 1 if a node differs or does not report.
 
       Examples:
         clusterctl cluster check
@@ -22,7 +24,7 @@ struct ClusterCheck: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Flag(help: "Also compare the contents of the stores: each node reads all of its state.")
+  @Flag(help: "Also compare the stored data. Each node has to read its entire state.")
   var full = false
 
   func run(on cluster: Cluster) async throws {
@@ -35,8 +37,8 @@ struct ClusterCheck: ClusterCommand {
     ) {
       let summary =
         answer.consistent
-        ? "all \(answer.digests.count) members are equal at entry"
-        : "not all members are equal at entry"
+        ? "all \(answer.digests.count) members have the same state at log entry"
+        : "not all members reported the same state at log entry"
       return ["\(summary) \(NumberText.grouped(answer.index))"] + table(answer).lines
     }
     guard answer.consistent else {

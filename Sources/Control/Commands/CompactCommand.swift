@@ -4,10 +4,11 @@ internal import Units
 
 struct CompactCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "compact", abstract: "Give the space of deleted records back to the nodes' disks.",
+    commandName: "compact", abstract: "Reclaim the disk space of deleted records.",
     discussion: """
-      Each node rewrites its state while it serves, one after the other. The command waits an hour \
-      for each, or as --timeout says; the node goes on after that.
+      The nodes rewrite their stored state one at a time, and keep serving requests while they \
+      do. The command waits up to an hour for each node, unless you set --timeout. If the wait \
+      times out, the node still finishes compacting.
 
       Examples:
         clusterctl compact
@@ -15,7 +16,7 @@ struct CompactCommand: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Option(help: ArgumentHelp("Only this node.", valueName: "name")) var node: String?
+  @Option(help: ArgumentHelp("Compact only this node.", valueName: "name")) var node: String?
 
   func run(on cluster: Cluster) async throws {
     var failures: [String] = []
@@ -38,7 +39,8 @@ struct CompactCommand: ClusterCommand {
       }
     }
     guard failures.isEmpty else {
-      throw Problem("not every node has finished", excerpt: failures, status: .unavailable)
+      throw Problem(
+        "compaction did not finish on every node", excerpt: failures, status: .unavailable)
     }
   }
 }

@@ -6,8 +6,9 @@ struct ConsoleCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "console", abstract: "Open the web console in a browser.",
     discussion: """
-      It starts $BROWSER, or else xdg-open; without either it prints the address. With access control \
-      the address signs you in, once and within two minutes. Your own token is not in it.
+      Starts $BROWSER, or xdg-open if that is not set. If neither is available, prints the URL. \
+      When access control is enabled, the URL signs you in. It works once, expires after two \
+      minutes, and does not contain your token.
 
       Examples:
         clusterctl console
@@ -24,10 +25,11 @@ struct ConsoleCommand: ClusterCommand {
     ]))
   var path = "/"
   @Option(
-    help: ArgumentHelp("Whose console (default: of the node that answers).", valueName: "name"),
+    help: ArgumentHelp(
+      "Open the console of this node (default: the node that responds).", valueName: "name"),
     completion: Completion.consoles)
   var node: String?
-  @Flag(name: .customLong("print"), help: "Print the address, and start no browser.")
+  @Flag(name: .customLong("print"), help: "Print the URL instead of opening a browser.")
   var printsOnly = false
 
   func run(on cluster: Cluster) async throws {
@@ -45,7 +47,8 @@ struct ConsoleCommand: ClusterCommand {
     let tree = JSON.object([.init("node", .string(link.node)), .init("url", .string(link.url))])
     Printer(format: cluster.output).tree(tree, name: link.url) { [link.url] }
     if link.url != link.page {
-      Terminal.printError("note: this address signs in as you, once and within two minutes")
+      Terminal.printError(
+        "note: this URL signs in as you; it works once and expires in two minutes")
     }
   }
 }

@@ -6,12 +6,15 @@ internal import Units
 
 struct DoctorCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "doctor", abstract: "Check the nodes and the jobs, and say what to fix.",
+    commandName: "doctor", abstract: "Check the cluster for problems and suggest fixes.",
     discussion: """
-      Looks at the quorum, versions, control groups, and each node's clock, lag, sync latency, disk
-      space, file limit, certificate and time zone data. It warns of unhealthy jobs, absent hosts,
-      undelivered notifications, lagging consumers and expiring tokens. It needs no leader. Exit status:
-      0 nothing is bad, though there may be warnings; 1 something is bad; 2 no node answers.
+      Checks the quorum, versions and control groups, and each node's clock, replication lag, \
+      disk sync latency, free space, open file limit, certificate and time zone data. Also \
+      warns about unhealthy jobs, absent hosts, undelivered notifications, lagging consumers \
+      and expiring tokens. The command works even if the cluster has no leader.
+
+      Exits with status 0 if no check failed (there may be warnings), 1 if a check failed, and \
+      2 if no node responds.
 
       Examples:
         clusterctl doctor
@@ -20,7 +23,8 @@ struct DoctorCommand: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Option(help: ArgumentHelp("Only this node, and the cluster as it sees it.", valueName: "name"))
+  @Option(
+    help: ArgumentHelp("Check only this node and its view of the cluster.", valueName: "name"))
   var node: String?
 
   func run(on cluster: Cluster) async throws {
@@ -37,7 +41,7 @@ struct DoctorCommand: ClusterCommand {
       try report.add(result, of: member.name)
       if case .success = result { relays.append(address) }
     }
-    // Behind a port forward, members answer each other and not this program.
+    // Behind a port forward, this program cannot reach every member, so it asks one to relay.
     let hidden = chosen.filter { $0.address == nil && !report.isDown($0.name) }
     let relay = relays.first ?? roster.members.compactMap(\.address).first
     let relayed = await concurrently(hidden) { member -> Result<[DiagnoseResponse], Problem>? in
@@ -63,7 +67,9 @@ struct DoctorCommand: ClusterCommand {
       Printer(format: cluster.output).list(shown, names: DoctorReport.name) { _, _ in Table([]) }
     }
     let bad = findings.filter { $0.verdict == .bad }.map(DoctorReport.name)
-    guard bad.isEmpty else { throw Problem("bad: \(bad.joined(separator: ", "))", status: .failed) }
+    guard bad.isEmpty else {
+      throw Problem("failed checks: \(bad.joined(separator: ", "))", status: .failed)
+    }
   }
 
   private static func diagnose(

@@ -4,8 +4,11 @@ internal import Units
 
 struct ScheduleForecast: WatchableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "forecast", abstract: "List what will run, soonest first, and how long it takes.",
+    commandName: "forecast", abstract: "List upcoming scheduled runs.",
     discussion: """
+      Lists the runs of all schedules, soonest first, with the usual duration of each job. By \
+      default, it covers the next 24 hours.
+
       Examples:
         clusterctl schedule forecast --until tomorrow
         clusterctl schedule forecast --from 22:00 --until 06:00 --job report
@@ -13,14 +16,23 @@ struct ScheduleForecast: WatchableCommand {
 
   @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
-  @Option(help: "A span from now, 22:00, or a time (local unless it has Z or an offset).")
+  @Option(
+    help: """
+      The start of the period (default: now). Give a duration from now, a time of day such as \
+      22:00, or a time, which is local unless it has Z or an offset.
+      """)
   var from: String?
-  @Option(help: "A span or a time of day after the start, a time, or the end of today or tomorrow.")
+  @Option(
+    help: """
+      The end of the period. Give a duration or a time of day after the start, a time, or 'today' \
+      or 'tomorrow' for the end of that day.
+      """)
   var until = "24h"
-  @Option(help: "Only of this job; may be repeated.", completion: Completion.jobs)
+  @Option(help: "List only the runs of this job. Can be repeated.", completion: Completion.jobs)
   var job: [String] = []
-  @Option(help: "Only of schedules that match (AIP-160).") var filter = ""
-  @Option(name: [.customShort("n"), .long], help: "The most due times to list, from 1.")
+  @Option(help: "List only the runs of schedules that match this filter expression.") var filter =
+    ""
+  @Option(name: [.customShort("n"), .long], help: "The maximum number of runs to list.")
   var limit = 200
 
   func run(on cluster: Cluster) async throws {
@@ -28,7 +40,7 @@ struct ScheduleForecast: WatchableCommand {
     let now = TimeText.now()
     let (start, end) = try range(now: now)
     let jobs = try await JobName.resolve(ChoiceText.split(job), on: cluster)
-    // Without --from, the cluster's clock says when now is.
+    // Without --from, the period starts now according to the cluster's clock.
     var request = ForecastRequest(
       range: TimeRange(startTime: from == nil ? nil : start, endTime: end),
       filter: FilterText.all([filter, FilterText.any("job", jobs)]))
@@ -43,14 +55,14 @@ struct ScheduleForecast: WatchableCommand {
     if !items.isWhole {
       Terminal.printError(Listing<ForecastResponse.Item>.notice(items.items.count, "first", "-n"))
     } else if cluster.output == .table || cluster.output == .wide {
-      let count = NumberText.count(UInt64(items.items.count), "due time")
+      let count = NumberText.count(UInt64(items.items.count), "scheduled run")
       Terminal.printError("\(count) until \(TimeText.moment(end, now: now))")
     }
   }
 
   func range(now: Instant) throws(Problem) -> (start: Instant, end: Instant) {
     let start = try MomentText.local(.future, now: now).read(from ?? "now", "--from").local
-    // The name of a day counts from now, a span or a time of day from the start.
+    // A day's name is relative to now; a duration or a time of day is relative to the start.
     let isName = until.allSatisfy(\.isLetter)
     let end = try MomentText.local(.future, now: isName ? now : start)
       .read(until, "--until", isEnd: true).local
@@ -81,8 +93,11 @@ struct ScheduleForecast: WatchableCommand {
 
 struct ScheduleSkip: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "skip", abstract: "Leave out coming due times of a schedule, or take that back.",
+    commandName: "skip", abstract: "Skip upcoming runs of a schedule.",
     discussion: """
+      Skips the next run, unless you select runs with --next or --at. Later runs are not \
+      affected. Use --undo to restore skipped runs.
+
       Examples:
         clusterctl schedule skip nightly
         clusterctl schedule skip nightly --at 2027-12-24T02:30 2027-12-25T02:30
@@ -90,25 +105,29 @@ struct ScheduleSkip: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
+  @Argument(help: "The schedule: its ID, its name, or JOB/NAME.", completion: Completion.schedules)
   var schedule: String
-  @Option(help: ArgumentHelp("The next so many due times (default: 1).", valueName: "count"))
+  @Option(help: ArgumentHelp("Skip this many upcoming runs (default: 1).", valueName: "count"))
   var next: UInt32?
   @Option(
     parsing: .upToNextOption,
     help: ArgumentHelp(
-      "These due times: in the schedule's zone, unless they have Z or an offset.",
+      """
+      Skip the runs scheduled at these times, which are in the schedule's time zone unless they \
+      have Z or an offset.
+      """,
       valueName: "time"))
   var at: [String] = []
-  @Flag(help: "Let them run after all; without --next and --at, all that are skipped.")
+  @Flag(help: "Restore skipped runs. Without --next or --at, restores all of them.")
   var undo = false
 
   func run(on cluster: Cluster) async throws {
     guard next == nil || at.isEmpty else {
-      throw Problem("give one of --next and --at, not both", status: .usage)
+      throw Problem("--next and --at cannot be used together", status: .usage)
     }
     guard next != 0 else {
-      throw Problem("--next 0 is no due time", hint: "to skip nothing: --undo", status: .usage)
+      throw Problem(
+        "--next must be at least 1", hint: "to stop skipping runs, use --undo", status: .usage)
     }
     var request = SkipDueTimesRequest(
       schedule: schedule, count: next ?? (at.isEmpty && !undo ? 1 : 0), undo: undo)
@@ -125,22 +144,22 @@ struct ScheduleSkip: ClusterCommand {
     Printer(format: cluster.output).object(changed, name: changed.id) {
       let name = "schedule \(changed.name) of \(changed.job)"
       guard let skipped = ScheduleSkip.text(changed, now: TimeText.now()) else {
-        return ["\(name) skips nothing"]
+        return ["\(name) will not skip any runs"]
       }
       let undo = "clusterctl schedule skip \(changed.job)/\(changed.name) --undo"
-      return ["\(name) skips \(skipped)", "to take that back: \(undo)"]
+      return ["\(name) will skip \(skipped)", "to undo: \(undo)"]
     }
   }
 
-  /// What a schedule will leave out; nil if nothing.
+  /// Describes the runs that a schedule will skip. Returns nil if there are none.
   static func text(_ schedule: Schedule, now: Instant) -> String? {
     var parts: [String] = []
     if schedule.skipNext > 0 {
       let first = schedule.nextRunTime.map { TimeText.moment($0, now: now) }
       parts.append(
         schedule.skipNext == 1
-          ? "the next due time" + (first.map { " (\($0))" } ?? "")
-          : "the next \(schedule.skipNext) due times" + (first.map { " (from \($0))" } ?? ""))
+          ? "the next run" + (first.map { " (\($0))" } ?? "")
+          : "the next \(schedule.skipNext) runs" + (first.map { " (starting \($0))" } ?? ""))
     }
     let times = schedule.skippedTimes
     parts += times.prefix(10).map { TimeText.moment($0, now: now) }

@@ -5,9 +5,11 @@ internal import Units
 struct FreezeCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "freeze",
-    abstract: "Stop everything: due times are left out, executions wait, what runs goes on.",
+    abstract: "Stop new work from starting, for example during maintenance.",
     discussion: """
-      Without --until and --for it lasts until 'clusterctl unfreeze'.
+      During a freeze, scheduled runs are skipped and queued executions wait. Executions that \
+      are already running continue. Without --until or --for, the freeze lasts until you run \
+      'clusterctl unfreeze'.
 
       Examples:
         clusterctl freeze --until 06:00 --note 'the array is being replaced'
@@ -19,15 +21,22 @@ struct FreezeCommand: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Option(
     help: ArgumentHelp(
-      "When it ends: the next 06:00 on this machine, or as 2027-03-27T06:00:00Z.", valueName: "time"
+      "End the freeze at this time, such as 06:00 (local time) or 2027-03-27T06:00:00Z.",
+      valueName: "time"
     ))
   var until: String?
-  @Option(name: .customLong("for"), help: "How long it lasts, as 90m or 2h.") var span: String?
-  @Option(help: "Why; everybody who looks at the cluster sees it.") var note = ""
-  @Option(help: "What it stops: everything, schedules, queues or modules.") var scope = "everything"
-  @Option(help: "Only these schedules, queues or modules; with everything, only these jobs.")
+  @Option(name: .customLong("for"), help: "End the freeze after this duration, such as 90m or 2h.")
+  var span: String?
+  @Option(help: "The reason for the freeze, which is shown in the cluster's status.") var note = ""
+  @Option(help: "What to freeze: everything, schedules, queues or modules.") var scope =
+    "everything"
+  @Option(
+    help: """
+      Freeze only the schedules, queues or modules that match this filter expression. With the \
+      scope 'everything', the filter selects jobs.
+      """)
   var filter = ""
-  @Flag(help: "Say what it would stop, and change nothing.") var dryRun = false
+  @Flag(help: "Show what would be frozen, without changing anything.") var dryRun = false
 
   func request(_ moments: MomentText) throws(Problem) -> FreezeRequest {
     var request = FreezeRequest(filter: filter, note: note, validateOnly: dryRun)
@@ -44,21 +53,23 @@ struct FreezeCommand: ClusterCommand {
       let what = "\(FreezeText.extent(freeze, now: TimeText.now())) (\(FreezeText.touched(freeze)))"
       return dryRun
         ? ["would freeze \(what)"]
-        : ["froze \(what)", "to end it: clusterctl unfreeze \(freeze.id)"]
+        : ["froze \(what)", "to end the freeze: clusterctl unfreeze \(freeze.id)"]
     }
   }
 }
 
 extension MomentText {
-  /// The end that `--until` or `--for` gives.
+  /// Returns the end time given by `--until` or `--for`, or nil if neither is set.
   func end(until: String?, for duration: String?) throws(Problem) -> Instant? {
     guard until == nil || duration == nil else {
-      throw Problem("give one of --until and --for, not both", status: .usage)
+      throw Problem("--until and --for cannot be used together", status: .usage)
     }
     if let until { return try read(until, "--until").local }
     guard let duration else { return nil }
     guard let length = DurationText.parse(duration), length > .zero else {
-      throw Problem("--for '\(duration)' is no time span", hint: "as in 90m or 2h", status: .usage)
+      throw Problem(
+        "invalid duration '\(duration)' for --for",
+        hint: "use a number and a unit, such as 90m or 2h", status: .usage)
     }
     return try read(duration, "--for").local
   }
@@ -67,16 +78,19 @@ extension MomentText {
 struct UnfreezeCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "unfreeze",
-    abstract: "End a freeze. Due times that it left out run only with --make-up.",
+    abstract: "End a freeze.",
     discussion: """
+      Waiting executions can start again, and schedules resume. Scheduled runs that were missed \
+      during the freeze are not run unless you add --make-up.
+
       Examples:
         clusterctl unfreeze
         clusterctl unfreeze 0000000AK0001 --make-up
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Which one, if several are in force.") var id: String?
-  @Flag(name: .runMissed, help: "Each schedule makes up what was left out, as its --catch-up says.")
+  @Argument(help: "The ID of the freeze. Required if more than one is active.") var id: String?
+  @Flag(name: .runMissed, help: "Run the missed scheduled runs, according to each schedule's --catch-up policy.")
   var makeUp =
     false
 
@@ -87,9 +101,10 @@ struct UnfreezeCommand: ClusterCommand {
     let now = TimeText.now()
     guard id != nil || others.count <= 1 else {
       throw Problem(
-        "\(others.count) freezes are in force",
+        "\(others.count) freezes are active",
         excerpt: others.map { FreezeText.line($0, now: now) },
-        hint: "name one: clusterctl unfreeze \(others[0].id)", status: .usage)
+        hint: "specify which one to end, such as 'clusterctl unfreeze \(others[0].id)'",
+        status: .usage)
     }
     guard let chosen = id ?? others.first?.id else {
       return Printer(format: cluster.output).object(Empty(), name: "") { ["nothing is frozen"] }
@@ -97,17 +112,17 @@ struct UnfreezeCommand: ClusterCommand {
     let freeze: FreezeRecord = try await cluster.write(
       Methods.QueueService.unfreeze, UnfreezeRequest(freeze: chosen, makeUp: makeUp))
     others.removeAll { $0.id == freeze.id }
-    let madeUp = makeUp ? ", made up by \(NumberText.count(freeze.madeUp, "run")) so far" : ""
+    let madeUp = makeUp ? "; \(NumberText.count(freeze.madeUp, "catch-up run")) created so far" : ""
     Printer(format: cluster.output).object(freeze, name: freeze.id) {
-      let leftOut = NumberText.count(freeze.leftOut, "due time")
-      return ["freeze \(freeze.id) has ended; it left out \(leftOut)\(madeUp)"]
+      let leftOut = NumberText.count(freeze.leftOut, "scheduled run")
+      return ["freeze \(freeze.id) has ended; it skipped \(leftOut)\(madeUp)"]
         + others.map { FreezeText.line($0, now: now) }
     }
   }
 }
 
 enum FreezeText {
-  /// One line for a freeze in force, as the status shows it.
+  /// Returns the line that `status` shows for an active freeze.
   static func line(_ freeze: FreezeRecord, now: Instant) -> String {
     let pause = freeze.pause ?? Pause()
     let note = pause.note.split(whereSeparator: \.isNewline).joined(separator: " ")
@@ -120,7 +135,7 @@ enum FreezeText {
       "\(TimeText.minute($0)), \(TimeText.duration(max(.zero, $0 - now))) from now"
     }
     let scope = ChoiceText.name(freeze.scope)
-    let some = "\(freeze.scope == .everything ? "jobs" : scope) with \(freeze.filter)"
+    let some = "\(freeze.scope == .everything ? "jobs" : scope) matching \(freeze.filter)"
     return "\(freeze.filter.isEmpty ? scope : some) until \(end ?? "further notice")"
   }
 

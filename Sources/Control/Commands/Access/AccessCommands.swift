@@ -4,7 +4,7 @@ internal import Units
 
 struct AccessCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "access", abstract: "Decide who may do what: roles, tokens, quotas.",
+    commandName: "access", abstract: "Manage access control: roles, tokens and quotas.",
     subcommands: [
       AccessGrant.self, AccessRotate.self, AccessRevoke.self, AccessList.self, AccessTokens.self,
       AccessEnable.self, AccessDisable.self, AccessWhoAmI.self, AccessCanI.self,
@@ -13,8 +13,11 @@ struct AccessCommand: AsyncParsableCommand {
 
 struct AccessList: ListCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List who has which role.",
+    commandName: "list", abstract: "List role bindings.",
     discussion: """
+      A binding gives a role to a principal (a person or a program), optionally with a scope \
+      and a quota. Create bindings with 'clusterctl access grant'.
+
       Examples:
         clusterctl access list
         clusterctl access list -o json
@@ -42,8 +45,10 @@ struct AccessList: ListCommand {
 
 struct AccessTokens: ListCommand {
   static let configuration = CommandConfiguration(
-    commandName: "tokens", abstract: "List tokens and known certificates, and when they end.",
+    commandName: "tokens", abstract: "List tokens and registered certificates.",
     discussion: """
+      Shows who owns each credential and when it expires. The secret of a token is never shown.
+
       Examples:
         clusterctl access tokens
         clusterctl access tokens night-shift -o name
@@ -51,18 +56,18 @@ struct AccessTokens: ListCommand {
 
   @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Only those of this person or program.") var who: String?
+  @Argument(help: "List only the credentials of this person or program.") var who: String?
 
   func run(on cluster: Cluster) async throws {
     Printer(format: cluster.output).list(
       listing.limited(try await cluster.tokens(of: who)), names: \.id
     ) {
       tokens, _ in
-      var table = Table(["ID", "WHO", "PROOF", "ENDS", "MADE BY"].map { .init($0) })
+      var table = Table(["ID", "WHO", "PROOF", "ENDS", "CREATED BY"].map { .init($0) })
       for token in tokens {
-        let remark = !token.isValid ? " (ended)" : token.renewable ? " (renewable)" : ""
+        let remark = !token.isValid ? " (expired)" : token.renewable ? " (renewable)" : ""
         let end = token.expireTime.map { AccessText.date($0) + remark }
-        let kind = token.parent.isEmpty ? "token" : "sign-in of \(token.parent)"
+        let kind = token.parent.isEmpty ? "token" : "console sign-in of \(token.parent)"
         table.add([
           token.id, token.principal, token.subject.isEmpty ? kind : token.subject, end ?? "–",
           token.creator,
@@ -75,7 +80,7 @@ struct AccessTokens: ListCommand {
 
 struct AccessWhoAmI: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "whoami", abstract: "Show who the cluster takes you for, and your roles.",
+    commandName: "whoami", abstract: "Show your identity and your roles.",
     discussion: """
       Examples:
         clusterctl access whoami
@@ -95,10 +100,12 @@ struct AccessWhoAmI: ClusterCommand {
 
 struct AccessCanI: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "can-i", abstract: "Ask whether something is permitted. Exit status 1 means no.",
+    commandName: "can-i", abstract: "Check whether an action is permitted.",
     discussion: """
-      view, execute, cancel, pause, update and delete are about a job, deploy about a module, publish \
-      about an event, and work about a queue. Any method of the API may be named too.
+      Prints yes or no, and exits with status 1 if the answer is no.
+
+      The actions view, execute, cancel, pause, update and delete apply to a job, deploy to a \
+      module, publish to an event, and work to a queue. You can also name any API method.
 
       Examples:
         clusterctl access can-i execute report
@@ -112,15 +119,21 @@ struct AccessCanI: ClusterCommand {
   ]
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "What to do.") var action: String
-  @Argument(help: "With what (default: with anything at all).") var resource = ""
-  @Option(name: .customLong("as"), help: "Ask for somebody else; for admins.") var who = ""
+  @Argument(help: "The action or API method to check.") var action: String
+  @Argument(help: "The job, module, event or queue. If omitted, checks whether any is permitted.")
+  var resource = ""
+  @Option(
+    name: .customLong("as"), help: "Check for another person or program. Requires the admin role.")
+  var who = ""
 
   func run(on cluster: Cluster) async throws {
     guard AccessCanI.methods[action] != nil || action.first?.isUppercase == true else {
       throw Problem(
-        "'\(action)' is no action",
-        hint: "one of \(AccessCanI.methods.keys.sorted().joined(separator: ", ")), or a method",
+        "unknown action '\(action)'",
+        hint: """
+          use one of \(AccessCanI.methods.keys.sorted().joined(separator: ", ")), or the name \
+          of an API method
+          """,
         status: .usage)
     }
     let answer: CheckAccessResponse = try await cluster.read(
@@ -128,9 +141,11 @@ struct AccessCanI: ClusterCommand {
       CheckAccessRequest(
         method: AccessCanI.methods[action] ?? action, resource: resource, principal: who))
     Printer(format: cluster.output).object(answer, name: answer.allowed ? "yes" : "no") {
-      let yes = answer.binding.isEmpty ? "yes" : "yes, by binding \(answer.binding)"
+      let yes = answer.binding.isEmpty ? "yes" : "yes, through binding \(answer.binding)"
       return [answer.allowed ? yes : "no: \(answer.reason)"]
-        + (answer.accessEnabled ? [] : ["that holds once access control is on; until then, yes"])
+        + (answer.accessEnabled
+          ? []
+          : ["this applies once access control is enabled; until then, everything is permitted"])
     }
     if !answer.allowed { throw ExitCode.failure }
   }
@@ -160,6 +175,6 @@ extension Cluster {
 
 extension Token {
   var isValid: Bool { expireTime ?? .distantFuture > TimeText.now() }
-  /// Whether it is valid, and no sign-in.
+  /// Whether the token is valid and is not a console sign-in.
   var isLasting: Bool { isValid && parent.isEmpty }
 }

@@ -4,14 +4,16 @@ internal import Units
 
 struct AuditCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "audit", abstract: "Show who changed what, and who was refused.",
+    commandName: "audit", abstract: "Show the audit log of changes and denied requests.",
     subcommands: [AuditList.self, AuditRetention.self], defaultSubcommand: AuditList.self)
 }
 
 struct AuditList: WatchableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List audit events, the newest first.",
+    commandName: "list", abstract: "List audit events, newest first.",
     discussion: """
+      The audit log records who changed what, and which requests were denied.
+
       Examples:
         clusterctl audit --since 1d --who night-shift
         clusterctl audit --refused -o json
@@ -19,14 +21,18 @@ struct AuditList: WatchableCommand {
 
   @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
-  @Option(help: "A span before now, or a time (local unless it has Z or an offset).") var since:
-    String?
+  @Option(
+    help: """
+      List only events after this time. Give a duration before now, such as 24h, or a time, which \
+      is local unless it has Z or an offset.
+      """) var since: String?
   @Option(help: "Likewise.") var until: String?
-  @Option(help: "Only of this person or program.") var who: String?
-  @Option(help: "Only of this method, such as DeleteJob.") var method: String?
-  @Option(help: "Only where the subject contains this.") var subject: String?
-  @Flag(help: "Only refusals.") var refused = false
-  @Option(name: [.customShort("n"), .long], help: "The most events to list, from 1.") var limit =
+  @Option(help: "List only the requests of this person or program.") var who: String?
+  @Option(help: "List only calls of this API method, such as DeleteJob.") var method: String?
+  @Option(help: "List only events whose subject contains this text.") var subject: String?
+  @Flag(help: "List only requests that were refused.") var refused = false
+  @Option(name: [.customShort("n"), .long], help: "The maximum number of events to list.")
+  var limit =
     100
 
   func run(on cluster: Cluster) async throws {
@@ -60,16 +66,22 @@ struct AuditList: WatchableCommand {
     var terms = refused ? ["code != 0"] : []
     for case (let text?, let comparison) in [(since, ">="), (until, "<=")] {
       guard let time = DurationText.moment(text, now: now) else {
-        throw Problem("'\(text)' is no span or moment", hint: "as in 24h", status: .usage)
+        throw Problem(
+          "invalid time '\(text)'",
+          hint: "use a duration such as 24h, or a time such as 2027-03-27T06:00:00Z", status: .usage
+        )
       }
       terms.append(FilterText.term("time", "\(time.local)", by: comparison))
     }
     if let method {
-      // A misspelt name must not look as if nothing had happened. Renewals are audited without a call.
+      // Reject a misspelled method, because an empty list would suggest that nothing happened.
+      // Token renewals are audited although they have no API method.
       let names = Methods.all.map { String($0.name) } + ["RenewToken"]
       guard names.contains(method) else {
         let hint = Suggestion.nearest(to: method, in: names).map { "did you mean '\($0)'?" }
-        throw Problem("'\(method)' is no method", hint: hint ?? "as in DeleteJob", status: .usage)
+        throw Problem(
+          "unknown API method '\(method)'", hint: hint ?? "use a name such as DeleteJob",
+          status: .usage)
       }
       terms.append(FilterText.term("method", method))
     }
@@ -95,13 +107,16 @@ struct AuditRetention: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "From 1h to 3660d.") var span: String?
+  @Argument(help: "The new retention period, from 1h to 3660d. Omit it to show the current one.")
+  var span: String?
 
   func run(on cluster: Cluster) async throws {
     let settings: Settings
     if let span {
       guard let age = DurationText.parse(span), age >= .hours(1), age <= .hours(24 * 3_660) else {
-        throw Problem("'\(span)' is no span from 1h to 3660d", hint: "as in 400d", status: .usage)
+        throw Problem(
+          "invalid retention period '\(span)'",
+          hint: "use a duration from 1h to 3660d, such as 400d", status: .usage)
       }
       settings = try await cluster.write(
         Methods.SettingsService.updateSettings,
@@ -111,7 +126,7 @@ struct AuditRetention: ClusterCommand {
     }
     guard let age = settings.auditAge.map(TimeText.duration) else {
       throw Problem(
-        "there are audit events once all nodes run the newer release", status: .unavailable)
+        "the audit log is not available until all nodes have been upgraded", status: .unavailable)
     }
     Printer(format: cluster.output).object(Settings(auditAge: settings.auditAge), name: age) {
       ["audit events are kept for \(age)"]

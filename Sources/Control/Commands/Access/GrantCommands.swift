@@ -6,33 +6,47 @@ internal import Units
 
 struct AccessGrant: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "grant", abstract: "Give a person or program a role, and a token if it has none.",
+    commandName: "grant", abstract: "Grant a role to a person or program.",
     discussion: """
-      --module, --queue and --name narrow the role, and may be repeated. Granting the same role again \
-      replaces it; --binding adds one beside it. With -o name it prints only the new token.
+      Also creates a token, unless the person or program already has a valid credential. The \
+      token is shown only once. With -o name, a token is always created, and nothing else is \
+      printed.
+
+      Use --module, --queue and --name to limit the role to part of the cluster. Granting the \
+      same role again replaces the earlier grant; to keep both, give the new grant its own name \
+      with --binding.
 
       Examples:
+        clusterctl access grant alice viewer
         clusterctl access grant night-shift operator --module datacenter --days 90
-        clusterctl access grant ci publisher --name 'deploy.*' --calls 100 --certificate pki/ci
+        clusterctl access grant ci publisher --name 'deploy.*' --calls 100 \\
+          --certificate pki/ci
       """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name of the person or program.") var who: String
-  @Argument(help: "viewer, operator, publisher, worker or admin.") var role: String
-  @Option(help: "Only for this module.") var module: [String] = []
-  @Option(help: "Only for this queue.") var queue: [String] = []
-  @Option(help: "Only for such jobs and events; for a worker, handlers. * stands for any text.")
+  @Argument(help: "The role: viewer, operator, publisher, worker or admin.") var role: String
+  @Option(help: "Limit the role to this module. Can be repeated.") var module: [String] = []
+  @Option(help: "Limit the role to this queue. Can be repeated.") var queue: [String] = []
+  @Option(
+    help: """
+      Limit the role to jobs and events (for a worker, handlers) whose name matches this pattern; \
+      * matches any text. Can be repeated.
+      """)
   var name: [String] = []
-  @Option(help: "The name of the binding (default: WHO-ROLE).") var binding = ""
-  @Option(help: "How long a new token is valid (default: 90).") var days: Int?
-  @Flag(help: "Make a token that expires after --days even while a connected worker uses it.")
+  @Option(help: "The name of the role binding (default: WHO-ROLE).") var binding = ""
+  @Option(help: "The number of days for which a new token is valid (default: 90).") var days: Int?
+  @Flag(help: "Create a token that expires after --days even if a connected worker is using it.")
   var fixedExpiry = false
-  @Flag(help: "Make a token even if there is a valid one.") var newToken = false
-  @Option(help: "Instead of a token: a client's certificate, as a file or by its subject.")
+  @Flag(help: "Create a new token even if a valid one exists.") var newToken = false
+  @Option(
+    help:
+      "Authenticate with this client certificate instead of a token. Give its file or its subject.")
   var certificate: String?
-  @Option(help: "The most calls a second at each node.") var calls: UInt32?
-  @Option(help: "The most open streams at each node.") var streams: UInt32?
-  @Option(help: "The most bytes sent a second to each node, as in 10MiB.") var bytes: String?
+  @Option(help: "The maximum number of calls per second to each node.") var calls: UInt32?
+  @Option(help: "The maximum number of open streams on each node.") var streams: UInt32?
+  @Option(help: "The maximum number of bytes sent per second to each node, such as 10MiB.")
+  var bytes: String?
 
   func run(on cluster: Cluster) async throws {
     let wanted = try wantedBinding()
@@ -44,17 +58,17 @@ struct AccessGrant: ClusterCommand {
     func lines(_ made: Binding?) -> [String] {
       let text = AccessText.role(made ?? wanted)
       let old = before.first { $0.id == made?.id }.map(AccessText.role) ?? text
-      return ["\(who) is \(text)" + (old == text ? "" : ", instead of \(old)")]
+      return ["\(who) is now \(text)" + (old == text ? "" : " (was \(old))")]
     }
     let printer = Printer(format: cluster.output)
     if certificate != nil {
       let made: CreateTokenResponse = try await cluster.write(
         Methods.AccessService.createToken, request)
       return printer.object(made, name: made.binding?.name ?? "") {
-        lines(made.binding) + ["known by the certificate '\(made.token?.subject ?? "")'"]
+        lines(made.binding) + ["identified by the certificate '\(made.token?.subject ?? "")'"]
       }
     }
-    // A script that writes the output to a token's file needs a token each time.
+    // With `-o name` a script is writing the output to a token file, so always create a token.
     if !newToken, !fixedExpiry, cluster.output != .name,
       try await cluster.tokens(of: who).contains(where: \.isLasting)
     {
@@ -62,7 +76,10 @@ struct AccessGrant: ClusterCommand {
         Methods.AccessService.createBinding, CreateBindingRequest(binding: wanted))
       return printer.object(CreateTokenResponse(binding: made), name: made.name) {
         lines(made) + [
-          "its token or certificate and their end stay; --new-token makes another token"
+          """
+          existing credentials and their expiry are unchanged; use --new-token to create \
+          another token
+          """
         ]
       }
     }
@@ -77,35 +94,40 @@ struct AccessGrant: ClusterCommand {
   private func wantedBinding() throws(Problem) -> Binding {
     guard let role = Access.Role.grantable.first(where: { $0.name == role.lowercased() }) else {
       throw Problem(
-        "'\(role)' is no role", hint: "viewer, operator, publisher, worker or admin", status: .usage
+        "unknown role '\(role)'", hint: "use viewer, operator, publisher, worker or admin",
+        status: .usage
       )
     }
     let rate = bytes.flatMap { SizeText.parse($0) }
     if let bytes, rate == nil {
-      throw Problem("--bytes '\(bytes)' is no size", hint: "as in 500KiB or 10MiB", status: .usage)
+      throw Problem(
+        "invalid size '\(bytes)' for --bytes",
+        hint: "use a number and a unit, such as 500KiB or 10MiB", status: .usage)
     }
     guard calls != 0, streams != 0, rate != 0 else {
       throw Problem(
-        "a quota of 0 is not possible", hint: "for no limit, leave it out", status: .usage)
+        "a quota must be greater than 0", hint: "omit the flag for no limit", status: .usage)
     }
     return Binding(
       name: binding, principal: who, role: role, modules: module, names: name, queues: queue,
       quota: .init(callsPerSecond: calls ?? 0, streams: streams ?? 0, bytesPerSecond: rate ?? 0))
   }
 
-  /// Empty without `--certificate`.
+  /// Returns the subject of the `--certificate`, or an empty string if the flag is not given.
   private func subject() throws(Problem) -> String {
     guard let certificate else { return "" }
     guard !newToken, !fixedExpiry else {
       let flag = newToken ? "--new-token" : "--fixed-expiry"
-      throw Problem("--certificate makes no token", hint: "leave \(flag) out", status: .usage)
+      throw Problem(
+        "\(flag) cannot be used with --certificate, which creates no token", hint: "remove \(flag)",
+        status: .usage)
     }
     if certificate.prefix(while: { $0 != "/" }).contains("=") { return certificate }
     let found = try FoundCertificate.read(certificate).map(\.certificate).filter { !$0.isAuthority }
     guard found.count == 1, found[0].node == nil else {
       throw Problem(
-        "\(certificate) is not the certificate of one client",
-        hint: "make one with 'clusterctl cert init pki --client \(who)'", status: .data)
+        "\(certificate) must contain exactly one client certificate",
+        hint: "create one with 'clusterctl cert init pki --client \(who)'", status: .data)
     }
     return found[0].subject
   }
@@ -113,9 +135,11 @@ struct AccessGrant: ClusterCommand {
 
 struct AccessRotate: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "rotate", abstract: "Replace a token by a new one.",
+    commandName: "rotate", abstract: "Replace a token with a new one.",
     discussion: """
-      If it is the token that you are logged in with, the login gets the new one.
+      The old token keeps working for the --overlap period, so that programs have time to \
+      switch. If you rotate the token that you are logged in with, your saved login is updated \
+      too.
 
       Examples:
         clusterctl access rotate night-shift
@@ -123,15 +147,18 @@ struct AccessRotate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Who has the token, or its id.") var who: String
-  @Option(help: "How long the old token still serves.") var overlap = "1h"
-  @Option(help: "How long the new token is valid (default: as long as the old one was).") var days:
-    Int?
+  @Argument(help: "The owner of the token, or the token's ID.") var who: String
+  @Option(help: "How long the old token remains valid.") var overlap = "1h"
+  @Option(
+    help:
+      "The number of days for which the new token is valid (default: the lifetime of the old token)."
+  ) var days: Int?
 
   func run(on cluster: Cluster) async throws {
     guard let duration = overlap == "0" ? .zero : DurationText.parse(overlap) else {
       throw Problem(
-        "--overlap '\(overlap)' is no time span", hint: "as in 0s or 1h", status: .usage)
+        "invalid duration '\(overlap)' for --overlap",
+        hint: "use a number and a unit, such as 0s or 1h", status: .usage)
     }
     let new = NewToken()
     var request = RotateTokenRequest(
@@ -139,7 +166,7 @@ struct AccessRotate: ClusterCommand {
       secretHash: new.hash)
     let caller: WhoAmIResponse = try await cluster.read(
       Methods.AccessService.whoAmI, WhoAmIRequest())
-    // Of the caller's several tokens it is the one in use, which its end tells from the others.
+    // If the caller has several tokens, rotate the one in use, which its expiry time identifies.
     let own = try await cluster.tokens(of: caller.principal).first {
       caller.means == "token" && $0.parent.isEmpty
         && [$0.expireTime, $0.previousExpireTime].contains(caller.expireTime)
@@ -148,7 +175,8 @@ struct AccessRotate: ClusterCommand {
     let made: CreateTokenResponse = try await new.sendAsItsHolder(
       Methods.AccessService.rotateToken, request, cluster, global)
     let old =
-      duration > .zero ? "the old one serves for at most \(overlap)" : "the old one has ended"
+      duration > .zero
+      ? "the old token remains valid for at most \(overlap)" : "the old token is no longer valid"
     new.print(made, as: cluster.output, text: new.lines(made.token) + [old])
     guard made.token?.id == own?.id, let logins = Logins.ofUser,
       try logins.read().contains(where: { $0.token == cluster.options.token })
@@ -158,15 +186,17 @@ struct AccessRotate: ClusterCommand {
         logins[index].token = new.token
       }
     }
-    Terminal.printError("your login has the new token")
+    Terminal.printError("your saved login now uses the new token")
   }
 }
 
 struct AccessRevoke: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "revoke", abstract: "Take away all that somebody has, or one token or role.",
+    commandName: "revoke", abstract: "Revoke tokens, certificates or roles.",
     discussion: """
-      Open streams that depend on it end at once.
+      Give a name to revoke all credentials and roles of that person or program, or select a \
+      single one with --id or --binding. Open streams that depend on the revoked access are \
+      closed immediately.
 
       Examples:
         clusterctl access revoke night-shift
@@ -174,14 +204,19 @@ struct AccessRevoke: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Whose tokens, certificates and roles to revoke.") var who: String?
-  @Option(help: "Only this token or certificate, by the id in 'access tokens'.") var id: String?
-  @Option(help: "Only this role, by the name in 'access list'.") var binding: String?
+  @Argument(help: "The person or program whose tokens, certificates and roles to revoke.") var who:
+    String?
+  @Option(help: "Revoke only this token or certificate. 'clusterctl access tokens' lists the IDs.")
+  var id: String?
+  @Option(help: "Revoke only this role binding. 'clusterctl access list' lists the names.")
+  var binding: String?
 
   func run(on cluster: Cluster) async throws {
     let given = [who, id, binding].compactMap(\.self)
     guard given.count == 1, !given[0].isEmpty else {
-      throw Problem("name one thing to revoke", hint: "WHO, --id or --binding", status: .usage)
+      throw Problem(
+        "specify what to revoke", hint: "give exactly one of a name, --id and --binding",
+        status: .usage)
     }
     let done: Empty =
       if let binding {
@@ -193,7 +228,7 @@ struct AccessRevoke: ClusterCommand {
           RevokeTokenRequest(token: id ?? "", principal: who ?? ""))
       }
     Printer(format: cluster.output).object(done, name: given[0]) {
-      [who == nil ? "\(given[0]) is revoked" : "all tokens and roles of \(given[0]) are revoked"]
+      [who == nil ? "revoked \(given[0])" : "revoked all tokens and roles of \(given[0])"]
     }
   }
 }

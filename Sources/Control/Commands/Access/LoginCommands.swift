@@ -7,20 +7,26 @@ internal import Units
 
 struct LoginCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "login", abstract: "Remember a cluster, its authority and your token.",
+    commandName: "login", abstract: "Log in to a cluster with a token.",
     discussion: """
-      It asks for the token, or reads it from --token-file or standard input. Without --tls-authority \
-      it shows the authority that the node names, for you to compare with 'clusterctl cert show \
-      pki/authority.pem'.
+      Saves the cluster's addresses, its certificate authority (CA) and your token for later \
+      commands. The command prompts for the token, or reads it from --token-file or standard \
+      input.
+
+      Without --tls-authority, it shows the CA that the node presents and asks you to confirm \
+      it. Compare the fingerprint with the output of 'clusterctl cert show pki/authority.pem'.
 
       Examples:
         clusterctl login 10.0.0.1:7600
-        clusterctl login 10.0.0.1:7600 --tls-authority authority.pem --token-file token
+        clusterctl login 10.0.0.1:7600 --tls-authority authority.pem \\
+          --token-file token
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "A node of the cluster (default: as for other commands).") var address: String?
-  @Option(help: "Trust the node's authority if it has this fingerprint.") var fingerprint: String?
+  @Argument(help: "The address of any node (default: the addresses that other commands use).")
+  var address: String?
+  @Option(help: "Trust the node's CA without asking if it has this fingerprint.") var fingerprint:
+    String?
 
   func run() async throws {
     let context =
@@ -42,24 +48,28 @@ struct LoginCommand: AsyncParsableCommand {
       Methods.AccessService.whoAmI, WhoAmIRequest())
     guard identity.means == "token" else {
       throw Problem(
-        "the cluster does not know this token, or it has ended",
-        hint: "access control is off there, so you need none", status: .notPermitted)
+        "the token is unknown to the cluster or has expired",
+        hint: "access control is disabled on this cluster, so you do not need to log in",
+        status: .notPermitted)
     }
-    // Who may not read the status would only add a refusal to the audit events.
+    // Without the viewer role, reading the status would only add a denial to the audit log.
     let isViewer = identity.bindings.contains { $0.role.covers(.viewer) }
     let addresses = isViewer ? await cluster.knownAddresses() : context.addresses
     await cluster.close()
     try logins.add(token, for: addresses, options)
     Printer(format: cluster.output).object(identity, name: identity.principal) {
-      AccessText.lines(identity) + ["the token is kept in \(logins.path)"]
+      AccessText.lines(identity) + ["the token is saved in \(logins.path)"]
     }
     if let usual = try? Context.resolve(flags: []), !usual.addresses.allSatisfy(addresses.contains)
     {
       Terminal.printError(
-        "note: \(usual.origin) names other addresses, so commands need --endpoint \(addresses[0])")
+        """
+        note: \(usual.origin) points to other addresses, so add --endpoint \(addresses[0]) to \
+        commands for this cluster
+        """)
     }
     if (try? AccessToken.reading(file: nil)).map({ $0 != token }) == true {
-      Terminal.printError("note: CARILLON_TOKEN is set, and counts before this login")
+      Terminal.printError("note: CARILLON_TOKEN is set and takes precedence over this login")
     }
   }
 
@@ -79,8 +89,8 @@ struct LoginCommand: AsyncParsableCommand {
     }
   }
 
-  /// The authority that the node names, once the user has vouched for it. Nil for a node on this
-  /// machine that speaks plain text.
+  /// Returns the CA that the node presents, once the user has confirmed it. Returns nil for a local
+  /// node that does not use TLS.
   private func confirmedAuthority(of context: Context) async throws -> ParsedCertificate? {
     let address = context.addresses[0]
     let chain: [FoundCertificate]
@@ -92,26 +102,33 @@ struct LoginCommand: AsyncParsableCommand {
     }
     guard let authority = chain.last?.certificate, authority.isIssued(by: authority) else {
       throw Problem(
-        "\(address) does not show its authority", hint: "name it with --tls-authority FILE",
+        "\(address) does not present its CA certificate",
+        hint: "specify the CA certificate with --tls-authority FILE",
         status: .usage)
     }
-    let shown = "\(address) names the authority '\(authority.subject)', \(authority.fingerprint)"
+    let shown =
+      "\(address) presents the CA '\(authority.subject)' with fingerprint \(authority.fingerprint)"
     if let fingerprint {
       let digits = fingerprint.lowercased().filter { $0 != ":" }.suffix(64)
       if digits == authority.fingerprint.description.suffix(64) { return authority }
       throw Problem(
-        "\(shown), and not the one that you expect", hint: "no token was sent", status: .unavailable
+        "\(shown), which does not match --fingerprint",
+        hint: "check the address and the fingerprint; the token was not sent", status: .unavailable
       )
     }
     guard Terminal.isInputTerminal else {
       throw Problem(
         shown,
-        hint: "if that is the right one, add --fingerprint with it; or use --tls-authority FILE",
+        hint: """
+          if this is your cluster's CA, pass its fingerprint with --fingerprint, or use \
+          --tls-authority FILE
+          """,
         status: .usage)
     }
     Terminal.printError(shown)
-    guard ["y", "yes"].contains(Terminal.ask("is that your cluster's? [y/N] ").lowercased()) else {
-      throw Problem("the authority is not trusted, and no token was sent", status: .failed)
+    guard ["y", "yes"].contains(Terminal.ask("trust this CA? [y/N] ").lowercased()) else {
+      throw Problem(
+        "login cancelled because the CA was not trusted; the token was not sent", status: .failed)
     }
     return authority
   }
@@ -119,8 +136,10 @@ struct LoginCommand: AsyncParsableCommand {
 
 struct LogoutCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "logout", abstract: "Forget your token for a cluster. It stays valid.",
+    commandName: "logout", abstract: "Remove your saved login for a cluster.",
     discussion: """
+      The token itself remains valid. To invalidate it, use 'clusterctl access revoke'.
+
       Examples:
         clusterctl logout
         clusterctl logout --endpoint 10.0.0.1:7600

@@ -5,18 +5,23 @@ internal import Units
 
 struct AccessEnable: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "enable", abstract: "Switch access control on, and become its admin.",
+    commandName: "enable", abstract: "Enable access control and become the first admin.",
     discussion: """
+      Once access control is enabled, every client needs a token or a registered certificate. \
+      The command creates an admin token, shows it once, and saves it as your login. Run it \
+      with --report first to see which clients would be locked out.
+
       Examples:
         clusterctl access enable --report
         clusterctl access enable
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Flag(help: "Change nothing, and show who would be refused.") var report = false
-  @Option(help: "The name of the admin.") var admin = "admin"
-  @Option(help: "How long the admin's token is valid (default: 365).") var days: Int?
-  @Flag(help: "Only print the token, and do not keep it on this machine.") var noLogin = false
+  @Flag(help: "Show which clients would be denied, without changing anything.") var report = false
+  @Option(help: "The name of the first admin.") var admin = "admin"
+  @Option(help: "The number of days for which the admin token is valid (default: 365).") var days:
+    Int?
+  @Flag(help: "Print the token without saving it on this machine.") var noLogin = false
 
   func run(on cluster: Cluster) async throws {
     let lifetime = try NewToken.lifetime(days: days)
@@ -24,8 +29,11 @@ struct AccessEnable: ClusterCommand {
       Methods.ClusterService.getStatus, GetStatusRequest())
     guard members.votersUp > members.voters / 2 else {
       throw Problem(
-        "only \(members.votersUp) of \(members.voters) voters are up: access control needs a quorum",
-        hint: "start the others; 'clusterctl status' names them", status: .noLeader)
+        """
+        cannot enable access control without a quorum: only \(members.votersUp) of \
+        \(members.voters) voters are up
+        """,
+        hint: "start the other nodes; 'clusterctl status' shows which are down", status: .noLeader)
     }
     let found: AccessReport = try await cluster.read(
       Methods.AccessService.getAccessReport, GetAccessReportRequest())
@@ -33,13 +41,13 @@ struct AccessEnable: ClusterCommand {
       return Printer(format: cluster.output).object(found, name: "") { AccessText.lines(found) }
     }
     if let obstacle = found.obstacles.first {
-      throw Problem("access control stays off: \(obstacle)", status: .data)
+      throw Problem("cannot enable access control: \(obstacle)", status: .data)
     }
     let others = try await cluster.tokens(of: admin).count(where: \.isLasting)
     let new = NewToken()
     let logins = noLogin ? nil : try Logins.required()
     let earlier = try logins?.read() ?? []
-    // Kept first: whatever happens to this command, the only admin has the token.
+    // Save the token first, so that the only admin has it even if this command is interrupted.
     try logins?.add(new.token, for: await cluster.knownAddresses(), cluster.options)
 
     let request = EnableAccessRequest(principal: admin, secretHash: new.hash, lifetime: lifetime)
@@ -52,22 +60,26 @@ struct AccessEnable: ClusterCommand {
       throw problem
     }
 
-    let kept = logins.map { ", and is kept for this machine in \($0.path)" } ?? ""
+    let kept = logins.map { " and is saved in \($0.path)" } ?? ""
     new.print(
       CreateTokenResponse(token: status.token), as: cluster.output,
       text: [
-        "access control is on. admin token, shown once: \(new.token.secret)",
-        "it ends on \(AccessText.date(status.token?.expireTime ?? .epoch))\(kept)",
+        "access control is enabled. admin token (shown only once): \(new.token.secret)",
+        "the token expires on \(AccessText.date(status.token?.expireTime ?? .epoch))\(kept)",
       ]
         + (others > 0
-          ? ["earlier tokens of \(admin) stay valid: see 'clusterctl access tokens'"] : []))
+          ? ["earlier tokens of \(admin) remain valid; list them with 'clusterctl access tokens'"]
+          : []))
   }
 }
 
 struct AccessDisable: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "disable", abstract: "Switch access control off. Tokens and roles are kept.",
+    commandName: "disable", abstract: "Disable access control.",
     discussion: """
+      Anyone who can connect to the cluster can then do everything. Tokens and roles are kept, \
+      and apply again when you re-enable access control.
+
       Examples:
         clusterctl access disable
         clusterctl access disable --token-file admin.token
@@ -79,7 +91,7 @@ struct AccessDisable: ClusterCommand {
     let status: AccessStatus = try await cluster.write(
       Methods.AccessService.disableAccess, DisableAccessRequest())
     Printer(format: cluster.output).object(status, name: "off") {
-      ["access control is off: whoever can connect may do everything"]
+      ["access control is disabled: anyone who can connect can do everything"]
     }
   }
 }

@@ -6,7 +6,7 @@ extension Calendar: NamedResource {
 
   static let help = ResourceHelp(
     noun: "calendar", details: "days and windows",
-    deletion: "this is refused while a schedule names it",
+    deletion: "a calendar cannot be deleted while a schedule uses it",
     exampleName: "holidays", exampleFilter: "labels.site = berlin",
     exampleUpdates: ["--day @holidays.ics", "--zone Europe/Berlin --dry-run"])
 

@@ -6,7 +6,7 @@ internal import Units
 struct CalendarCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "calendar",
-    abstract: "Manage holidays and other times when schedules do not fire.",
+    abstract: "Manage calendars of holidays and other times when schedules do not run.",
     subcommands: [
       ResourceList<Calendar>.self, ResourceGet<Calendar>.self, CalendarCreate.self,
       CalendarAdd.self, ResourceUpdate<Calendar>.self, ResourceDelete<Calendar>.self,
@@ -17,18 +17,23 @@ enum CalendarOptions: FlagTable {
   static let type = MessageType(Calendar.self)
 
   static let dayHelp = """
-    2027-12-24, 12-24 for every year, or 12-24..01-02, with a name after a space if you like; or \
-    @file with such lines, CSV or iCalendar.
+    A day to exclude: a date (2027-12-24), a day of every year (12-24) or a range \
+    (12-24..01-02), optionally followed by a space and a name. Use @FILE to read such lines, \
+    CSV or iCalendar from a file.
     """
 
   static let rows: [FlagRow] = [
-    FlagRow("days", "day", dayHelp + " May be repeated.", valueName: "day", clearFlag: "no-days") {
+    FlagRow("days", "day", dayHelp + " Can be repeated.", valueName: "day", clearFlag: "no-days") {
       ["days": .texts(try days($0))]
     },
-    .windows("windows", "window", "A time that it excludes"),
-    FlagRow("zone", "zone", "An IANA zone (default: that of each schedule).", valueName: "zone"),
-    FlagRow("description", "description", "What it is for."),
-    FlagRow("labels", "label", "A label of the calendar; may be repeated.", clearFlag: "no-labels"),
+    .windows("windows", "window", "A recurring period to exclude"),
+    FlagRow(
+      "zone", "zone",
+      "The IANA time zone of the days and windows (default: the zone of each schedule).",
+      valueName: "zone"),
+    FlagRow("description", "description", "A description of the calendar."),
+    FlagRow(
+      "labels", "label", "A label for the calendar. Can be repeated.", clearFlag: "no-labels"),
   ]
 
   static func days(_ texts: [String]) throws -> [String] {
@@ -36,14 +41,14 @@ enum CalendarOptions: FlagTable {
       guard text.hasPrefix("@") else { return [text] }
       let path = String(text.dropFirst())
       guard let bytes = try JSONFile.text(path, limit: 4 << 20) else {
-        throw Problem("there is no file \(path)", status: .missing)
+        throw Problem("file not found: \(path)", status: .missing)
       }
       let days: [String]
       do { days = try HolidayList.days(in: String(decoding: bytes, as: UTF8.self)) } catch {
         throw Problem("\(path), \(error)", status: .data)
       }
-      // A failed download must not empty the calendar.
-      guard !days.isEmpty else { throw Problem("\(path) has no days", status: .data) }
+      // An empty file may be a failed download, which must not empty the calendar.
+      guard !days.isEmpty else { throw Problem("\(path) contains no days", status: .data) }
       return days
     }
   }
@@ -52,14 +57,15 @@ enum CalendarOptions: FlagTable {
 extension FlagRow {
   static func windows(_ path: String, _ flag: String, _ help: String) -> FlagRow {
     FlagRow(
-      path, flag, "\(help), as 'CRON for SPAN [in ZONE] [# NOTE]'; may be repeated.",
+      path, flag, "\(help), written as 'CRON for DURATION [in ZONE] [# NOTE]'. Can be repeated.",
       valueName: "window", clearFlag: "no-\(path)"
     ) { texts in
       let windows = try texts.map { text in
         guard let window = ExclusionWindow(text: text) else {
           throw Problem(
-            "--\(flag): '\(Table.cut(text, to: 80))' is no window",
-            hint: "as in '\(ExclusionWindow.example)'", status: .usage)
+            "invalid window '\(Table.cut(text, to: 80))' for --\(flag)",
+            hint: "use a cron expression and a duration, such as '\(ExclusionWindow.example)'",
+            status: .usage)
         }
         return FieldValues(of: window)
       }
@@ -76,17 +82,22 @@ extension FieldLine {
 
 struct CalendarCreate: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "create", abstract: "Create a calendar, which schedules name with --calendar.",
+    commandName: "create", abstract: "Create a calendar.",
     discussion: """
+      A calendar lists days and recurring periods. A schedule that names the calendar with \
+      --calendar does not run at those times.
+
       Examples:
-        clusterctl calendar create holidays --day @holidays.ics --day '12-24 Christmas Eve'
-        clusterctl calendar create closing --window '0 18 L * * for 14h' --zone Europe/Berlin
+        clusterctl calendar create holidays --day @holidays.ics \\
+          --day '12-24 Christmas Eve'
+        clusterctl calendar create closing --window '0 18 L * * for 14h' \\
+          --zone Europe/Berlin
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its name.") var name: String
+  @Argument(help: "The name of the calendar.") var name: String
   @OptionGroup var settings: FieldFlags<CalendarOptions>
-  @Flag(help: "Check the definition, and create nothing.") var dryRun = false
+  @Flag(help: "Validate the calendar without creating it.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let calendar: Calendar = try await settings.given.message(["name": .text(name)])
@@ -99,15 +110,17 @@ struct CalendarCreate: ClusterCommand {
 
 struct CalendarAdd: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "add", abstract: "Add days to a calendar, and keep those that it has.",
+    commandName: "add", abstract: "Add days to a calendar.",
     discussion: """
+      The calendar keeps its existing days. To replace them, use 'clusterctl calendar update'.
+
       Examples:
         clusterctl calendar add holidays @holidays-2028.csv
         clusterctl calendar add holidays '2027-05-07 Bridge day' 2027-05-28
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its name.", completion: Calendar.completion) var name: String
+  @Argument(help: "The name of the calendar.", completion: Calendar.completion) var name: String
   @Argument(help: ArgumentHelp(CalendarOptions.dayHelp)) var days: [String]
 
   func run(on cluster: Cluster) async throws {

@@ -6,6 +6,9 @@ struct ExecutionFlow: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "flow", abstract: "Show the steps, hosts or children of an execution.",
     discussion: """
+      Prints a tree with the state of each step of a flow, each host of a multi-host run, or \
+      each child execution.
+
       Examples:
         clusterctl execution flow 0000000D80001
         clusterctl execution flow patch --failed
@@ -14,9 +17,12 @@ struct ExecutionFlow: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: ExecutionID.help, completion: Completion.executions) var execution: String
-  @Option(help: ArgumentHelp("Levels below it; 0 is all.", valueName: "n")) var depth: UInt32 = 0
-  @Flag(help: "Only what has failed or is away.") var failed = false
-  @Flag(name: [.short, .long], help: "Print its progress, as 'execution run --wait' does.")
+  @Option(help: ArgumentHelp("The number of levels to show, or 0 for all.", valueName: "n"))
+  var depth: UInt32 = 0
+  @Flag(help: "Show only failures and hosts that are away.") var failed = false
+  @Flag(
+    name: [.short, .long],
+    help: "Print progress until the execution ends, like 'run --wait'.")
   var follow = false
 
   func validate() throws {
@@ -36,9 +42,9 @@ struct ExecutionFlow: ClusterCommand {
       FlowText.table(shown, now: TimeText.now())
     }
     guard cluster.output == .table || cluster.output == .wide else { return }
-    Terminal.print(FlowText.summary(nodes) ?? "it has no steps, hosts or children")
+    Terminal.print(FlowText.summary(nodes) ?? "this execution has no steps, hosts or children")
     if let parent = nodes.first?.parent, !parent.isEmpty {
-      Terminal.print("its parent: clusterctl execution flow \(parent)")
+      Terminal.print("to see its parent: clusterctl execution flow \(parent)")
     }
   }
 }

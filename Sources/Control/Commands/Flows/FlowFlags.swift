@@ -6,19 +6,22 @@ internal import Units
 enum FlowFlags {
   static let ofExecution: [FlagRow] =
     JobOptions.rowsOfExecution("target", "child_policy") + [
-      FlagRow("parent", "parent", "A live execution that gets it as a child.", valueName: "id"),
       FlagRow(
-        "children", "children", "A JSON list of executions that run first; - is standard input.",
+        "parent", "parent", "Add the new execution as a child of this unfinished execution.",
+        valueName: "id"),
+      FlagRow(
+        "children", "children",
+        "A JSON file that lists child executions to run first, or - for standard input.",
         valueName: "file", completion: .file()
       ) { ["children": .list(try $0.flatMap(children))] },
     ]
 
-  /// Reads the value of `--target`.
+  /// Parses the value of `--target`.
   static func target(_ text: String) throws(Problem) -> FieldValues {
     guard let target = Target(hosts: text) else {
       throw Problem(
-        "--target: '\(Table.cut(text, to: 80))' is no number of hosts",
-        hint: "write all, one, or a number from 1; --on selects the hosts", status: .usage)
+        "invalid value '\(Table.cut(text, to: 80))' for --target",
+        hint: "use all, one, or a number of hosts; to choose which hosts, use --on", status: .usage)
     }
     return [
       "target.mode": .number(UInt64(target.mode.rawValue)),
@@ -29,7 +32,7 @@ enum FlowFlags {
   static func step(_ text: String) throws(Problem) -> FlowStep {
     guard let step = FlowStep(text: text) else {
       throw Problem(
-        "--step: '\(Table.cut(text, to: 80))' is no step",
+        "invalid step '\(Table.cut(text, to: 80))' for --step",
         hint: #"as in build, test:build, or 'ship=deploy:build,test {"to":"eu"}'"#, status: .usage)
     }
     return step
@@ -39,7 +42,7 @@ enum FlowFlags {
     let path = file.hasPrefix("@") ? String(file.dropFirst()) : file
     let example = #"the file has a list, as in [{"job": "resize", "payload": {"size": 64}}]"#
     guard let text = try JSONFile.text(path, limit: 4 << 20) else {
-      throw Problem("there is no file \(Table.cut(path, to: 200))", hint: example, status: .missing)
+      throw Problem("file not found: \(Table.cut(path, to: 200))", hint: example, status: .missing)
     }
     let name = path == "-" ? "standard input" : path
     guard text.contains(where: { $0 > 0x20 }) else {
@@ -50,8 +53,8 @@ enum FlowFlags {
     }
   }
 
-  /// What a run keeps of its job's target. In the API a mode replaces all of that, so `--target 10`
-  /// alone would lose the job's waves.
+  /// Returns the target settings that a run inherits from its job. In the API, setting a mode
+  /// replaces the whole target, so `--target 10` alone would lose the job's waves.
   static func inherited(from job: String, by given: GivenFields, on cluster: Cluster) async throws
     -> FieldValues
   {

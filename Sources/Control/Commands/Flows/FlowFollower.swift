@@ -1,16 +1,17 @@
 internal import Messages
 internal import Units
 
-/// Follows an execution to its end: first its waves, steps or children, and then its own log.
+/// Follows an execution until it ends: first its waves, steps or children, and then its own log.
 struct FlowFollower: Sendable {
   let cluster: Cluster
   let id: String
 
   private var isText: Bool { cluster.output == .table || cluster.output == .wide }
 
-  /// Prints how it ended, and throws unless it completed.
+  /// Waits for the execution and prints its outcome. Throws unless it completed.
   ///
-  /// - Parameter mayBeFlow: false spares a plain execution the calls.
+  /// - Parameter mayBeFlow: Pass false for a plain execution, to avoid the calls that read the
+  ///   flow.
   func wait(mayBeFlow: Bool, showsEvents: Bool = false) async throws {
     let showsFlow = mayBeFlow && isText
     let (ended, summary) = try await ExecutionWaiter.wait(
@@ -26,10 +27,10 @@ struct FlowFollower: Sendable {
     guard ended.state != .completed else { return }
     let why = summary == nil || ended.error.isEmpty ? "" : ": \(ended.error)"
     throw Problem(
-      "execution \(ended.id) ended \(ended.state.protoName ?? "")\(why)", status: .failed)
+      "execution \(ended.id) ended in state \(ended.state.protoName ?? "")\(why)", status: .failed)
   }
 
-  /// All nodes; the cluster bounds their number.
+  /// Returns all nodes of the flow. The cluster limits their number.
   func read(depth: UInt32 = 0) async throws -> [FlowNode] {
     var (request, nodes) = (GetFlowRequest(execution: id, depth: depth), [FlowNode]())
     repeat {
@@ -40,8 +41,9 @@ struct FlowFollower: Sendable {
     return nodes
   }
 
-  /// Polls, since hosts that are away or planned have no execution whose state a stream could send.
-  /// Returns the summary, unless the execution has a handler that has the last word.
+  /// Prints the progress of the flow's members. It polls because hosts that are away or planned
+  /// have no execution whose state could be streamed. Returns the summary, or nil if the execution
+  /// has its own handler, which determines the outcome.
   private func followMembers() async throws -> String? {
     var (progress, answered) = (FlowProgress(), TimeText.now())
     var pause = TimeSpan.milliseconds(50)
@@ -75,7 +77,7 @@ struct FlowFollower: Sendable {
 
   private func show(current: String) {
     guard Terminal.isOutputTerminal else { return }
-    // A line that wraps cannot be written over.
+    // Truncate the line, because a wrapped line cannot be overwritten.
     Terminal.replaceOutputLine(
       current.isEmpty ? "" : Table.cut(" " + current, to: (Terminal.width ?? 80) - 1))
   }

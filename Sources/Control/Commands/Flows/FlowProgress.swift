@@ -1,14 +1,15 @@
 internal import Messages
 internal import Units
 
-/// Turns one reading of a flow after another into lines, each of which comes once.
+/// Turns successive snapshots of a flow into progress lines, reporting each change once.
 struct FlowProgress {
   private var reported: Set<String> = []
   private var news: [(time: Instant, text: String)] = []
   private var open: [String] = []
   private var members: [String: [FlowNode]] = [:]
 
-  /// What has happened since the last reading, and what is under way.
+  /// Returns the changes since the previous snapshot, and a line that describes the work in
+  /// progress.
   mutating func update(_ nodes: [FlowNode]) -> (lines: [String], current: String) {
     (news, open) = ([], [])
     members = Dictionary(grouping: nodes.dropFirst(), by: \.parent)
@@ -36,7 +37,7 @@ struct FlowProgress {
     let waves = Dictionary(grouping: hosts.filter { !$0.kept }, by: \.wave).sorted {
       $0.key < $1.key
     }
-    // Until the first wave begins, the hosts are only those that it would have.
+    // The list of hosts is provisional until the first wave begins.
     guard waves.first?.value.contains(where: { $0.execution?.id != "" }) == true else { return }
     for (number, wave) in waves where !wave.allSatisfy(\.skipped) {
       let key = "\(parent) wave \(number)"
@@ -62,7 +63,10 @@ struct FlowProgress {
     else { return }
     report(
       "\(key) waits \(waiting.reason.rawValue)",
-      "\(path)\(FlowText.item(node)) (\(execution.id)) waits: \(ExecutionWaiter.text(waiting))",
+      """
+      \(path)\(FlowText.item(node)) (\(execution.id)) is waiting: \
+      \(ExecutionWaiter.text(waiting))
+      """,
       at: nil)
   }
 

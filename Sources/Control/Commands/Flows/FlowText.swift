@@ -1,9 +1,10 @@
 internal import Messages
 internal import Units
 
-/// A flow as text. Its nodes are those of GetFlow: the execution first, and then depth first.
+/// Formats a flow as text. The nodes come from GetFlow: the root execution, and then its
+/// descendants in depth-first order.
 enum FlowText {
-  /// A longer list of hosts is counted instead.
+  /// The maximum number of hosts to list by name. Beyond that, hosts are counted.
   private static let maxNames = 20
 
   static func table(_ nodes: [FlowNode], now: Instant) -> Table {
@@ -26,7 +27,7 @@ enum FlowText {
     return table
   }
 
-  /// `✗ hv04 no space on /boot`
+  /// Formats one node, such as `✗ hv04 no space on /boot`.
   static func item(_ node: FlowNode) -> String {
     let note =
       switch node.phase {
@@ -38,7 +39,7 @@ enum FlowText {
       "\(mark(node.phase)) \(node.title)" + (note.isEmpty ? "" : " \(note) "))
   }
 
-  /// `✓ hv01 ✓ hv02`
+  /// Formats the hosts of a wave, such as `✓ hv01 ✓ hv02`.
   static func hosts(_ hosts: [FlowNode]) -> String {
     guard hosts.count > maxNames else { return hosts.map(item).joined(separator: " ") }
     return FlowNode.Phase.allCases.flatMap { phase -> [String] in
@@ -50,7 +51,8 @@ enum FlowText {
     }.joined(separator: " ")
   }
 
-  /// `43 of 45 COMPLETED, 2 FAILED: hv04 hv31`, and how to repeat them. Nil if it is no flow.
+  /// Returns a summary such as `43 of 45 COMPLETED, 2 FAILED: hv04 hv31`, with the command that
+  /// retries the failures. Returns nil if the execution is not a flow.
   static func summary(_ nodes: [FlowNode]) -> String? {
     let members = nodes.filter { $0.depth == 1 }
     guard let top = nodes.first?.execution, !members.isEmpty else { return nil }
@@ -66,7 +68,7 @@ enum FlowText {
     else { return line }
     guard top.requeuedAs.isEmpty else { return "\(line)      requeued as \(top.requeuedAs)" }
     let flag = [.completed, .cancelled].contains(top.state) ? "" : " --failed"
-    return "\(line)      again on those: clusterctl execution requeue \(top.id)\(flag)"
+    return "\(line)      to run those again: clusterctl execution requeue \(top.id)\(flag)"
   }
 
   static func names(_ nodes: [FlowNode]) -> String {
@@ -74,7 +76,7 @@ enum FlowText {
       + (nodes.count > maxNames ? " and \(nodes.count - maxNames) more" : "")
   }
 
-  /// For `execution get`.
+  /// Returns the lines about the parent and children for `execution get`.
   static func relatives(of execution: Execution) -> [String] {
     var lines: [String] = []
     if !execution.parent.isEmpty {
@@ -82,7 +84,7 @@ enum FlowText {
       lines.append("parent   \(execution.parent)" + roles.map { ", \($0) \($1)" }.joined())
     }
     if execution.children > 0 {
-      let open = execution.childrenOpen > 0 ? ", \(execution.childrenOpen) of them open" : ""
+      let open = execution.childrenOpen > 0 ? ", \(execution.childrenOpen) unfinished" : ""
       lines.append(
         "children \(execution.children)\(open): clusterctl execution flow \(execution.id)")
     }
