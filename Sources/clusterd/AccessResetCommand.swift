@@ -3,31 +3,44 @@ import Certificates
 import Node
 import Units
 
-/// `clusterd access-reset`: the way back in when no admin has a token.
+/// `clusterd access-reset`: restores access when no admin has a valid token.
 struct AccessResetCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "access-reset", abstract: "Make a new admin token at a node's data directory.",
+    commandName: "access-reset",
+    abstract: "Create a new admin token when all admins are locked out.",
     discussion: """
-      Run it on the node's machine, as the node's user or as root. The node goes on running, and all \
-      other tokens stay valid.
+      Run this on a node's machine, as the node's user or as root. It leaves a request in the \
+      data directory, which the running node picks up. No restart is needed, and all other \
+      tokens remain valid.
+
+      Exit status:
+        0   The token is valid.
+        65  The path is not a data directory.
+        74  The data directory cannot be written.
+        75  The token will become valid once the node runs and has a leader.
 
       Examples:
         clusterd access-reset --data /var/lib/carillon
-
-      Exit status: 0 the token is valid; 65 no data directory; 74 it cannot be written; 75 the token \
-      becomes valid later.
+        clusterd access-reset --data /var/lib/carillon --wait 60
       """)
 
   @Option(help: ArgumentHelp("The node's data directory.", valueName: "directory"))
   var data: String
 
-  @Option(help: ArgumentHelp("How long to wait for the node.", valueName: "seconds"))
+  @Option(
+    help: ArgumentHelp("How long to wait for the node to activate the token.", valueName: "seconds")
+  )
   var wait: UInt16 = 10
 
   func run() async throws {
     guard AccessReset.isDataDirectory(data) else {
       Daemon.fail(
-        NodeEnd(.data, "\(data) is no data directory that you can read: name the node's --data"))
+        NodeEnd(
+          .data,
+          """
+          \(data) is not a data directory that you can read: pass the same --data as the node \
+          uses
+          """))
     }
     var generator = SystemRandomNumberGenerator()
     let token = AccessToken(using: &generator)
@@ -37,7 +50,7 @@ struct AccessResetCommand: AsyncParsableCommand {
     } catch {
       Daemon.fail(NodeEnd(.io, "\(error); run this as the node's user or as root"))
     }
-    print("admin token, shown once: \(token.secret)")
+    print("admin token (shown only once): \(token.secret)")
     for _ in 0..<Int(wait) * 10 where reset.isPending {
       try await Task.sleep(for: .milliseconds(100))
     }
@@ -45,7 +58,9 @@ struct AccessResetCommand: AsyncParsableCommand {
     Daemon.fail(
       NodeEnd(
         .temporary,
-        "the token becomes valid once this node runs and its cluster has a leader; to take it back, "
-          + "delete \(reset.path)"))
+        """
+        the token will become valid once this node is running and its cluster has a leader; to \
+        cancel the reset, delete \(reset.path)
+        """))
   }
 }

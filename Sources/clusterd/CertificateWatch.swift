@@ -5,8 +5,7 @@ import NIOPosix
 import Sandbox
 import Units
 
-/// Takes the changed certificate files of a worker into use, without a restart, and warns before a
-/// certificate expires.
+/// Reloads a worker's certificate files when they change, and warns before a certificate expires.
 struct CertificateWatch: Sendable {
   let files: CertificateFiles
   let credentials: TLSCredentials
@@ -14,7 +13,7 @@ struct CertificateWatch: Sendable {
 
   private static let interval = Duration.seconds(2)
 
-  /// Looks at the files until the task is cancelled.
+  /// Polls the files until the task is cancelled.
   func run() async {
     var reloader = CertificateReloader(files, node: nil)
     var nextWarning = Monotonic.zero
@@ -24,7 +23,7 @@ struct CertificateWatch: Sendable {
         logger.warning("\(warning)")
       }
       let last = reloader
-      // On a thread that may wait for the disk.
+      // Poll on a thread that is allowed to block on the disk.
       let polled = try? await NIOThreadPool.singleton.runIfActive {
         var next = last
         let outcome = next.poll(at: HostFiles.wallClock())
@@ -40,21 +39,24 @@ struct CertificateWatch: Sendable {
     }
   }
 
-  /// The nodes cannot warn about this, because they may have a renewed authority that this host lacks.
+  /// Returns a warning if the CA certificate expires soon. The nodes cannot warn about this,
+  /// because they may have a renewed CA certificate that this host lacks.
   private func expiryWarning(at now: Instant) -> String? {
     guard let newest = credentials.current.authorities.max(by: { $0.end < $1.end }) else {
       return nil
     }
     let authority = CertificateInUse(.authority, subject: "", start: newest.start, end: newest.end)
     guard authority.urgency(at: now) != .fine else { return nil }
-    return "the authority's certificate in \(files.authority) is valid until "
-      + "\(newest.end.description.prefix(10)): replace the file, or join this host again"
+    return """
+      the CA certificate in \(files.authority) expires on \(newest.end.description.prefix(10)): \
+      replace the file, or join this host again
+      """
   }
 
   private func use(_ set: CertificateSet) {
     do throws(CertificateProblem) {
       try credentials.replace(with: set)
-      logger.notice("uses the changed certificate files")
+      logger.notice("reloaded the certificate files")
     } catch {
       report(error)
     }
@@ -62,6 +64,7 @@ struct CertificateWatch: Sendable {
 
   private func report(_ problem: CertificateProblem) {
     logger.warning(
-      "the changed certificate files are not used", metadata: ["reason": "\(problem)"])
+      "cannot reload the certificate files; still using the previous certificates",
+      metadata: ["reason": "\(problem)"])
   }
 }

@@ -6,37 +6,41 @@ import Node
 import Sandbox
 import Sealing
 
-/// `clusterd check`: says whether a node would start.
+/// `clusterd check`: reports whether a node would start.
 struct CheckCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "check", abstract: "Check the settings, certificates and data of a node.",
+    commandName: "check", abstract: "Check whether a node can start.",
     discussion: """
-      Takes the flags of a node, starts nothing and changes nothing. Run it as the node's user. The \
-      node may be running.
+      Checks a node's settings, certificates, data directory and ports, without starting or \
+      changing anything. Pass the same flags as to the node, and run the command as the node's \
+      user. It is safe to run while the node is running.
+
+      Exits with status 0 if the node can start, and otherwise with the status with which the \
+      node would exit.
 
       Examples:
         runuser -u carillon -- clusterd check --config /etc/carillon/clusterd.json
         clusterd check --config clusterd.json --settings-only
         clusterd check --keys
-
-      Exit status: 0 nothing keeps the node from starting; else that of the start.
       """)
 
   @OptionGroup var flags: NodeFlags
 
-  @Flag(help: "Check the settings and certificates, and not the data directory or the ports.")
+  @Flag(help: "Check only the settings and certificates, not the data directory or the ports.")
   var settingsOnly = false
 
   @Flag(help: "Also fail if a port or the data directory is in use.")
   var beforeStart = false
 
-  @Flag(help: "List the keys of the configuration file with their variables, and check nothing.")
+  @Flag(
+    help:
+      "List the configuration keys and their environment variables instead of checking anything.")
   var keys = false
 
   func validate() throws {
     if settingsOnly && beforeStart {
       throw ValidationError(
-        "--before-start checks what --settings-only leaves out: give one of them")
+        "--before-start and --settings-only cannot be used together")
     }
   }
 
@@ -64,7 +68,7 @@ struct CheckCommand: AsyncParsableCommand {
       }
     }
     if let path = settings.options.keyFile, let problem = KeyRing(reading: path).problem {
-      Daemon.warn("\(name) cannot open secrets: \(problem)")
+      Daemon.warn("\(name) cannot decrypt secrets: \(problem)")
     }
     if settingsOnly { return "the settings of \(name) are valid" }
     if let warning = try check.checkOwner() { Daemon.warn(warning) }
@@ -77,13 +81,15 @@ struct CheckCommand: AsyncParsableCommand {
     for (address, flag) in try settings.listeners() {
       if address.port != 0, let other = taken.updateValue(flag, forKey: address) {
         throw NodeEnd(
-          .unavailable, "\(other) and \(flag) are both \(address): give each its own port")
+          .unavailable, "\(other) and \(flag) both use \(address): give each its own port")
       }
       guard let (why, isCertain) = StartCheck.obstacle(at: address) else { continue }
       let sentence =
         "cannot listen on \(address): \(why); "
-        + (isCertain ? "" : "stop whoever holds the address, or ") + "choose another with \(flag)"
-      // No stop frees such an address, so a restart would only take a working node down.
+        + (isCertain ? "" : "stop the process that is using the address, or ")
+        + "choose another address with \(flag)"
+      // If stopping the node cannot free the address, fail: a restart would only take a working
+      // node down.
       if beforeStart || isCertain { throw NodeEnd(.unavailable, sentence) }
       if holder == nil { Daemon.warn(sentence) }
       isFree = false
@@ -91,12 +97,12 @@ struct CheckCommand: AsyncParsableCommand {
     if holder != nil {
       return "\(name) can start once the process that uses its data directory has stopped"
     }
-    return "\(name) can start" + (isFree ? "" : " once it can listen")
+    return "\(name) can start" + (isFree ? "" : " once its addresses are free")
   }
 }
 
 extension NodeSettings {
-  /// The addresses that the node listens on, as far as they are known before it does.
+  /// Returns the addresses on which the node will listen, if they are known before it starts.
   fileprivate func listeners() throws(UsageFailure) -> [(Address, flag: String)] {
     var all = [(options.listen, flag: "--listen")]
     if let address = console?.address {

@@ -3,12 +3,12 @@ import Files
 import Messages
 import Units
 
-/// A checked configuration file. It keeps the line of each key, so that errors can name it.
+/// A validated configuration file. It records the line of each key for error messages.
 struct ConfigurationFile {
   struct Entry {
     /// The full key, such as `log.level`.
     var path: String
-    /// The line of the key, from 1.
+    /// The line number of the key, starting at 1.
     var line: Int
     var value: JSON
   }
@@ -18,7 +18,7 @@ struct ConfigurationFile {
 
   static let sizeLimit = 1 << 20
 
-  /// Reads and checks the file at `path` against the keys that exist.
+  /// Reads the file at `path`, and rejects keys that are not in `known`.
   init(path: String, known: [String]) throws(UsageFailure) {
     let bytes = try ConfigurationFile.read(path)
     let text: Bytes
@@ -36,27 +36,28 @@ struct ConfigurationFile {
     for (index, entry) in entries.enumerated() {
       guard known.contains(entry.path) else {
         let hint = Suggestion.nearest(to: entry.path, in: known).map {
-          "did you mean '\($0)'? If not, "
+          "did you mean '\($0)'? Otherwise, "
         }
         throw UsageFailure(
           .configuration,
-          "\(path), line \(entry.line): there is no setting '\(entry.path)'; "
-            + "\(hint ?? "")remove it, or put // before it: 'clusterd check --keys' lists the settings "
-            + "of release \(Version.text)")
+          """
+          \(path), line \(entry.line): unknown setting '\(entry.path)'; \(hint ?? "")remove it \
+          or comment it out with //. 'clusterd check --keys' lists the settings of release \
+          \(Version.text)
+          """)
       }
       if let first = entries[..<index].first(where: { $0.path == entry.path }) {
         throw UsageFailure(
           .configuration,
-          "\(path), line \(entry.line): '\(entry.path)' is set a second time, first in line "
-            + "\(first.line)")
+          "\(path), line \(entry.line): '\(entry.path)' is already set on line \(first.line)")
       }
     }
   }
 
-  /// The line of the key, or nil if the file does not set it.
+  /// Returns the line of a key, or nil if the file does not set it.
   func line(of path: String) -> Int? { entries.first { $0.path == path }?.line }
 
-  /// The values of the file, by key; a null counts as not set.
+  /// The file's values by key. A null counts as not set.
   var values: [AbsoluteConfigKey: ConfigValue] {
     var values: [AbsoluteConfigKey: ConfigValue] = [:]
     for entry in entries {
@@ -85,7 +86,7 @@ struct ConfigurationFile {
         throw UsageFailure(.configuration, "\(path) is larger than \(ByteCount(sizeLimit))")
       }
       throw UsageFailure(
-        .noInput, "\(path) cannot be read: \(error.reason); name another file with --config")
+        .noInput, "cannot read \(path): \(error.reason); check the path given to --config")
     }
   }
 }
@@ -106,11 +107,11 @@ private struct Scanner {
   mutating func scan() throws(SyntaxError) -> [ConfigurationFile.Entry] {
     skipSpace()
     guard peek() == UInt8(ascii: "{") else {
-      throw SyntaxError(what: "a configuration begins with '{'")
+      throw SyntaxError(what: "the configuration must start with '{'")
     }
     try object("", depth: 0)
     skipSpace()
-    guard peek() == nil else { throw SyntaxError(what: "there is more behind the last '}'") }
+    guard peek() == nil else { throw SyntaxError(what: "unexpected text after the closing '}'") }
     return entries
   }
 
@@ -129,16 +130,16 @@ private struct Scanner {
     }
   }
 
-  private mutating func expect(_ letter: Character, _ after: String) throws(SyntaxError) {
+  private mutating func expect(_ letter: Character, _ after: String, orComma: Bool = false) throws(SyntaxError) {
     skipSpace()
     guard peek() == letter.asciiValue else {
-      throw SyntaxError(what: "'\(letter)' is missing after \(after); there is \(found)")
+      throw SyntaxError(what: "expected \(orComma ? "',' or " : "")'\(letter)' after \(after), but found \(found)")
     }
     position += 1
   }
 
   private mutating func object(_ prefix: String, depth: Int) throws(SyntaxError) {
-    guard depth < 8 else { throw SyntaxError(what: "objects nest too deep") }
+    guard depth < 8 else { throw SyntaxError(what: "objects are nested too deeply") }
     try expect("{", "the key")
     skipSpace()
     if peek() == UInt8(ascii: "}") {
@@ -163,10 +164,10 @@ private struct Scanner {
       if peek() == UInt8(ascii: ",") {
         position += 1
         skipSpace()
-        // A comma is left over when the last key is commented out.
+        // Allow a trailing comma, which remains when the last key is commented out.
         if peek() != UInt8(ascii: "}") { continue }
       }
-      try expect("}", "the value of '\(key)', or ','")
+      try expect("}", "the value of '\(key)'", orComma: true)
       return
     }
   }
@@ -183,13 +184,13 @@ private struct Scanner {
         return
       }
       while true {
-        try value("an element")
+        try value("a list element")
         skipSpace()
         if peek() == UInt8(ascii: ",") {
           position += 1
           continue
         }
-        return try expect("]", "an element, or ','")
+        return try expect("]", "a list element", orComma: true)
       }
     default:
       let start = position
@@ -197,7 +198,7 @@ private struct Scanner {
       guard start < position else { throw SyntaxError(what: "\(what) is missing") }
       let word = String(decoding: bytes[start..<position], as: UTF8.self)
       guard ["true", "false", "null"].contains(word) || Double(word) != nil else {
-        throw SyntaxError(what: "'\(word)' is no value: text stands in \" \"")
+        throw SyntaxError(what: "invalid value '\(word)': strings must be in double quotes")
       }
     }
   }
@@ -213,15 +214,19 @@ private struct Scanner {
 
   private mutating func string() throws(SyntaxError) -> String {
     guard peek() == UInt8(ascii: "\"") else {
-      throw SyntaxError(what: "a key in \" \" is expected; there is \(found)")
+      throw SyntaxError(what: "expected a key in double quotes, but found \(found)")
     }
     position += 1
     let start = position
     while let byte = peek(), byte != UInt8(ascii: "\"") {
-      if byte == 10 { throw SyntaxError(what: "a text is not ended in its line") }
+      if byte == 10 {
+        throw SyntaxError(what: "a string is missing its closing quote on this line")
+      }
       position += byte == UInt8(ascii: "\\") ? 2 : 1
     }
-    guard position < bytes.count else { throw SyntaxError(what: "a text is not ended") }
+    guard position < bytes.count else {
+      throw SyntaxError(what: "a string is missing its closing quote")
+    }
     position += 1
     return try read((start - 1)..<position).text ?? ""
   }

@@ -3,26 +3,26 @@ import GRPC
 import Gateway
 import Node
 
-/// Where and how a node serves HTTP.
+/// The settings of a node's HTTP listener, which serves the console and the REST API.
 struct ConsoleSettings {
   static let keys = [
     "console", "consoleCertificate", "consoleKey", "consoleTlsMinimum", "consoleHosts",
     "consolePath",
   ]
-  /// The default port is this much above the API's.
+  /// The offset of the default port from the node's API port.
   static let portOffset = 80
 
-  /// Nil for the default.
+  /// The address to listen on, or nil for the default.
   var address: Address?
-  /// A certificate other than the node's.
+  /// The certificate and key to use instead of the node's.
   var files: (certificate: String, key: String)?
   var minimum: TLSMinimum
-  /// Names of the node, the one that browsers most likely know first.
+  /// The node's host names, starting with the one that browsers are most likely to know.
   var hosts: [String]
   var base: BasePath
   var limits = GatewayLimits()
 
-  /// Returns nil if the node serves no HTTP.
+  /// Returns nil if the console is disabled.
   init?(_ reader: SettingReader, node: NodeOptions) throws(UsageFailure) {
     if let isOn = try? reader.bool("console") {
       guard isOn else { return nil }
@@ -42,25 +42,31 @@ struct ConsoleSettings {
       + [node.advertise?.host, node.listen.host].compactMap { $0 }
     let path = try reader.string("consolePath") ?? ""
     guard let base = BasePath(path) else {
-      throw reader.invalid("consolePath", "'\(path.prefix(140))' is not \(BasePath.rule)")
+      throw reader.invalid(
+        "consolePath", "invalid path '\(path.prefix(140))': it must be \(BasePath.rule)")
     }
     self.base = base
     if let address, !address.isLoopback, files == nil, node.tls == nil {
       throw reader.invalid(
         "console",
-        "\(address) is not a loopback address, where HTTP needs TLS: give the node certificates with "
-          + "--tls-directory, or name one with --console-certificate and --console-key")
+        """
+        \(address) is not a loopback address, so TLS is required: give the node certificates \
+        with --tls-directory, or use --console-certificate and --console-key
+        """)
     }
     if own != nil, files == nil, address?.isLoopback ?? true {
       throw reader.invalid(
         "consoleTlsMinimum",
-        "on loopback the console speaks plain text: name a certificate with consoleCertificate")
+        """
+        this setting has no effect, because the console uses plain HTTP on a loopback address: \
+        remove it, or set consoleCertificate
+        """)
     }
     if address == nil { _ = try ConsoleSettings.defaultAddress(beside: node.listen) }
   }
 
-  /// The host under which browsers find a console that listens at `address`. It is a wildcard only if
-  /// the node has no other name.
+  /// Returns the host name at which browsers reach a console that listens on `address`. The result
+  /// is a wildcard address only if the node has no other name.
   func host(for address: Address) -> String {
     ([address.host] + hosts).first { !["0.0.0.0", "::", ""].contains($0) } ?? address.host
   }
@@ -69,7 +75,10 @@ struct ConsoleSettings {
     guard api.port + portOffset <= 65_535 else {
       throw UsageFailure(
         .configuration,
-        "there is no port \(api.port) + \(portOffset): name an address with --console HOST:PORT")
+        """
+        the default console port (\(api.port) + \(portOffset)) is out of range: specify an \
+        address with --console HOST:PORT
+        """)
     }
     let isNumeric = api.isLoopback && api.host != "localhost"
     return Address(host: isNumeric ? api.host : "127.0.0.1", port: api.port + portOffset)
@@ -82,18 +91,18 @@ struct ConsoleSettings {
     let key = try NodeSettings.readPath("consoleKey", reader)
     switch (certificate, key) {
     case (nil, nil): return nil
-    case (_?, nil): throw reader.invalid("consoleCertificate", "it needs consoleKey too")
-    case (nil, _?): throw reader.invalid("consoleKey", "it needs consoleCertificate too")
+    case (_?, nil): throw reader.invalid("consoleCertificate", "consoleKey must also be set")
+    case (nil, _?): throw reader.invalid("consoleKey", "consoleCertificate must also be set")
     case (let certificate?, let key?):
       try NodeSettings.checkIsApart(key, data: data)
       return (certificate, key)
     }
   }
 
-  /// Takes the gateway's share of the connections that the process may have, and returns the rest.
+  /// Reserves the gateway's share of the process's connections, and returns the number that remain.
   mutating func share(of connections: Int) -> Int {
     limits.connections = min(limits.connections, connections / 2)
-    // Streams must leave room for requests.
+    // Limit streams so that connections remain for ordinary requests.
     limits.streams = min(limits.streams, limits.connections * 3 / 4)
     return connections - limits.connections
   }

@@ -9,22 +9,22 @@ import Telemetry
 import UnixSignals
 import Worker
 
-/// Runs a service and exits with the right status; all forms of the daemon use it.
+/// Runs a service and exits with the appropriate status. Every mode of `clusterd` uses it.
 enum Daemon {
-  /// Nil unless a service manager wants to be notified.
+  /// The service manager to notify, or nil if none has asked for notifications.
   static let manager = ServiceManager(variable: HostFiles.variable)
-  /// Nil until the settings are read.
+  /// The log output, which is nil until the settings have been read.
   private static let output = Mutex<LogOutput?>(nil)
 
-  /// Sets up logging and signals and runs the service. Returns after a clean stop; otherwise exits
-  /// with one sentence on standard error.
+  /// Sets up logging and signals, and runs the service. Returns after a clean stop. Otherwise it
+  /// exits, with a one-line error on standard error.
   static func run(
     _ log: LogSettings, label: String, _ make: (Logger) async throws -> some Service
   ) async {
     // A write to a peer that has disconnected must not end the process.
     signal(SIGPIPE, SIG_IGN)
-    // The initial limit that service managers and shells set (1,024) is meant for programs that use
-    // select.
+    // Service managers and shells set a soft limit of 1,024 files, which only programs that use
+    // select need.
     _ = carillon_raise_open_files()
     explainAborts()
     let (levels, output) = (LogLevels(log.level), makeOutput(log.format))
@@ -41,51 +41,55 @@ enum Daemon {
     } catch { fail(error) }
   }
 
-  /// Raises the limit of open files as far as possible and returns how many connections a process may
-  /// accept with it. 384 files are reserved for the log and the state (which keeps 256 open),
-  /// backups, the other nodes and the worker, because the disk comes first.
+  /// Raises the open file limit as far as possible, and returns the number of connections that the
+  /// process may accept. Because storage has priority, 384 files are reserved for the log, the
+  /// state (which keeps 256 open), backups, the other nodes and the worker.
   static func connections(logger: Logger) -> Int {
     let files = Int(clamping: carillon_raise_open_files())
     let maximum = max(16, files - 384)
     if maximum < 1_000 {
       logger.warning(
-        "few files may be open: raise the hard limit (LimitNOFILE, ulimit -Hn)",
+        "the open file limit is low: raise the hard limit (LimitNOFILE, ulimit -Hn)",
         metadata: ["files": "\(files)", "connections": "\(maximum)"])
     }
     return maximum
   }
 
-  /// Distributions build RocksDB with its assertions. One of them requires that a file is not used
-  /// after a failed write (`AssertFalseAndGetStatusForPrevError`, 7.8), but RocksDB's own
-  /// compaction does use it. So a failing disk may abort the process before any call returns the
-  /// error. It is right that the process ends; this also gives it the right exit status and last
-  /// line.
+  /// Gives an abort in RocksDB the right exit status and a final message.
+  ///
+  /// Distributions build RocksDB with assertions enabled. One assertion requires that a file is not
+  /// used after a failed write (`AssertFalseAndGetStatusForPrevError`, 7.8), but RocksDB's own
+  /// compaction violates it. A failing disk may therefore abort the process before any call returns
+  /// the error. Ending the process is correct in that case.
   private static func explainAborts() {
     unsafe carillon_explain_aborts(
       "rocksdb:",
-      "clusterd: RocksDB ended this process by the assertion above, as it does after a failed write; "
-        + "the disk may be failing: look at the kernel's log before this node is started again\n",
+      """
+      clusterd: RocksDB aborted with the assertion above, which happens after a failed write; \
+      the disk may be failing, so check the kernel log before you restart this node\n
+      """,
       NodeEnd.Code.io.rawValue)
   }
 
-  /// Prints the error and exits. With `atOnce` nothing is closed, as in a kill.
+  /// Prints the error and exits. With `atOnce`, nothing is closed, as if the process had been
+  /// killed.
   static func fail(_ error: any Error, atOnce: Bool = false) -> Never {
     let failure =
       switch error {
       case let failure as UsageFailure: failure
       case let end as NodeEnd: UsageFailure(end)
-      // The cause may pass, so a service manager should start the worker again.
+      // The cause may be temporary, so a service manager should restart the worker.
       case let failure as TrialFailure: UsageFailure(NodeEnd(.unavailable, failure.description))
       default: UsageFailure(.configuration, "\(error)")
       }
     (output.withLock { $0 } ?? makeOutput(.text)).writeLastLine(failure.description)
-    // Not for `check`, which a service may run before or beside its node.
+    // `check` must not report a status, because a service may run it before or alongside its node.
     if output.withLock({ $0 != nil }) { manager?.show(failure.description) }
     if atOnce { _exit(failure.status) }
     exit(failure.status)
   }
 
-  /// For commands that have no log.
+  /// Prints a warning, for commands that have no log.
   static func warn(_ sentence: String) {
     let line = Array("clusterd: warning: \(sentence)\n".utf8)
     _ = unsafe write(2, line, line.count)

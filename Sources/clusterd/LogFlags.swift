@@ -3,17 +3,23 @@ import Configuration
 import Logging
 import Telemetry
 
-/// The flags of the log.
+/// The logging flags.
 struct LogFlags: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "The lowest level that is logged: trace, debug, info, notice, warning, error, critical.",
+      """
+      The minimum level to log: trace, debug, info, notice, warning, error or critical \
+      (default: info).
+      """,
       valueName: "level"))
   var logLevel: String?
 
   @Option(
     help: ArgumentHelp(
-      "text, json, journal, or auto (the default): the journal under systemd, else text.",
+      """
+      The log format: text, json, journal or auto (default: auto, which is journal under \
+      systemd and text elsewhere).
+      """,
       valueName: "format"))
   var logFormat: String?
 
@@ -22,7 +28,7 @@ struct LogFlags: ParsableArguments {
   }
 }
 
-/// What is logged, and how.
+/// The log level and format.
 struct LogSettings {
   static let keys = ["log.level", "log.format"]
 
@@ -38,13 +44,13 @@ struct LogSettings {
     }
   }
 
-  /// For a worker, which has no configuration file.
+  /// Reads the settings of a standalone worker, which has no configuration file.
   init(_ flags: LogFlags) throws(UsageFailure) {
     level = try LogSettings.choice(flags.logLevel ?? "info") {
-      UsageFailure(.usage, "--log-level \($0)")
+      UsageFailure(.usage, "--log-level: \($0)")
     }
     format = try LogSettings.choice(flags.logFormat ?? "auto") {
-      UsageFailure(.usage, "--log-format \($0)")
+      UsageFailure(.usage, "--log-format: \($0)")
     }
   }
 
@@ -53,6 +59,6 @@ struct LogSettings {
   ) throws(UsageFailure) -> Value {
     if let value = Value(rawValue: text.lowercased()) { return value }
     let names = Value.allCases.map(\.rawValue).joined(separator: ", ")
-    throw failure("'\(text)' is not one of \(names)")
+    throw failure("invalid value '\(text)': use one of \(names)")
   }
 }

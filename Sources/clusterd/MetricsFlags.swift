@@ -7,13 +7,15 @@ struct MetricsFlags: ParsableArguments {
     defaultAsFlag: "true", parsing: .next,
     help: ArgumentHelp(
       """
-      Serve /metrics, /livez and /readyz in plain HTTP: at this address, or without one on loopback \
-      at the node's port + 90.
+      Serve /metrics, /livez and /readyz over plain HTTP at this address. Without a value, use \
+      the loopback address and the node's port + 90.
       """, valueName: "host:port"))
   var metrics: String?
 
   @Option(
-    help: ArgumentHelp("Serve /metrics only for a bearer token from this file.", valueName: "file"))
+    help: ArgumentHelp(
+      "Require a bearer token for /metrics. The file lists the valid tokens, one per line.",
+      valueName: "file"))
   var metricsTokenFile: String?
 
   var values: [(AbsoluteConfigKey, String?)] {

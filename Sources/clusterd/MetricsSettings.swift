@@ -6,19 +6,19 @@ import Sandbox
 import Telemetry
 import Units
 
-/// Where a node serves its metrics and probes.
+/// The settings of the listener for metrics and health probes.
 struct MetricsSettings {
   static let keys = ["metrics", "metricsTokenFile"]
-  /// The default port is this much above the API's.
+  /// The offset of the default port from the node's API port.
   static let portOffset = 90
 
-  /// Nil for the default.
+  /// The address to listen on, or nil for the default.
   private var address: Address?
   private(set) var tokenFile: String?
   private(set) var tokens: [ContentHash] = []
   let registry = MetricsRegistry.forNode()
 
-  /// Returns nil if the node has no metrics.
+  /// Returns nil if metrics are disabled.
   init?(_ reader: SettingReader, node: NodeOptions) throws(UsageFailure) {
     if let isOn = try? reader.bool("metrics") {
       guard isOn else { return nil }
@@ -33,7 +33,7 @@ struct MetricsSettings {
     try readTokens(reader)
   }
 
-  /// One a line, so that a token can be replaced without a gap.
+  /// Reads one token per line. Allowing several lets an operator rotate a token without downtime.
   private mutating func readTokens(_ reader: SettingReader) throws(UsageFailure) {
     let key = "metricsTokenFile"
     guard let path = try reader.string(key), !path.isEmpty else { return }
@@ -46,8 +46,10 @@ struct MetricsSettings {
     else {
       throw reader.invalid(
         key,
-        "'\(path)' needs a token on each line, of 16 or more ASCII characters without spaces, "
-          + "and at most 4 KiB")
+        """
+        '\(path)' must contain one token per line, each with at least 16 ASCII characters and \
+        no spaces, and must not be larger than 4 KiB
+        """)
     }
     tokenFile = HostFiles.resolved(path)
     tokens = lines.map { ContentHash(of: Bytes($0)) }
@@ -55,14 +57,17 @@ struct MetricsSettings {
 
   func attach(to options: inout NodeOptions) { options.metrics = registry }
 
-  /// Where to listen, if the node listens at `api`.
+  /// Returns the address to listen on, given that the node listens on `api`.
   func address(beside api: Address) throws(UsageFailure) -> Address {
     if let address { return address }
     let offset = MetricsSettings.portOffset
     guard api.port + offset <= 65_535 else {
       throw UsageFailure(
         .configuration,
-        "there is no port \(api.port) + \(offset): name an address with --metrics HOST:PORT")
+        """
+        the default metrics port (\(api.port) + \(offset)) is out of range: specify an address \
+        with --metrics HOST:PORT
+        """)
     }
     let isNumeric = api.isLoopback && api.host != "localhost"
     return Address(host: isNumeric ? api.host : "127.0.0.1", port: api.port + offset)

@@ -6,10 +6,13 @@ struct NodeFlags: ParsableArguments {
   @Option(help: ArgumentHelp("The configuration file (JSON).", valueName: "file"))
   var config: String?
 
-  @Option(help: ArgumentHelp("The node's name.", valueName: "name"))
+  @Option(help: ArgumentHelp("The name of the node (default: n1).", valueName: "name"))
   var name: String?
 
-  @Option(help: ArgumentHelp("Where to listen; port 0 takes a free one.", valueName: "host:port"))
+  @Option(
+    help: ArgumentHelp(
+      "The address to listen on (default: 127.0.0.1:7600). Port 0 selects a free port.",
+      valueName: "host:port"))
   var listen: String?
 
   @Option(
@@ -18,68 +21,77 @@ struct NodeFlags: ParsableArguments {
       valueName: "host:port"))
   var advertise: String?
 
-  @Option(help: ArgumentHelp("The data directory.", valueName: "directory"))
+  @Option(
+    help: ArgumentHelp("The directory in which the node stores its data.", valueName: "directory"))
   var data: String?
 
   @Option(
-    help: ArgumentHelp("The keys that seal secrets; the same on every node.", valueName: "file"))
+    help: ArgumentHelp(
+      "The file with the keys that encrypt secrets. It must be the same on every node.",
+      valueName: "file"))
   var keyFile: String?
 
   @Option(
     help: ArgumentHelp(
-      "Members that an empty node asks to join the cluster, separated by commas.",
+      """
+      The comma-separated addresses of existing members. A node with an empty data directory \
+      joins their cluster.
+      """,
       valueName: "host:port,...")
   )
   var join: String?
 
   @Option(
-    help: ArgumentHelp("How many executions this node runs at once; 0: none.", valueName: "n"))
+    help: ArgumentHelp(
+      "The number of executions that this node runs at once (default: 0, which runs none).",
+      valueName: "n"))
   var workers: Int?
 
   @Option(
     help: ArgumentHelp(
-      "The queues that they come from, separated by commas (default: all).",
+      "The comma-separated queues from which this node runs executions (default: all).",
       valueName: "name,..."))
   var workerQueues: String?
 
   @OptionGroup var worker: WorkerFlags
 
-  @Flag(help: "Found a new cluster if the data directory is empty.")
+  @Flag(help: "Create a new cluster if the data directory is empty.")
   var found = false
 
   @Flag(
     help: """
-      If this node was removed, or stopped taking part: set its data aside, and join again as a \
-      new member.
+      If this node was removed from its cluster or stopped participating, move its data aside \
+      and join again as a new member.
       """)
   var rejoin = false
 
   @Option(
     help: ArgumentHelp(
-      "The directory of this node's certificate.pem, key.pem and authority.pem, for TLS.",
+      "Enable TLS with the certificate.pem, key.pem and authority.pem in this directory.",
       valueName: "directory"))
   var tlsDirectory: String?
 
   @Option(
-    help: ArgumentHelp("The node's certificate, instead of the directory's.", valueName: "file"))
+    help: ArgumentHelp(
+      "The node's certificate. Overrides the one in --tls-directory.", valueName: "file"))
   var tlsCertificate: String?
 
-  @Option(help: ArgumentHelp("The key of that certificate.", valueName: "file"))
+  @Option(help: ArgumentHelp("The private key of the node's certificate.", valueName: "file"))
   var tlsKey: String?
 
   @Option(
     help: ArgumentHelp(
-      "The authority that issued the certificates of nodes and clients.", valueName: "file"))
+      "The CA certificate with which nodes and clients are verified.", valueName: "file"))
   var tlsAuthority: String?
 
   @Option(
-    help: ArgumentHelp("The lowest accepted version of TLS: 1.3 or 1.2.", valueName: "version"))
+    help: ArgumentHelp("The minimum TLS version: 1.3 or 1.2 (default: 1.3).", valueName: "version"))
   var tlsMinimum: String?
 
   @Flag(
     help: """
-      With certificates: accept plain text too, while a cluster moves to TLS. Without: allow plain \
-      text on an address that is not a loopback one.
+      Allow unencrypted connections. With certificates, use this while you migrate a cluster to \
+      TLS. Without certificates, it is required to listen on a non-loopback address.
       """)
   var allowPlaintext = false
 
@@ -87,26 +99,31 @@ struct NodeFlags: ParsableArguments {
   @Option(
     defaultAsFlag: "true", parsing: .next,
     help: ArgumentHelp(
-      "Serve the REST API: at this address, or without one on loopback at the node's port + 80.",
+      """
+      Serve the web console and the REST API at this address. Without a value, use the loopback \
+      address and the node's port + 80.
+      """,
       valueName: "host:port"))
   var console: String?
 
   @Option(
-    help: ArgumentHelp("The certificate for HTTPS, instead of the node's.", valueName: "file"))
+    help: ArgumentHelp(
+      "The certificate for the console's HTTPS (default: the node's certificate).",
+      valueName: "file"))
   var consoleCertificate: String?
 
-  @Option(help: ArgumentHelp("The key of that certificate.", valueName: "file"))
+  @Option(help: ArgumentHelp("The private key of the console's certificate.", valueName: "file"))
   var consoleKey: String?
 
   @Option(
     help: ArgumentHelp(
-      "The lowest version of TLS for HTTPS, instead of --tls-minimum: 1.3 or 1.2.",
+      "The minimum TLS version for the console: 1.3 or 1.2 (default: --tls-minimum).",
       valueName: "version"))
   var consoleTlsMinimum: String?
 
   @Option(
     help: ArgumentHelp(
-      "Further names by which HTTP clients reach this node, separated by commas.",
+      "Additional comma-separated host names at which HTTP clients reach this node.",
       valueName: "name,..."))
   var consoleHosts: String?
 

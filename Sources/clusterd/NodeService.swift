@@ -10,7 +10,7 @@ import Telemetry
 import Units
 import Worker
 
-/// Runs a node until the process is asked to stop or the node ends by itself.
+/// Runs a node until the process is asked to stop or the node stops on its own.
 struct NodeService: Service {
   let settings: NodeSettings
   let logger: Logger
@@ -21,7 +21,7 @@ struct NodeService: Service {
     if let doubt { logger.warning("\(doubt)") }
     let starting = Daemon.manager?.extendStart(status: "opening \(settings.options.dataDirectory)")
     defer { starting?.cancel() }
-    // The only event loop: replica, server and all connections run on it.
+    // The replica, the server and all connections run on this single event loop.
     let polls = PollCounter()
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1, metricsDelegate: polls)
     let tracing = RunningTraces(settings.traces, instance: settings.options.name, logger: logger)
@@ -35,7 +35,7 @@ struct NodeService: Service {
       ) { node, router in Services.register(on: node, into: &router) }
     } catch {
       try? await group.shutdownGracefully()
-      // The owner of a file explains more than the call that failed on it.
+      // A wrong file owner is a more useful error than the call that failed because of it.
       if doubt != nil, error.code == .io { _ = try check.checkOwner() }
       throw error
     }
@@ -65,7 +65,8 @@ struct NodeService: Service {
           within: settings.options.server.drainGrace * 2 + RunningWorker.reportingTime
             + .seconds(30))
         await worker?.drain(within: settings.options.server.drainGrace)
-        // Together: the node's drain is what answers the console's long polls.
+        // Stop the console concurrently, because the node's drain is what ends the console's long
+        // polls.
         async let closed: Void? = console?.stop(within: settings.options.server.drainGrace)
         await node.drain()
         await closed
@@ -102,7 +103,7 @@ struct NodeService: Service {
     }
   }
 
-  /// Starts the node's own slots: a worker like any other, which connects to the node's address.
+  /// Starts the node's built-in worker, which connects to the node's address like any other worker.
   private func startWorker(
     _ node: RunningNode, _ tracing: RunningTraces
   ) async throws -> RunningWorker? {
@@ -116,16 +117,16 @@ struct NodeService: Service {
     settings.worker.attach(to: &options)
     tracing.attach(to: &options)
     options.hidden += settings.privateDirectories
-    // A directory such as /etc stays visible.
+    // Hide the key files individually too, because a directory such as /etc stays visible.
     options.hidden += settings.keyFiles.map { Daemon.absolute($0) }
     if let file = settings.metrics?.tokenFile { options.hidden.append(file) }
     options.hidesKeys = settings.hasKeys
     var client = ClientOptions()
     if let credentials = node.credentials {
-      // It accepts every node, because it follows the leader.
+      // The worker accepts any node's certificate, because it follows the leader.
       client.security = .tls(credentials, expects: .node(nil), orPlaintext: false)
     } else {
-      // In plain text this is all that tells a node's own worker from a client.
+      // Without TLS, only this option distinguishes a node's built-in worker from a client.
       client.usesChecksums = true
     }
     node.onLoop { $0.noteTrial(nil) }
@@ -140,7 +141,7 @@ struct NodeService: Service {
       await node.stop()
       if error is WorkerOptions.Conflict { throw error }
       if error is SupervisorProcess.Failure { throw NodeEnd(.io, "the worker \(error)") }
-      throw NodeEnd(.io, "the worker's directory \(options.directory) cannot be used: \(error)")
+      throw NodeEnd(.io, "cannot use the worker directory \(options.directory): \(error)")
     }
   }
 }

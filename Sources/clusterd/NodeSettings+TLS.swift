@@ -6,10 +6,10 @@ import Node
 import Sandbox
 import Sealing
 
-/// Which certificates a node uses.
+/// Reads a node's TLS settings.
 extension NodeSettings {
-  /// Removes variables for TLS that are set to nothing, as scripts do to clear them. They would
-  /// otherwise override the configuration file.
+  /// Unsets TLS variables that are empty, which is how scripts clear them. They would otherwise
+  /// override the configuration file.
   static func unsetEmptyVariables() {
     for key in keys where key.hasPrefix("tls.") || key == "consoleTlsMinimum" {
       let variable = SettingReader.variable(key)
@@ -17,7 +17,7 @@ extension NodeSettings {
     }
   }
 
-  /// Returns nil if no certificates are set: the node then speaks plain text only.
+  /// Returns nil if no certificates are configured, in which case the node uses only plaintext.
   static func readTLS(
     _ reader: SettingReader, data: String, allowsPlaintext: Bool
   ) throws(UsageFailure) -> NodeTLS? {
@@ -30,21 +30,24 @@ extension NodeSettings {
     return tls
   }
 
-  /// Whoever sets a minimum does not expect plain text on every port.
+  /// Rejects `tls.minimum` without certificates: an operator who sets it does not expect plaintext
+  /// on every port.
   func checkMinimumHasAUse(_ reader: SettingReader) throws(UsageFailure) {
     guard options.tls == nil, console?.files == nil,
       try NodeSettings.readMinimum("tls.minimum", reader) != nil
     else { return }
     throw reader.invalid(
-      "tls.minimum", "the node has no certificates: name them with tls.directory")
+      "tls.minimum",
+      "this setting has no effect without certificates: set tls.directory, or remove the setting")
   }
 
-  /// The files of the node's key and of its console's.
+  /// The private key files of the node and its console.
   var keyFiles: [String] { [options.tls?.files.key, console?.files?.key].compactMap { $0 } }
 
   var hasKeys: Bool { !keyFiles.isEmpty || options.keyFile != nil }
 
-  /// What only the node itself may read: its data, and the directories of its keys.
+  /// The directories that only the node may read: its data directory and those that contain its
+  /// keys.
   var privateDirectories: [String] {
     var directories = [Daemon.absolute(options.dataDirectory)]
     for directory in keyFiles.flatMap({ ResolvedPath.directories(of: $0) }).map(\.description)
@@ -71,7 +74,7 @@ extension NodeSettings {
     guard let version = text else { return nil }
     guard let minimum = TLSMinimum(rawValue: version) else {
       let known = TLSMinimum.allCases.map(\.rawValue).joined(separator: ", ")
-      throw reader.invalid(key, "'\(version)' is not one of \(known)")
+      throw reader.invalid(key, "invalid TLS version '\(version)': use one of \(known)")
     }
     return minimum
   }
@@ -80,8 +83,9 @@ extension NodeSettings {
     _ reader: SettingReader
   ) throws(UsageFailure) -> CertificateFiles? {
     let directory = try readPath("tls.directory", reader)
-    /// Nil also if the directory was set in a stronger place: `--tls-directory` overrides files
-    /// that the environment names, which may be a client's.
+    /// Returns the path that a key sets. Returns nil if the directory comes from a source with
+    /// higher precedence: `--tls-directory` overrides files named in the environment, which may be
+    /// a client's.
     func file(_ key: String) throws(UsageFailure) -> String? {
       if directory != nil, reader.source(of: key) < reader.source(of: "tls.directory") {
         return nil
@@ -95,7 +99,10 @@ extension NodeSettings {
       guard !HostFiles.isFile(directory) else {
         throw reader.invalid(
           "tls.directory",
-          "\(directory) is a file: name the directory of certificate.pem, key.pem and authority.pem"
+          """
+          \(directory) is a file: specify the directory that contains certificate.pem, key.pem \
+          and authority.pem
+          """
         )
       }
       var files = CertificateFiles(directory: directory)
@@ -113,15 +120,19 @@ extension NodeSettings {
     let given = settings.filter { $0.1 != nil }.map(\.0)
     let missing = settings.filter { $0.1 == nil }.map(\.0)
     guard let first = given.first else { return nil }
-    // Clients have this variable too, and by itself it says nothing about a node.
+    // Clients use this variable too, so on its own it does not mean that the node should use TLS.
     if first == "tls.authority", reader.source(of: first) == .variable { return nil }
     throw reader.invalid(
       first,
-      "a node also needs \(missing.joined(separator: " and ")); tls.directory names all three files"
+      """
+      \(missing.joined(separator: " and ")) must also be set; alternatively, tls.directory sets \
+      all three files
+      """
     )
   }
 
-  /// An empty path is an error, since `--tls-directory "$UNSET"` must not turn TLS off.
+  /// Reads a path. An empty path is an error, because `--tls-directory "$UNSET"` must not turn TLS
+  /// off.
   static func readPath(
     _ key: String, _ reader: SettingReader
   ) throws(UsageFailure) -> String? {
@@ -130,18 +141,21 @@ extension NodeSettings {
     return path
   }
 
-  /// Handlers do not see the directory of the node's key, so nothing that they need may be there.
+  /// Checks that the key has a directory of its own. That directory is hidden from handlers, so it
+  /// must not contain anything that they need.
   static func checkIsApart(_ key: String, data: String) throws(UsageFailure) {
     let needed = [
       data, "/bin", "/dev", "/etc", "/lib", "/proc", "/run", "/sys", "/tmp", "/usr", "/var",
     ]
     for directory in ResolvedPath.directories(of: key) {
       for other in needed.map({ ResolvedPath($0) }) where other.isInside(directory) {
-        let use = other == directory ? "has other uses" : "also holds \(other)"
+        let use = other == directory ? "is also used for other files" : "also contains \(other)"
         throw UsageFailure(
           .configuration,
-          "the key's directory \(directory) \(use): keep the key in a directory of its own, which "
-            + "handlers do not see")
+          """
+          the private key's directory \(directory) \(use): move the key to a directory of its \
+          own, because that directory is hidden from handlers
+          """)
       }
     }
   }

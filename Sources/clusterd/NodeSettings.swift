@@ -5,10 +5,10 @@ import Sealing
 import Units
 import Worker
 
-/// A node's settings from flags, environment and file, checked.
+/// A node's validated settings, merged from flags, the environment and the configuration file.
 struct NodeSettings {
   var options: NodeOptions
-  /// The queues that the node's own worker serves; empty for all.
+  /// The queues that the node's built-in worker serves. Empty means all queues.
   var workerQueues: [String] = []
   var worker: WorkerSettings
   var log: LogSettings
@@ -16,8 +16,8 @@ struct NodeSettings {
   var metrics: MetricsSettings?
   var traces: TraceSettings?
 
-  /// The keys of the file. In the environment a key begins with CARILLON_ and is in upper case,
-  /// with `_` between its words.
+  /// The keys of the configuration file. A key's environment variable is CARILLON_ followed by the
+  /// key's words in upper case, joined by `_`.
   static let keys =
     [
       "name", "listen", "advertise", "data", "join", "workers", "worker.queues",
@@ -99,20 +99,27 @@ struct NodeSettings {
     let listen = try reader.address("listen") ?? Address(host: "127.0.0.1", port: 7600)
     let name = try reader.string("name") ?? "n1"
     guard (1...128).contains(name.utf8.count) else {
-      throw reader.invalid("name", "a name has 1 to 128 bytes")
+      throw reader.invalid("name", "the name must be 1 to 128 bytes long")
     }
     guard let data = try reader.string("data"), !data.isEmpty else {
       throw UsageFailure(
-        .usage, "no data directory is given: name one with --data (or CARILLON_DATA, or 'data')")
+        .usage,
+        """
+        no data directory specified: use --data, CARILLON_DATA, or 'data' in the \
+        configuration file
+        """)
     }
     options = NodeOptions(name: name, listen: listen, dataDirectory: data)
     options.advertise = try reader.address("advertise")
     options.join = try reader.addresses("join")
     options.founds = founds
     if let path = try reader.string("keyFile"), !path.isEmpty {
-      // Warnings name the path, and viewers read them.
+      // Reject a key given in place of a path, because the path appears in warnings that viewers
+      // can read.
       guard !path.hasSuffix("=") || Base64.decode(Bytes(path.utf8)[...])?.count != 32 else {
-        throw reader.invalid("keyFile", "this is a key: put it into a file, and name that")
+        throw reader.invalid(
+          "keyFile",
+          "the value looks like a key, not a path: save the key in a file, and specify that file")
       }
       options.keyFile = Daemon.absolute(path)
     }
@@ -121,7 +128,7 @@ struct NodeSettings {
     workerQueues = try reader.strings("worker.queues")
     for queue in workerQueues where !WorkerOptions.isQueueName(queue) {
       throw reader.invalid(
-        "worker.queues", "'\(queue)' is no queue: \(WorkerOptions.queueNameRule)")
+        "worker.queues", "invalid queue name '\(queue)': \(WorkerOptions.queueNameRule)")
     }
     worker = try WorkerSettings(reader)
     options.zoneDirectory = try reader.string("zones") ?? options.zoneDirectory
@@ -142,7 +149,11 @@ struct NodeSettings {
       listen, isAllowed: allowsPlaintext, hasTLS: options.tls != nil)
     guard options.advertise != nil || !["0.0.0.0", "::"].contains(listen.host) else {
       throw UsageFailure(
-        .usage, "\(listen) is no address that others can connect to: give --advertise beside it")
+        .usage,
+        """
+        other nodes cannot connect to the wildcard address \(listen): specify a reachable \
+        address with --advertise
+        """)
     }
     console = try ConsoleSettings(reader, node: options)
     metrics = try MetricsSettings(reader, node: options)
@@ -158,7 +169,7 @@ struct NodeSettings {
       try reader.int(key, range).map { ByteCount(UInt64($0)) }
     }
     let (mebi, gibi) = (1 << 20, 1 << 30)
-    // An entry has up to 8 MiB.
+    // A segment must hold the largest entry, which is 8 MiB.
     if let size = try bytes("disk.segment", 9 * mebi...gibi) { options.limits.logSegment = size }
     if let size = try bytes("disk.tail", 0...16 * gibi) { options.tailBytes = size }
     if let count = try reader.int("disk.tailEntries", 0...10_000_000) {
@@ -176,7 +187,7 @@ struct NodeSettings {
     {
       throw UsageFailure(
         .usage,
-        "disk.low (\(low)) is below disk.critical (\(critical)): the first mark is the higher one")
+        "disk.low (\(low)) must not be less than disk.critical (\(critical))")
     }
     if let rate = try bytes("disk.scrubRate", 0...gibi) { options.limits.scrubRate = rate }
     if let rate = try bytes("disk.snapshotRate", 0...16 * gibi) {
@@ -192,8 +203,10 @@ struct NodeSettings {
     guard !listen.isLoopback, !isAllowed, !hasTLS else { return }
     throw UsageFailure(
       .configuration,
-      "\(listen) is not a loopback address, and this node has no certificates: name them with "
-        + "--tls-directory, listen on 127.0.0.1, or give --allow-plaintext where the network is "
-        + "yours alone")
+      """
+      \(listen) is not a loopback address, and this node has no certificates: enable TLS with \
+      --tls-directory, listen on 127.0.0.1, or use --allow-plaintext on a trusted private \
+      network
+      """)
   }
 }

@@ -3,15 +3,16 @@ import Glibc
 import Sandbox
 import Units
 
-/// What `--credentials-stdin` reads: a token, then certificates in PEM. Either may be missing.
+/// The input of `--credentials-stdin`: a token followed by PEM certificates. Either may be missing.
 struct PastedCredentials {
   private static let maxBytes = 1 << 20
 
   private(set) var token: AccessToken?
-  /// The file into which the certificates were written.
+  /// The file to which the certificates were written.
   private(set) var authority: String?
 
-  /// The token stays in memory.
+  /// Reads standard input and saves the certificates in `directory`. The token is kept only in
+  /// memory.
   init(savingIn directory: String) throws {
     let input = try PastedCredentials.takeInput()
     let split = input.firstRange(of: Bytes("-----BEGIN ".utf8))?.lowerBound ?? input.endIndex
@@ -27,12 +28,15 @@ struct PastedCredentials {
     } else if token == nil {
       throw UsageFailure(
         .configuration,
-        "standard input has no token and no certificate: paste all lines that 'clusterctl worker "
-          + "join-command' printed")
+        """
+        standard input contains neither a token nor a certificate: paste all the lines that \
+        'clusterctl worker join-command' printed
+        """)
     }
   }
 
-  /// Reads the descriptor itself, since the service manager may have opened a file that only root can.
+  /// Reads descriptor 0 directly, because the service manager may have opened a file that only root
+  /// can open.
   private static func takeInput() throws(UsageFailure) -> Bytes {
     var (bytes, chunk) = (Bytes(), Bytes(repeating: 0, count: 4_096))
     while true {
@@ -41,10 +45,10 @@ struct PastedCredentials {
       if count <= 0 { break }
       bytes += chunk[..<count]
       guard bytes.count <= maxBytes else {
-        throw UsageFailure(.configuration, "standard input has more than \(ByteCount(maxBytes))")
+        throw UsageFailure(.configuration, "standard input is larger than \(ByteCount(maxBytes))")
       }
     }
-    // Otherwise /proc would lead to the token.
+    // Replace the descriptor, or the token could be read through /proc.
     let nothing = unsafe open("/dev/null", O_RDONLY)
     if nothing > 0 {
       dup2(nothing, 0)

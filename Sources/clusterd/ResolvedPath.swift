@@ -1,12 +1,12 @@
 import Glibc
 
-/// An absolute path without symbolic links, to find out which directory holds what.
+/// An absolute path with symbolic links resolved, for testing whether a directory contains a path.
 struct ResolvedPath: Hashable, CustomStringConvertible {
   private let parts: [Substring]
 
   var description: String { "/" + parts.joined(separator: "/") }
 
-  /// Parts that do not exist yet stay as they are.
+  /// Resolves a path. Components that do not exist yet are kept unchanged.
   init(_ path: String) {
     var known = Daemon.absolute(path).split(separator: "/")
     var missing: [Substring] = []
@@ -26,7 +26,8 @@ struct ResolvedPath: Hashable, CustomStringConvertible {
 
   private var parent: ResolvedPath { ResolvedPath(parts: parts.dropLast()) }
 
-  /// The directory in which a file is; if that is a link, also the one of the file it leads to.
+  /// Returns the directory that contains a file and, if the file is a link, also that of its
+  /// target.
   static func directories(of file: String) -> [ResolvedPath] {
     let names = Daemon.absolute(file).split(separator: "/").dropLast()
     let directory = ResolvedPath("/" + names.joined(separator: "/"))
@@ -34,6 +35,6 @@ struct ResolvedPath: Hashable, CustomStringConvertible {
     return target == directory ? [directory] : [directory, target]
   }
 
-  /// Whether this is `directory` itself, or something below it.
+  /// Whether this path is `directory` or is below it.
   func isInside(_ directory: ResolvedPath) -> Bool { parts.starts(with: directory.parts) }
 }

@@ -25,7 +25,7 @@ struct RunningConsole: Sendable {
     options.limits = settings.limits
     var authorities: CertificateWatch?
     if let tls = nodeOptions.tls {
-      // Without the node's certificate and key: with them, every caller would be the node.
+      // Omit the node's certificate and key, or every caller would be authenticated as the node.
       let files = CertificateFiles(authority: tls.files.authority)
       let credentials = try TLSCredentials(
         CertificateSet(reading: files, at: HostFiles.wallClock(), node: nil), minimum: tls.minimum)
@@ -74,8 +74,10 @@ struct RunningConsole: Sendable {
       case .cannotListen(let why):
         throw NodeEnd(
           .unavailable,
-          "the console cannot listen on \(options.listen): \(why); choose another address with "
-            + "--console HOST:PORT")
+          """
+          the console cannot listen on \(options.listen): \(why); choose another address with \
+          --console HOST:PORT
+          """)
       }
     }
   }
@@ -85,7 +87,8 @@ struct RunningConsole: Sendable {
     return Address(host: loopback[address.host] ?? address.host, port: address.port)
   }
 
-  /// Looks for a renewed certificate until the task is cancelled, and tells the node what is in use.
+  /// Polls for a renewed certificate until the task is cancelled, and tells the node which
+  /// certificate is in use.
   private static func renew(
     _ certificate: ServerCertificate, for node: RunningNode, logger: Logger
   ) async {
@@ -95,12 +98,13 @@ struct RunningConsole: Sendable {
         let isNew = try await NIOThreadPool.singleton.runIfActive {
           try certificate.refresh(at: HostFiles.wallClock())
         }
-        if isNew { logger.notice("the console uses its changed certificate") }
+        if isNew { logger.notice("reloaded the console certificate") }
         reported = ""
       } catch {
         if !Task.isCancelled, reported != "\(error)" {
           logger.warning(
-            "the console's changed certificate is not used", metadata: ["reason": "\(error)"])
+            "cannot reload the console certificate; still using the previous one",
+            metadata: ["reason": "\(error)"])
         }
         reported = "\(error)"
       }

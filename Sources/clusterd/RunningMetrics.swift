@@ -7,7 +7,7 @@ import Telemetry
 struct RunningMetrics {
   private let server: MetricsServer
 
-  /// Returns nil without settings. Stops the node if it throws.
+  /// Returns nil if metrics are disabled. Stops the node before throwing.
   static func start(
     _ settings: MetricsSettings?, of node: RunningNode, logger: Logger
   ) async throws -> RunningMetrics? {
@@ -35,8 +35,10 @@ struct RunningMetrics {
     } catch {
       throw NodeEnd(
         .unavailable,
-        "cannot serve metrics on \(address): \(error.why); choose another address with "
-          + "--metrics HOST:PORT or the key metrics")
+        """
+        cannot serve metrics on \(address): \(error.why); choose another address with --metrics \
+        HOST:PORT or the 'metrics' setting
+        """)
     }
   }
 }

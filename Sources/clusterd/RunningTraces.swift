@@ -7,9 +7,9 @@ import TraceExport
 import Units
 import Worker
 
-/// The tracer of the process and its exporter; nothing at all if traces are off.
+/// The process's tracer and its exporter. Both are nil if tracing is disabled.
 struct RunningTraces {
-  /// How long a stop waits for the collector.
+  /// How long to wait for the collector at shutdown.
   private static let flushTime = TimeSpan.seconds(2)
 
   private var tracer: Tracer?
@@ -18,8 +18,8 @@ struct RunningTraces {
   init(_ settings: TraceSettings?, instance: String, logger: Logger) {
     guard let settings else { return }
     let tracer = Tracer(ratio: settings.ratio)
-    // The loop lives as long as the process: a lookup of the collector's name cannot be cancelled,
-    // and needs its loop when it returns.
+    // The loop is never shut down, because a DNS lookup of the collector cannot be cancelled and
+    // needs its loop when it returns.
     let loop = MultiThreadedEventLoopGroup(numberOfThreads: 1).next()
     let resource = TraceResource(
       service: settings.service, instance: instance, version: Version.text)

@@ -8,9 +8,10 @@ import Synchronization
 import Units
 import Worker
 
-/// A worker on its own event loop, so that it never delays the node's.
+/// A worker that runs on its own event loop, so that it never delays the node's loop.
 final class RunningWorker: Sendable {
-  /// The time after a drain's deadline for SIGTERM, SIGKILL and the report that the attempts ended.
+  /// The extra time after a drain's deadline for sending SIGTERM and SIGKILL, and for reporting
+  /// that the attempts have ended.
   static let reportingTime = TimeSpan.seconds(8)
 
   private let worker: NIOLoopBound<WorkerLoop>
@@ -29,9 +30,9 @@ final class RunningWorker: Sendable {
     self.finished = finished
   }
 
-  /// - Parameter awaitsTrial: whether a failed trial attempt fails the start. A node does not ask for
-  ///   that, because the cluster needs its vote even if it can run no jobs.
-  /// - Throws: if the worker's directory cannot be used or the supervisor cannot be started.
+  /// - Parameter awaitsTrial: Whether a failed trial attempt makes the start fail. A node passes
+  ///   false, because the cluster needs its vote even if it cannot run jobs.
+  /// - Throws: If the worker's directory cannot be used or the supervisor cannot be started.
   static func start(
     _ options: WorkerOptions, addresses: [Address], client: ClientOptions, logger: Logger,
     awaitsTrial: Bool = false, onTrialReport: (@Sendable (TrialReport?) -> Void)? = nil
@@ -77,7 +78,7 @@ final class RunningWorker: Sendable {
 
   var eventLoop: any EventLoop { worker.eventLoop }
 
-  /// Accepts no new work, gives running attempts `span` to end, and closes.
+  /// Stops accepting work, gives running attempts `duration` to finish, and closes the worker.
   func drain(within duration: TimeSpan) async {
     let (worker, finished) = (worker, finished)
     worker.eventLoop.execute { worker.value.drain(within: duration) }
@@ -90,7 +91,7 @@ final class RunningWorker: Sendable {
     await close()
   }
 
-  /// Ends running attempts at once. Does nothing after a drain.
+  /// Ends running attempts immediately. Does nothing after a drain.
   func close() async {
     guard !isClosed.exchange(true, ordering: .relaxed) else { return }
     let worker = worker

@@ -8,19 +8,29 @@ import Sandbox
 /// `clusterd`: runs a node until SIGTERM.
 struct ServeCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "serve", abstract: "Run a node (the default).",
+    commandName: "serve", abstract: "Run a node.",
     discussion: """
-      On SIGTERM or SIGINT the node transfers leadership, waits for open calls, and exits.
-      Exit status: 0 after a stop; 64 the command line cannot be read; 65 the data is damaged or
-      belongs to another cluster; 66 the configuration file cannot be read; 67 the node was removed
-      from its cluster; 69 the address cannot be used; 70 the node's state differs from the others';
-      74 the disk failed; 75 the data directory is in use; 78 a setting is invalid, or the
-      certificates cannot be used.
+      A node stores a replica of the cluster's state and serves the API. Start the first node \
+      with --found, and the others with --join. On SIGTERM or SIGINT, the node transfers \
+      leadership, waits for calls in progress, and exits.
+
+      Exit status:
+        0   The node was asked to stop.
+        64  The command line is invalid.
+        65  The data is damaged or belongs to another cluster.
+        66  The configuration file cannot be read.
+        67  The node was removed from its cluster.
+        69  The address cannot be used.
+        70  The node's state differs from that of the other nodes.
+        74  The disk failed.
+        75  The data directory is in use.
+        78  A setting is invalid, or the certificates cannot be used.
 
       Examples:
         clusterd --name n1 --listen 127.0.0.1:7601 --data n1 --found
         clusterd --name n2 --listen 127.0.0.1:7602 --data n2 --join 127.0.0.1:7601
-        clusterd --name n1 --listen 10.0.0.1:7600 --data n1 --tls-directory pki/n1 --found
+        clusterd --name n1 --listen 10.0.0.1:7600 --data n1 --found \\
+          --tls-directory pki/n1
       """)
 
   @OptionGroup var flags: NodeFlags
@@ -30,13 +40,14 @@ struct ServeCommand: AsyncParsableCommand {
   }
 }
 
-/// `clusterd dev`: runs a single voter with exactly the same code.
+/// `clusterd dev`: runs a single-node cluster, with the same code as any other node.
 struct DevCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "dev", abstract: "Run a single node to develop against.",
+    commandName: "dev", abstract: "Run a single-node cluster for development.",
     discussion: """
-      Without --data it uses a new directory under $TMPDIR and prints its path. Other nodes can join
-      it later.
+      The node creates a cluster and, unless you set --workers, runs up to four executions at \
+      once. Without --data, it creates a directory under $TMPDIR and prints the path. Other \
+      nodes can join later.
 
       Examples:
         clusterd dev
@@ -60,7 +71,7 @@ struct DevCommand: AsyncParsableCommand {
     do {
       return try PrivateDirectory.make(prefix: "carillon-dev")
     } catch {
-      throw UsageFailure(.configuration, "\(error); set TMPDIR, or give --data")
+      throw UsageFailure(.configuration, "\(error); set TMPDIR, or use --data")
     }
   }
 }
@@ -72,8 +83,8 @@ enum NodeProcess {
     do {
       settings = try await load()
     } catch { Daemon.fail(error) }
-    // Handlers run as the same user. One could allow core dumps of this process, end it by a signal
-    // and find the key in the dump.
+    // Handlers run as the same user, so a handler could enable core dumps for this process, kill it
+    // with a signal, and read the key from the dump.
     if settings.hasKeys, settings.options.workerSlots > 0 { carillon_forbid_dumps() }
     await Daemon.run(settings.log, label: "clusterd") { logger in
       var (settings, logger) = (settings, logger)

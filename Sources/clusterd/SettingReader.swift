@@ -3,7 +3,7 @@ import GRPC
 import Glibc
 import Units
 
-/// Reads settings; an error names the wrong one and where it was set.
+/// Reads typed settings. Its errors name the invalid setting and where it was set.
 struct SettingReader {
   let config: ConfigReader
   /// The keys that were given as flags.
@@ -13,25 +13,26 @@ struct SettingReader {
 
   func string(_ key: String) throws(UsageFailure) -> String? {
     if let value = config.string(forKey: ConfigKey(key)) {
-      if value.containsNUL { throw invalid(key, "it holds a NUL character; text must not") }
+      if value.containsNUL { throw invalid(key, "the value must not contain a NUL character") }
       return value
     }
-    if isSet(key) { throw invalid(key, "a text is expected") }
+    if isSet(key) { throw invalid(key, "expected a string") }
     return nil
   }
 
   func int(_ key: String, _ range: ClosedRange<Int>) throws(UsageFailure) -> Int? {
     guard let value = number(key) else {
-      if isSet(key) { throw invalid(key, "a whole number is expected") }
+      if isSet(key) { throw invalid(key, "expected an integer") }
       return nil
     }
     guard range.contains(value) else {
-      throw invalid(key, "\(value) is not in \(range.lowerBound) to \(range.upperBound)")
+      throw invalid(key, "\(value) is out of range: use \(range.lowerBound) to \(range.upperBound)")
     }
     return value
   }
 
-  /// A number in the unit that the key names, or a text with a unit of its own: `10s`.
+  /// Reads a duration: either a number in the unit that the key names, or a string with its own
+  /// unit, such as `10s`.
   func duration(
     _ key: String, in unit: TimeSpan, _ range: ClosedRange<Int64>
   ) throws(UsageFailure) -> TimeSpan? {
@@ -41,13 +42,17 @@ struct SettingReader {
     } else if let text = config.string(forKey: ConfigKey(key)), let read = TimeSpan(text: text) {
       duration = read
     } else if isSet(key) {
-      throw invalid(key, "a whole number, or a span such as 10s, is expected")
+      throw invalid(key, "expected an integer, or a duration such as 10s")
     } else {
       return nil
     }
     guard (unit * range.lowerBound...unit * range.upperBound).contains(duration) else {
       throw invalid(
-        key, "\(duration) is not in \(unit * range.lowerBound) to \(unit * range.upperBound)")
+        key,
+        """
+        \(duration) is out of range: use \(unit * range.lowerBound) to \
+        \(unit * range.upperBound)
+        """)
     }
     return duration
   }
@@ -58,19 +63,19 @@ struct SettingReader {
     if let value = config.string(forKey: ConfigKey(key)).flatMap({ Bool($0.lowercased()) }) {
       return value
     }
-    if isSet(key) { throw invalid(key, "true or false is expected") }
+    if isSet(key) { throw invalid(key, "expected true or false") }
     return nil
   }
 
   func address(_ key: String) throws(UsageFailure) -> Address? {
     guard let text = try string(key) else { return nil }
     guard let address = Address(text) else {
-      throw invalid(key, "'\(text)' is no address: write host:port, as in 127.0.0.1:7600")
+      throw invalid(key, "invalid address '\(text)': use HOST:PORT, such as 127.0.0.1:7600")
     }
     return address
   }
 
-  /// A list, or one text with commas.
+  /// Reads a list, or a single comma-separated string.
   func strings(_ key: String) throws(UsageFailure) -> [String] {
     if let texts = config.stringArray(forKey: ConfigKey(key)) { return texts }
     return try string(key)?.split(separator: ",").map(String.init) ?? []
@@ -80,21 +85,21 @@ struct SettingReader {
     var addresses: [Address] = []
     for text in try strings(key) {
       guard let address = Address(text) else {
-        throw invalid(key, "'\(text)' is no address: write host:port, as in 127.0.0.1:7600")
+        throw invalid(key, "invalid address '\(text)': use HOST:PORT, such as 127.0.0.1:7600")
       }
       addresses.append(address)
     }
     return addresses
   }
 
-  /// Where a value was set. A later case overrides an earlier one.
+  /// The source of a value. A later case overrides an earlier one.
   enum Source: Comparable {
     case file
     case variable
     case flag
   }
 
-  /// The source whose value is used, for a key that is set.
+  /// Returns the source whose value is used for a key that is set.
   func source(of key: String) -> Source {
     if flags.contains(AbsoluteConfigKey(key.split(separator: ".").map(String.init))) {
       return .flag
@@ -102,24 +107,24 @@ struct SettingReader {
     return unsafe getenv(SettingReader.variable(key)) == nil ? .file : .variable
   }
 
-  /// An error that names the place whose value is used.
+  /// Returns an error that names the key and the source of its value.
   func invalid(_ key: String, _ what: String) -> UsageFailure {
     var place = ""
     switch source(of: key) {
-    case .flag: place = " (given as --\(SettingReader.words(key).joined(separator: "-")))"
-    case .variable: place = " (set as \(SettingReader.variable(key)))"
+    case .flag: place = " (set by --\(SettingReader.words(key).joined(separator: "-")))"
+    case .variable: place = " (set by \(SettingReader.variable(key)))"
     case .file:
       if let path, let line = file?.line(of: key) { place = " (set in \(path), line \(line))" }
     }
     return UsageFailure(.configuration, "\(key): \(what)\(place)")
   }
 
-  /// The environment variable of a key.
+  /// Returns the name of a key's environment variable.
   static func variable(_ key: String) -> String {
     "CARILLON_" + words(key).joined(separator: "_").uppercased()
   }
 
-  /// The words of a key: `disk`, `flush`, `milliseconds` for `disk.flushMilliseconds`.
+  /// Splits a key into words: `disk.flushMilliseconds` gives `disk`, `flush` and `milliseconds`.
   private static func words(_ key: String) -> [String] {
     key.split(separator: ".").flatMap { part in
       part.reduce(into: [""]) { words, letter in
@@ -129,7 +134,7 @@ struct SettingReader {
     }
   }
 
-  /// Also a number in quotes, as templates write it into a file.
+  /// Reads an integer. Also accepts a quoted number, which templating tools often write.
   private func number(_ key: String) -> Int? {
     config.int(forKey: ConfigKey(key)) ?? config.string(forKey: ConfigKey(key)).flatMap { Int($0) }
   }
@@ -143,7 +148,8 @@ struct SettingReader {
 }
 
 extension SettingReader {
-  /// For a worker, which has flags and variables but no configuration file.
+  /// Creates a reader for a standalone worker, which has flags and variables but no configuration
+  /// file.
   init(flags: [(AbsoluteConfigKey, String?)]) {
     var given: [AbsoluteConfigKey: ConfigValue] = [:]
     for case (let key, let value?) in flags {

@@ -1,32 +1,37 @@
 import ArgumentParser
 import Configuration
 
-/// The flags for traces, of a node and of a worker.
+/// The tracing flags, shared by nodes and workers.
 struct TraceFlags: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Send traces to this receiver of OTLP over HTTP, such as http://127.0.0.1:4318.",
+      "Send traces to this OTLP/HTTP collector, such as http://127.0.0.1:4318.",
       valueName: "url"))
   var tracesEndpoint: String?
 
   @Option(
     help: ArgumentHelp(
-      "The share of new traces that is recorded, 0 to 1 (default: 1).", valueName: "ratio"))
+      "The fraction of new traces to record, from 0 to 1 (default: 1).", valueName: "ratio"))
   var tracesSample: String?
 
   @Option(
     help: ArgumentHelp(
-      "The service.name of the spans (default: carillon, or carillon-worker).", valueName: "name"))
+      """
+      The service.name of the spans (default: carillon for a node, carillon-worker for a \
+      worker).
+      """, valueName: "name"))
   var tracesService: String?
 
   @Option(
     help: ArgumentHelp(
-      "The authority of the receiver's certificate (default: the system's).", valueName: "file"))
+      "The CA certificate with which the collector is verified (default: the system's CAs).",
+      valueName: "file"))
   var tracesAuthority: String?
 
   @Option(
     help: ArgumentHelp(
-      "Headers for the receiver, a 'Name: value' on each line.", valueName: "file"))
+      "A file of HTTP headers to send to the collector, with one 'Name: value' per line.",
+      valueName: "file"))
   var tracesHeaders: String?
 
   var values: [(AbsoluteConfigKey, String?)] {

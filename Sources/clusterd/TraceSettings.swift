@@ -3,7 +3,8 @@ import Sandbox
 import TraceExport
 import Units
 
-/// Where spans are sent, and how many. Reading them opens the files that they name, and no connection.
+/// The destination and the sampling ratio of traces. Reading the settings opens the files that they
+/// name, but makes no connection.
 struct TraceSettings {
   static let keys = [
     "traces.endpoint", "traces.sample", "traces.service", "traces.authority", "traces.headers",
@@ -13,10 +14,10 @@ struct TraceSettings {
   let ratio: Double
   let service: String
 
-  /// Those of a node; nil if traces are off.
+  /// Reads a node's settings. Returns nil if tracing is disabled.
   init?(_ reader: SettingReader) throws(UsageFailure) { try self.init(reader, service: "carillon") }
 
-  /// Those of a worker, from flags and environment; nil if traces are off.
+  /// Reads a worker's settings from flags and the environment. Returns nil if tracing is disabled.
   init?(_ flags: TraceFlags) throws(UsageFailure) {
     try self.init(SettingReader(flags: flags.values), service: "carillon-worker")
   }
@@ -25,7 +26,7 @@ struct TraceSettings {
     let ratio = try TraceSettings.readRatio(reader)
     let service = try reader.string("traces.service") ?? fallback
     guard (1...128).contains(service.utf8.count) else {
-      throw reader.invalid("traces.service", "a name has 1 to 128 bytes")
+      throw reader.invalid("traces.service", "the name must be 1 to 128 bytes long")
     }
     guard let url = try reader.string("traces.endpoint"), !url.isEmpty else { return nil }
     let authority = try TraceSettings.readFile("traces.authority", reader)
@@ -45,10 +46,11 @@ struct TraceSettings {
     self.service = service
   }
 
-  /// A flag or a variable is a text, and the file has a number of either kind.
+  /// Reads the ratio, which is a string in a flag or variable, and an integer or a double in the
+  /// file.
   private static func readRatio(_ reader: SettingReader) throws(UsageFailure) -> Double {
     let (name, key) = ("traces.sample", ConfigKey("traces.sample"))
-    let expected = "a number from 0 to 1 is expected, such as 0.01"
+    let expected = "expected a number from 0 to 1, such as 0.01"
     let ratio: Double?
     if let text = reader.config.string(forKey: key) {
       ratio = Double(text)
@@ -69,9 +71,9 @@ struct TraceSettings {
   {
     guard let path = try reader.string(key), !path.isEmpty else { return nil }
     let maximum = 1 << 20
-    // The path is not quoted: somebody may have given the header itself.
+    // Do not quote the path in the error, because it may be a secret header given by mistake.
     guard HostFiles.isFile(path), let bytes = HostFiles.contents(path, limit: maximum + 1) else {
-      throw reader.invalid(key, "it must name a file that this user can read")
+      throw reader.invalid(key, "expected the path of a file that this user can read")
     }
     guard bytes.count <= maximum else {
       throw reader.invalid(key, "the file is larger than \(ByteCount(maximum))")

@@ -1,7 +1,7 @@
 import Node
 
-/// Why a process does not start: one sentence that says what is wrong, where, and how to fix it,
-/// and the exit status (sysexits.h).
+/// The reason why the process cannot start, with its exit status (sysexits.h). The message is one
+/// sentence that says what is wrong, where, and how to fix it.
 struct UsageFailure: Error, CustomStringConvertible {
   enum Code: Int32 {
     case usage = 64

@@ -14,81 +14,108 @@ import Telemetry
 import Units
 import Worker
 
-/// `clusterd worker`: a worker without a node.
+/// `clusterd worker`: runs a standalone worker, without a node.
 struct WorkerCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "worker", abstract: "Run a worker by itself.",
+    commandName: "worker", abstract: "Run a standalone worker.",
     discussion: """
-      On SIGTERM it accepts no new work, and gives running attempts --drain seconds to end.
-      Each --worker-… flag has a variable, such as CARILLON_WORKER_PATH.
+      A worker connects to a cluster and runs its jobs on this host. On SIGTERM, it stops \
+      accepting work and gives running attempts --drain seconds to finish.
+
+      Each flag that starts with --worker- can also be set by an environment variable, such as \
+      CARILLON_WORKER_PATH.
+
+      Exit status:
+        0   The worker was asked to stop.
+        64  A flag is invalid.
+        69  The trial attempt at startup failed, or --check reached no node.
+        78  The certificates or the token cannot be used.
 
       Examples:
-        clusterd worker --endpoint 127.0.0.1:7601,127.0.0.1:7602 --data /var/lib/carillon-worker
-        clusterd worker --endpoint 10.0.0.1:7600 --data w1 --slots 8 --queue nightly --label rack=b4
-        clusterd worker --endpoint 10.0.0.1:7600 --data w1 --tls-authority pki/authority.pem
-
-      Exit status: 0 after a stop; 64 a flag is wrong; 69 a trial attempt failed, or no node answers \
-      --check; 78 the certificates or the token cannot be used.
+        clusterd worker --endpoint 127.0.0.1:7601,127.0.0.1:7602 \\
+          --data /var/lib/carillon-worker
+        clusterd worker --endpoint 10.0.0.1:7600 --data w1 --slots 8 \\
+          --queue nightly --label rack=b4
+        clusterd worker --endpoint 10.0.0.1:7600 --data w1 \\
+          --tls-authority pki/authority.pem
       """)
 
   @Option(
     help: ArgumentHelp(
-      "Addresses of the cluster, separated by commas; else CARILLON_ENDPOINTS, else 127.0.0.1:7600.",
+      """
+      The comma-separated addresses of the nodes (default: CARILLON_ENDPOINTS, or \
+      127.0.0.1:7600).
+      """,
       valueName: "list"))
   var endpoint: String?
 
-  @Option(help: ArgumentHelp("The worker's name (default: the host's)."))
+  @Option(help: ArgumentHelp("The name of the worker (default: the host name)."))
   var name: String?
 
-  @Option(help: ArgumentHelp("A directory that only this worker uses.", valueName: "directory"))
+  @Option(
+    help: ArgumentHelp(
+      "The worker's data directory, which must not be shared with another worker.",
+      valueName: "directory"))
   var data: String
 
-  @Option(help: ArgumentHelp("How many executions it runs at once, 1 to 1,024.", valueName: "n"))
+  @Option(
+    help: ArgumentHelp("The number of executions to run at once, from 1 to 1,024.", valueName: "n"))
   var slots = 4
 
-  @Option(help: ArgumentHelp("A queue that it serves; may be repeated (default: all)."))
+  @Option(
+    help: ArgumentHelp(
+      "Run executions only from this queue. Can be repeated (default: all queues)."))
   var queue: [String] = []
 
   @Option(
     help: ArgumentHelp(
-      "A label by which jobs choose the worker; may be repeated.", valueName: "key=value"))
+      "A label by which jobs can select this worker. Can be repeated.", valueName: "key=value"))
   var label: [String] = []
 
   @Option(
     help: ArgumentHelp(
-      "The directory of handlers that belong to no module.", valueName: "directory"))
+      "The directory of the handlers that do not belong to a module.", valueName: "directory"))
   var handlers: String?
 
   @OptionGroup var worker: WorkerFlags
 
   @Option(
     help: ArgumentHelp(
-      "The authority of the nodes' certificates; else CARILLON_TLS_AUTHORITY, else plain text.",
+      """
+      The CA certificate with which the nodes are verified (default: CARILLON_TLS_AUTHORITY). \
+      Without one, the worker does not use TLS.
+      """,
       valueName: "file"))
   var tlsAuthority: String?
 
   @Option(
     help: ArgumentHelp(
-      "The worker's own certificate, if it has one; else CARILLON_TLS_CERTIFICATE.",
+      "The worker's client certificate, if it has one (default: CARILLON_TLS_CERTIFICATE).",
       valueName: "file"))
   var tlsCertificate: String?
 
   @Option(
-    help: ArgumentHelp("The key of that certificate; else CARILLON_TLS_KEY.", valueName: "file"))
+    help: ArgumentHelp(
+      "The private key of the client certificate (default: CARILLON_TLS_KEY).", valueName: "file"))
   var tlsKey: String?
 
   @Option(
-    help: ArgumentHelp("A file with the worker's token; else CARILLON_TOKEN.", valueName: "file"))
+    help: ArgumentHelp(
+      "A file that contains the worker's token (default: the token in CARILLON_TOKEN).",
+      valueName: "file"))
   var tokenFile: String?
 
-  @Flag(help: "Read the token, and after it the authority's certificate, from standard input.")
+  @Flag(help: "Read the token, followed by the CA certificate, from standard input.")
   var credentialsStdin = false
 
   @Flag(
-    help: "Check the flags, run a trial attempt, and check that a node accepts the credentials.")
+    help:
+      "Check the flags, run a trial attempt, verify that a node accepts the credentials, and exit.")
   var check = false
 
-  @Option(help: ArgumentHelp("How long running attempts may take to end.", valueName: "seconds"))
+  @Option(
+    help: ArgumentHelp(
+      "How long running attempts may take to finish when the worker stops.", valueName: "seconds"))
   var drain = 30
 
   @OptionGroup var log: LogFlags
@@ -96,22 +123,22 @@ struct WorkerCommand: AsyncParsableCommand {
 
   func validate() throws {
     guard (1...1_024).contains(slots) else {
-      throw ValidationError("--slots is \(slots): 1 to 1,024 are possible")
+      throw ValidationError("--slots \(slots) is out of range: use 1 to 1,024")
     }
     guard (0...86_400).contains(drain) else {
-      throw ValidationError("--drain is \(drain): 0 to 86,400 seconds are possible")
+      throw ValidationError("--drain \(drain) is out of range: use 0 to 86,400 seconds")
     }
     do { _ = try LogSettings(log) } catch { throw ValidationError(error.description) }
     for text in endpoints.split(separator: ",") where Address(String(text)) == nil {
-      throw ValidationError("'\(text)' is no address: write host:port, as in 127.0.0.1:7600")
+      throw ValidationError("invalid address '\(text)': use HOST:PORT, such as 127.0.0.1:7600")
     }
     for (name, path) in [
       ("authority", tlsAuthority), ("certificate", tlsCertificate), ("key", tlsKey),
     ] where path == "" {
-      throw ValidationError("--tls-\(name) is empty: name a file, or leave it away")
+      throw ValidationError("--tls-\(name) must not be empty: specify a file, or omit the flag")
     }
     for text in queue where !WorkerOptions.isQueueName(text) {
-      throw ValidationError("--queue '\(text)' is no queue: \(WorkerOptions.queueNameRule)")
+      throw ValidationError("invalid queue name '\(text)': \(WorkerOptions.queueNameRule)")
     }
     do { _ = try WorkerOptions.labels(label) } catch { throw ValidationError(error.description) }
     do { _ = try WorkerSettings(worker, labels: label) } catch {
@@ -134,13 +161,15 @@ struct WorkerCommand: AsyncParsableCommand {
       let (client, files) = try connection(savingIn: options.directory)
       let keys = [tokenFile, files?.key, WorkerCommand.variable("CARILLON_KEY_FILE")].compactMap(
         \.self)
-      // A token may also come through a descriptor, which is another one in a handler.
+      // A token may also come from a descriptor path. Do not hide that, because it means a
+      // different file in a handler.
       let input = credentialsFile.map { [$0] } ?? []
       options.hidden += (keys.map(absolute) + input).filter { path in
         HostFiles.isFile(path)
           && !["/dev/stdin", "/dev/fd/", "/proc/"].contains { path.hasPrefix($0) }
       }
-      // A handler could end this process by a signal, and find its token in the core dump.
+      // Otherwise a handler could kill this process with a signal and read the token from the core
+      // dump.
       carillon_forbid_dumps()
       var watch: CertificateWatch?
       if case .tls(let credentials, _, _) = client.security, let files {
@@ -153,7 +182,7 @@ struct WorkerCommand: AsyncParsableCommand {
     }
   }
 
-  /// - Parameter directory: takes a certificate from standard input.
+  /// - Parameter directory: The directory in which to save a certificate read from standard input.
   private func connection(savingIn directory: String) throws -> (ClientOptions, CertificateFiles?) {
     let pasted = credentialsStdin ? try PastedCredentials(savingIn: directory) : nil
     let authority = pasted?.authority ?? tlsAuthority
@@ -179,7 +208,7 @@ struct WorkerCommand: AsyncParsableCommand {
         throw UsageFailure(.configuration, answer.reason)
       }
     } catch let error as CallError where !error.isFromServer || error.status.code == .unavailable {
-      throw NodeEnd(.unavailable, "the cluster does not answer: \(error)")
+      throw NodeEnd(.unavailable, "cannot reach the cluster: \(error)")
     }
     print("the cluster accepts this worker")
   }
@@ -192,7 +221,7 @@ struct WorkerCommand: AsyncParsableCommand {
     endpoint ?? WorkerCommand.variable("CARILLON_ENDPOINTS") ?? "127.0.0.1:7600"
   }
 
-  /// The files that `ClientOptions.reading` reads.
+  /// Returns the files that `ClientOptions.reading` reads.
   private func certificateFiles(_ authority: String?) -> CertificateFiles? {
     (authority ?? WorkerCommand.variable("CARILLON_TLS_AUTHORITY")).map { authority in
       CertificateFiles(
@@ -202,7 +231,7 @@ struct WorkerCommand: AsyncParsableCommand {
     }
   }
 
-  /// The value of an environment variable; nil also if it is empty.
+  /// Returns the value of an environment variable, or nil if it is unset or empty.
   private static func variable(_ name: String) -> String? {
     HostFiles.variable(name).flatMap { $0.isEmpty ? nil : $0 }
   }
@@ -216,7 +245,7 @@ struct WorkerService: Service {
   let options: WorkerOptions
   let addresses: [Address]
   let client: ClientOptions
-  /// Nil in plain text.
+  /// The watcher of the certificate files, or nil without TLS.
   let certificates: CertificateWatch?
   let drain: TimeSpan
   let logger: Logger
@@ -235,7 +264,7 @@ struct WorkerService: Service {
     try? await gracefulShutdown()
     watching?.cancel()
     Daemon.manager?.stopping(within: drain + RunningWorker.reportingTime + .seconds(10))
-    // The drain ends the loop.
+    // Cancel the watchdog first, because the drain shuts down the event loop.
     watchdog?.cancel()
     logger.notice("stopping")
     await worker.drain(within: drain)

@@ -1,57 +1,72 @@
 import ArgumentParser
 import Configuration
 
-/// What jobs may do on this host: for a node's slots and for a worker by itself.
+/// The flags that control what jobs may do on this host, shared by nodes and standalone workers.
 struct WorkerFlags: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "The PATH of handlers, with node, esbuild and python3 (default: the system's directories).",
+      """
+      The PATH for handlers. Function handlers need node, esbuild or python3 on it (default: \
+      the system's directories).
+      """,
       valueName: "directory:..."))
   var workerPath: String?
 
   @Option(
     help: ArgumentHelp(
-      "Labels by which jobs choose this worker; 'host' is the host's name unless it is given.",
+      "Labels by which jobs can select this worker. The label 'host' defaults to the host name.",
       valueName: "key=value,..."))
   var workerLabels: String?
 
   @Option(
     help: ArgumentHelp(
-      "As whom jobs may run, or '*' for all (default: the worker's user). Needs root.",
+      """
+      The users that jobs may run as, or '*' for any user. Requires root (default: the worker's \
+      own user).
+      """,
       valueName: "name,..."))
   var workerUsers: String?
 
   @Option(
     help: ArgumentHelp(
-      "Whether it runs jobs that are commands (default: true).", valueName: "true|false"))
+      "Whether to run jobs that are shell commands (default: true).", valueName: "true|false"))
   var workerCommands: String?
 
   @Option(
     help: ArgumentHelp(
-      "With 'sandbox' every job runs in one; 'none' hides no files (default: host).",
+      """
+      The isolation mode. 'host' hides the worker's private files from jobs, 'sandbox' runs \
+      every job in a sandbox, and 'none' hides nothing (default: host).
+      """,
       valueName: "none|host|sandbox"))
   var workerIsolation: String?
 
   @Option(
     help: ArgumentHelp(
-      "Where the writable paths of sandboxes may lie (default: anywhere, but nowhere with "
-        + "--worker-isolation sandbox).", valueName: "directory,..."))
+      """
+      The directories under which sandboxed jobs may request writable paths (default: any \
+      directory, or none with --worker-isolation sandbox).
+      """, valueName: "directory,..."))
   var workerWritable: String?
 
   @Option(
-    help: ArgumentHelp("Further files and directories that jobs do not see.", valueName: "path,...")
+    help: ArgumentHelp("Additional files and directories to hide from jobs.", valueName: "path,...")
   )
   var workerHide: String?
 
   @Option(
     help: ArgumentHelp(
-      "Variables of this process that jobs get too: names such as PATH, and the groups 'proxy' and 'ca'.",
+      """
+      Environment variables of this process to pass on to jobs. Give names such as PATH, or the \
+      groups 'proxy' and 'ca'.
+      """,
       valueName: "name,..."))
   var workerEnvironment: String?
 
   @Option(
     help: ArgumentHelp(
-      "A text that differs after each boot (default: the kernel's).", valueName: "text"))
+      "An identifier that changes each time the host boots (default: the kernel's boot ID).",
+      valueName: "text"))
   var workerBootId: String?
 
   var values: [(AbsoluteConfigKey, String?)] {

@@ -3,7 +3,7 @@ import Messages
 import Sandbox
 import Worker
 
-/// The settings behind `WorkerFlags`, checked against this host.
+/// The values of `WorkerFlags`, validated against this host.
 struct WorkerSettings {
   static let keys = [
     "worker.path", "worker.labels", "worker.users", "worker.commands", "worker.isolation",
@@ -17,12 +17,12 @@ struct WorkerSettings {
   private var hidden: [String] = []
   private var bootID: String?
 
-  /// Those of a worker by itself, from flags and environment.
+  /// Reads a standalone worker's settings from flags and the environment.
   init(_ flags: WorkerFlags, labels: [String]) throws(UsageFailure) {
     try self.init(SettingReader(flags: flags.values), labels: labels)
   }
 
-  /// - Parameter extra: labels that override those of the setting.
+  /// - Parameter extra: Labels that override those in `worker.labels`.
   init(_ reader: SettingReader, labels extra: [String] = []) throws(UsageFailure) {
     func list<Value>(
       _ key: String, _ check: ([String]) throws -> Value
@@ -42,16 +42,17 @@ struct WorkerSettings {
     rules.users = try list("worker.users") { try WorkerRules.users($0) }
     rules.writableRoots = try list("worker.writable") { try WorkerRules.roots($0) }
     rules.runsCommands = try reader.bool("worker.commands") ?? true
-    // An empty value is refused, since an unset variable must not turn the sandbox off.
+    // An empty value is rejected, because an unset shell variable must not turn the sandbox off.
     let isolation = try reader.string("worker.isolation") ?? "host"
     guard let level = WorkerRules.Isolation(rawValue: isolation) else {
-      throw reader.invalid("worker.isolation", "'\(isolation)' is not one of host, sandbox, none")
+      throw reader.invalid(
+        "worker.isolation", "invalid isolation mode '\(isolation)': use host, sandbox or none")
     }
     rules.isolation = level
     hidden = try list("worker.hide") { try WorkerRules.roots($0) }
     bootID = try text("worker.bootId")
     guard bootID?.utf8.count ?? 0 <= 64 else {
-      throw reader.invalid("worker.bootId", "it has at most 64 bytes")
+      throw reader.invalid("worker.bootId", "the value must not be longer than 64 bytes")
     }
     path = try text("worker.path") ?? environment.first { $0.key == "PATH" }?.value ?? path
     environment.removeAll { $0.key == "PATH" }
@@ -66,11 +67,12 @@ struct WorkerSettings {
     options.hidden += hidden
   }
 
-  /// For `clusterd check`, which runs before each start of a node. A node starts even if no job can.
+  /// Checks that a required sandbox is available. `clusterd check` calls this before each start of
+  /// a node. It runs no trial attempt, because a node starts even if it cannot run jobs.
   func checkHost() throws {
     if rules.isolation == .sandbox { try PrivateDirectory.with { try rules.checkHost(in: $0) } }
   }
 
-  /// For `clusterd worker --check`. A worker does the same when it starts.
+  /// Runs a trial attempt for `clusterd worker --check`, as a worker does when it starts.
   func runTrialAttempt() throws { try PrivateDirectory.with { try rules.runTrialAttempt(in: $0) } }
 }

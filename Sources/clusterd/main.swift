@@ -3,19 +3,20 @@ import Glibc
 import Sandbox
 import Units
 
-/// The daemon: a node of a cluster, a worker by itself, or a single node to develop against.
+/// The daemon, which runs a cluster node, a standalone worker, or a single node for development.
 struct Clusterd: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "clusterd",
-    abstract: "A node of a Carillon cluster.",
+    abstract: "Run a node or a worker of a Carillon cluster.",
     discussion: """
+      Without a subcommand, clusterd runs a node; see 'clusterd serve --help' for its flags. \
+      Flags override environment variables, such as CARILLON_LISTEN, which override the \
+      configuration file.
+
       Examples:
         clusterd --name n1 --listen 127.0.0.1:7601 --data /var/lib/carillon --found
         clusterd --config /etc/carillon/clusterd.json --name n2 --join 10.0.0.1:7600
         clusterd dev
-
-      Flags override environment variables (CARILLON_LISTEN and so on), which override the
-      configuration file.
       """,
     version: Version.text,
     subcommands: [
@@ -25,11 +26,11 @@ struct Clusterd: AsyncParsableCommand {
     defaultSubcommand: ServeCommand.self)
 }
 
-// The supervisor of handlers is this binary, started again. This must come before any thread
+// The handler supervisor is another instance of this binary. Check for that before any thread
 // starts.
 if let status = SupervisorMain.run(CommandLine.arguments) { exit(status) }
 
-// Where a thread may not raise its priority, libdispatch says so in the middle of the log.
+// Keep libdispatch from writing to the log when a thread may not raise its priority.
 unsafe setenv("LIBDISPATCH_LOG", "NO", 0)
 
 if CommandLine.arguments.contains("--version"), let warning = Release.unoptimizedWarning {
@@ -37,6 +38,6 @@ if CommandLine.arguments.contains("--version"), let warning = Release.unoptimize
   _ = unsafe write(STDERR_FILENO, line, line.utf8.count)
 }
 
-/// Inside an async function this call means the async `main`.
+/// Calls `main` from an async function, so that its async overload is chosen.
 func start() async { await Clusterd.main() }
 await start()

@@ -73,8 +73,8 @@ struct ScheduleForecast: WatchableCommand {
   static func table(_ items: [ForecastResponse.Item], wide: Bool, now: Instant) -> Table {
     var table = Table(
       [
-        .init("DUE"), .init("IN", .right), .init("JOB"), .init("SCHEDULE"),
-        .init("USUALLY", .right),
+        .init("TIME"), .init("IN", .right), .init("JOB"), .init("SCHEDULE"),
+        .init("USUAL DURATION", .right),
       ]
         + (wide ? [.init("ZONE"), .init("UTC")] : []) + [.init("NOTE")],
       width: wide ? nil : Terminal.width)

@@ -81,11 +81,11 @@ struct UnfreezeCommand: ClusterCommand {
     abstract: "End a freeze.",
     discussion: """
       Waiting executions can start again, and schedules resume. Scheduled runs that were missed \
-      during the freeze are not run unless you add --make-up.
+      during the freeze are not run unless you add --run-missed.
 
       Examples:
         clusterctl unfreeze
-        clusterctl unfreeze 0000000AK0001 --make-up
+        clusterctl unfreeze 0000000AK0001 --run-missed
       """)
 
   @OptionGroup var global: GlobalOptions

@@ -4,22 +4,28 @@ internal import Units
 
 struct JobExport: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "export", abstract: "Print jobs with their schedules, as JSON for 'job apply'.",
+    commandName: "export", abstract: "Export jobs and their schedules as JSON.",
     discussion: """
-      Defaults are left out. So are the jobs that a module's manifest defines, unless they are named:
-      'module apply' brings those into a cluster.
+      Prints a file that 'clusterctl job apply' can read. Fields that have their default value \
+      are omitted. Jobs that are defined by a module's manifest are omitted unless you name \
+      them, because they are deployed with 'clusterctl module apply'.
 
       Examples:
         clusterctl job export > jobs.json
-        clusterctl job export report cleanup | clusterctl job apply -f - --endpoint 10.0.1.1:7600
+        clusterctl job export report cleanup | clusterctl job apply -f - \\
+          --endpoint 10.0.1.1:7600
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Names or ids (default: all).", completion: Completion.jobs) var jobs: [String] =
+  @Argument(
+    help: "The names or IDs of the jobs to export (default: all jobs).", completion: Completion.jobs
+  ) var jobs: [String] =
     []
 
   func validate() throws {
-    if global.output == .yaml { throw ValidationError("'job apply' reads JSON: leave -o yaml out") }
+    if global.output == .yaml {
+      throw ValidationError("-o yaml is not supported here, because 'job apply' reads only JSON")
+    }
   }
 
   func run(on cluster: Cluster) async throws {
@@ -36,7 +42,7 @@ struct JobExport: ClusterCommand {
     for note in notes { Terminal.printError(note) }
   }
 
-  /// The jobs to export, by name, and what a reader of the file would miss.
+  /// Returns the jobs to export, sorted by name, and notes about anything that the file omits.
   static func choose(_ names: [String], from stored: StoredJobs) throws -> ([Job], notes: [String])
   {
     var chosen = stored.jobs.values.sorted { $0.name < $1.name }
@@ -47,28 +53,33 @@ struct JobExport: ClusterCommand {
         $0.key < $1.key
       }) {
         notes.append(
-          "left out: \(NumberText.count(UInt64(jobs.count), "job")) that the manifest of module "
-            + "\(module) defines")
+          """
+          skipped \(NumberText.count(UInt64(jobs.count), "job")) defined by the manifest of \
+          module \(module)
+          """)
       }
       chosen.removeAll { stored.declared.contains($0.name) }
     } else {
       let known = Set(chosen.flatMap { [$0.name, $0.id] })
       if let unknown = names.first(where: { !known.contains($0) }) {
-        throw Problem.noJob(unknown, "there is no job '\(unknown)'")
+        throw Problem.noJob(unknown, "job '\(unknown)' not found")
       }
       let named = Set(names)
       chosen.removeAll { !named.contains($0.name) && !named.contains($0.id) }
     }
     for job in chosen where !job.isInService {
-      let why = "job \(job.name) is out of service, and shows no schedules"
+      let why = "job \(job.name) is out of service, so its schedules cannot be exported"
       guard names.isEmpty else { throw Problem(why, hint: job.warnings.first, status: .data) }
-      notes.append("left out: \(why)")
+      notes.append("skipped: \(why)")
     }
     chosen.removeAll { !$0.isInService }
     for schedule in chosen.flatMap({ stored.schedules[$0.name] ?? [] }) where schedule.pause != nil
     {
       notes.append(
-        "warning: schedule \(schedule.job)/\(schedule.name) is paused, which a file does not say")
+        """
+        warning: schedule \(schedule.job)/\(schedule.name) is paused, but the export does not \
+        record pauses
+        """)
     }
     return (chosen, notes)
   }
@@ -76,12 +87,15 @@ struct JobExport: ClusterCommand {
 
 struct JobApply: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "apply", abstract: "Make jobs and their schedules what a file says.",
+    commandName: "apply", abstract: "Create or update jobs and their schedules from files.",
     discussion: """
-      A field that the file leaves out gets its default, and a schedule that it leaves out is deleted.
-      What is disabled stays so, unless the file says "enabled": true. A job that a module's manifest
-      defines is changed as by 'job update': the next deploy that changes the same field wins. It gets
-      no owner, and is never pruned.
+      Makes each job match its definition in the files: an omitted field is reset to its \
+      default, and an omitted schedule is deleted. Disabled jobs and schedules stay disabled \
+      unless the file sets "enabled": true.
+
+      If a job is defined by a module's manifest, the change works like 'clusterctl job \
+      update': it lasts until a deployment changes the same field. Such a job gets no owner and \
+      is never pruned.
 
       Examples:
         clusterctl job apply -f jobs.json --dry-run
@@ -92,18 +106,23 @@ struct JobApply: ClusterCommand {
   @Option(
     name: [.short, .long],
     help:
-      "A file as 'job export' writes it, a folder of such, or - for standard input; may be repeated.",
+      """
+      A file in the format of 'job export', a directory of such files, or - for standard input. \
+      Can be repeated.
+      """,
     completion: .file())
   var file: [String]
-  @Option(help: ArgumentHelp("Mark the jobs as belonging to this set.", valueName: "name"))
+  @Option(
+    help: ArgumentHelp(
+      "Record this owner on the jobs, so that --prune can find them later.", valueName: "name"))
   var owner = ""
-  @Flag(help: "Delete the jobs of --owner that the files lack.") var prune = false
-  @Flag(help: "Print the differences, and change nothing.") var dryRun = false
+  @Flag(help: "Delete the jobs of --owner that are not in the files.") var prune = false
+  @Flag(help: "Show the differences without changing anything.") var dryRun = false
   @OptionGroup var confirmation: Confirmation
 
   func validate() throws {
     if prune, owner.isEmpty {
-      throw ValidationError("--prune deletes the jobs of one owner: name it with --owner")
+      throw ValidationError("--prune requires --owner, which selects the jobs that may be deleted")
     }
   }
 
@@ -111,8 +130,11 @@ struct JobApply: ClusterCommand {
     let wanted = try JobFile.read(file)
     guard !prune || wanted.count <= JobApplier.maxPruningJobs else {
       throw Problem(
-        "--prune takes at most \(JobApplier.maxPruningJobs) jobs, not \(wanted.count)",
-        hint: "split them among several owners", status: .data)
+        """
+        --prune supports at most \(JobApplier.maxPruningJobs) jobs, but the files define \
+        \(wanted.count)
+        """,
+        hint: "split the jobs among several owners", status: .data)
     }
     let stored = try await StoredJobs.read(wanted.map(\.job.name), on: cluster)
     let plans = try wanted.map { try JobPlan($0, in: stored) }
@@ -123,8 +145,11 @@ struct JobApply: ClusterCommand {
     for plan in plans
     where plan.isDeclared && plan.changes.contains(where: { $0.action != .unchanged }) {
       Terminal.printError(
-        "note: the manifest of module \(plan.stored?.module ?? "") defines job \(plan.job.name); these "
-          + "changes stay until a deploy changes the same fields")
+        """
+        note: job \(plan.job.name) is defined by the manifest of module \
+        \(plan.stored?.module ?? ""); these changes last until a deployment changes the same \
+        fields
+        """)
     }
     guard !dryRun else { return show(changes, on: cluster) }
     let deleted = changes.filter { $0.action == .deleted }.map { "\($0.kind) \($0.name)" }
@@ -138,7 +163,7 @@ struct JobApply: ClusterCommand {
     } catch {
       let made = done.filter { $0.action != .unchanged }
       if !made.isEmpty { show(made, on: cluster) }
-      Terminal.printError("the files are not applied completely; another apply does the rest")
+      Terminal.printError("the files were only partly applied; run the command again to finish")
       throw error
     }
     show(changes, on: cluster)

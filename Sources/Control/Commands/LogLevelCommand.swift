@@ -6,10 +6,10 @@ internal import Units
 
 struct LogLevelCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "log-level", abstract: "Change what the nodes log, for a time.",
+    commandName: "log-level", abstract: "Temporarily change the log level of nodes.",
     discussion: """
-      Connects to every member itself. After the time, or a restart, a node's configured level is back.
-      Exit status 69 if a node was not changed.
+      The configured level returns after the --for period, or when a node restarts. The command \
+      connects to each node directly, and exits with status 69 if a node could not be changed.
 
       Examples:
         clusterctl log-level debug --for 10m
@@ -18,19 +18,20 @@ struct LogLevelCommand: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(
-    help: "trace, debug, info, notice, warning, error or critical.",
+    help: "The log level: trace, debug, info, notice, warning, error or critical.",
     completion: .list(["trace", "debug", "info", "notice", "warning", "error", "critical"]))
   var level: String
-  @Option(help: ArgumentHelp("Only this node.", valueName: "name")) var node: String?
-  @Option(help: "Only this part: node, worker, gateway or daemon.") var part: String?
+  @Option(help: ArgumentHelp("Change only this node.", valueName: "name")) var node: String?
+  @Option(help: "Change only this component: node, worker, gateway or daemon.") var part: String?
   @Option(
-    name: .customLong("for"), help: ArgumentHelp("For how long, up to 7d.", valueName: "span"))
+    name: .customLong("for"),
+    help: ArgumentHelp("How long the level applies, up to 7d.", valueName: "span"))
   var span = "1h"
 
   func validate() throws {
     guard let time = DurationText.parse(span), time > .zero else {
       throw ValidationError(
-        "--for '\(span)' is no time span: write a number and s, m, h or d, as in 10m")
+        "invalid duration '\(span)' for --for: use a number and a unit, such as 10m")
     }
   }
 
@@ -50,9 +51,9 @@ struct LogLevelCommand: ClusterCommand {
     }
     let changed = zip(members, problems).filter { $1 == nil }.map(\.0.name)
     Printer(format: cluster.output).trees(changed.map { (tree(of: $0), $0) }) { _ in
-      changed.map { "\($0) logs \(part.map { "its \($0) " } ?? "")at \(level) for \(span)" }
+      changed.map { "\($0): \(part.map { "\($0) " } ?? "")log level set to \(level) for \(span)" }
     }
-    // A wrong request, or one that is not permitted, is so at every node.
+    // An invalid or forbidden request fails the same way on every node, so report it once.
     if let refusal = problems.compactMap({ $0 }).first(where: {
       [.data, .notPermitted].contains($0.status)
     }) {
@@ -60,14 +61,20 @@ struct LogLevelCommand: ClusterCommand {
     }
     let failures = zip(members, problems).compactMap { member, problem in
       problem.map {
-        "\(member.name): " + ($0.isUnimplemented ? "its release cannot do that" : $0.message)
+        "\(member.name): "
+          + ($0.isUnimplemented
+            ? "its release does not support changing the log level" : $0.message)
       }
     }
     guard failures.isEmpty else {
       throw Problem(
-        "\(failures.count) of \(members.count) nodes were not changed", excerpt: failures,
+        "could not change the log level on \(failures.count) of \(members.count) nodes",
+        excerpt: failures,
         hint:
-          "a restart with --log-level works too; if a node runs, name its address with --endpoint",
+          """
+          if a node is running, pass its address with --endpoint; you can also restart it with \
+          --log-level
+          """,
         status: .unavailable)
     }
   }

@@ -4,10 +4,10 @@ internal import Units
 
 struct MemberCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "member", abstract: "List and change the nodes of the cluster.",
+    commandName: "member", abstract: "List, add and remove the nodes of the cluster.",
     discussion: """
-      Name a node by its name or by its number, as in '#4'. A change is refused if it would cost the
-      quorum, and while another change is in progress.
+      Refer to a node by its name or by its number, such as '#4'. A change is rejected if it \
+      would put the quorum at risk, or if another change is in progress.
       """,
     subcommands: [
       MemberList.self, MemberAdd.self, MemberReplace.self, MemberPromote.self, MemberRemove.self,
@@ -17,8 +17,10 @@ struct MemberCommand: AsyncParsableCommand {
 
 struct MemberList: WatchableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List all members with number, role, address and progress.",
+    commandName: "list", abstract: "List the members of the cluster.",
     discussion: """
+      Shows the number, role, address and replication progress of each member.
+
       Examples:
         clusterctl member list
         clusterctl member list --wait-voters 3 --timeout 30s
@@ -26,11 +28,14 @@ struct MemberList: WatchableCommand {
 
   @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
-  @Option(help: "Wait, for at most --timeout, until this many voters are up and one leads.")
+  @Option(
+    help:
+      "Wait until this many voters are up and the cluster has a leader. --timeout limits the wait.")
   var waitVoters: UInt32?
 
-  /// The nodes' own workers connect a moment after the election, and a script that has waited for the
-  /// cluster expects them. The wait is short, because a node votes even if its worker cannot start.
+  /// How long to wait for the nodes' built-in workers, which connect shortly after the election. A
+  /// script that has waited for the cluster expects them. The wait is short, because a node votes
+  /// even if its worker cannot start.
   private static let maxWaitForWorkers = TimeSpan.seconds(5)
 
   func run(on cluster: Cluster) async throws {
@@ -67,17 +72,17 @@ struct MemberList: WatchableCommand {
   }
 }
 
-/// How long to wait for a change, and which configuration it was meant for.
+/// The options shared by the commands that change the membership.
 struct ChangeOptions: ParsableArguments {
-  @Option(help: ArgumentHelp("How long to wait until the change is complete.", valueName: "span"))
+  @Option(help: ArgumentHelp("How long to wait for the change to complete.", valueName: "span"))
   var wait = "10m"
-  @Flag(help: "Return as soon as the change has begun; it continues by itself.")
+  @Flag(help: "Return as soon as the change has started. It continues in the background.")
   var noWait = false
-  @Flag(help: "Only check whether it would be refused.")
+  @Flag(help: "Check whether the change would be accepted, without making it.")
   var dryRun = false
   @Option(
     help: ArgumentHelp(
-      "Refuse unless the configuration in force is that of this log entry.",
+      "Make the change only if the current membership configuration has this log index.",
       valueName: "index"))
   var expect: UInt64?
 
@@ -85,7 +90,7 @@ struct ChangeOptions: ParsableArguments {
     get throws {
       guard let duration = DurationText.parse(wait) else {
         throw Problem(
-          "'\(wait)' is no time span", hint: "write a number and ms, s, m or h: 10m",
+          "invalid duration '\(wait)' for --wait", hint: "use a number and a unit, such as 10m",
           status: .usage)
       }
       return duration
@@ -95,10 +100,11 @@ struct ChangeOptions: ParsableArguments {
 
 struct MemberAdd: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "add", abstract: "Announce a new node, and wait until it is a member.",
+    commandName: "add", abstract: "Add a node to the cluster.",
     discussion: """
-      Reserves the name and the address. Start the node there, with an empty data directory and
-      --join. It joins as a learner, and becomes a voter once it has caught up.
+      Reserves the name and the address, and waits for the node to join. Start the node at that \
+      address with an empty data directory and --join. It joins as a learner, which cannot \
+      vote, and becomes a voter once it has caught up.
 
       Examples:
         clusterctl member add n4 127.0.0.1:7604
@@ -107,9 +113,10 @@ struct MemberAdd: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var change: ChangeOptions
-  @Argument(help: "The node's name, as in its --name.") var name: String
-  @Argument(help: ArgumentHelp("The node's address.", valueName: "host:port")) var address: String
-  @Flag(help: "Keep it a learner, without a vote, until it is promoted.") var learner = false
+  @Argument(help: "The name of the new node, which must match its --name.") var name: String
+  @Argument(help: ArgumentHelp("The address of the new node.", valueName: "host:port")) var address:
+    String
+  @Flag(help: "Keep the node a non-voting learner until you promote it.") var learner = false
 
   func run(on cluster: Cluster) async throws {
     let waitLimit = try change.waitLimit
@@ -120,11 +127,14 @@ struct MemberAdd: ClusterCommand {
         address: address, name: name, validateOnly: change.dryRun, learner: learner,
         expectedConfigurationIndex: change.expect ?? 0))
     let displayName = MemberText.displayName(answer)
-    if change.dryRun { return Terminal.print("\(displayName) would be announced at \(address)") }
+    if change.dryRun { return Terminal.print("\(displayName) would be added at \(address)") }
     if change.noWait {
       return Printer(format: cluster.output).object(answer, name: answer.name) {
         [
-          "\(displayName) is announced at \(address): start it there, with --join and an empty directory"
+          """
+          \(displayName) is announced at \(address); start the node there with --join and an \
+          empty data directory
+          """
         ]
       }
     }
@@ -141,11 +151,11 @@ struct MemberAdd: ClusterCommand {
 
 struct MemberReplace: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "replace", abstract: "Replace a node that is gone for good with another one.",
+    commandName: "replace", abstract: "Replace a permanently lost node with a new one.",
     discussion: """
-      The new node joins as a learner, catches up, and takes the old one's place in a single change.
-      After an interruption, repeat the command to continue. A node that lost its disk can replace
-      itself.
+      The new node joins as a learner, catches up, and replaces the old node in a single \
+      membership change. If the command is interrupted, run it again to continue. A node that \
+      has lost its disk can replace itself.
 
       Examples:
         clusterctl member replace n3 n4 --address 127.0.0.1:7604
@@ -155,9 +165,10 @@ struct MemberReplace: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @OptionGroup var change: ChangeOptions
   @Argument(help: "The node to replace.") var old: String
-  @Argument(help: "The new node's name, as in its --name.") var new: String
+  @Argument(help: "The name of the new node, which must match its --name.") var new: String
   @Option(
-    help: ArgumentHelp("The new node's address, if it has not joined yet.", valueName: "host:port"))
+    help: ArgumentHelp(
+      "The address of the new node, if it has not joined yet.", valueName: "host:port"))
   var address: String?
 
   func run(on cluster: Cluster) async throws {
@@ -167,7 +178,7 @@ struct MemberReplace: ClusterCommand {
       Methods.ClusterService.getStatus, GetStatusRequest())
     let leaving = before.members.first { $0.name == old || MemberText.id($0.id) == old }
     var request = ReplaceMemberRequest()
-    // By number, because the new node may have the same name.
+    // Identify the old node by number, because the new node may have the same name.
     request.member = leaving.map { MemberText.id($0.id) } ?? old
     request.name = new
     request.address = address ?? ""
@@ -176,10 +187,10 @@ struct MemberReplace: ClusterCommand {
     let answer: ReplaceMemberResponse = try await cluster.change(
       Methods.ClusterService.replaceMember, request)
     let displayName = leaving.map(MemberText.displayName) ?? old
-    if change.dryRun { return Terminal.print("\(new) would take the place of \(displayName)") }
+    if change.dryRun { return Terminal.print("\(new) would replace \(displayName)") }
     if change.noWait && answer.step != .done {
       return Printer(format: cluster.output).object(answer, name: new) {
-        ["\(new) takes the place of \(displayName) as soon as it is there and has caught up"]
+        ["\(new) will replace \(displayName) as soon as it has joined and caught up"]
       }
     }
     var progress = ChangeProgress(new, replaces: displayName)
@@ -194,8 +205,10 @@ struct MemberReplace: ClusterCommand {
 
 struct MemberPromote: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "promote", abstract: "Make a learner a voter, once it has caught up.",
+    commandName: "promote", abstract: "Promote a learner to a voter.",
     discussion: """
+      Waits until the learner has caught up with the leader, and then gives it a vote.
+
       Examples:
         clusterctl member promote n4
         clusterctl member promote n4 --wait 60s
@@ -203,7 +216,7 @@ struct MemberPromote: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var change: ChangeOptions
-  @Argument(help: "The learner.") var member: String
+  @Argument(help: "The name or number of the learner.") var member: String
 
   func run(on cluster: Cluster) async throws {
     let waitLimit = try change.waitLimit
@@ -220,10 +233,10 @@ struct MemberPromote: ClusterCommand {
         progress.clear()
         guard !change.dryRun else { return Terminal.print("\(displayName) would become a voter") }
         return Printer(format: cluster.output).object(answer, name: answer.name) {
-          ["\(displayName) is a voter   \(TimeText.duration(TimeText.now() - start))"]
+          ["\(displayName) is now a voter   \(TimeText.duration(TimeText.now() - start))"]
         }
       } catch let problem as Problem where problem.code.hasSuffix("QUORUM_AT_RISK") {
-        // A learner that answers is catching up; one that does not may be down for good.
+        // Keep waiting only if the learner responds. Otherwise it may be down permanently.
         let status: ClusterStatus = try await cluster.read(
           Methods.ClusterService.getStatus, GetStatusRequest())
         let learner = status.members.first {
@@ -244,10 +257,11 @@ struct MemberPromote: ClusterCommand {
 
 struct MemberRemove: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "remove", abstract: "Remove a node from the cluster for good.",
+    commandName: "remove", abstract: "Permanently remove a node from the cluster.",
     discussion: """
-      Refused unless a majority of the remaining voters answers and has caught up. A leader
-      transfers leadership first. The removed node exits by itself, and does not rejoin.
+      The removal is rejected unless a majority of the remaining voters is up and has caught \
+      up. If the node is the leader, it transfers leadership first. The removed node exits on \
+      its own and does not rejoin.
 
       Examples:
         clusterctl member remove n3 --yes
@@ -256,13 +270,13 @@ struct MemberRemove: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Flag(help: "Only check whether it would be refused.") var dryRun = false
+  @Flag(help: "Check whether the node can be removed, without removing it.") var dryRun = false
   @Option(
     help: ArgumentHelp(
-      "Refuse unless the configuration in force is that of this log entry.",
+      "Remove the node only if the current membership configuration has this log index.",
       valueName: "index"))
   var expect: UInt64?
-  @Argument(help: "The node.") var member: String
+  @Argument(help: "The name or number of the node.") var member: String
 
   func run(on cluster: Cluster) async throws {
     if !dryRun { try confirmation.ask("remove member \(member) from the cluster") }
@@ -270,13 +284,13 @@ struct MemberRemove: ClusterCommand {
       Methods.ClusterService.removeMember,
       RemoveMemberRequest(
         member: member, validateOnly: dryRun, expectedConfigurationIndex: expect ?? 0))
-    guard !dryRun else { return Terminal.print("member \(member) could be removed") }
+    guard !dryRun else { return Terminal.print("member \(member) would be removed") }
     let left = try await statusWithoutMember(on: cluster)
     Terminal.print("member \(member) removed" + (left.map { "   \(MemberText.voters($0))" } ?? ""))
   }
 
-  /// The status without the member, as soon as the node that answers knows it; nil if that takes
-  /// long.
+  /// Waits until the cluster's status no longer lists the member, and returns that status. Returns
+  /// nil if this takes too long.
   private func statusWithoutMember(on cluster: Cluster) async throws -> ClusterStatus? {
     for _ in 0..<100 {
       let status: ClusterStatus? = try? await cluster.read(
@@ -294,7 +308,8 @@ struct MemberRemove: ClusterCommand {
 
 struct LeaderCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "leader", abstract: "Transfer leadership.", subcommands: [LeaderTransfer.self])
+    commandName: "leader", abstract: "Manage the leadership of the cluster.",
+    subcommands: [LeaderTransfer.self])
 }
 
 struct LeaderTransfer: ClusterCommand {
@@ -307,7 +322,7 @@ struct LeaderTransfer: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The node that is to lead (default: the most up-to-date one).")
+  @Argument(help: "The node to make the leader (default: the most up-to-date node).")
   var member: String?
 
   func run(on cluster: Cluster) async throws {
@@ -317,7 +332,7 @@ struct LeaderTransfer: ClusterCommand {
       Methods.ClusterService.transferLeadership, request)
     Printer(format: cluster.output).object(answer, name: answer.leader) {
       let elapsed = answer.took.map { " after \(TimeText.duration($0))" } ?? ""
-      return ["\(answer.leader) leads (term \(answer.term))\(elapsed)"]
+      return ["\(answer.leader) is the leader (term \(answer.term))\(elapsed)"]
     }
   }
 }
@@ -330,11 +345,12 @@ struct Confirmation: ParsableArguments {
   func ask(_ what: String) throws {
     if yes { return }
     guard Terminal.isOutputTerminal, Terminal.isErrorTerminal else {
-      throw Problem("this would \(what)", hint: "add --yes to do it", status: .usage)
+      throw Problem(
+        "confirmation required: this would \(what)", hint: "add --yes to confirm", status: .usage)
     }
-    Terminal.printError("This will \(what). Go on? [y/N]")
+    Terminal.printError("This will \(what). Continue? [y/N]")
     guard let answer = readLine(), ["y", "yes"].contains(answer.lowercased()) else {
-      throw Problem("nothing was changed", status: .failed)
+      throw Problem("cancelled; nothing was changed", status: .failed)
     }
   }
 }

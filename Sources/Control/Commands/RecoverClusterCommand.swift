@@ -6,12 +6,14 @@ internal import Units
 struct RecoverClusterCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "recover",
-    abstract: "Continue with one stopped node after a majority of the disks was lost.",
+    abstract: "Recover the cluster from one node after losing a majority of its disks.",
     discussion: """
-      The last resort: entries that only the lost nodes had are gone. First run --inspect on every
-      remaining directory. Choose the one with the highest last term, and among equal terms the one
-      with the highest last entry. The node continues alone, as a new cluster, with everything in
-      its log. The others join it with empty directories.
+      This is a last resort: log entries that only the lost nodes had are gone permanently.
+
+      First stop the remaining nodes, and run the command with --inspect on each data \
+      directory. Choose the directory with the highest last term or, if the terms are equal, \
+      the highest last entry. Recovery turns that node into a new single-node cluster that \
+      keeps its entire log. The other nodes then join it with empty data directories.
 
       Examples:
         clusterctl recover --data /var/lib/carillon --inspect
@@ -21,15 +23,17 @@ struct RecoverClusterCommand: AsyncParsableCommand {
   @OptionGroup var global: GlobalOptions
   @Option(help: "The data directory of the node, which must be stopped.", completion: .directory)
   var data: String
-  @Flag(help: "Only print what the directory contains.") var inspect = false
-  @Flag(help: "Do not ask for the cluster's id.") var yes = false
-  @Option(help: "The id of the cluster that is given up, instead of typing it when asked.")
+  @Flag(help: "Show what the directory contains, without changing it.") var inspect = false
+  @Flag(help: "Do not ask for the cluster ID as confirmation.") var yes = false
+  @Option(help: "Confirm without a prompt by giving the ID of the cluster to abandon.")
   var confirm: String?
-  @Option(help: "The node's new name (default: as before).") var name: String?
+  @Option(help: "A new name for the node (default: its current name).") var name: String?
   @Option(
-    help: ArgumentHelp("The node's new address (default: as before).", valueName: "host:port"))
+    help: ArgumentHelp(
+      "A new address for the node (default: its current address).", valueName: "host:port"))
   var address: String?
-  @Flag(help: "Discard all entries from the first damaged one on.") var discardDamaged = false
+  @Flag(help: "Discard the first damaged log entry and all entries after it.") var discardDamaged =
+    false
   @OptionGroup var position: LogPositionOptions
 
   func run() async throws {
@@ -64,30 +68,37 @@ struct RecoverClusterCommand: AsyncParsableCommand {
       ContinuationText.json(continuation, from: report.cluster, data), name: data
     ) {
       [
-        "recovered \(data): every entry up to \(NumberText.grouped(report.lastIndex.rawValue)) of "
-          + "term \(report.lastTerm) is kept",
+        """
+        recovered \(data): kept all log entries up to entry \
+        \(NumberText.grouped(report.lastIndex.rawValue)) of term \(report.lastTerm)
+        """,
         ContinuationText.line(continuation, newName),
-        "the previous contents of the directory are in \(outcome.aside): remove them once the "
-          + "cluster works",
-        "start it:   clusterd --name \(newName) --listen \(newAddress) --data \(data)",
-        "the others: clusterd --name … --listen … --data EMPTY --join \(newAddress)",
+        """
+        the previous contents of the directory are in \(outcome.aside); delete them once the \
+        cluster works
+        """,
+        "start this node: clusterd --name \(newName) --listen \(newAddress) --data \(data)",
+        "add other nodes: clusterd --name … --listen … --data EMPTY --join \(newAddress)",
       ]
     }
   }
 
-  /// The id of the cluster that is given up, which the operator must confirm.
+  /// Returns the ID of the cluster to abandon, as confirmed by the operator.
   private func confirmed(_ report: StoppedNodeReport) throws(Problem) -> String {
     if let confirm { return confirm }
     if yes { return report.cluster.description }
     guard Terminal.isOutputTerminal, Terminal.isErrorTerminal else {
       throw Problem(
-        "this would give up cluster \(report.cluster) and go on with \(data) alone",
-        hint: "add --yes, or --confirm \(report.cluster), to do it; nothing was changed",
+        """
+        confirmation required: this would abandon cluster \(report.cluster) and continue with \
+        \(data) alone
+        """,
+        hint: "add --yes or --confirm \(report.cluster) to confirm; nothing was changed",
         status: .usage)
     }
-    Terminal.printError("Type the cluster's id to go on with this directory alone:")
+    Terminal.printError("To continue with this directory alone, type the cluster ID:")
     guard let answer = readLine(), answer == report.cluster.description else {
-      throw Problem("that is not its id: nothing was changed", status: .failed)
+      throw Problem("the cluster ID does not match; nothing was changed", status: .failed)
     }
     return answer
   }
@@ -102,25 +113,28 @@ enum StoppedNodeText {
         + "incarnation \(report.incarnation)",
       "CLUSTER   \(report.cluster)",
       "LAST      term \(report.lastTerm), entry \(NumberText.grouped(report.lastIndex.rawValue))",
-      "APPLIED   entry \(NumberText.grouped(report.appliedIndex.rawValue)), stamped "
-        + "\(report.stateTime), digest \(report.digest)",
-      "TERM      \(report.term), the highest that it has seen; its log begins with entry "
+      """
+      APPLIED   entry \(NumberText.grouped(report.appliedIndex.rawValue)), as of \
+      \(report.stateTime), digest \(report.digest)
+      """,
+      "TERM      \(report.term) is the highest seen; the log starts at entry "
         + NumberText.grouped(report.firstIndex.rawValue),
       "MEMBERS   "
         + report.members.map { member in
           let name = member.name.isEmpty ? "" : " \(member.name)"
           return "\(member.node)\(name) \(member.address)"
-            + (member.isVoter ? "" : " (learner)") + (member.isSelf ? " (this one)" : "")
+            + (member.isVoter ? "" : " (learner)") + (member.isSelf ? " (this node)" : "")
         }.joined(separator: "  "),
     ]
     if let out = report.out {
       lines.append(
-        "OUT       takes no part any more: " + out.split(separator: "\n").joined(separator: " "))
+        "OUT       no longer participates in the cluster: "
+          + out.split(separator: "\n").joined(separator: " "))
     }
-    if report.isJoint { lines.append("NOTE      a change of members was under way") }
+    if report.isJoint { lines.append("NOTE      a membership change was in progress") }
     if let damaged = report.damaged {
       lines.append(
-        "DAMAGED   \(damaged.count) entries, the first is "
+        "DAMAGED   \(damaged.count) entries, starting at entry "
           + NumberText.grouped(damaged.first.rawValue))
     }
     return lines
@@ -130,11 +144,18 @@ enum StoppedNodeText {
     let majority = report.voters / 2 + 1
     return [
       "",
-      "Every entry up to \(NumberText.grouped(report.lastIndex.rawValue)) is kept, "
-        + "acknowledged or not.",
-      "Writes that \(majority) of \(report.voters) voters acknowledged without this node are lost: "
-        + "the last ones, if it lagged.",
-      "The other nodes cannot return with their old directories: those belong to the old cluster.",
+      """
+      All log entries up to \(NumberText.grouped(report.lastIndex.rawValue)) will be kept, \
+      whether or not they were acknowledged.
+      """,
+      """
+      If this node was lagging, recent writes that \(majority) of \(report.voters) voters \
+      acknowledged without it will be lost.
+      """,
+      """
+      The other nodes cannot rejoin with their old data directories, which belong to the old \
+      cluster.
+      """,
     ]
   }
 

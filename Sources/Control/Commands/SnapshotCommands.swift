@@ -12,30 +12,38 @@ struct SnapshotCommand: AsyncParsableCommand {
 
 struct SnapshotSave: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "save", abstract: "Save a backup of the whole cluster to one file.",
+    commandName: "save", abstract: "Save a backup of the cluster to a file.",
     discussion: """
-      The backup has everything that was acknowledged before. Any node can send it, and writes
-      continue. Checksums are verified on arrival and again in the file, which gets its name when it
-      is complete. With - it goes to standard output, and is whole only if the exit status is 0.
+      The backup contains every write that was acknowledged before it started. Any node can \
+      send it, and the cluster keeps accepting writes. Checksums are verified as the data \
+      arrives and again on disk, and the file gets its final name only when it is complete.
+
+      If the file is -, the backup is written to standard output, and is complete only if the \
+      exit status is 0.
 
       Examples:
         clusterctl snapshot save monday.carillon
         clusterctl snapshot save - | ssh vault 'cat > monday.carillon'
-        clusterctl snapshot save monday.carillon --endpoint 10.0.0.3:7600 --rate 20MiB
+        clusterctl snapshot save monday.carillon --endpoint 10.0.0.3:7600 \\
+          --rate 20MiB
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The file to create; - is standard output.", completion: .file()) var file: String
-  @Option(help: ArgumentHelp("The most per second, as in 500KiB or 20MiB.", valueName: "size"))
+  @Argument(help: "The file to create, or - for standard output.", completion: .file()) var file:
+    String
+  @Option(
+    help: ArgumentHelp(
+      "Limit the transfer to this many bytes per second, such as 500KiB or 20MiB.",
+      valueName: "size"))
   var rate: String?
-  @Flag(help: "Replace an existing file.") var force = false
+  @Flag(help: "Overwrite the file if it exists.") var force = false
 
   func run(on cluster: Cluster) async throws {
     var request = SaveSnapshotRequest()
     if let rate {
       guard let bytes = SizeText.parse(rate), bytes > 0 else {
         throw Problem(
-          "'\(rate)' is no size", hint: "write a number and B, KiB, MiB or GiB: 20MiB",
+          "invalid size '\(rate)' for --rate", hint: "use a number and a unit, such as 20MiB",
           status: .usage)
       }
       request.rate = bytes
@@ -53,7 +61,8 @@ struct SnapshotSave: ClusterCommand {
     ) { response in
       switch response.item {
       case .header(let header)?:
-        // A header comes first, and again if the stream resumes with another backup.
+        // A header starts the stream. A second header means that the stream has resumed with a new
+        // backup.
         if saving.count > 0 { try saving.restart() }
         try saving.append(header.archive)
         request.token = header.token
@@ -61,7 +70,7 @@ struct SnapshotSave: ClusterCommand {
       case .chunk(let chunk)?:
         guard chunk.offset == saving.count, CRC32C(chunk.data).value == chunk.crc32c else {
           throw Problem(
-            "the data received for byte \(saving.count) is damaged, or belongs elsewhere",
+            "the data received at byte \(saving.count) is damaged or out of order",
             hint: "take the backup again", status: .data)
         }
         try saving.append(chunk.data)
@@ -70,22 +79,26 @@ struct SnapshotSave: ClusterCommand {
       }
       return true
     }
-    var check = ProgressLine("reading back")
+    var check = ProgressLine("verifying")
     let report = try saving.finish { done, all in check.show(done, of: all) }
     line.clear()
     check.clear()
     let elapsed = TimeText.now() - start
     guard file != "-" else {
       return Terminal.printError(
-        "wrote \(ByteCount(report.size)) to standard output in \(TimeText.duration(elapsed)), every "
-          + "checksum right; \(BackupText.position(report)), cluster \(report.cluster)")
+        """
+        wrote \(ByteCount(report.size)) to standard output in \(TimeText.duration(elapsed)), \
+        all checksums verified; \(BackupText.position(report)), cluster \(report.cluster)
+        """)
     }
     Printer(format: cluster.output).tree(BackupText.json(report), name: file) {
       [
-        "saved \(file): \(ByteCount(report.size)) in \(TimeText.duration(elapsed)) "
-          + "(\(ProgressLine.rate(report.size, elapsed))), \(report.files.count) files, every checksum "
-          + "read back and right",
-        "\(BackupText.position(report)), taken at \(report.nodeName); cluster \(report.cluster)",
+        """
+        saved \(file): \(ByteCount(report.size)) in \(TimeText.duration(elapsed)) \
+        (\(ProgressLine.rate(report.size, elapsed))), \(report.files.count) files, all \
+        checksums verified
+        """,
+        "\(BackupText.position(report)), taken on \(report.nodeName); cluster \(report.cluster)",
       ] + BackupText.keyLines(report)
     }
   }
@@ -93,10 +106,10 @@ struct SnapshotSave: ClusterCommand {
 
 struct SnapshotInspect: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "inspect", abstract: "Show what a backup contains, and verify all of it.",
+    commandName: "inspect", abstract: "Verify a backup and show what it contains.",
     discussion: """
-      Reads the whole file, and needs no cluster. If anything is damaged, prints what and where, and
-      exits with status 65.
+      Reads the whole file and verifies every checksum. If the backup is damaged, the command \
+      reports where, and exits with status 65. It does not need a running cluster.
 
       Examples:
         clusterctl snapshot inspect monday.carillon
@@ -104,7 +117,7 @@ struct SnapshotInspect: AsyncParsableCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The backup; - is standard input.", completion: .file()) var file: String
+  @Argument(help: "The backup file, or - for standard input.", completion: .file()) var file: String
 
   func run() async throws {
     var line = ProgressLine("reading")
@@ -121,37 +134,40 @@ struct SnapshotInspect: AsyncParsableCommand {
     guard report.damages.isEmpty else {
       throw Problem(
         "\(report.path) is damaged", excerpt: report.damages.map(\.text),
-        hint: "take another backup; a damaged one is never restored", status: .data)
+        hint: "a damaged backup cannot be restored; take a new one", status: .data)
     }
   }
 }
 
 struct SnapshotRestore: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "restore", abstract: "Create the data directory of a new cluster's first node.",
+    commandName: "restore", abstract: "Restore a backup as a new cluster.",
     discussion: """
-      Needs no cluster. Every checksum is verified before anything is created. The directory must be
-      empty or missing. The contents of the backup continue as a new cluster: start its first node
-      like any other node, and let the others join it with empty directories.
+      Creates the data directory for the first node of a new cluster, after verifying every \
+      checksum in the backup. The command does not need a running cluster.
+
+      Afterwards, start that node as usual, and let the other nodes join it with empty data \
+      directories. No jobs start until you run 'clusterctl release'.
 
       Examples:
-        clusterctl snapshot restore monday.carillon --data /var/lib/carillon --name n1 \\
-          --address 10.0.0.1:7600
-        clusterctl snapshot restore monday.carillon --data n1 --name n1 --address 127.0.0.1:7601 \\
-          --note 'fire in room 4'
+        clusterctl snapshot restore monday.carillon --data /var/lib/carillon \\
+          --name n1 --address 10.0.0.1:7600
+        clusterctl snapshot restore monday.carillon --data n1 --name n1 \\
+          --address 127.0.0.1:7601 --note 'fire in room 4'
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The backup.", completion: .file()) var file: String
-  @Option(help: "The data directory to create: empty or missing.", completion: .directory)
+  @Argument(help: "The backup file.", completion: .file()) var file: String
+  @Option(
+    help: "The data directory to create. It must be empty or not exist.", completion: .directory)
   var data: String
-  @Option(help: "The node's name.") var name: String
+  @Option(help: "The name of the first node.") var name: String
   @Option(
     help: ArgumentHelp("The address that the node will listen on.", valueName: "host:port"))
   var address: String
   @Flag(
     name: .customLong("run"),
-    help: "Run at once, instead of waiting for 'clusterctl release'.")
+    help: "Let jobs start immediately, without waiting for 'clusterctl release'.")
   var runs = false
   @OptionGroup var position: LogPositionOptions
 
@@ -160,8 +176,8 @@ struct SnapshotRestore: AsyncParsableCommand {
     try data.checkNamesDirectory()
     guard file != "-" else {
       throw Problem(
-        "a restore reads the backup twice, and cannot take it from standard input",
-        hint: "save it to a file first; ./- is a file of that name", status: .usage)
+        "cannot restore from standard input, because the backup has to be read twice",
+        hint: "save the backup to a file first; for a file named '-', use ./-", status: .usage)
     }
     var line = ProgressLine("restoring")
     let restoration = BackupRestore(
@@ -179,80 +195,94 @@ struct SnapshotRestore: AsyncParsableCommand {
         "restored into \(data): \(BackupText.position(outcome.report)), from cluster "
           + "\(outcome.report.cluster)",
         ContinuationText.line(continuation, name),
-        "start it:   clusterd --name \(name) --listen \(address) --data \(data)",
-        "the others: clusterd --name … --listen … --data EMPTY --join \(address)",
+        "start this node: clusterd --name \(name) --listen \(address) --data \(data)",
+        "add other nodes: clusterd --name … --listen … --data EMPTY --join \(address)",
       ]
         + BackupText.keyLines(outcome.report)
         + (runs
-          ? [] : ["it is held: nothing fires and nothing is granted until clusterctl release"])
+          ? []
+          : [
+            """
+            the cluster is on hold: no schedules or executions run until you run 'clusterctl \
+            release'
+            """
+          ])
     }
   }
 }
 
 struct ReleaseCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "release", abstract: "Let a restored cluster run.",
+    commandName: "release", abstract: "Let a restored cluster start running jobs.",
     discussion: """
-      A restored cluster is held: no schedule fires and no execution starts, so that there is time
-      to check it. After the release, executions that ran at the time of the backup are retried, as
-      after the loss of their worker, and each schedule applies its catch-up policy to the due times
-      since then. Pause or delete beforehand what should not run.
+      A restored cluster is on hold so that you can check it: schedules do not run, and \
+      executions do not start. Before you release it, pause or delete anything that should not \
+      run.
+
+      After the release, executions that were running at the time of the backup are retried as \
+      if their worker had been lost. Each schedule applies its catch-up policy to the runs that \
+      it has missed since the backup.
 
       Examples:
-        clusterctl release --yes
         clusterctl release --dry-run
-        clusterctl release --yes --make-up nothing
+        clusterctl release --yes
+        clusterctl release --yes --run-missed nothing
       """)
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
   @Option(
     name: .runMissed,
-    help: ArgumentHelp(
-      "Instead of each schedule's catch-up policy: nothing, latest or each.", valueName: "policy"))
-  var makeUp: String?
-  @Flag(help: "Say what ran and what is due, and change nothing.") var dryRun = false
+ help: ArgumentHelp("""
+      Which missed runs to start: nothing, latest or each. Overrides the catch-up policy of every \
+      schedule.
+      """, valueName: "policy")) var makeUp: String?
+  @Flag(help: "Show the interrupted executions and the missed runs, without releasing the cluster.")
+  var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     var request = ReleaseRequest(validateOnly: dryRun, rerunRunning: true)
-    if let makeUp { request.makeUp = try ChoiceText.read(makeUp, "way to make up") }
-    if !dryRun { try confirmation.ask("let the cluster fire what is due and run what waits") }
+    if let makeUp { request.makeUp = try ChoiceText.read(makeUp, "catch-up policy") }
+    if !dryRun {
+      try confirmation.ask("let the cluster start its scheduled runs and waiting executions")
+    }
     let answer: ReleaseResponse = try await cluster.write(Methods.ClusterService.release, request)
     let state = answer.held ? "held" : "released"
     Printer(format: cluster.output).object(answer, name: state) {
-      guard let time = answer.snapshotTime else { return ["it was not held"] }
-      return ["\(state); the backup was of \(time)"]
+      guard let time = answer.snapshotTime else { return ["the cluster was not on hold"] }
+      return ["\(state); the backup was taken at \(time)"]
         + FieldLine.all([
-          "since then": answer.range == nil ? "" : NumberText.count(answer.dueTimes, "due time"),
-          "ran then": answer.running.joined(separator: " "),
+          "missed": answer.range == nil ? "" : NumberText.count(answer.dueTimes, "scheduled run"),
+          "interrupted": answer.running.joined(separator: " "),
         ])
     }
   }
 }
 
-/// Options that say where a log continues.
+/// The options of `snapshot restore` and `recover` that determine where the new log starts.
 struct LogPositionOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "The index at which the log continues (default: derived from the clock).",
-      discussion: "It must be above every index that the lost cluster used.", valueName: "n"))
+      "The log index at which the new cluster continues (default: derived from the clock).",
+      discussion: "It must be higher than every index that the old cluster used.", valueName: "n"))
   var index: UInt64?
-  @Option(help: "A note that the log keeps about this step.") var note: String?
+  @Option(help: "A note to record in the cluster's log, such as the reason.") var note: String?
 
   var logIndex: LogIndex? { index.map { LogIndex($0) } }
 
   func check(_ address: String?) throws {
     if let address, ServerAddress.isMalformed(address) {
       throw Problem(
-        "'\(address)' is no address", hint: "write host:port, as in 10.0.0.1:7600", status: .usage)
+        "invalid address '\(address)'", hint: "use HOST:PORT, such as 10.0.0.1:7600", status: .usage
+      )
     }
     if let note, note.utf8.count > 1_024 {
-      throw Problem("a note has at most 1,024 bytes", status: .usage)
+      throw Problem("--note must not be longer than 1,024 bytes", status: .usage)
     }
   }
 }
 
-/// Turns the error of an offline step into the message and exit status of the command.
+/// Runs an offline step, and converts its error into the command's message and exit status.
 func offline<Value>(_ body: () throws(RecoveryFailure) -> Value) throws(Problem) -> Value {
   do throws(RecoveryFailure) {
     return try body()
@@ -271,7 +301,7 @@ func offline<Value>(_ body: () throws(RecoveryFailure) -> Value) throws(Problem)
   }
 }
 
-/// Describes backups.
+/// Formats backup reports.
 enum BackupText {
   static func position(_ report: BackupReport) -> String {
     "entry \(NumberText.grouped(report.index.rawValue)) of term \(report.term)"
@@ -279,7 +309,10 @@ enum BackupText {
 
   static func keyLines(_ report: BackupReport) -> [String] {
     report.secretKeys.map {
-      "its secrets need the key \($0) in each node's --key-file; no backup has it"
+      """
+      the secrets in this backup need key \($0) in each node's --key-file; backups do not \
+      contain keys
+      """
     }
   }
 
@@ -287,14 +320,16 @@ enum BackupText {
     var lines = [
       "BACKUP    \(report.path), \(ByteCount(report.size)), \(report.files.count) files",
       "CLUSTER   \(report.cluster)",
-      "TAKEN     \(report.taken) at \(report.nodeName), by \(report.software), machine version "
-        + "\(report.machineVersion)",
-      "STATE     \(position(report)), stamped \(report.stateTime)",
+      """
+      TAKEN     \(report.taken) on \(report.nodeName), by \(report.software), machine version \
+      \(report.machineVersion)
+      """,
+      "STATE     \(position(report)), as of \(report.stateTime)",
       "DIGEST    \(report.digest)",
       "MEMBERS   "
         + report.members.map { "\($0.node) \($0.address)\($0.isVoter ? "" : " (learner)")" }
         .joined(separator: "  "),
-      "HOLDS     "
+      "CONTENTS  "
         + report.totals.map { "\($0.name) \(NumberText.grouped($0.count))" }.joined(separator: "  "),
     ]
     lines += keyLines(report).map { "KEYS      \($0)" }
@@ -311,15 +346,15 @@ enum BackupText {
       lines += table.lines
     }
     if report.damages.isEmpty {
-      lines.append("CHECKSUMS all right: header, files, trailer, whole")
+      lines.append("CHECKSUMS all valid (header, files, trailer and whole backup)")
     }
     return lines
   }
 
   private static func text(_ condition: BackupReport.File.Condition) -> String {
     switch condition {
-    case .intact: "right"
-    case .damaged: "WRONG"
+    case .intact: "valid"
+    case .damaged: "INVALID"
     case .truncated: "INCOMPLETE"
     case .missing: "MISSING"
     }
@@ -372,12 +407,14 @@ enum BackupText {
   }
 }
 
-/// Describes where a log continues.
+/// Formats the identity and log position of a restored or recovered cluster.
 enum ContinuationText {
   static func line(_ continuation: Continuation, _ name: String) -> String {
-    "it goes on as the new cluster \(continuation.cluster), of \(name) alone, as node "
-      + "\(continuation.node), after entry \(NumberText.grouped(continuation.index.rawValue)) in "
-      + "term \(continuation.term)"
+    """
+    the new cluster is \(continuation.cluster), with \(name) (node \(continuation.node)) as its \
+    only member; its log continues after entry \
+    \(NumberText.grouped(continuation.index.rawValue)) in term \(continuation.term)
+    """
   }
 
   static func json(_ continuation: Continuation, from cluster: ClusterID, _ data: String) -> JSON {
@@ -392,7 +429,7 @@ enum ContinuationText {
   }
 }
 
-/// Eight hexadecimal digits, as other programs print a CRC32C.
+/// Formats a CRC32C as eight hexadecimal digits, as other programs do.
 private func hexadecimal(_ checksum: UInt32) -> String {
   let digits = String(checksum, radix: 16)
   return String(repeating: "0", count: 8 - digits.count) + digits

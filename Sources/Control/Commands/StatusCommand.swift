@@ -4,10 +4,10 @@ internal import Units
 
 struct StatusCommand: WatchableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "status", abstract: "Show the leader, the members, the queues and the alerts.",
+    commandName: "status", abstract: "Show the cluster's leader, members, queues and alerts.",
     discussion: """
-      Alerts are unhealthy jobs, absent hosts, undelivered notifications, lagging consumers and expiring
-      tokens. They do not change the exit status.
+      Alerts report unhealthy jobs, absent hosts, undelivered notifications, lagging consumers \
+      and expiring tokens. They do not affect the exit status.
 
       Examples:
         clusterctl status
@@ -43,7 +43,7 @@ enum StatusText {
     }
     let safety =
       status.votersUp < status.voters / 2 + 1
-      ? "NO QUORUM" : "quorum safe to lose \(status.tolerates)"
+      ? "NO QUORUM" : status.tolerates == 0 ? "no redundancy" : "can lose \(NumberText.count(UInt64(status.tolerates), "voter"))"
     var lines = status.freezes.map { FreezeText.line($0, now: status.time ?? TimeText.now()) }
     lines += [
       "CLUSTER  \(name)   LEADER \(leader)   "
@@ -61,11 +61,14 @@ enum StatusText {
     var last = "QUEUES  \(queues)"
     if busy.count > 6 { last += "   and \(busy.count - 6) more" }
     last += "   |   DEAD LETTERS \(NumberText.grouped(status.deadLetters))"
-    if let late = status.lateP99 { last += "   |   LATE p99 \(TimeText.duration(late))" }
-    // Who is narrowed to a part of the cluster gets no totals.
+    if let late = status.lateP99 { last += "   |   START DELAY p99 \(TimeText.duration(late))" }
+    // A caller whose role covers only part of the cluster receives no totals.
     if status.executions.isEmpty, status.machineVersion > 0 {
       last =
-        "QUEUES  \(status.queues.isEmpty ? "not shown" : queues)   |   your role covers only a part"
+        """
+        QUEUES  \(status.queues.isEmpty ? "not shown" : queues)   |   your role covers only \
+        part of the cluster
+        """
     }
     lines.append(last)
     if let line = CertificateText.firstToEnd(in: status) { lines.append(line) }

@@ -4,10 +4,12 @@ internal import Units
 
 struct WorkerDrain: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "drain", abstract: "Let a worker finish its executions, and give it no new ones.",
+    commandName: "drain", abstract: "Drain a worker so that it takes no new executions.",
     discussion: """
-      With --wait the exit status is 0 once the worker runs nothing, 75 if it still runs something
-      after --timeout, and 1 if it takes work again, after --undo or a restart.
+      The worker finishes the executions that it is already running.
+
+      With --wait, the exit status is 0 once the worker is idle, 75 if it is still busy after \
+      --timeout, and 1 if it starts accepting work again because of --undo or a restart.
 
       Examples:
         clusterctl worker drain n2 --wait --timeout 2h --note 'kernel update'
@@ -15,20 +17,23 @@ struct WorkerDrain: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or session.") var worker: String
-  @Option(help: "Why it is drained.") var note = ""
+  @Argument(help: "The name or session ID of the worker.") var worker: String
+  @Option(help: "The reason for the drain.") var note = ""
   @Option(
     help: ArgumentHelp(
-      "Interrupt what still runs after this span. It runs again, unless its job has --on-lost fail.",
+      """
+      Interrupt executions that are still running after this duration. They are retried, unless \
+      their job has --on-lost fail.
+      """,
       valueName: "span"
     ))
   var deadline: String?
-  @Flag(help: "Return only when it runs nothing.") var wait = false
-  @Flag(help: "End the drain: give it new work again.") var undo = false
+  @Flag(help: "Wait until the worker is idle.") var wait = false
+  @Flag(help: "Cancel the drain, so that the worker accepts work again.") var undo = false
 
   func validate() throws {
     if undo, wait || deadline != nil {
-      throw ValidationError("--undo goes with neither --wait nor --deadline")
+      throw ValidationError("--undo cannot be used with --wait or --deadline")
     }
   }
 
@@ -43,7 +48,7 @@ struct WorkerDrain: ClusterCommand {
     let drained: Worker = try await cluster.write(Methods.WorkerService.drainWorker, request)
     guard wait else {
       return Printer(format: cluster.output).object(drained, name: drained.name) {
-        ["worker \(drained.name) \(undo ? "takes work again" : "drains")"]
+        ["worker \(drained.name) \(undo ? "accepts work again" : "is draining")"]
       }
     }
     let end = try await follow(drained, since: start, on: cluster)
@@ -56,7 +61,7 @@ struct WorkerDrain: ClusterCommand {
     var watch = DrainWatch(drained, limit: cluster.limit, at: start)
     var line = ProgressLine("draining \(drained.name)")
     defer { line.clear() }
-    Interruption.explain("worker \(drained.name) goes on draining; --undo ends that")
+    Interruption.explain("worker \(drained.name) is still draining; use --undo to cancel the drain")
     var (pause, shown) = (TimeSpan.milliseconds(50), "")
     while try !watch.isDone(at: TimeText.now()) {
       line.show("\(TimeText.duration(TimeText.now() - start))  \(watch.progress)")
@@ -94,19 +99,19 @@ struct WorkerDrain: ClusterCommand {
   }
 }
 
-/// Decides from what the cluster says about a draining worker whether the wait is over.
+/// Decides, from the cluster's reports about a draining worker, whether the wait is over.
 struct DrainWatch {
   enum Observation {
     case worker(Worker)
-    /// Its session has ended; these sessions have its name.
+    /// The worker's session has ended. `namesakes` are the other sessions with the same name.
     case gone(namesakes: [Worker])
     case unanswered(Problem)
   }
 
-  /// How long the cluster may be without an answer if there is no --timeout.
+  /// How long to tolerate an unresponsive cluster if `--timeout` is not given.
   static let patience = TimeSpan.seconds(30)
 
-  /// As it was last seen.
+  /// The worker as it was last seen.
   private(set) var worker: Worker
   private let limit: TimeSpan?
   private let start: Instant
@@ -128,21 +133,25 @@ struct DrainWatch {
     let isLate = limit.map { now - start >= $0 }
     switch latest {
     case .worker where worker.state == .active:
-      throw Problem("worker \(worker.name) takes work again: its drain was undone", status: .failed)
+      throw Problem(
+        "worker \(worker.name) accepts work again because its drain was cancelled", status: .failed)
     case .worker:
       guard worker.busy > 0, isLate == true else { return worker.busy == 0 }
       throw Problem(
-        "worker \(worker.name) is not drained after \(TimeText.duration(now - start)): \(progress)",
-        hint: "it goes on draining; run this again to wait longer, or cancel the executions",
+        """
+        worker \(worker.name) is still busy after \(TimeText.duration(now - start)): \(progress)
+        """,
+        hint:
+          "the drain continues; run this command again to keep waiting, or cancel the executions",
         status: .tryAgain)
     case .gone(let namesakes):
       guard namesakes.contains(where: isSuccessor) else { return true }
       throw Problem(
-        "worker \(worker.name) has started again, and takes work",
-        hint: "a drain ends with the worker's session: drain it again", status: .failed)
+        "worker \(worker.name) has restarted and accepts work again",
+        hint: "a drain does not survive a restart; drain the worker again", status: .failed)
     case .unanswered(var problem):
       guard isLate ?? (now - answered >= DrainWatch.patience) else { return false }
-      problem.hint = "worker \(worker.name) may still run executions: run this again"
+      problem.hint = "worker \(worker.name) may still be running executions; run this command again"
       throw problem
     }
   }
@@ -153,14 +162,14 @@ struct DrainWatch {
   }
 
   var progress: String {
-    if case .unanswered = latest { return "the cluster does not answer" }
+    if case .unanswered = latest { return "the cluster is not responding" }
     let ids = worker.leases.prefix(5).map(\.execution) + (worker.leases.count > 5 ? ["…"] : [])
     let count = NumberText.count(UInt64(worker.busy), "execution")
     return "\(count) running" + (ids.isEmpty ? "" : " (\(ids.joined(separator: " ")))")
   }
 
   var summary: String {
-    guard case .gone = latest else { return "worker \(worker.name) is drained: it runs nothing" }
-    return "worker \(worker.name) has gone; last seen with \(progress)"
+    guard case .gone = latest else { return "worker \(worker.name) is drained and idle" }
+    return "worker \(worker.name) has disconnected; last seen with \(progress)"
   }
 }

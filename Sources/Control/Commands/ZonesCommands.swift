@@ -10,16 +10,20 @@ struct ZonesCommand: AsyncParsableCommand {
 
 struct ZonesUpdate: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "update", abstract: "Give the cluster the zone data of the leader's machine.",
+    commandName: "update", abstract: "Update the cluster's time zone data.",
     discussion: """
+      Replaces the time zone data that schedules use with the data installed on the leader's \
+      machine. Run this after you have updated the tzdata package there.
+
       Examples:
         clusterctl zones update --dry-run
         clusterctl zones update
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Flag(help: "Say what would change, and change nothing.") var dryRun = false
-  @Flag(help: "Accept data that is older than the cluster's.") var force = false
+  @Flag(help: "Show what would change, without changing anything.") var dryRun = false
+  @Flag(help: "Accept time zone data that is older than the cluster's current data.") var force =
+    false
 
   func run(on cluster: Cluster) async throws {
     var request = UpdateZonesRequest()
@@ -28,11 +32,13 @@ struct ZonesUpdate: ClusterCommand {
     let answer: UpdateZonesResponse = try await cluster.change(
       Methods.ClusterService.updateZones, request)
     let release = answer.zones?.release ?? ""
-    let name = release.isEmpty ? "of no named release" : release
+    let name = release.isEmpty ? "(unknown version)" : release
     Printer(format: cluster.output).object(answer, name: release) {
       [
-        "schedules \(dryRun ? "would use" : "use") zone data \(name); "
-          + "next due times that move: \(answer.moves.count)"
+        """
+        schedules \(dryRun ? "would use" : "now use") time zone data \(name); schedules whose \
+        next run changes: \(answer.moves.count)
+        """
       ]
     }
   }

@@ -5,19 +5,20 @@ internal import NIOCore
 internal import NIOPosix
 internal import Units
 
-/// A command's connection to the cluster: typed calls whose errors are made for people. Its calls
-/// are not specialized: a copy for each method took a sixth of this module's code.
+/// A command's connection to the cluster, with typed calls that throw readable errors. The generic
+/// calls are not specialized, because a copy for each method took a sixth of this module's code.
 struct Cluster {
   let client: Client
   let context: Context
-  /// With what the client connects.
+  /// The options with which the client connected.
   let options: ClientOptions
-  /// For one call.
+  /// The timeout of a single call.
   var timeout: TimeSpan
-  /// How long a command may wait in all; nil without `--timeout`.
+  /// The total time that a command may wait, or nil if `--timeout` is not given.
   let limit: TimeSpan?
   let output: OutputFormat
-  /// Off for a command that sums up the warnings of many writes.
+  /// Whether to print the warnings of each write. A command that summarizes many writes turns this
+  /// off.
   var printsWarnings = true
 
   static func connect(_ options: GlobalOptions) async throws -> Cluster {
@@ -48,7 +49,8 @@ struct Cluster {
     return try await call(method, request, options)
   }
 
-  /// A write under an idempotency key, a fresh one by default, so that it can be retried safely.
+  /// Sends a write with an idempotency key (a new one by default), so that it can be retried
+  /// safely.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func write<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
@@ -61,8 +63,8 @@ struct Cluster {
     return try await call(method, request, options)
   }
 
-  /// A change that must not be hedged like a keyed write: if two member changes arrive at once, one
-  /// is refused. Retried only if it certainly was not begun.
+  /// Sends a change that must not be hedged like a keyed write: if two membership changes arrive at
+  /// once, one is rejected. The call is retried only if it certainly has not started.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func change<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
@@ -80,17 +82,18 @@ struct Cluster {
     do {
       let answer = try await client.unary(method.path, request.encoded(), options)
       let response = try Response(decoding: answer.message)
-      // The warnings of a record that is read are part of what the command shows.
+      // For reads, the command itself shows the record's warnings.
       if !options.isRead, printsWarnings { Terminal.warn(response.answerWarnings) }
       return response
     } catch let error as CallError {
       throw Problem(error, context)
     } catch let failure as Failure {
-      throw Problem("the answer cannot be read: \(failure.message)", status: .software)
+      throw Problem("cannot decode the response: \(failure.message)", status: .software)
     }
   }
 
-  /// The messages of a server stream; a failure is thrown as a `Problem`.
+  /// Passes each message of a server stream to `body`, until it returns false. Failures are thrown
+  /// as `Problem`.
   func stream<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
     _ body: (Response) async throws -> Bool
@@ -111,13 +114,13 @@ struct Cluster {
     } catch let error as CallError {
       throw Problem(error, context)
     } catch let failure as Failure {
-      throw Problem("the answer cannot be read: \(failure.message)", status: .software)
+      throw Problem("cannot decode the response: \(failure.message)", status: .software)
     }
   }
 
-  /// Follows a stream, and resumes it after a change of leader or the death of a node. `start`
-  /// makes the request that continues where the last stream ended. Gives up after `limit`
-  /// without an answer.
+  /// Follows a stream, and resumes it after a leader change or a node failure. `start` returns the
+  /// request that continues where the previous stream ended. Gives up after `limit` without a
+  /// response.
   func follow<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, giveUpAfter limit: TimeSpan = .seconds(30), start: () -> Request,
     as type: Response.Type = Response.self, _ body: (Response) async throws -> Bool
@@ -140,7 +143,7 @@ struct Cluster {
 }
 
 extension Problem {
-  /// Explains a failed call to the person who typed the command.
+  /// Converts a failed call into an error message for the user.
   init(_ error: CallError, _ context: Context) {
     let failure = Failure(
       code: StatusCode(rawValue: error.status.code.rawValue) ?? .unknown,
@@ -169,7 +172,10 @@ extension Problem {
       let other = context.addresses.first(where: { !login.covers([$0]) })
     {
       hint =
-        "your login does not cover \(other), so its token was not sent: run 'clusterctl login' again"
+        """
+        your token was not sent because your login does not include \(other); run 'clusterctl \
+        login' again
+        """
     }
     let refusal = TLSRefusal(error)
     if let refusal {
@@ -177,7 +183,7 @@ extension Problem {
       status = .unavailable
     } else if !error.isFromServer && error.status.code == .unavailable {
       let all = context.addresses.map(\.description).joined(separator: ", ")
-      message = "nobody answers at \(all): \(failure.message)"
+      message = "cannot reach the cluster at \(all): \(failure.message)"
       hint = "the addresses come from \(context.origin)"
       status = .noLeader
     } else if failure.reason == .noLeader {

@@ -4,18 +4,19 @@ internal import GRPC
 internal import Messages
 internal import Units
 
-/// Where the cluster is: `--endpoint`, else `CARILLON_ENDPOINTS`, else the nearest context file.
+/// The addresses of the cluster, taken from `--endpoint`, `CARILLON_ENDPOINTS` or the nearest
+/// context file, in that order.
 ///
-/// A context file is JSON: `{"cluster": "name", "endpoints": ["host:port", …]}`, and may have
-/// `"authority": "file"`. It is looked for under `CARILLON_CONTEXT`, then as
-/// `.carillon/context.json` or `.quickstart/context.json` in the working directory and those above
-/// it, then as `~/.config/carillon/context.json`. Without any, the last login counts.
+/// A context file is JSON: `{"cluster": "name", "endpoints": ["host:port", …]}`, optionally with
+/// `"authority": "file"`. The search order is `CARILLON_CONTEXT`, then `.carillon/context.json` or
+/// `.quickstart/context.json` in the working directory and its parents, then
+/// `~/.config/carillon/context.json`. If there is none, the most recent login is used.
 struct Context {
   var addresses: [Address]
-  /// Where the addresses come from, for error messages.
+  /// The source of the addresses, for error messages.
   var origin: String
-  /// The certificate of the nodes' authority, if the context file names one. It belongs to the
-  /// file's own endpoints, so it does not count where the addresses come from elsewhere.
+  /// The CA certificate file that the context file names. It applies only to that file's endpoints,
+  /// so it is nil if the addresses come from another source.
   var authority: String?
 
   static let fallback = "127.0.0.1:7600"
@@ -29,8 +30,8 @@ struct Context {
     if let path = Terminal.variable("CARILLON_CONTEXT"), !path.isEmpty {
       guard let context = try read(path) else {
         throw Problem(
-          "there is no context file \(path)",
-          hint: "CARILLON_CONTEXT names it: correct or unset it",
+          "context file not found: \(path)",
+          hint: "correct or unset CARILLON_CONTEXT",
           status: .usage)
       }
       return context
@@ -48,7 +49,7 @@ struct Context {
     if let login = try Logins.ofUser?.read().first {
       return Context(addresses: login.addresses, origin: "your last 'clusterctl login'")
     }
-    return try parse([fallback], origin: "the default, since no context file was found")
+    return try parse([fallback], origin: "the built-in default, because no context file was found")
   }
 
   static func parse(_ texts: [String], origin: String) throws(Problem) -> Context {
@@ -57,50 +58,55 @@ struct Context {
       let trimmed = text.withoutOuterSpaces
       guard let address = Address(trimmed), address.port > 0, !trimmed.contains(" ") else {
         throw Problem(
-          "'\(trimmed)' from \(origin) is no address",
-          hint: "write host:port, as in 127.0.0.1:7601, several separated by commas",
+          "invalid address '\(trimmed)' in \(origin)",
+          hint: "use HOST:PORT, such as 127.0.0.1:7601, and separate several addresses with commas",
           status: .usage)
       }
       addresses.append(address)
     }
     guard !addresses.isEmpty else {
-      throw Problem("\(origin) names no address", hint: "write host:port", status: .usage)
+      throw Problem(
+        "\(origin) contains no address", hint: "use HOST:PORT, such as 127.0.0.1:7601",
+        status: .usage)
     }
     return Context(addresses: addresses, origin: origin)
   }
 
-  /// Nil where there is no such file.
+  /// Reads a context file. Returns nil if it does not exist.
   static func read(_ path: String) throws(Problem) -> Context? {
     guard let text = try JSONFile.text(path, limit: fileLimit, status: .usage) else { return nil }
-    let hint = "it is JSON: {\"cluster\": \"name\", \"endpoints\": [\"host:port\"]}"
+    let hint =
+      "a context file looks like this: {\"cluster\": \"name\", \"endpoints\": [\"host:port\"]}"
     let tree = try JSONFile.tree(text, of: path, hint: hint, status: .usage)
     guard let endpoints = tree["endpoints"]?.elements?.compactMap(\.text), !endpoints.isEmpty else {
-      throw Problem("\(path) names no endpoints", hint: hint, status: .usage)
+      throw Problem("\(path) lists no endpoints", hint: hint, status: .usage)
     }
     var context = try parse(endpoints, origin: path)
     switch tree["authority"] {
     case nil, .null?: break
     case .string(let file)? where !file.isEmpty:
-      // Relative to the context file, so that both can be copied together.
+      // The path is relative to the context file, so that the two files can be copied together.
       let folder = path.lastIndex(of: "/").map { path[...$0] } ?? ""
       context.authority = file.hasPrefix("/") ? file : "\(folder)\(file)"
     default:
       throw Problem(
-        "the authority in \(path) is no file name",
-        hint: "name the file with its certificate: \"authority\": \"authority.pem\"", status: .usage
+        "\"authority\" in \(path) must be a file name",
+        hint: "give the path of the CA certificate, such as \"authority\": \"authority.pem\"",
+        status: .usage
       )
     }
     return context
   }
 
-  /// How to connect to `addresses`: with TLS if a flag, the environment or the context file names an
-  /// authority. A login to these addresses adds what none of them names.
+  /// Returns the options for connecting to `addresses`. TLS is used if a flag, the environment or
+  /// the context file names a CA. A saved login for these addresses supplies whatever those do not.
   func clientOptions(
     _ flags: GlobalOptions, logins: Logins? = .ofUser
   ) throws(Problem) -> ClientOptions {
     let login = try logins?.read().first { $0.covers(addresses) }
     var options = try transport(flags, authority: authority ?? login?.authority)
-    // Whoever names a certificate wants to be known by it, and a token would count first.
+    // A user who passes a certificate wants to authenticate with it, but a token would take
+    // precedence.
     let remembered = options.certificates?.own == nil ? login?.token : nil
     do throws(CertificateProblem) {
       try options.setToken(
@@ -112,7 +118,7 @@ struct Context {
     return options
   }
 
-  /// - Parameter authority: counts unless a flag or the environment names one.
+  /// - Parameter authority: The CA file to use unless a flag or the environment names one.
   func transport(_ flags: GlobalOptions, authority: String?) throws(Problem) -> ClientOptions {
     let variable = Terminal.variable("CARILLON_TLS_AUTHORITY") ?? ""
     let ownAuthority = flags.tlsAuthority == nil && variable.isEmpty ? authority : nil
@@ -126,7 +132,7 @@ struct Context {
         problem.hint =
           self.authority == nil
           ? "run 'clusterctl logout', and log in again"
-          : "\(origin) names the authority's file: correct it there"
+          : "correct the path of the CA certificate in \(origin)"
       }
       throw problem
     }
@@ -134,7 +140,7 @@ struct Context {
 }
 
 extension ClientOptions {
-  /// Nil in plain text.
+  /// The TLS certificates, or nil for a plaintext connection.
   var certificates: CertificateSet? {
     if case .tls(let credentials, _, _) = security { credentials.current } else { nil }
   }

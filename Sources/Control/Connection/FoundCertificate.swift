@@ -6,12 +6,12 @@ internal import NIOCore
 internal import NIOPosix
 internal import Units
 
-/// A certificate, and the file or the server that it was found at.
+/// A certificate, together with the file or server where it was found.
 struct FoundCertificate {
   var place: String
   var certificate: ParsedCertificate
 
-  /// Larger files are refused.
+  /// The maximum size of a certificate file, in bytes.
   static let fileLimit = 65_536
 
   static func read(_ path: String) throws(Problem) -> [FoundCertificate] {
@@ -21,9 +21,9 @@ struct FoundCertificate {
     return found
   }
 
-  /// Reads a file, the directory of one node or client, or a directory that `cert init` made.
+  /// Reads a file, the directory of one node or client, or a directory created by `cert init`.
   ///
-  /// - Parameter problems: gets why some of a directory's files cannot be read.
+  /// - Parameter problems: Receives an error for each file in a directory that cannot be read.
   static func read(
     _ path: String, _ problems: inout [Problem]
   ) throws(Problem) -> [FoundCertificate] {
@@ -31,7 +31,7 @@ struct FoundCertificate {
     var info = carillon_file_t()
     guard unsafe carillon_file(path, true, &info) == 0 else {
       let why = unsafe String(cString: strerror(errno))
-      throw Problem("\(path) cannot be read: \(why)", status: .missing)
+      throw Problem("cannot read \(path): \(why)", status: .missing)
     }
     guard info.mode & S_IFMT == S_IFDIR else { return try read(file: path) }
     let contents = try withCertificates { () throws(CertificateProblem) in
@@ -48,13 +48,14 @@ struct FoundCertificate {
     do throws(SmallFile.Failure) {
       text = try SmallFile.read(path, limit: fileLimit)
     } catch {
-      throw Problem("\(path) cannot be read: \(error)", status: .data)
+      throw Problem("cannot read \(path): \(error)", status: .data)
     }
     let lines = String(decoding: text, as: UTF8.self)
     if lines.contains("PRIVATE KEY-----"), !lines.contains("-----BEGIN CERTIFICATE-----") {
       throw Problem(
-        "\(path) is a private key, and keys are never shown",
-        hint: "its certificate is in another file, such as certificate.pem beside it",
+        "\(path) is a private key, not a certificate",
+        hint:
+          "specify the certificate instead, which is usually certificate.pem in the same directory",
         status: .data)
     }
     return try withCertificates { () throws(CertificateProblem) in
@@ -62,7 +63,7 @@ struct FoundCertificate {
     }.map { FoundCertificate(place: path, certificate: $0) }
   }
 
-  /// What a server shows to everybody.
+  /// Returns the certificates that a server presents in the TLS handshake.
   static func shown(
     by address: Address, within limit: TimeSpan
   ) async throws(Problem) -> [FoundCertificate] {
@@ -73,7 +74,7 @@ struct FoundCertificate {
     } catch let problem as CertificateProblem {
       throw Problem(problem, status: .unavailable)
     } catch {
-      throw Problem("\(address) shows no certificate: \(error)", status: .unavailable)
+      throw Problem("cannot get a certificate from \(address): \(error)", status: .unavailable)
     }
   }
 }

@@ -1,7 +1,7 @@
 internal import Messages
 
 extension JSON {
-  /// The elements of an array; nil for any other value.
+  /// The elements of an array, or nil for any other value.
   var elements: [JSON]? {
     guard case .array(let elements) = self else { return nil }
     return elements

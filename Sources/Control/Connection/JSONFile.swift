@@ -2,10 +2,10 @@ internal import GRPC
 internal import Messages
 internal import Units
 
-/// Reads all JSON that people write: manifests, payloads, contexts. An error shows the line with
-/// the mistake.
+/// Reads handwritten JSON, such as manifests, payloads and context files. Errors quote the faulty
+/// line.
 enum JSONFile {
-  /// Nil where there is no such file.
+  /// Returns the contents of a file, or nil if it does not exist.
   static func bytes(
     _ path: String, limit: Int, status: ExitStatus = .data
   ) throws(Problem) -> Bytes? {
@@ -13,11 +13,11 @@ enum JSONFile {
       return try SmallFile.read(path, limit: limit)
     } catch {
       if case .missing = error { return nil }
-      throw Problem("\(path) cannot be read: \(error)", status: status)
+      throw Problem("cannot read \(path): \(error)", status: status)
     }
   }
 
-  /// The file's text as UTF-8; nil where there is no such file.
+  /// Returns the file's text as UTF-8, or nil if the file does not exist.
   static func text(
     _ path: String, limit: Int, status: ExitStatus = .data
   ) throws(Problem) -> Bytes? {
@@ -39,7 +39,7 @@ enum JSONFile {
     }
   }
 
-  /// Like `tree`, but a key may occur twice.
+  /// Validates the syntax like `tree`, but allows duplicate keys.
   static func check(_ text: Bytes, of path: String) throws(Problem) {
     do throws(JSON.SyntaxError) {
       try JSON.validate(text)
@@ -61,7 +61,7 @@ enum JSONFile {
     let before = String(decoding: text[start..<index], as: UTF8.self)
     var line = before + String(decoding: text[index..<end], as: UTF8.self)
     if line.last == "\r" { line.removeLast() }
-    // Of a long line, only the part around the mistake is shown.
+    // For a long line, show only the part around the error.
     let skipped = max(0, before.count - widest * 2 / 3)
     let shown = String(line.dropFirst(skipped).prefix(widest)).replacing("\t", with: " ")
     return Problem(
@@ -72,18 +72,21 @@ enum JSONFile {
       hint: typographyHint(text[index...]) ?? hint, status: status)
   }
 
-  /// Recognizes the quotes and spaces that word processors and web pages put in place of plain
-  /// ones.
+  /// Returns a hint if the error is a typographic quote or space, as inserted by word processors
+  /// and web pages.
   private static func typographyHint(_ rest: ArraySlice<UInt8>) -> String? {
     guard let first = String(decoding: rest.prefix(4), as: UTF8.self).unicodeScalars.first else {
       return nil
     }
     switch first {
-    case "“", "”", "„", "‘", "’", "«", "»": return "\(first) is a typographic quote: write \""
+    case "“", "”", "„", "‘", "’", "«", "»":
+      return "\(first) is a typographic quote; replace it with \""
     case "\u{A0}", "\u{202F}", "\u{200B}", "\u{FEFF}":
       let code = String(first.value, radix: 16, uppercase: true)
       return
-        "an invisible character (U+\(code.count < 4 ? "00" : "")\(code)) stands there: delete it"
+        """
+        delete the invisible character (U+\(code.count < 4 ? "00" : "")\(code)) at this position
+        """
     default: return nil
     }
   }

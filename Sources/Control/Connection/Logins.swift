@@ -7,25 +7,25 @@ internal import Units
 
 /// A user's token for one cluster.
 struct Login: Hashable {
-  /// As the user gave them, and then those of the members.
+  /// The addresses that the user gave, followed by those of the members.
   var addresses: [Address]
   var token: AccessToken
-  /// The file with the nodes' authority; nil in plain text.
+  /// The file with the cluster's CA certificate, or nil if the cluster does not use TLS.
   var authority: String?
 
-  /// A token goes only to addresses of its own cluster.
+  /// Whether all the addresses belong to this login. A token is sent only to its own cluster.
   func covers(_ others: [Address]) -> Bool { others.allSatisfy(addresses.contains) }
   func overlaps(_ others: [Address]) -> Bool { others.contains(where: addresses.contains) }
 }
 
-/// A user's logins, the newest first. They are not in the context files, which people share.
+/// A user's logins, newest first. They are stored apart from context files, which may be shared.
 struct Logins {
   let directory: String
   var path: String { directory + "/logins.json" }
 
   private static let maximum = 100
 
-  /// Nil without a home directory.
+  /// The logins of the current user, or nil if HOME is not set.
   static var ofUser: Logins? {
     Terminal.variable("HOME").flatMap {
       $0.isEmpty ? nil : Logins(directory: $0 + "/.config/carillon")
@@ -34,7 +34,7 @@ struct Logins {
 
   static func required() throws(Problem) -> Logins {
     guard let ofUser else {
-      throw Problem("HOME is not set, so there is no place to keep a token", status: .usage)
+      throw Problem("cannot save the token because HOME is not set", status: .usage)
     }
     return ofUser
   }
@@ -44,8 +44,9 @@ struct Logins {
     guard unsafe access(path, R_OK) == 0,
       let text = try JSONFile.text(path, limit: 1 << 20, status: .usage)
     else { return [] }
-    // The usual message about JSON shows the line, which has a token.
-    let damaged = Problem("\(path) is damaged", hint: "delete it, and log in again", status: .usage)
+    // Avoid the usual JSON error, which would quote a line that contains a token.
+    let damaged = Problem(
+      "\(path) is damaged", hint: "delete the file and log in again", status: .usage)
     guard let items = (try? JSON(parsing: text))?.elements else { throw damaged }
     return try items.map { (item) throws(Problem) in
       let addresses = (item["endpoints"]?.elements ?? []).compactMap { Address($0.text ?? "") }
@@ -57,7 +58,7 @@ struct Logins {
     }
   }
 
-  /// Replaces earlier logins to the same cluster.
+  /// Saves a login, replacing earlier logins to the same cluster.
   func add(_ token: AccessToken, for addresses: [Address], _ options: ClientOptions) throws(Problem)
   {
     var login = Login(addresses: [], token: token)
@@ -70,7 +71,7 @@ struct Logins {
     try update { logins in logins = [login] + logins.filter { !$0.overlaps(addresses) } }
   }
 
-  /// Copies certificates of authorities beside the logins, and returns the file.
+  /// Saves CA certificates next to the logins, and returns the path of the file.
   func keep(_ authorities: [ParsedCertificate]) throws(Problem) -> String {
     let file =
       "\(directory)/authority-\(ContentHash(of: authorities.text).description.suffix(16)).pem"
@@ -89,14 +90,14 @@ struct Logins {
           .init("authority", login.authority.map { .string($0) } ?? .null),
         ])
       }
-      // The new file gets the mode of the old one.
+      // The new file inherits the mode of the old one, so restrict that first.
       _ = unsafe chmod(path, 0o600)
       return FileWrite(
         path: path, content: Bytes((JSON.array(items).encoded + "\n").utf8), isSecret: true)
     }
   }
 
-  /// Under a lock, so that two commands at once lose no token.
+  /// Writes a file under a lock, so that concurrent commands do not lose a token.
   private func write(_ make: () throws(Problem) -> FileWrite) throws(Problem) {
     let lock: Int32
     do {
@@ -111,11 +112,11 @@ struct Logins {
 }
 
 extension Cluster {
-  /// The addresses in use, and those of all members if the caller may see them.
+  /// Returns the addresses in use, plus those of all members if the caller may see them.
   func knownAddresses() async -> [Address] {
     let status: ClusterStatus? = try? await read(
       Methods.ClusterService.getStatus, GetStatusRequest(local: true))
-    // The loopback addresses of a remote cluster are somebody else's here.
+    // The loopback addresses of a remote cluster would reach unrelated programs on this machine.
     let isLocal = context.addresses.allSatisfy(\.isLoopback)
     return context.addresses
       + (status?.members ?? []).compactMap { Address($0.address) }

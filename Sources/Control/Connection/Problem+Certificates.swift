@@ -6,7 +6,7 @@ extension Problem {
   }
 }
 
-/// Turns a problem with a certificate's file into the message and exit status of a command.
+/// Runs `body`, and converts a certificate error into the command's message and exit status.
 func withCertificates<Value>(
   status: ExitStatus = .data, _ body: () throws(CertificateProblem) -> Value
 ) throws(Problem) -> Value {

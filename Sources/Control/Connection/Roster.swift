@@ -6,19 +6,19 @@ internal import NIOCore
 internal import NIOPosix
 internal import Units
 
-/// The members of a cluster, and the address at which each one answers this program itself. For commands
-/// that act on single nodes, also while there is no leader or some nodes hang.
+/// The members of a cluster, with the address at which this program reaches each one directly. It
+/// serves commands that act on individual nodes, even if there is no leader or some nodes hang.
 struct Roster {
   struct Member {
     var name: String
-    /// Nil if it does not answer here.
+    /// The address at which the member responds, or nil if it is unreachable from here.
     var address: Address?
-    /// Why it does not.
+    /// The reason why the member is unreachable.
     var failure = ""
   }
 
   private(set) var members: [Member] = []
-  /// The newest of the answers.
+  /// The most up-to-date status that any node returned.
   let status: ClusterStatus
 
   private struct Answer: Sendable {
@@ -27,10 +27,11 @@ struct Roster {
     var status: ClusterStatus? { try? result.get() }
   }
 
-  /// Asks all endpoints at once, and then the members that were not among them. Throws if none answers.
+  /// Queries all endpoints concurrently, and then the members that were not among them. Throws if
+  /// no node responds.
   init(_ cluster: Cluster) async throws {
     var answers = await Roster.ask(cluster.context.addresses, cluster)
-    // The first endpoint that belongs to a cluster says which one is meant.
+    // The first endpoint that belongs to a cluster determines which cluster is meant.
     let all = answers.compactMap(\.status)
     let meant = (all.first { !$0.members.isEmpty } ?? all.first)?.cluster
     let newest = all.filter { $0.cluster == meant }.max {
@@ -45,7 +46,7 @@ struct Roster {
     let further = listed.filter { address(of: $0.name) == nil }.compactMap { Address($0.address) }
     answers += await Roster.ask(further.filter { !cluster.context.addresses.contains($0) }, cluster)
     members = listed.map { member in
-      var failure = "another node answers at \(member.address)"
+      var failure = "a different node responds at \(member.address)"
       if case .failure(let problem)? = answers.first(where: {
         $0.address == Address(member.address)
       })?.result {
@@ -56,7 +57,7 @@ struct Roster {
         address: address(of: member.name),
         failure: failure)
     }
-    // A node that is still asking to join is nobody's member.
+    // Include nodes that are still trying to join, which no cluster lists as members.
     for answer in answers {
       guard let other = answer.status, other.members.isEmpty,
         !members.contains(where: { $0.name == other.node })
@@ -65,12 +66,12 @@ struct Roster {
     }
   }
 
-  /// All members, or the one with this name.
+  /// Returns the member with this name, or all members if `name` is nil.
   func chosen(_ name: String?) throws(Problem) -> [Member] {
     guard let name else { return members }
     guard let member = members.first(where: { $0.name == name }) else {
       throw Problem(
-        "there is no member '\(name)'",
+        "member '\(name)' not found",
         hint: "the members are \(members.map(\.name).joined(separator: ", "))", status: .missing)
     }
     return [member]
@@ -88,7 +89,7 @@ struct Roster {
     }
   }
 
-  /// A refusal says more than a node that is down.
+  /// Returns the most informative error. A rejection says more than an unreachable node.
   private static func worst(_ answers: [Answer], _ cluster: Cluster) -> Problem {
     let problems = answers.compactMap { answer -> Problem? in
       if case .failure(let problem) = answer.result { problem } else { nil }
@@ -97,12 +98,14 @@ struct Roster {
       ?? Problem(
         problems.map(\.message).joined(separator: "; "),
         hint:
-          "the addresses come from \(cluster.context.origin); on a node's machine, 'clusterd check' "
-          + "says why it does not start", status: .noLeader)
+          """
+          the addresses come from \(cluster.context.origin); if a node does not start, run \
+          'clusterd check' on its machine
+          """, status: .noLeader)
   }
 }
 
-/// The results in the order of the items.
+/// Runs `body` for all items concurrently, and returns the results in the order of the items.
 func concurrently<Item: Sendable, Value: Sendable>(
   _ items: [Item], _ body: @escaping @Sendable (Item) async -> Value
 ) async -> [Value] {
@@ -112,8 +115,8 @@ func concurrently<Item: Sendable, Value: Sendable>(
 }
 
 extension Cluster {
-  /// Runs `body` with a client that talks to one node and never to another, and with options for calls
-  /// that can be repeated.
+  /// Runs `body` with a client that is pinned to one node, and with call options for idempotent
+  /// calls.
   func only<Value>(
     at address: Address, within timeout: TimeSpan,
     _ body: (Client, CallOptions) async throws -> Value
@@ -136,14 +139,14 @@ extension Cluster {
     } catch let error as CallError {
       var problem = Problem(error, Context(addresses: [address], origin: context.origin))
       if error.status.code == .deadlineExceeded {
-        problem.message = "\(address) does not answer within \(timeout)"
+        problem.message = "\(address) did not respond within \(timeout)"
       }
       result = .failure(problem)
     } catch let error as CertificateProblem {
       result = .failure(Problem(error, status: .usage))
     } catch {
       result = .failure(
-        Problem("the answer of \(address) cannot be read: \(error)", status: .software))
+        Problem("cannot decode the response from \(address): \(error)", status: .software))
     }
     await client?.close()
     return result
@@ -151,6 +154,6 @@ extension Cluster {
 }
 
 extension Problem {
-  /// Whether the node is of a release that lacks the method.
+  /// Whether the node runs a release that lacks the method.
   var isUnimplemented: Bool { code.hasPrefix("UNIMPLEMENTED") }
 }

@@ -2,7 +2,7 @@ internal import Files
 internal import Glibc
 internal import Units
 
-/// Reads a file whole, up to a limit.
+/// Reads entire files, up to a size limit.
 enum SmallFile {
   enum Failure: Error, CustomStringConvertible {
     case missing
@@ -11,14 +11,14 @@ enum SmallFile {
 
     var description: String {
       switch self {
-      case .missing: "there is no such file"
+      case .missing: "no such file"
       case .failed(let why): why
-      case .tooLarge(let limit): "it is larger than \(ByteCount(limit))"
+      case .tooLarge(let limit): "the file is larger than \(ByteCount(limit))"
       }
     }
   }
 
-  /// The bytes of `path`; `-` is standard input.
+  /// Returns the contents of `path`, or of standard input if `path` is `-`.
   static func read(_ path: String, limit: Int) throws(Failure) -> [UInt8] {
     do {
       return try path == "-" ? Files.read(from: 0, limit: limit) : Files.read(path, limit: limit)
@@ -28,7 +28,7 @@ enum SmallFile {
     }
   }
 
-  /// The working directory and those above it, nearest first.
+  /// Returns the working directory and its parents, nearest first.
   static func ancestors() -> [String] {
     guard let start = unsafe realpath(".", nil) else { return [] }
     defer { unsafe free(start) }

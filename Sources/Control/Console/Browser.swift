@@ -1,20 +1,20 @@
 internal import Glibc
 internal import Units
 
-/// Starts the user's browser. No shell is involved, so nothing in an address can be a command.
+/// Starts the user's browser. No shell is involved, so a URL cannot inject a command.
 struct Browser {
   var variable: (String) -> String? = Terminal.variable
 
-  /// A graphical browser may run until it is closed. One that still runs after this many
-  /// milliseconds has started.
+  /// A graphical browser may run until it is closed, so one that is still running after this many
+  /// milliseconds counts as started.
   private static let patience = 2_000
 
   private var hasDisplay: Bool {
     ["DISPLAY", "WAYLAND_DISPLAY"].contains { variable($0)?.isEmpty == false }
   }
 
-  /// The command lines to try. `BROWSER` is a list separated by colons, in which `%s` stands for the
-  /// address.
+  /// Returns the command lines to try. `BROWSER` is a colon-separated list in which `%s` stands for
+  /// the URL.
   func commands(for url: String) -> [[String]] {
     let named = (variable("BROWSER") ?? "").split(separator: ":").compactMap { entry -> [String]? in
       let words = entry.split(separator: " ").map(String.init)
@@ -27,7 +27,7 @@ struct Browser {
     return named.isEmpty && hasDisplay ? [["xdg-open", url]] : named
   }
 
-  /// Returns false if there is no browser to try, and throws if none has started.
+  /// Opens the URL. Returns false if there is no browser to try, and throws if every browser fails.
   func open(_ url: String) async throws(Problem) -> Bool {
     var failures: [String] = []
     for words in commands(for: url) {
@@ -35,22 +35,24 @@ struct Browser {
       failures.append("\(words[0]) \(failure)")
     }
     if failures.isEmpty { return false }
-    throw Problem("no browser has started: \(failures.joined(separator: "; "))", status: .failed)
+    throw Problem("cannot open a browser: \(failures.joined(separator: "; "))", status: .failed)
   }
 
-  /// Returns what went wrong, if anything did.
+  /// Runs a browser. Returns a description of the failure, or nil on success.
   private func run(_ words: [String]) async -> String? {
     var process: pid_t = 0
     let error = Browser.spawn(words, &process)
-    guard error == 0 else { return "cannot be run: \(unsafe String(cString: strerror(error)))" }
+    guard error == 0 else {
+      return "could not be started: \(unsafe String(cString: strerror(error)))"
+    }
     var waited = 0
-    // Without a display the browser has the terminal, until it ends.
+    // Without a display, the browser uses the terminal, so wait until it exits.
     while !hasDisplay || waited < Browser.patience {
       var status: Int32 = 0
       if unsafe waitpid(process, &status, WNOHANG) != 0 {
         if status == 0 { return nil }
         return status & 0x7F == 0
-          ? "ended with status \(status >> 8)" : "was ended by signal \(status & 0x7F)"
+          ? "exited with status \(status >> 8)" : "was killed by signal \(status & 0x7F)"
       }
       guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { break }
       waited += 20
@@ -58,12 +60,13 @@ struct Browser {
     return nil
   }
 
-  /// Returns 0 or an errno. The pointers are copies that end with NULL and live until it returns.
+  /// Starts a process, and returns 0 or an errno. The argument and environment arrays are
+  /// NULL-terminated copies that stay valid until the function returns.
   private static func spawn(_ words: [String], _ process: inout pid_t) -> Int32 {
     let arguments = unsafe words.map { unsafe strdup($0) } + [nil]
     let variables = unsafe environment().map { unsafe strdup($0) } + [nil]
     defer { unsafe (arguments + variables).forEach { unsafe free($0) } }
-    // The browser would inherit that this thread blocks signals, and that SIGPIPE is ignored.
+    // Otherwise the browser would inherit this thread's blocked signals and the ignored SIGPIPE.
     var attributes = posix_spawnattr_t()
     var signals = sigset_t()
     unsafe posix_spawnattr_init(&attributes)
@@ -77,8 +80,8 @@ struct Browser {
     return unsafe posix_spawnp(&process, words[0], nil, &attributes, arguments, variables)
   }
 
-  /// This process's variables without the user's token, which a browser would keep for as long as it
-  /// runs.
+  /// Returns this process's environment without the user's token, which a browser would keep for as
+  /// long as it runs.
   private static func environment() -> [String] {
     var variables: [String] = []
     // The list ends with NULL (environ(7)).

@@ -2,25 +2,26 @@ internal import GRPC
 internal import Messages
 internal import Units
 
-/// What a `ConsoleLink` needs to know of a cluster.
+/// The cluster calls that `ConsoleLink` needs.
 protocol ConsoleSource {
   func consoleStatus() async throws -> ClusterStatus
   func identity() async throws -> WhoAmIResponse
   func signIn(_ request: SignInRequest) async throws
-  /// The machine on which a member runs; nil for this one.
+  /// Returns the host on which a member runs, or nil if it is this machine.
   func remoteHost(of member: ClusterMember) -> String?
 }
 
-/// The address of a page of some node's console.
+/// The URL of a page in a node's console.
 struct ConsoleLink {
   var node: String
-  /// The page's own address, which holds no secret.
+  /// The plain URL of the page, which contains no secret.
   var page: String
-  /// What the browser opens: the page, or an address that signs in and leads to it.
+  /// The URL that the browser opens: the page itself, or a sign-in URL that redirects to it.
   var url: String
-  /// False for the loopback address of another machine. Here, something else may listen at it.
+  /// False if the URL is the loopback address of another machine, where an unrelated local program
+  /// might respond.
   var isReachable = true
-  /// For the user.
+  /// Notes to show to the user.
   var notes: [String] = []
 
   static func make(path: String, node: String?, from source: some ConsoleSource) async throws
@@ -39,8 +40,10 @@ struct ConsoleLink {
     if let remote {
       link.isReachable = false
       link.notes.append(
-        "the console of \(member.name) listens on the loopback address of \(remote); forward it "
-          + "first: ssh -N -L \(address):\(address) \(remote)")
+        """
+        the console of \(member.name) listens only on the loopback address of \(remote); \
+        forward the port first: ssh -N -L \(address):\(address) \(remote)
+        """)
     }
     do {
       if let ticket = try await ticket(from: source, hasLeader: !status.leader.isEmpty) {
@@ -48,16 +51,17 @@ struct ConsoleLink {
         link.url = "\(member.consoleUrl)/sign-in?next=\(next)#ticket=\(ticket.secret)"
       }
     } catch let problem as Problem {
-      // The console is needed most when the cluster is unwell, so this ends nothing.
+      // The console is needed most when the cluster is unhealthy, so a failed sign-in is not fatal.
       let why =
         problem.code.hasPrefix("UNIMPLEMENTED")
-        ? "this cluster cannot sign a browser in yet" : "you are not signed in: \(problem.message)"
+        ? "this cluster's release does not support automatic sign-in"
+        : "automatic sign-in failed: \(problem.message)"
       link.notes.append("\(why); the page will ask for a token")
     }
     return link
   }
 
-  /// Nil without access control.
+  /// Returns a one-time sign-in ticket, or nil if access control is disabled.
   private static func ticket(from source: some ConsoleSource, hasLeader: Bool) async throws
     -> AccessToken?
   {
@@ -70,7 +74,7 @@ struct ConsoleLink {
 
   // MARK: Which console
 
-  /// At least one member with a console, the node that has answered first.
+  /// Returns at least one member that serves a console, starting with the node that responded.
   private static func candidates(in status: ClusterStatus, node: String?) throws(Problem)
     -> [ClusterMember]
   {
@@ -78,32 +82,34 @@ struct ConsoleLink {
     let turnOn = "start clusterd with --console, or set \"console\": true in its configuration"
     guard let node else {
       guard !serving.isEmpty else {
-        throw Problem("no node that answers serves a console", hint: turnOn, status: .unavailable)
+        throw Problem("no reachable node serves the console", hint: turnOn, status: .unavailable)
       }
       return serving.filter { $0.name == status.node } + serving.filter { $0.name != status.node }
     }
     if let member = serving.first(where: { $0.name == node }) { return [member] }
     guard let member = status.members.first(where: { $0.name == node }) else {
       let names = status.members.map(\.name).joined(separator: ", ")
-      throw Problem("there is no member '\(node)'", hint: "there are \(names)", status: .missing)
+      throw Problem(
+        "member '\(node)' not found", hint: "the members are \(names)", status: .missing)
     }
-    let others = "these serve one: " + serving.map(\.name).joined(separator: ", ")
+    let others = "these nodes serve the console: " + serving.map(\.name).joined(separator: ", ")
     guard member.uptime != nil else {
       throw Problem(
-        "\(node) does not answer", hint: serving.isEmpty ? nil : others, status: .unavailable)
+        "\(node) is not responding", hint: serving.isEmpty ? nil : others, status: .unavailable)
     }
     throw Problem(
-      "\(node) serves no console", hint: serving.isEmpty ? turnOn : "\(turnOn); \(others)",
+      "\(node) does not serve the console", hint: serving.isEmpty ? turnOn : "\(turnOn); \(others)",
       status: .unavailable)
   }
 
-  /// What follows the port: the node's `consolePath`.
+  /// Returns the part of the URL after the port, which is the node's `consolePath`.
   private static func basePath(of member: ClusterMember) -> String {
     let parts = member.consoleUrl.split(separator: "/", omittingEmptySubsequences: false)
     return parts.dropFirst(3).map { "/\($0)" }.joined()
   }
 
-  /// Accepts only `http(s)://HOST:PORT[/PATH]`, because xdg-open hands other schemes to other programs.
+  /// Parses a member's console URL. Only `http(s)://HOST:PORT[/PATH]` is accepted, because xdg-open
+  /// passes other schemes to other programs.
   private static func consoleAddress(of member: ClusterMember) throws(Problem) -> Address {
     let url = member.consoleUrl
     let base = basePath(of: member)
@@ -112,20 +118,21 @@ struct ConsoleLink {
       encoded(address.host, keeping: ":") == address.host, encoded(base, keeping: "/") == base
     else {
       throw Problem(
-        "\(member.name) reports '\(url.prefix(100))' as its console, which is no address",
-        hint: "correct console or consoleHosts in its configuration", status: .data)
+        "\(member.name) reports an invalid console URL: '\(url.prefix(100))'",
+        hint: "correct console or consoleHosts in that node's configuration", status: .data)
     }
     return address
   }
 
   // MARK: Paths
 
-  /// With one slash in front, and without characters that a URL may not have.
+  /// Returns the path with one leading slash, and percent-encodes the characters that a URL may not
+  /// contain.
   private static func normalized(_ path: String) throws(Problem) -> String {
     guard !path.hasPrefix("//"), !path.hasPrefix("http://"), !path.hasPrefix("https://") else {
       throw Problem(
-        "'\(path.prefix(100))' is no path of the console",
-        hint: "leave scheme and host away, as in /executions", status: .usage)
+        "invalid console path '\(path.prefix(100))'",
+        hint: "give only the path, without scheme and host, such as /executions", status: .usage)
     }
     return encoded(path.utf8.first == 0x2F ? path : "/" + path, keeping: "/?#%&=:@+,;!$()*")
   }

@@ -1,9 +1,9 @@
 internal import GRPC
 internal import NIOCore
 
-/// Tells the machine on which clusterctl runs from others.
+/// Distinguishes the machine on which clusterctl runs from other machines.
 enum ThisMachine {
-  /// The machine of a member with this address; nil if it is this one.
+  /// Returns the host of the member with this address, or nil if it is this machine.
   static func remoteHost(
     of member: String, endpoints: [Address], isOwn: (String) -> Bool = ThisMachine.has
   ) -> String? {
@@ -11,7 +11,7 @@ enum ThisMachine {
     guard address.isLoopback || ["0.0.0.0", "::"].contains(address.host) else {
       return isOwn(address.host) ? nil : address.host
     }
-    // Such an address names no machine, but the one by which the cluster is reached does.
+    // A loopback or wildcard address does not identify a machine, so use the endpoints instead.
     return endpoints.contains { $0.isLoopback || isOwn($0.host) } ? nil : endpoints.first?.host
   }
 

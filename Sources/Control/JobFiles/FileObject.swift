@@ -1,42 +1,45 @@
 internal import Messages
 internal import Units
 
-/// A value in a file of jobs, which knows its place for errors.
+/// A JSON value in a job file, together with its position for error messages.
 struct FileObject {
   let file: String
-  /// Without comments, and with every value on its line.
+  /// The file's text with comments removed. Every value stays on its original line.
   private let text: Bytes
   private(set) var json: JSON
   private var path: [String] = []
 
-  /// Takes comments and last commas, as manifests do.
+  /// Parses a file. As in manifests, comments and trailing commas are allowed.
   init(file: String, text: Bytes) throws(Problem) {
     (self.file, self.text) = (file, JSONComments.strict(text))
     guard self.text.contains(where: { $0 > 0x20 }) else {
-      throw Problem("\(file) is empty", hint: "'clusterctl job export' writes one", status: .data)
+      throw Problem(
+        "\(file) is empty", hint: "'clusterctl job export' prints a file in the expected format",
+        status: .data)
     }
     let isYAML = file.hasSuffix(".yaml") || file.hasSuffix(".yml")
-    json = try JSONFile.tree(self.text, of: file, hint: isYAML ? "it takes JSON, not YAML" : nil)
+    json = try JSONFile.tree(
+      self.text, of: file, hint: isYAML ? "job files must be JSON, not YAML" : nil)
   }
 
-  /// The member of an object; nil if it is absent or null.
+  /// Returns a member of an object, or nil if it is absent or null.
   subscript(key: String) -> FileObject? { json[key].flatMap { $0 == .null ? nil : child(key, $0) } }
 
   func elements() throws(Problem) -> [FileObject] {
-    guard let elements = json.elements else { throw problem("a list in [ ] is expected") }
+    guard let elements = json.elements else { throw problem("expected a list in [ ]") }
     return elements.enumerated().map { child("\($0.offset)", $0.element) }
   }
 
-  /// `jobs.json, line 12`
+  /// The position of the value, such as `jobs.json, line 12`.
   var place: String { "\(file), line \(JSONLayout.line(of: path, in: text))" }
 
   func problem(_ what: String, hint: String? = nil) -> Problem {
     Problem("\(place): \(path.isEmpty ? "" : "\(name): ")\(what)", hint: hint, status: .data)
   }
 
-  /// A refusal of the cluster, at the line of the field that it names.
+  /// Adds the file and line of the offending field to an error from the cluster.
   ///
-  /// - Parameter prefix: the path of this object in the request, such as `jobs[3]`.
+  /// - Parameter prefix: The path of this object in the request, such as `jobs[3]`.
   func locating(_ refusal: Problem, under prefix: String) -> Problem {
     guard [.data, .missing].contains(refusal.status) || !refusal.field.isEmpty else {
       return refusal
@@ -58,9 +61,9 @@ struct FileObject {
     return problem
   }
 
-  /// The fields of a message, spelt as in the API's JSON or as in its proto.
+  /// Reads the fields of a message, whose keys may be JSON names or proto names.
   ///
-  /// - Parameter others: keys that the caller reads by itself.
+  /// - Parameter others: Keys that the caller reads itself.
   func values(of type: MessageType, besides others: [String] = []) throws(Problem) -> FieldValues {
     var values = FieldValues()
     var seen: Set<String> = []
@@ -69,7 +72,9 @@ struct FileObject {
     for member in try members() where !others.contains(member.key) {
       guard let field = type.fields.first(where: { [$0.name, $0.jsonName].contains(member.key) })
       else { throw member.unknown(in: type, others) }
-      guard seen.insert(field.name).inserted else { throw member.problem("it is given twice") }
+      guard seen.insert(field.name).inserted else {
+        throw member.problem("the field is given more than once")
+      }
       guard member.json != .null else { continue }
       if case .message(let name) = field.kind {
         for (path, value) in try member.values(of: MessageType(named: name)) {
@@ -87,7 +92,7 @@ struct FileObject {
     case .json where isJSON: return .bytes(Bytes(json.encoded.utf8))
     case .json:
       guard let bytes = json.text.flatMap({ Base64.decode(Bytes($0.utf8)[...]) }) else {
-        throw problem("Base64 is expected, since the content type is not JSON")
+        throw problem("expected Base64, because the content type is not JSON")
       }
       return .bytes(bytes)
     case .labels:
@@ -108,13 +113,15 @@ struct FileObject {
         let type = MessageType(named: name)
         let item = try element.values(of: type)
         let rivals = type.fields.filter { $0.oneof == 0 && item[$0.name] != nil }.map(\.jsonName)
-        if rivals.count > 1 { throw element.problem("give \(rivals[0]) or \(rivals[1]), not both") }
+        if rivals.count > 1 {
+          throw element.problem("\(rivals[0]) and \(rivals[1]) cannot be used together")
+        }
         items.append(item)
       }
       return .list(items)
     default:
       let text = try scalar()
-      // Programs that know only floating point write 3 as 3.0.
+      // Accept 3.0 for 3, because some programs write all numbers as floating point.
       let whole =
         json.text == nil && kind != .text ? Double(text).flatMap(UInt64.init(exactly:)) : nil
       do throws(Problem) {
@@ -130,7 +137,7 @@ struct FileObject {
     switch json {
     case .string(let text), .number(let text): return text
     case .bool(let flag): return "\(flag)"
-    case .null, .array, .object: throw problem("a single value is expected")
+    case .null, .array, .object: throw problem("expected a string, a number or a boolean")
     }
   }
 
@@ -138,7 +145,7 @@ struct FileObject {
     if let isOutputOnly = type.unwritable[key] {
       return isOutputOnly
         ? problem(
-          "only the cluster sets it", hint: "'clusterctl job export' leaves such fields out")
+          "the field is read-only", hint: "remove it; 'clusterctl job export' omits such fields")
         : problem("the field is deprecated", hint: "remove it")
     }
     let names = type.fields.map(\.jsonName) + others
@@ -146,20 +153,20 @@ struct FileObject {
       FileObject.isSame(key, $0.field.name) || FileObject.isSame(key, $0.path)
     }
     let hint =
-      nested.map { "it belongs into the object \($0.path.topLevelField), as \($0.field.jsonName)" }
+      nested.map { "set it as \($0.field.jsonName) inside the object \($0.path.topLevelField)" }
       ?? Suggestion.nearest(to: key, in: names).map { "did you mean \($0)?" }
     return problem(
-      "there is no such field", hint: hint ?? "there are \(names.joined(separator: ", "))")
+      "unknown field", hint: hint ?? "valid fields: \(names.joined(separator: ", "))")
   }
 
   func members() throws(Problem) -> [FileObject] {
-    guard case .object(let members) = json else { throw problem("an object in { } is expected") }
+    guard case .object(let members) = json else { throw problem("expected an object in { }") }
     return members.map { child($0.key, $0.value) }
   }
 
   var key: String { path.last ?? "" }
 
-  /// `jobs[3].retry.delay`
+  /// The path of the value, such as `jobs[3].retry.delay`.
   private var name: String {
     path.reduce("") { $0 + (Int($1) != nil ? "[\($1)]" : $0.isEmpty ? $1 : ".\($1)") }
   }

@@ -1,12 +1,13 @@
 internal import Units
 
-/// The layout of a valid JSON text, which its tree does not have.
+/// Finds positions in valid JSON text and indents it. A parsed tree has no layout.
 enum JSONLayout {
   private static let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
 
-  /// The line on which the value at `path` begins, or the innermost value around it that exists.
+  /// Returns the line on which the value at `path` starts. If that value does not exist, returns
+  /// the line of the innermost enclosing value.
   ///
-  /// - Parameter path: keys, and the indexes of arrays as text.
+  /// - Parameter path: Object keys, and array indexes as strings.
   static func line(of path: [String], in text: Bytes) -> Int {
     var cursor = JSONCursor(text)
     var offset = cursor.skipValue().lowerBound
@@ -18,7 +19,7 @@ enum JSONLayout {
     return 1 + text.prefix(offset).count { $0 == UInt8(ascii: "\n") }
   }
 
-  /// With one member or element a line, so that a diff of two files shows what differs.
+  /// Formats JSON with one member or element per line, so that files can be compared with diff.
   static func indented(_ text: Bytes) -> Bytes {
     var (result, depth, isOpening) = (Bytes(), 0, false)
     func breakLine() { result += [UInt8(ascii: "\n")] + Bytes(repeating: 0x20, count: 2 * depth) }

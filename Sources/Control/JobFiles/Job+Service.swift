@@ -4,14 +4,15 @@ internal import Messages
 extension Job {
   var isModuleDisabled: Bool { hasWarning(.moduleDisabled, formerly: "its module is disabled") }
 
-  /// Whether the job is deleted, and only listed because it still has live executions.
+  /// Whether the job has been deleted, and is listed only because it still has unfinished
+  /// executions.
   var isDeleted: Bool { hasWarning(.jobDeleted, formerly: "deleted;") }
 
   /// A job that is out of service shows no schedules, so it must not be exported or compared with a file.
   var isInService: Bool { !isModuleDisabled && !isDeleted }
 
-  /// - Parameter prefix: how the warning begins in releases up to 0.3.0, which send no codes. Those
-  ///   releases cannot change, so never reword it.
+  /// - Parameter prefix: The start of the warning's text in releases up to 0.3.0, which send no
+  ///   codes. Those releases cannot change, so never reword it.
   private func hasWarning(_ code: Warning.Code, formerly prefix: String) -> Bool {
     codedWarnings.contains {
       $0.code == code || $0.code == .unspecified && $0.message.hasPrefix(prefix)

@@ -1,26 +1,28 @@
 internal import Messages
 internal import Units
 
-/// Checks the plans of `job apply` with the cluster, and carries them out.
+/// Validates the plans of `job apply` with the cluster, and carries them out.
 struct JobApplier {
   private(set) var plans: [JobPlan]
   let owner: String
   let cluster: Cluster
 
-  /// Of one request. Its answer has each job twice, and has to fit into a message too.
+  /// The limits of one request. Its response contains each job twice, and must also fit in a
+  /// message.
   private static let (maxBatchJobs, maxBatchBytes) = (500, 1 << 20)
-  /// A request that prunes has to name all jobs that stay.
+  /// The maximum number of jobs with `--prune`, because one request must name all jobs to keep.
   static let maxPruningJobs = 1_000
 
-  /// Asks the cluster about every change, and changes nothing. The plans learn which jobs get a new
-  /// owner.
+  /// Validates every change with the cluster without making it, and records in the plans which jobs
+  /// get a new owner.
   mutating func check() async throws {
     let passing = try await applyJobs(validateOnly: true) { _ in }
     for index in plans.indices where passing.contains(plans[index].job.name) {
       plans[index].change = plans[index].change.passing(to: owner)
     }
     for plan in plans {
-      // The cluster can check a whole schedule only against the job and the schema that it has.
+      // The cluster can fully validate a schedule only against a job and a schema that it already
+      // has.
       let isKnown = plan.stored != nil && !plan.change.paths.contains("payload_schema")
       for step in plan.steps where !step.comesWithJob {
         if isKnown {
@@ -32,10 +34,10 @@ struct JobApplier {
     }
   }
 
-  /// The jobs of the owner that the files lack.
+  /// Returns the owner's jobs that are not in the files.
   func pruned() async throws -> [Job] {
-    // Without its large fields, so that all fit one request. Leaving out what a job runs would be a
-    // change that needs more rights.
+    // Drop the large fields so that all jobs fit in one request. Keep the handler and the command,
+    // because removing them would be a change that needs more permissions.
     let names = plans.map { plan in
       var job = plan.job
       (job.config, job.payloadSchema, job.labels, job.description) = ([], [], [], "")
@@ -48,14 +50,17 @@ struct JobApplier {
         ApplyJobsRequest(jobs: names, prune: true, owner: owner, validateOnly: true))
       return answer.items.filter { $0.change == .deleted }.compactMap(\.before)
     } catch var problem as Problem where problem.code.hasSuffix("JOB_HAS_LIVE_EXECUTIONS") {
-      problem.hint = "--prune would delete that job: wait, or use 'clusterctl job delete --live'"
+      problem.hint = """
+        --prune cannot delete a job with unfinished executions: wait for them, or use \
+        'clusterctl job delete --live'
+        """
       throw problem
     }
   }
 
-  /// Changes the jobs, then their schedules, and deletes last.
+  /// Applies the changes to jobs, then the changes to schedules, and finally the deletions.
   ///
-  /// - Parameter done: gets each change once it is made.
+  /// - Parameter done: Called with each change after it has been made.
   func run(deleting pruned: [Job], done: (DefinitionChange) -> Void) async throws {
     try await applyJobs(validateOnly: false) { plan in
       done(plan.change)
@@ -72,7 +77,7 @@ struct JobApplier {
     }
   }
 
-  /// Splits plans into requests that the cluster takes.
+  /// Splits the plans into batches that fit in one request each.
   static func batches(_ plans: [JobPlan]) -> [[JobPlan]] {
     var (batches, bytes) = ([[JobPlan]](), 0)
     for plan in plans {
@@ -91,7 +96,7 @@ struct JobApplier {
   @discardableResult
   private func applyJobs(validateOnly: Bool, done: (JobPlan) -> Void) async throws -> Set<String> {
     var passing: Set<String> = []
-    // Only a request can give a job its owner, so with one the unchanged jobs are sent too.
+    // Only a request can set a job's owner, so with `--owner` the unchanged jobs are sent too.
     func isSent(_ plan: JobPlan) -> Bool {
       !plan.isDeclared
         && (!owner.isEmpty || plan.change.action != .unchanged
@@ -118,7 +123,8 @@ struct JobApplier {
     return passing
   }
 
-  /// The job's `schedule` may come from an element of its `schedules`.
+  /// Adds the file position to an error. The job's `schedule` field may have come from an element
+  /// of `schedules`.
   private func locate(_ problem: Problem, in plan: JobPlan, under prefix: String) -> Problem {
     let renamed = ["\(prefix).schedule": "cron", "\(prefix).zone": "zone"][problem.field]
     guard let renamed, let step = plan.steps.first(where: \.comesWithJob),
@@ -161,7 +167,7 @@ struct JobApplier {
           DeleteScheduleRequest(schedule: step.schedule.id, validateOnly: validateOnly))
       }
     } catch let problem as Problem {
-      // The job's own request has deleted the one named `default`.
+      // The job's own request has already deleted the schedule named `default`.
       if step.change.action == .deleted, problem.status == .missing { return }
       throw step.source.locating(problem, under: "schedule")
     }

@@ -2,11 +2,11 @@ internal import Messages
 internal import Sandbox
 internal import Units
 
-/// A job of a file, with the places that errors name.
+/// A job as defined in a file, with the source positions for error messages.
 struct WantedJob {
   let source: FileObject
   var job: Job
-  /// With the schedule that the job's `schedule` stands for.
+  /// The job's schedules, including the one that its `schedule` field defines.
   var schedules: [(schedule: Schedule, source: FileObject)] = []
 
   init(_ source: FileObject) throws(Problem) {
@@ -38,7 +38,8 @@ struct WantedJob {
     var schedule: Schedule
     do { schedule = try values.message() } catch { throw source.locating(error, under: "") }
     guard ["", job.name].contains(schedule.job) else {
-      throw source.problem("it names the job \(schedule.job), and stands in \(job.name)")
+      throw source.problem(
+        "the schedule names job \(schedule.job), but is defined inside job \(job.name)")
     }
     schedule.job = job.name
     if schedule.name.isEmpty { schedule.name = "default" }
@@ -46,8 +47,11 @@ struct WantedJob {
     if case .cron(let text) = schedule.timing { schedule.timing = .cron(Timing.trimmed(text)) }
     if let first = schedules.first(where: { $0.schedule.name == schedule.name }) {
       throw source.problem(
-        "the job has a schedule named \(schedule.name) already, at \(first.source.place)",
-        hint: "give each its own name; \"schedule\" and one without a name are named default")
+        "the job already has a schedule named \(schedule.name), at \(first.source.place)",
+        hint: """
+          give each schedule a unique name; the \"schedule\" field and unnamed schedules are \
+          called default
+          """)
     }
     schedules.append((schedule, source))
   }
@@ -57,12 +61,12 @@ struct WantedJob {
 enum JobFile {
   static let maxBytes = 64 << 20
 
-  /// - Parameter paths: files, folders with files that end in `.json`, or `-` for standard input.
+  /// - Parameter paths: Files, directories of `.json` files, or `-` for standard input.
   static func read(_ paths: [String]) throws -> [WantedJob] {
     var all: [WantedJob] = []
     for path in try paths.flatMap(files) {
       guard let text = try JSONFile.text(path, limit: maxBytes) else {
-        throw Problem("there is no file \(path)", status: .missing)
+        throw Problem("file not found: \(path)", status: .missing)
       }
       all += try jobs(in: FileObject(file: path == "-" ? "standard input" : path, text: text))
     }
@@ -71,21 +75,22 @@ enum JobFile {
       guard let earlier = first.updateValue(wanted.source, forKey: wanted.job.name) else {
         continue
       }
-      throw wanted.source.problem("the job \(wanted.job.name) is also at \(earlier.place)")
+      throw wanted.source.problem("job \(wanted.job.name) is already defined at \(earlier.place)")
     }
     return all
   }
 
-  /// Takes `{"jobs": […]}`, a list of jobs, or one job.
+  /// Accepts `{"jobs": […]}`, a list of jobs, or a single job.
   static func jobs(in root: FileObject) throws -> [WantedJob] {
     if root.json.elements != nil { return try root.elements().map(WantedJob.init) }
     if root["capabilities"] != nil {
       throw root.problem(
-        "this is a module's manifest", hint: "see 'clusterctl module apply --help'")
+        "this is a module manifest, not a job file",
+        hint: "deploy it with 'clusterctl module apply'")
     }
     guard let list = root["jobs"] else { return [try WantedJob(root)] }
     if let other = try root.members().first(where: { !["jobs", "$schema"].contains($0.key) }) {
-      throw other.problem("there is no such field", hint: "the file has only \"jobs\"")
+      throw other.problem("unknown field", hint: "the only top-level field is \"jobs\"")
     }
     return try list.elements().map(WantedJob.init)
   }
@@ -93,7 +98,7 @@ enum JobFile {
   private static func files(at path: String) throws -> [String] {
     guard path != "-", HostFiles.isDirectory(path) else { return [path] }
     let names = try Folder.names(in: path).filter { $0.hasSuffix(".json") && !$0.hasPrefix(".") }
-    guard !names.isEmpty else { throw Problem("\(path) has no .json file", status: .missing) }
+    guard !names.isEmpty else { throw Problem("\(path) contains no .json files", status: .missing) }
     return names.map { path.hasSuffix("/") ? path + $0 : "\(path)/\($0)" }
   }
 }

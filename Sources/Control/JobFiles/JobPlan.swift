@@ -1,20 +1,20 @@
 internal import Messages
 internal import Units
 
-/// What `job apply` does to one job or schedule.
+/// The change that `job apply` makes to one job or schedule.
 struct DefinitionChange {
   enum Action: String { case created, updated, unchanged, deleted }
 
   struct Difference: Hashable {
     var path: String
-    /// Nil is the default.
+    /// The old and the new value. Nil stands for the default.
     var before: String?
     var after: String?
   }
 
-  /// `job` or `schedule`.
+  /// Either `job` or `schedule`.
   let kind: String
-  /// `report`, or `report/nightly`.
+  /// The name of the job or schedule, such as `report` or `report/nightly`.
   let name: String
   private(set) var action: Action
   private(set) var differences: [Difference]
@@ -34,7 +34,7 @@ struct DefinitionChange {
     }
   }
 
-  /// The same change, of a job that also passes to `owner`.
+  /// Returns this change, extended by a transfer of the job to `owner`.
   func passing(to owner: String) -> DefinitionChange {
     var change = self
     change.action = .updated
@@ -44,7 +44,7 @@ struct DefinitionChange {
 
   var paths: [String] { differences.map(\.path) }
 
-  /// A dry run shows the values as a diff.
+  /// Describes the change. A dry run also shows the old and new values as a diff.
   func lines(isDryRun: Bool) -> [String] {
     guard isDryRun, action != .unchanged else {
       let fields = action == .updated ? ": " + paths.joined(separator: ", ") : ""
@@ -72,23 +72,24 @@ struct DefinitionChange {
   }
 }
 
-/// The steps that make one job of the cluster what its file says.
+/// The steps that make one job in the cluster match its definition in a file.
 struct JobPlan {
   struct ScheduleStep {
     var change: DefinitionChange
-    /// What is sent; with the id and version of the stored one, if there is one.
+    /// The schedule to send, with the ID and version of the stored schedule if there is one.
     var schedule: Schedule
     var source: FileObject
-    /// Whether the job's own request creates it.
+    /// Whether the job's own request creates the schedule.
     var comesWithJob = false
   }
 
   let source: FileObject
   var change: DefinitionChange
   let stored: Job?
-  /// Whether a module's manifest defines it. Such a job is changed field by field, and gets no owner.
+  /// Whether a module's manifest defines the job. Such a job is updated field by field, and gets no
+  /// owner.
   let isDeclared: Bool
-  /// What is sent.
+  /// The job to send.
   private(set) var job: Job
   private(set) var steps: [ScheduleStep] = []
 
@@ -99,10 +100,10 @@ struct JobPlan {
     isDeclared = cluster.declared.contains(job.name)
     if let stored, !stored.isInService {
       throw source.problem(
-        "the job \(job.name) is out of service: \(stored.warnings.joined(separator: "; "))",
-        hint: "apply the file later, or take the job out of it")
+        "job \(job.name) is out of service: \(stored.warnings.joined(separator: "; "))",
+        hint: "apply the file later, or remove the job from it")
     }
-    // What was disabled by hand stays so, unless the file says otherwise.
+    // A manually disabled job or schedule stays disabled, unless the file says otherwise.
     job.enabled = job.enabled ?? stored?.enabled
     for index in schedules.indices {
       let old = storedSchedules.first { $0.name == schedules[index].schedule.name }
@@ -114,7 +115,8 @@ struct JobPlan {
     let new = JobSpec(job, schedules.map(\.schedule), cluster.settings)
     change = DefinitionChange("job", job.name, from: old?.job, to: new.job)
 
-    // JSON that differs only in its spacing keeps its bytes, or the job would get a new version.
+    // Keep the stored bytes of JSON that differs only in spacing, so that the job does not get a
+    // new version.
     var values = new.job
     for (path, value) in FieldValues(of: stored ?? Job()) where old?.job[path] == new.job[path] {
       if case .bytes = value { values[path] = value }
@@ -134,8 +136,9 @@ struct JobPlan {
     if let own = new[schedule: "default"] { include(default: own) }
   }
 
-  /// ApplyJobs deletes the schedule named `default` unless the job repeats it, and can create one
-  /// that has only an expression and a zone.
+  /// Puts the default schedule into the job's request. ApplyJobs deletes the schedule named
+  /// `default` unless the job repeats it, and can create it if it has only a cron expression and a
+  /// zone.
   private mutating func include(default values: FieldValues) {
     guard let index = steps.firstIndex(where: { $0.schedule.name == "default" }) else { return }
     if let stored, steps[index].change.action != .created {

@@ -1,17 +1,18 @@
 internal import Messages
 internal import Units
 
-/// A job with all its schedules, as a file states them: without defaults, so that two which act
-/// alike are equal.
+/// A job and its schedules in the form of a job file. Defaults are removed, so that two specs with
+/// the same behaviour are equal.
 struct JobSpec: Hashable {
-  /// It has no `schedule`, and a `zone` only while no schedule is named `default`.
+  /// The job's fields. They never include `schedule`, and include `zone` only if no schedule is
+  /// named `default`.
   var job: FieldValues
-  /// Sorted by name, and without `job`.
+  /// The fields of each schedule except `job`, sorted by schedule name.
   var schedules: [FieldValues]
 
   var name: String { job.text("name") }
 
-  /// - Parameter settings: the cluster's, from which a new schedule takes two of its defaults.
+  /// - Parameter settings: The cluster's settings, which supply two of a new schedule's defaults.
   init(_ message: Job, _ schedules: [Schedule], _ settings: Settings) {
     job = JobSpec.plain(StatedJob.values(of: message))
     job["schedule"] = nil
@@ -29,8 +30,7 @@ struct JobSpec: Hashable {
 
   subscript(schedule name: String) -> FieldValues? { schedules.first { $0.text("name") == name } }
 
-  /// Without the differences that mean nothing: the spacing of JSON, and spans of zero that stand
-  /// for none.
+  /// Removes differences that have no effect: spacing in JSON, and zero durations that mean "none".
   private static func plain(_ values: FieldValues) -> FieldValues {
     let zeroIsNone = [
       "jitter", "spread", "timeouts.attempt", "timeouts.start_within", "resources.cpu_time",
@@ -43,7 +43,7 @@ struct JobSpec: Hashable {
     return plain
   }
 
-  /// The file that `job apply` reads.
+  /// Returns the contents of a file that `job apply` can read.
   static func file(of specs: [JobSpec]) -> Bytes {
     var writer = JSONWriter()
     writer.beginObject()
@@ -56,7 +56,7 @@ struct JobSpec: Hashable {
         writer.key("schedules")
         writer.beginArray()
         for var schedule in spec.schedules {
-          // Without a zone it would take the job's.
+          // Write UTC explicitly, because a schedule without a zone would inherit the job's.
           if spec.job["zone"] != nil, schedule["zone"] == nil { schedule["zone"] = .text("UTC") }
           writer.beginObject()
           write(schedule, ScheduleOptions.type, to: &writer)

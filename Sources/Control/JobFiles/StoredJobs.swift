@@ -1,11 +1,11 @@
 internal import Messages
 
-/// Jobs of the cluster with their schedules.
+/// Jobs and schedules as they are stored in the cluster.
 struct StoredJobs {
   var jobs: [String: Job] = [:]
-  /// By the name of their job.
+  /// The schedules, keyed by job name.
   var schedules: [String: [Schedule]] = [:]
-  /// The jobs that a module's manifest defines.
+  /// The names of the jobs that a module's manifest defines.
   var declared: Set<String> = []
   var settings = Settings()
 
@@ -14,7 +14,7 @@ struct StoredJobs {
 
   func spec(of job: Job) -> JobSpec { JobSpec(job, schedules[job.name] ?? [], settings) }
 
-  /// - Parameter names: nil for all. A job that does not exist is left out.
+  /// - Parameter names: The jobs to read, or nil for all. Jobs that do not exist are omitted.
   static func read(_ names: [String]?, on cluster: Cluster) async throws -> StoredJobs {
     var stored = StoredJobs(settings: try await cluster.settings())
     var (jobs, schedules) = ([Job](), [Schedule]())
@@ -45,7 +45,7 @@ struct StoredJobs {
           Methods.ModuleService.getModule, GetModuleRequest(module: name))
         stored.declared.formUnion(module.handlers.map(\.job) + module.listeners.map(\.job))
       } catch let problem as Problem where problem.status == .missing {
-        // A job of an earlier release may have outlived its module.
+        // A job created by an earlier release may have outlived its module.
         continue
       }
     }

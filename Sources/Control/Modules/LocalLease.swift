@@ -2,36 +2,37 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// The lease that a cluster would give for a job of a manifest, for `module run`.
+/// Builds the lease that a cluster would grant for a job in a manifest, for `module run`.
 struct LocalLease {
   private let definition: JobDefinition
-  /// The events that it listens to; nil for a job that is no listener.
+  /// The pattern of the events that a listener handles, or nil if the job is not a listener.
   let pattern: String?
 
   private static let id = RecordID(1).text
 
-  /// - Parameter job: nil for the manifest's only job.
+  /// - Parameter job: The job's name, or nil for the manifest's only job.
   init(job: String?, of manifest: ModuleManifest, in directory: String) throws(Problem) {
     let check = ManifestCheck(manifest.text)
     guard let module = check.module else {
       let places = check.refusals.map { "\(ManifestCheck.pointer($0))  (\($0.reason.rawValue))" }
       throw Problem(
-        "\(directory)/\(ModuleManifest.fileName) has mistakes at", excerpt: places,
-        hint: "'clusterctl module validate' explains them", status: .data)
+        "\(directory)/\(ModuleManifest.fileName) has errors in these fields:", excerpt: places,
+        hint: "run 'clusterctl module validate' for details", status: .data)
     }
     let names = check.definitions.map(\.name)
     let wanted = job ?? (module.handlers.count == 1 ? module.handlers[0].name : nil)
     guard let found = check.definitions.first(where: { $0.name == wanted }) else {
       throw Problem(
-        job.map { "the module \(module.name) has no job '\($0)'" } ?? "name the job to run",
-        hint: names.isEmpty ? "its manifest has none" : "it has \(names.joined(separator: ", "))",
+        job.map { "module \(module.name) has no job '\($0)'" } ?? "specify the job to run",
+        hint: names.isEmpty
+          ? "the manifest defines no jobs" : "available jobs: \(names.joined(separator: ", "))",
         status: job == nil ? .usage : .missing)
     }
     definition = found
     pattern = module.listeners.first { $0.job == found.name }?.event
   }
 
-  /// - Parameter event: the name of a listener's event, whose payload is `payload`.
+  /// - Parameter event: For a listener, the name of the event that carries `payload`.
   func lease(payload: Bytes, config: Bytes?, event: String?, due: Instant, now: Instant) -> Lease {
     var lease = Lease(execution: LocalLease.id, token: 1, grant: 1, job: definition.name)
     (lease.module, lease.handler, lease.queue) = (

@@ -1,22 +1,23 @@
 internal import Messages
 internal import Units
 
-/// A module on disk: its manifest, and its files as one archive named by content.
+/// A module on disk: its manifest, and its files as one content-addressed archive.
 struct ModuleFolder {
   var manifest: Bytes
   var archive: Bytes
-  /// SHA-256 of the archive, in hexadecimal.
+  /// The SHA-256 of the archive, in hexadecimal.
   var hash: String
-  /// What looks like a mistake in the files but may be intended.
+  /// Warnings about things in the files that look wrong but may be intended.
   var warnings: [String] = []
-  /// Names what the archive lacks; nil if it has every file.
+  /// A message that lists the files omitted from the archive, or nil if there are none.
   var omissionNotice: String?
-  /// Set if a handler is a function, so that a cluster without functions refuses the module.
+  /// Set if any handler is a function, so that a cluster that does not support functions rejects
+  /// the module.
   var functions: BundleFunctions?
 
   static let maxBytes = 64 << 20
 
-  /// - Parameter included: paths in the folder that are packed although their names begin with a dot.
+  /// - Parameter included: Paths in the directory to pack even though their names start with a dot.
   static func read(
     _ directory: String, including included: [String] = [], checksFunctions: Bool = false
   ) throws -> ModuleFolder {
@@ -28,7 +29,7 @@ struct ModuleFolder {
     if checksFunctions { manifest.checkFunctions() }
     if var problem = manifest.mistakes.first?.problem {
       problem.excerpt = manifest.mistakes.dropFirst().map(\.problem.message)
-      problem.hint = "nothing is applied; --no-check applies it as it is"
+      problem.hint = "nothing was applied; use --no-check to apply the module anyway"
       throw problem
     }
     var tar = TarWriter()
@@ -36,13 +37,15 @@ struct ModuleFolder {
       let data = try read(file: "\(root)/\(file.path)")
       guard TarWriter.split(file.path) != nil else {
         throw Problem(
-          "the path \(file.path) is too long", hint: "at most 100 bytes a name", status: .data)
+          "the path \(file.path) is too long",
+          hint: "a file name can have at most 100 bytes, and its directory path at most 155",
+          status: .data)
       }
       tar.add(file.path, data, isExecutable: file.isExecutable)
       guard tar.bytes.count < maxBytes else {
         throw Problem(
-          "\(root) holds more than \(ByteCount(maxBytes))",
-          hint: "a bundle carries handlers, not data", status: .data)
+          "\(root) is larger than \(ByteCount(maxBytes))",
+          hint: "a module is meant for handlers; store large data elsewhere", status: .data)
       }
     }
     let archive = tar.finish()
@@ -56,7 +59,7 @@ struct ModuleFolder {
     do throws(SmallFile.Failure) {
       return try SmallFile.read(path, limit: maxBytes)
     } catch {
-      throw Problem("\(path) cannot be read: \(error)", status: .data)
+      throw Problem("cannot read \(path): \(error)", status: .data)
     }
   }
 }

@@ -3,7 +3,7 @@ internal import Messages
 /// The jobs of a module in the cluster.
 struct ModuleJobs {
   let all: [Job]
-  /// Those that its manifest does not have.
+  /// The jobs that belong to the module but are not defined in its manifest.
   let attached: [Job]
 
   init(of module: Module, on cluster: Cluster) async throws {

@@ -5,56 +5,59 @@ internal import Messages
 internal import Sandbox
 internal import Units
 
-/// The manifest of a module on disk, and what is wrong with the handlers that it names. The cluster
-/// checks everything else in it.
+/// The manifest of a module on disk, with any errors in the handlers that it names. The cluster
+/// validates the rest of the manifest.
 struct ModuleManifest {
   /// A handler that cannot be started.
   struct Mistake {
     var handler: String
-    /// The JSON pointer to it in the manifest.
+    /// The JSON pointer to the handler in the manifest.
     var pointer: String
     var problem: Problem
   }
 
   static let fileName = "module.json"
 
-  /// Strict JSON with a name; its values are where they are in the file.
+  /// The manifest as strict JSON with a name. Its values keep their positions from the file.
   let text: Bytes
-  /// The module's folder, as an absolute path.
+  /// The absolute path of the module's directory.
   let root: String
   /// The handlers that are functions.
   private(set) var functions: [(function: HandlerFunction, handler: String, pointer: String)] = []
-  /// The handlers that are scripts although they have the endings of functions.
+  /// The handlers that are scripts even though their file extension suggests a function.
   private(set) var scripts: [String] = []
   private(set) var mistakes: [Mistake] = []
-  /// What looks like a mistake but may be intended.
+  /// Warnings about things that look wrong but may be intended.
   private(set) var warnings: [String] = []
   private var checkedHandlers: Set<String> = []
 
-  /// Checks the JSON here, where an error can show the line.
+  /// Reads the manifest and checks its syntax locally, where an error can quote the line.
   ///
-  /// - Throws: if the folder has no manifest, or the manifest is no JSON.
+  /// - Throws: If the directory has no manifest, or the manifest is not valid JSON.
   init(in root: String) throws(Problem) {
     let path = "\(root)/\(ModuleManifest.fileName)"
     guard let text = try JSONFile.text(path, limit: 1 << 20) else {
       throw Problem(
-        "there is no \(ModuleManifest.fileName) in \(root)",
-        hint: "'clusterctl module init DIR --language ts' writes one", status: .missing)
+        "\(ModuleManifest.fileName) not found in \(root)",
+        hint: "create a module with 'clusterctl module init DIR --language ts'", status: .missing)
     }
     self.root = HostFiles.resolved(root) ?? root
     self.text = ManifestText.strict(text, name: ModuleManifest.name(ofFolder: self.root))
     let tree = try JSONFile.tree(self.text, of: path)
     if case .object = tree, tree["name"] == nil {
       throw Problem(
-        "\(path) has no name, and its folder's name has no letter or digit to make one from",
-        hint: "write \"name\": \"my-module\" into it", status: .data)
+        """
+        \(path) has no name, and none can be derived because the directory name has no letters \
+        or digits
+        """,
+        hint: "add \"name\": \"my-module\" to the manifest", status: .data)
     }
     let capabilities = tree["capabilities"]
     check(capabilities?["jobs"]?["handlers"], at: "/capabilities/jobs/handlers", in: root)
     check(capabilities?["events"]?["listeners"], at: "/capabilities/events/listeners", in: root)
   }
 
-  /// The name of a module whose manifest has none.
+  /// Derives a module's name from its directory, for a manifest that has no name.
   static func name(ofFolder absolute: String) -> String {
     ManifestText.moduleName(ofFolder: String(absolute.split(separator: "/").last ?? ""))
   }
@@ -79,7 +82,7 @@ struct ModuleManifest {
       if let timeout = entry["timeout"]?.integer, (1..<1_000).contains(timeout) {
         let name = entry["name"]?.text ?? entry["handler"]?.text ?? ""
         warnings.append(
-          "the timeout of \(name) is \(timeout) ms: write \"\(timeout)s\" where seconds are meant")
+          "the timeout of \(name) is \(timeout) ms; if you meant seconds, write \"\(timeout)s\"")
       }
       guard let handler = entry["handler"]?.text, checkedHandlers.insert(handler).inserted else {
         continue
@@ -95,7 +98,7 @@ struct ModuleManifest {
     }
   }
 
-  /// Returns the function, if the handler is one.
+  /// Checks that a handler can be started. Returns its function, or nil if it is not a function.
   private mutating func check(handler: String, in root: String) throws(Problem) -> HandlerFunction?
   {
     let named = HostFiles.isFile("\(root)/\(handler)") ? nil : HandlerFunction(named: handler)
@@ -103,17 +106,20 @@ struct ModuleManifest {
     var info = carillon_file_t()
     guard unsafe carillon_file(path, true, &info) == 0 else {
       throw Problem(
-        "the handler \(handler) that \(ModuleManifest.fileName) names is not there",
+        "handler \(handler) in \(ModuleManifest.fileName) does not exist",
         hint: handler.contains("\\")
-          ? "write / between folders"
+          ? "use / to separate directories"
           : handler.hasPrefix("/") || handler.contains(" ")
-            ? "for a program of the host, or one with arguments, write \"command\" instead of \"handler\""
-            : "put it at \(path), or correct the path",
+            ? """
+            to run a program installed on the host, or to pass arguments, use \"command\" \
+            instead of \"handler\"
+            """
+            : "create the file \(path), or correct the path in the manifest",
         code: "HANDLER_UNKNOWN", status: .data)
     }
     guard info.mode & S_IFMT == S_IFREG else {
       throw Problem(
-        "the handler \(handler) is no plain file", code: "HANDLER_UNKNOWN", status: .data)
+        "handler \(handler) is not a regular file", code: "HANDLER_UNKNOWN", status: .data)
     }
     if let named { return named }
     let isExecutable = info.mode & S_IXUSR != 0
@@ -127,19 +133,19 @@ struct ModuleManifest {
     let interpreter = ScriptStart.interpreter(of: handler)
     guard isExecutable || interpreter != nil else {
       throw Problem(
-        "the handler \(handler) is not executable",
+        "handler \(handler) is not executable",
         hint: HandlerFunction.runtime(ofFile: handler) == nil
-          ? "chmod +x \(path)" : "name its function, as in \(handler)#default",
+          ? "run: chmod +x \(path)" : "specify the function to call, such as \(handler)#default",
         code: "HANDLER_UNKNOWN", status: .data)
     }
     if isExecutable, let problem = ScriptStart.problem(of: Bytes(bytes.prefix(ScriptStart.length)))
     {
       throw Problem("\(handler) \(problem.what)", hint: problem.hint, status: .data)
     }
-    // A shell takes the carriage return as a part of each line's last word.
+    // A shell treats the carriage return as part of the last word on each line.
     let isShell = interpreter == "sh" || interpreter == "bash"
     if isShell, zip(bytes, bytes.dropFirst()).contains(where: { $0 == 13 && $1 == 10 }) {
-      warnings.append("\(handler) has Windows line ends, which a shell does not know")
+      warnings.append("\(handler) has Windows line endings, which the shell will misread")
     }
     if let warning = ScriptWarning.sentence(file: handler, source: bytes) {
       warnings.append(warning)
@@ -149,7 +155,7 @@ struct ModuleManifest {
 
   // MARK: Reports
 
-  /// The mistakes in the form in which the cluster reports its own.
+  /// The handler errors, in the form in which the cluster reports manifest errors.
   var reports: [ValidateManifestResponse.Problem] {
     let manifest = String(decoding: text, as: UTF8.self)
     let handlers = manifest.matches(of: /"handler"\s*:\s*("[^"]*")/).map { $0.1 }

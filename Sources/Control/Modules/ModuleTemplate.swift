@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Functions
 internal import Units
 
-/// The files of a new module: a job that greets and emits, and a listener that answers.
+/// The files of a new module: a job that emits a greeting event, and a listener that handles it.
 struct ModuleTemplate {
   enum Language: String, ExpressibleByArgument, CaseIterable {
     case ts, python, sh
@@ -11,7 +11,7 @@ struct ModuleTemplate {
   let name: String
   let language: Language
 
-  /// Job names are unique in a cluster, so they begin with the module's.
+  /// The job's name. It starts with the module's name, because job names are unique in a cluster.
   var job: String { "\(stem)-hello" }
   private var stem: String { String(name.prefix(100)).replacing(".", with: "-") }
   private var event: String { "\(stem).greeted" }
@@ -113,7 +113,7 @@ struct ModuleTemplate {
     }
   }
 
-  /// For editors and `tsc`: the worker checks no types.
+  /// The configuration for editors and `tsc`. The worker does not check types.
   private var tsconfig: String {
     """
     {

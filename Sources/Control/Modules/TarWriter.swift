@@ -1,11 +1,11 @@
 internal import Units
 
-/// Writes a bundle: a tar in the ustar format (POSIX.1-1988) of plain files, in the order given and
-/// without owners or times, so that equal files give equal bytes and so one hash.
+/// Writes a bundle as a ustar archive (POSIX.1-1988) of regular files. Files keep the given order
+/// and have no owners or times, so that equal files give equal bytes and therefore the same hash.
 struct TarWriter {
   private(set) var bytes: Bytes = []
 
-  /// Splits a path into ustar's prefix and name; nil if it does not fit.
+  /// Splits a path into ustar's prefix and name. Returns nil if the path does not fit.
   static func split(_ path: String) -> (prefix: String, name: String)? {
     if path.utf8.count <= 100 { return ("", path) }
     for index in path.indices.reversed() where path[index] == "/" {
@@ -18,7 +18,7 @@ struct TarWriter {
     return nil
   }
 
-  /// `path` must be one that `split` accepts, `data` below 8 GiB.
+  /// Appends a file. `split` must accept `path`, and `data` must be smaller than 8 GiB.
   mutating func add(_ path: String, _ data: Bytes, isExecutable: Bool) {
     guard let parts = TarWriter.split(path) else {
       preconditionFailure("\(path) does not fit into a tar header")

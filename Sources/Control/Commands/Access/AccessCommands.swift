@@ -31,7 +31,7 @@ struct AccessList: ListCommand {
       listing.limited(try await cluster.bindings()), names: \.name
     ) {
       bindings, _ in
-      var table = Table(["WHO", "ROLE", "OF", "QUOTA", "BINDING"].map { .init($0) })
+      var table = Table(["PRINCIPAL", "ROLE", "SCOPE", "QUOTA", "BINDING"].map { .init($0) })
       for binding in bindings.sorted(by: { ($0.principal, $0.name) < ($1.principal, $1.name) }) {
         table.add([
           binding.principal, binding.role.name, AccessText.scope(binding),
@@ -63,7 +63,7 @@ struct AccessTokens: ListCommand {
       listing.limited(try await cluster.tokens(of: who)), names: \.id
     ) {
       tokens, _ in
-      var table = Table(["ID", "WHO", "PROOF", "ENDS", "CREATED BY"].map { .init($0) })
+      var table = Table(["ID", "PRINCIPAL", "CREDENTIAL", "EXPIRES", "CREATED BY"].map { .init($0) })
       for token in tokens {
         let remark = !token.isValid ? " (expired)" : token.renewable ? " (renewable)" : ""
         let end = token.expireTime.map { AccessText.date($0) + remark }

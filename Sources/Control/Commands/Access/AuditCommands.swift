@@ -26,7 +26,7 @@ struct AuditList: WatchableCommand {
       List only events after this time. Give a duration before now, such as 24h, or a time, which \
       is local unless it has Z or an offset.
       """) var since: String?
-  @Option(help: "Likewise.") var until: String?
+  @Option(help: "List only events before this time, in the same format as --since.") var until: String?
   @Option(help: "List only the requests of this person or program.") var who: String?
   @Option(help: "List only calls of this API method, such as DeleteJob.") var method: String?
   @Option(help: "List only events whose subject contains this text.") var subject: String?
@@ -47,7 +47,7 @@ struct AuditList: WatchableCommand {
     }
     Printer(format: cluster.output).list(events.items, names: \.id) { events, isWide in
       var table = Table(
-        ["TIME", "WHO", "FROM", "WHAT", "RESULT", "SUBJECT"].map { .init($0) },
+        ["TIME", "PRINCIPAL", "FROM", "METHOD", "RESULT", "SUBJECT"].map { .init($0) },
         width: isWide ? nil : Terminal.width)
       for event in events {
         let time = event.time ?? .epoch
@@ -108,14 +108,14 @@ struct AuditRetention: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The new retention period, from 1h to 3660d. Omit it to show the current one.")
-  var span: String?
+  var period: String?
 
   func run(on cluster: Cluster) async throws {
     let settings: Settings
-    if let span {
-      guard let age = DurationText.parse(span), age >= .hours(1), age <= .hours(24 * 3_660) else {
+    if let period {
+      guard let age = DurationText.parse(period), age >= .hours(1), age <= .hours(24 * 3_660) else {
         throw Problem(
-          "invalid retention period '\(span)'",
+          "invalid retention period '\(period)'",
           hint: "use a duration from 1h to 3660d, such as 400d", status: .usage)
       }
       settings = try await cluster.write(

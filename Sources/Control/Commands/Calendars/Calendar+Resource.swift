@@ -12,7 +12,7 @@ extension Calendar: NamedResource {
 
   var lines: [String] {
     var lines = ["\(name)   version \(version)   id \(id)"]
-    lines += FieldLine.all(["about": description, "schedules": schedules.joined(separator: " ")])
+    lines += FieldLine.all(["description": description, "schedules": schedules.joined(separator: " ")])
     lines += FieldValues(of: self).lines(
       of: Flags.type, except: ["name", "description", "days", "windows"])
     return lines + FieldLine.windows("window", windows) + days.map { FieldLine.text("day", $0) }
@@ -22,7 +22,7 @@ extension Calendar: NamedResource {
     var table = Table(
       [
         .init("CALENDAR"), .init("DAYS", .right), .init("WINDOWS", .right), .init("ZONE"),
-        .init("ABOUT"),
+        .init("DESCRIPTION"),
       ], width: wide ? nil : Terminal.width)
     for one in calendars {
       table.add([one.name, "\(one.days.count)", "\(one.windows.count)", one.zone, one.description])

@@ -8,7 +8,7 @@ enum FlowText {
   private static let maxNames = 20
 
   static func table(_ nodes: [FlowNode], now: Instant) -> Table {
-    let titles = ["FLOW", "STATE", "ID", "TOOK", "ORDER", "WHY"]
+    let titles = ["FLOW", "STATE", "ID", "DURATION", "ORDER", "REASON"]
     var table = Table(titles.map { .init($0) }, width: Terminal.width)
     for node in nodes {
       let execution = node.execution ?? Execution()

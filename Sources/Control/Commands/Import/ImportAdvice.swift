@@ -7,10 +7,11 @@ enum ImportAdvice {
   /// The default of `clusterd worker --slots`.
   private static let defaultSlots = 4
 
-  /// Cron starts any number of commands at once, but a worker does not.
-  /// - Parameter cluster: nil if the import has no connection.
+  /// Warns that a worker limits how many commands run at once, which cron does not.
+  /// - Parameter cluster: Nil if the import is not connected to a cluster.
   static func slots(of host: String?, on cluster: Cluster?) async -> String {
-    let advice = "further runs wait. 'clusterd worker --slots N' sets the number"
+    let advice =
+      "further runs wait for a free slot. Set the number with 'clusterd worker --slots N'"
     let workers = try? await Listing<Worker> { size, token in
       guard let cluster, host != nil else { return ([], "") }
       let page: ListWorkersResponse = try await cluster.read(
@@ -22,13 +23,14 @@ enum ImportAdvice {
     }
     guard let host, count > 0 else {
       return
-        "a host has \(defaultSlots) slots by default, one for each job that is running; \(advice)"
+        "a host has \(defaultSlots) slots by default, and each running job takes one; \(advice)"
     }
     return
-      "\(host) has \(NumberText.count(count, "slot")), one for each job that is running; \(advice)"
+      "\(host) has \(NumberText.count(count, "slot")), and each running job takes one; \(advice)"
   }
 
-  /// Nil if the recipients without a domain, such as `root`, are known to get their mail.
+  /// Warns about recipients without a domain, such as `root`. Returns nil if there are none, or if
+  /// a mail domain is known to be set.
   static func mailDomain(for recipients: [String], on cluster: Cluster?) async -> String? {
     guard !recipients.isEmpty else { return nil }
     // Only admins may read the settings.
@@ -37,19 +39,27 @@ enum ImportAdvice {
     guard settings?.mailDomain.isEmpty != false else { return nil }
     let names = recipients.prefix(5).joined(separator: ", ") + (recipients.count > 5 ? ", …" : "")
     return
-      "notifications to \(names) wait \(settings == nil ? "unless" : "until") a mail domain is set: "
-      + "use 'clusterctl notice setup --mail-domain DOMAIN', or import with --notify ADDRESS"
+      """
+      notifications to \(names) cannot be sent \(settings == nil ? "unless" : "until") a mail \
+      domain is set: use 'clusterctl notification setup --mail-domain DOMAIN', or import with \
+      --notify ADDRESS
+      """
   }
 
-  /// For a cluster below machine version 10.
+  /// Returns the warnings for a cluster below machine version 10.
   static func olderCluster(_ result: Import) -> [String] {
     [
-      "the cluster is not at release 0.4.0 yet, so a run waits for its background processes, output is "
-        + "not mailed, only full addresses are notified, and the next import can replace edits. "
-        + "After the upgrade, import again with --update-defaults"
+      """
+      the cluster has not been upgraded to release 0.4.0, so runs wait for their background \
+      processes, output is not emailed, only full email addresses are notified, and the next \
+      import may overwrite manual edits. After the upgrade, import again with --update-defaults
+      """
     ]
       + result.jobs.filter { !$0.job.successExitCodes.isEmpty }.map {
-        "\($0.place): until you import it again after the upgrade, only exit code 0 counts as success"
+        """
+        \($0.place): only exit code 0 counts as success until you import it again after the \
+        upgrade
+        """
       }
   }
 
@@ -57,8 +67,10 @@ enum ImportAdvice {
     let names = merges.filter(\.hasEarlierDefaults).map(\.job.name)
     guard let first = names.first else { return nil }
     return
-      "\(first)\(names.count > 1 ? " and \(names.count - 1) more" : ""): an earlier release imported "
-      + "the job, so it waits for its background processes or notifies nobody; "
-      + "--update-defaults makes it behave like a new import"
+      """
+      \(first)\(names.count > 1 ? " and \(names.count - 1) more" : ""): the job was imported by \
+      an earlier release, so it waits for its background processes or sends no notifications; \
+      add --update-defaults to apply the current defaults
+      """
   }
 }

@@ -2,24 +2,25 @@ internal import JobImport
 internal import Messages
 internal import Units
 
-/// Brings imported jobs into a cluster. It writes only what differs, so another run completes one that
-/// was interrupted.
+/// Writes imported jobs to a cluster. Only differences are written, so running an interrupted
+/// import again completes it.
 struct ImportApplier {
   let cluster: Cluster
 
-  /// Of one request. Its answer has each job twice, and has to fit into a message too.
+  /// The limits of one request. Its response contains each job twice, and must also fit in a
+  /// message.
   private static let (maxBatchJobs, maxBatchBytes) = (500, 1 << 20)
   private static let maxCallsAtOnce = 64
 
   /// The changes that an import has to write to the cluster.
   struct Plan {
-    /// One for each job of the import.
+    /// One merge for each imported job.
     var merges: [JobMerge]
-    /// The jobs of the import's sets that the files lack.
+    /// The jobs that belong to the import's sets but are no longer in the files.
     var gone: [Job]
   }
 
-  /// Compares the import with the cluster, and changes nothing.
+  /// Compares the import with the cluster, without changing anything.
   func plan(_ report: inout ImportReport, _ options: JobMerge.Options) async throws -> Plan {
     let all = try await jobs()
     report.result.assignNames(
@@ -27,7 +28,7 @@ struct ImportApplier {
     let result = report.result
     try result.jobs.forEach(Self.checkOwner)
     let matched = result.jobs.compactMap(\.match?.name)
-    // One list of all schedules is cheaper than many lists of a few.
+    // For many jobs, listing all schedules once is cheaper than listing them job by job.
     var schedules: [Schedule] = []
     for job in matched.count <= 20 ? matched : [""] {
       schedules += try await self.schedules(of: job)
@@ -60,7 +61,7 @@ struct ImportApplier {
       for job in written { report.stored[job.name] = job }
       report.deleted = try await Self.each(prunes ? plan.gone : [], delete).sorted()
     } catch {
-      Terminal.printError("the import is not complete; run it again to do the rest")
+      Terminal.printError("the import is incomplete; run it again to finish")
       throw error
     }
   }
@@ -73,7 +74,8 @@ struct ImportApplier {
     }.items
   }
 
-  /// Calls side by side, so that they share the cluster's writes to disk. The results have no order.
+  /// Makes the calls concurrently, so that the cluster can batch their disk writes. The results are
+  /// unordered.
   static func each<Item: Sendable, Value: Sendable>(
     _ items: [Item], _ call: @escaping @Sendable (Item) async throws -> Value?
   ) async throws -> [Value] {
@@ -90,7 +92,7 @@ struct ImportApplier {
     }
   }
 
-  /// Writes the top-level fields in `mask`, unless somebody has changed the job since it was read.
+  /// Writes the top-level fields in `mask`. Fails if the job has changed since it was read.
   func update(_ job: Job, mask: [String]) async throws -> Job {
     let values = FieldValues(of: job).filter {
       $0.key == "name" || mask.contains($0.key.topLevelField)
@@ -101,7 +103,7 @@ struct ImportApplier {
         UpdateJobRequest(
           job: try values.message(Job.self), updateMask: mask, expectedVersion: job.version))
     } catch var problem as Problem {
-      problem.message = "cannot update the job \(job.name): \(problem.message)"
+      problem.message = "cannot update job \(job.name): \(problem.message)"
       throw problem
     }
   }
@@ -109,14 +111,15 @@ struct ImportApplier {
   private static func checkOwner(of one: ImportedJob) throws {
     guard let stored = one.match, !stored.module.isEmpty || !one.isMatchImported else { return }
     let whose =
-      stored.module.isEmpty ? "was not imported" : "belongs to the module \(stored.module)"
+      stored.module.isEmpty ? "was not created by an import" : "belongs to module \(stored.module)"
     throw Problem(
-      "\(one.place): the job \(stored.name) exists, and \(whose)",
-      hint: stored.module.isEmpty ? "delete it first" : "write the module again with --out",
+      "\(one.place): job \(stored.name) already exists and \(whose)",
+      hint: stored.module.isEmpty
+        ? "delete the existing job first" : "regenerate the module with --out",
       status: .data)
   }
 
-  /// - Parameter job: empty for the schedules of all jobs.
+  /// - Parameter job: A job's name, or an empty string for the schedules of all jobs.
   private func schedules(of job: String) async throws -> [Schedule] {
     try await Listing<Schedule>(limit: .max) { size, token in
       let page: ListSchedulesResponse = try await cluster.read(
@@ -148,7 +151,7 @@ struct ImportApplier {
     return written
   }
 
-  /// Returns the job if its record had to follow.
+  /// Applies the schedule changes. Returns the job if its import record had to be updated too.
   private func setSchedules(of merge: JobMerge) async throws -> Job? {
     let name = merge.job.name
     for change in merge.scheduleChanges {
@@ -178,7 +181,10 @@ struct ImportApplier {
       let _: Empty = try await cluster.write(
         Methods.JobService.deleteJob, DeleteJobRequest(job: job.id, expectedVersion: job.version))
     } catch var problem as Problem where problem.code.hasSuffix("JOB_HAS_LIVE_EXECUTIONS") {
-      problem.hint = "--prune would delete that job: wait, or use 'clusterctl job delete --live'"
+      problem.hint = """
+        --prune cannot delete a job with unfinished executions: wait for them, or use \
+        'clusterctl job delete --live'
+        """
       throw problem
     }
     return job.name

@@ -4,7 +4,7 @@ internal import Sandbox
 
 struct ImportCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "import", abstract: "Make jobs of crontabs and systemd timers.",
+    commandName: "import", abstract: "Import crontabs and systemd timers as jobs.",
     subcommands: [
       ImportCrontab.self, ImportSystemd.self, ImportEnable.self, ImportDisable.self,
       ImportMove.self,
@@ -13,22 +13,30 @@ struct ImportCommand: AsyncParsableCommand {
 
 struct ImportSystemd: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "systemd", abstract: "Make a job of each systemd timer and its service.",
+    commandName: "systemd", abstract: "Import systemd timers as jobs.",
     discussion: """
-      Services and drop-ins are looked for beside the timer, and for an installed timer wherever systemd
-      looks. Settings that the job lacks are named. New jobs are disabled until 'import enable'.
+      Creates one job from each timer and its service. Services and drop-ins are looked up next \
+      to the timer file or, for an installed timer, in systemd's unit directories. Settings \
+      that the job cannot reproduce are reported.
+
+      New jobs are paused until you run 'clusterctl import enable', so that nothing runs both \
+      here and under systemd.
 
       Examples:
-        clusterctl import systemd logrotate.timer --on host=db1 --dry-run
-        clusterctl import systemd /etc/systemd/system/timers.target.wants --on host=db1
+        clusterctl import systemd logrotate.timer --on db1 --dry-run
+        clusterctl import systemd /etc/systemd/system/timers.target.wants --on db1
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Files, folders of them, or names of installed timers.", completion: .file())
+  @Argument(
+    help: "Timer files, directories of timer files, or names of installed timers.",
+    completion: .file())
   var timers: [String]
-  @Option(help: "Whose units they are, for those of 'systemctl --user'.") var user: String?
+  @Option(help: "The owner of the units, if they are user units ('systemctl --user').") var user:
+    String?
   @Option(
-    help: ArgumentHelp("A further folder with units; may be repeated.", valueName: "dir"),
+    help: ArgumentHelp(
+      "An additional directory to search for units. Can be repeated.", valueName: "dir"),
     completion: .directory)
   var unitPath: [String] = []
   @OptionGroup var flags: ImportFlags
@@ -44,7 +52,7 @@ struct ImportSystemd: AsyncParsableCommand {
       folder = HostFiles.resolved(folder.hasSuffix(".wants") ? folder + "/.." : folder) ?? folder
       let owner = try user ?? (folder.hasSuffix("/systemd/user") ? ImportHost.user() : nil)
       if user == nil, let owner {
-        result.warn("\(name): it runs as \(owner); --user names another owner")
+        result.warn("\(name): the job will run as \(owner); use --user to choose another user")
       }
       let installed = ImportHost.unitFolders(ofUser: owner != nil)
       let isName = path == name && HostFiles.resolved(path) == nil
@@ -64,15 +72,17 @@ struct ImportSystemd: AsyncParsableCommand {
   private func files(at path: String) throws -> [String] {
     guard let folder = HostFiles.resolved(path), HostFiles.isDirectory(folder) else {
       if path.hasSuffix(".timer") { return [path] }
-      // As in `backup.*`: the timer finds its service.
+      // A pattern such as `backup.*` also matches the service, which is read through its timer.
       if path.hasSuffix(".service"), timers.contains(where: { $0.hasSuffix(".timer") }) {
         return []
       }
-      throw Problem("\(path) is no timer and no folder", hint: "name a .timer file", status: .usage)
+      throw Problem(
+        "\(path) is neither a timer nor a directory",
+        hint: "specify a .timer file or a directory that contains some", status: .usage)
     }
     let names = try Folder.names(in: folder).filter { $0.hasSuffix(".timer") }
     guard !names.isEmpty || path.hasSuffix(".d") else {
-      throw Problem("\(path) has no .timer file", status: .missing)
+      throw Problem("\(path) contains no .timer files", status: .missing)
     }
     return names.map { "\(folder)/\($0)" }
   }

@@ -5,61 +5,80 @@ internal import Units
 
 struct ImportCrontab: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "crontab", abstract: "Make a job of each line of crontabs.",
+    commandName: "crontab", abstract: "Import crontabs as jobs.",
     discussion: """
-      New jobs are disabled until 'import enable', so that nothing runs both here and under cron.
-      A line that is not imported is named with its reason. In a folder such as /etc/cron.daily, each
-      script becomes a job.
+      Creates one job for each line of a crontab, or for each script in a directory such as \
+      /etc/cron.daily. Lines that cannot be imported are reported with the reason.
+
+      New jobs are paused until you run 'clusterctl import enable', so that nothing runs both \
+      here and under cron.
 
       Examples:
-        crontab -l | clusterctl import crontab - --format user --on host=db1 --dry-run
-        clusterctl import crontab /etc/crontab /etc/cron.d --format system --on host=db1
-        clusterctl import crontab /etc/cron.daily --on host=db1
+        crontab -l | clusterctl import crontab - --format user --on db1 --dry-run
+        clusterctl import crontab /etc/crontab /etc/cron.d --format system --on db1
+        clusterctl import crontab /etc/cron.daily --on db1
       """)
 
   enum Format: String, ExpressibleByArgument, CaseIterable { case user, system }
   enum Flavor: String, ExpressibleByArgument, CaseIterable { case debian, ubuntu, cronie }
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Files, folders of them, or - for standard input.", completion: .file())
+  @Argument(help: "Crontab files, directories, or - for standard input.", completion: .file())
   var files: [String]
   @Option(
     help:
-      "Whether a user follows the times (system), or the command does (user). Required for crontabs."
+      """
+      The crontab format: system if each line has a user field, as in /etc/crontab, or else \
+      user. Required for crontab files.
+      """
   )
   var format: Format?
-  @Option(help: "Whose crontab it is (default: in cron's spool the file's name, else you).")
+  @Option(
+    help: """
+      The owner of a user crontab (default: the file name if the file is in cron's spool \
+      directory, otherwise the current user).
+      """)
   var user: String?
   @Option(
     help:
-      "The host's cron, for the default PATH and backslashes (default: from the files or this machine)."
+      """
+      The host's cron implementation, which determines the default PATH and how backslashes are \
+      read (default: detected from the files or this machine).
+      """
   )
   var cron: Flavor?
   @Flag(
     inversion: .prefixedNo,
     help:
-      "Whether recipients get each run's output, as under cron (default: yes, except for channels)."
+      """
+      Email the output of each run, as cron does (default: yes, unless --notify names a \
+      channel).
+      """
   )
   var mailOutput: Bool?
   @OptionGroup var flags: ImportFlags
 
-  /// Scripts of a folder such as /etc/cron.daily.
+  /// The scripts in a directory such as /etc/cron.daily.
   private struct Scripts {
     var folder: PeriodicFolder
-    /// The folder's absolute path.
+    /// The absolute path of the directory.
     var path: String
-    /// Nil for the whole folder.
+    /// The name of a single script, or nil for the whole directory.
     var only: String?
   }
 
   func validate() throws {
     if user != nil, format == .system {
-      throw ValidationError("with --format system each line names its user: leave --user out")
+      throw ValidationError(
+        "--user cannot be used with --format system, where each line names its user")
     }
-    if user == "" { throw ValidationError("--user needs a name") }
+    if user == "" { throw ValidationError("--user must not be empty") }
     if format == nil, files.contains(where: { Self.scripts(at: $0) == nil }) {
       throw ValidationError(
-        "--format is required: 'system' if a user follows the times, as in /etc/crontab, or else 'user'"
+        """
+        --format is required: use 'system' if each line has a user field, as in /etc/crontab, \
+        or else 'user'
+        """
       )
     }
   }
@@ -73,14 +92,14 @@ struct ImportCrontab: AsyncParsableCommand {
     })
     where seen.insert(HostFiles.resolved(path) ?? path).inserted {
       guard let bytes = try ImportHost.contents(path) else {
-        throw Problem("there is no file \(path)", status: .missing)
+        throw Problem("file not found: \(path)", status: .missing)
       }
       let name = path == "-" ? "stdin" : path
-      // A `crontab -l` that failed leaves such a file.
+      // A failed `crontab -l` leaves an empty file, which must not delete every job.
       if bytes.isEmpty, flags.prune {
         throw Problem(
-          "\(name) is empty, and --prune would delete all its jobs",
-          hint: "if that is meant, give it a comment", status: .data)
+          "\(name) is empty, so --prune would delete all its jobs",
+          hint: "if that is intended, add a comment line to the file", status: .data)
       }
       crontabs.append((name, bytes))
     }
@@ -97,16 +116,20 @@ struct ImportCrontab: AsyncParsableCommand {
     let folders = given.compactMap(Self.scripts)
     for scripts in folders { try read(scripts, into: &result) }
     if flags.overlap == nil, !result.jobs.isEmpty {
-      result.warn("unlike in cron, a run is skipped while the one before it goes on; see --overlap")
+      result.warn(
+        "unlike cron, a run is skipped if the previous run is still in progress; see --overlap")
     }
     if flags.catchUp == nil, !result.jobs.isEmpty {
       result.warn(
-        "unlike in cron, what is missed in an outage is made up by one run; see --catch-up")
+        """
+        unlike cron, a job that missed runs during an outage runs once afterwards; see \
+        --catch-up
+        """)
     }
     let names = Set(folders.map(\.folder.name)).sorted().joined(separator: ", ")
     let steps =
-      (crontabs.isEmpty ? [] : ["take these lines out of cron"])
-      + (folders.isEmpty ? [] : ["stop cron and anacron from running the scripts of \(names)"])
+      (crontabs.isEmpty ? [] : ["remove these lines from cron"])
+      + (folders.isEmpty ? [] : ["stop cron and anacron from running the scripts in \(names)"])
     try await ImportRun(flags: flags, global: global)
       .finish(result, switchOff: steps.joined(separator: " and "))
   }
@@ -116,7 +139,7 @@ struct ImportCrontab: AsyncParsableCommand {
     if let named = cron.flatMap({ CronFlavor(rawValue: $0.rawValue) }) { return (named, nil) }
     for (name, bytes) in crontabs {
       if let found = CronFlavor(crontab: bytes, path: HostFiles.resolved(name) ?? name) {
-        return (found, "recognized from \(name)")
+        return (found, "detected from \(name)")
       }
     }
     let release = HostFiles.contents(HostFiles.resolved("/etc/os-release") ?? "", limit: 16 << 10)
@@ -124,7 +147,8 @@ struct ImportCrontab: AsyncParsableCommand {
       ?? (.debian, "assumed")
   }
 
-  /// Nil unless the path is a folder such as /etc/cron.daily, or a file in one.
+  /// Returns nil unless the path is a directory such as /etc/cron.daily, or a file in such a
+  /// directory.
   private static func scripts(at path: String) -> Scripts? {
     let parts = path.split(separator: "/", omittingEmptySubsequences: false)
     let isFolder = HostFiles.resolved(path).map(HostFiles.isDirectory) ?? true
@@ -139,18 +163,18 @@ struct ImportCrontab: AsyncParsableCommand {
 
   private func read(_ scripts: Scripts, into result: inout Import) throws {
     guard HostFiles.isDirectory(scripts.path) else {
-      throw Problem("there is no folder \(scripts.path)", status: .missing)
+      throw Problem("directory not found: \(scripts.path)", status: .missing)
     }
     var warnings: [String] = []
     let candidates =
       try scripts.only.map { ["\(scripts.path)/\($0)"] } ?? paths(at: scripts.path, &warnings)
     let runnable = candidates.filter(HostFiles.isExecutable)
     warnings += candidates.filter { !runnable.contains($0) }.map {
-      "\($0) is left out, because it is not executable"
+      "skipped \($0) because it is not executable"
     }
     if !scripts.path.hasPrefix("/etc/") {
       warnings.append(
-        "the jobs run the scripts in \(scripts.path), which has to exist on their host")
+        "the jobs run the scripts in \(scripts.path), so that directory must exist on their host")
     }
     for warning in warnings { result.warn(warning) }
     let crontabs = ["crontab", "cron.d/0hourly"].compactMap {
@@ -162,7 +186,8 @@ struct ImportCrontab: AsyncParsableCommand {
       crontabs: crontabs)
   }
 
-  /// The files of a folder that cron would read, or the path itself.
+  /// Returns the files that cron would read in a directory, or the path itself if it is not a
+  /// directory.
   private func paths(at path: String, _ warnings: inout [String]) throws -> [String] {
     guard path != "-", HostFiles.isDirectory(HostFiles.resolved(path) ?? path) else {
       return [path]
@@ -172,7 +197,11 @@ struct ImportCrontab: AsyncParsableCommand {
       let file = path.hasSuffix("/") ? path + name : "\(path)/\(name)"
       let isRead = name.allSatisfy { $0.isLetter || $0.isNumber || marks.contains($0) }
       if isRead, HostFiles.isFile(HostFiles.resolved(file) ?? file) { return file }
-      warnings.append("\(file) is left out, as by Debian's cron; to import it, name it")
+      warnings.append(
+        """
+        skipped \(file) because Debian's cron would ignore it; to import it anyway, pass it as \
+        an argument
+        """)
       return nil
     }
   }
@@ -182,7 +211,7 @@ struct ImportCrontab: AsyncParsableCommand {
     let parts = (HostFiles.resolved(path) ?? path).split(separator: "/")
     let isInSpool = parts.contains("spool") || parts.dropLast().last == "crontabs"
     let owner = isInSpool ? String(parts[parts.count - 1]) : try ImportHost.user()
-    result.warn("\(path): its jobs run as \(owner); --user names another owner")
+    result.warn("\(path): the jobs will run as \(owner); use --user to choose another user")
     return owner
   }
 }

@@ -3,39 +3,49 @@ internal import JobImport
 internal import Messages
 internal import StateMachine
 
-/// The flags that the imports of crontabs and of timers share.
+/// The flags shared by `import crontab` and `import systemd`.
 struct ImportFlags: ParsableArguments {
   enum Overlap: String, ExpressibleByArgument, CaseIterable { case skip, allow }
   enum CatchUp: String, ExpressibleByArgument, CaseIterable { case latest, nothing }
 
   @OptionGroup var placement: PlacementFlags
-  @Option(
-    name: .zone, help: "The host's time zone (default: this machine's).",
-    completion: Completion.zones) var zone: String?
-  @Option(help: "The queue of the jobs.") var queue: String?
+  @Option(name: .zone, help: "The time zone of the host (default: the time zone of this machine).", completion: Completion.zones) var zone:
+    String?
+  @Option(help: "The queue in which the jobs run.") var queue: String?
   @Option(
     help: ArgumentHelp(
-      "An address or channel to notify, instead of MAILTO or the owner; may be repeated.",
+      "An email address or channel to notify instead of MAILTO or the owner. Can be repeated.",
       valueName: "to"))
   var notify: [String] = []
-  @Option(help: "Whether a run starts while the one before it goes on.") var overlap: Overlap?
-  @Option(help: "Whether one run makes up for those that an outage missed.") var catchUp: CatchUp?
+  @Option(help: "Whether to skip or allow a run while the previous run is still in progress.")
+  var overlap: Overlap?
+  @Option(help: "What to run after an outage: the latest missed run, or nothing.") var catchUp:
+    CatchUp?
   @Option(
     help: ArgumentHelp(
-      "One name for these jobs (default: one for each user, file or timer).", valueName: "name"))
+      """
+      The name of the import set, by which you enable, move and prune these jobs (default: one \
+      set for each user, file or timer).
+      """, valueName: "name"))
   var set: String?
   @Flag(
     help:
-      "Print the jobs and what would change, but change nothing. It also works without a cluster.")
+      """
+      Show the jobs and what would change, without changing anything. This also works without a \
+      cluster.
+      """)
   var dryRun = false
   @Option(
-    help: ArgumentHelp("Write a module instead. It needs no cluster.", valueName: "dir"),
+    help: ArgumentHelp(
+      "Write the jobs to a module in this directory instead of to a cluster.", valueName: "dir"),
     completion: .directory)
   var out: String?
-  @Flag(help: "Import nothing unless everything can be imported.") var strict = false
-  @Flag(help: "Delete the jobs of these sets that the files lack.") var prune = false
-  @Flag(help: "Replace the edits that operators made to values of the files.") var overwrite = false
-  @Flag(help: "Give jobs that an earlier release imported the defaults of a new import.")
+  @Flag(help: "Import nothing if any line or timer cannot be imported.") var strict = false
+  @Flag(help: "Delete jobs in the same import sets that are no longer in the files.") var prune =
+    false
+  @Flag(help: "Overwrite manual edits to the jobs with the values from the files.") var overwrite =
+    false
+  @Flag(help: "Apply the current defaults to jobs that an earlier release imported.")
   var updateDefaults = false
   @OptionGroup var confirmation: Confirmation
 
@@ -44,17 +54,19 @@ struct ImportFlags: ParsableArguments {
       throw ValidationError("--prune, --overwrite and --update-defaults have no effect with --out")
     }
     if let set, set.wholeMatch(of: /[a-z0-9][a-z0-9._-]{0,127}/) == nil {
-      throw ValidationError("--set takes up to 128 small letters, digits, '.', '_' and '-'")
+      throw ValidationError(
+        "invalid name for --set: use up to 128 lowercase letters, digits, '.', '_' and '-'")
     }
   }
 
-  /// Nil unless `--on` names one host.
+  /// The host that `--on` selects, or nil unless it selects exactly one by name.
   var host: String? {
     let selector = try? PlacementFlags.selector(placement.on.sorted(), "on")
     return selector?.wholeMatch(of: /host *= *"?([^"\s]+)"?/).map { String($0.output.1) }
   }
 
-  /// - Parameter adjust: sets the options that only one kind of import has.
+  /// Validates the flags and returns an empty import.
+  /// - Parameter adjust: Sets the options that are specific to one kind of import.
   func begin(_ adjust: (inout ImportOptions) -> Void = { _ in }) throws -> Import {
     var options = ImportOptions()
     adjust(&options)
@@ -64,17 +76,19 @@ struct ImportFlags: ParsableArguments {
     options.zone = try zone ?? ImportHost.zone()
     guard ImportHost.isZone(options.zone) else {
       throw Problem(
-        "there is no time zone '\(options.zone)'", hint: "as in Europe/Berlin", status: .data)
+        "unknown time zone '\(options.zone)'", hint: "use an IANA name such as Europe/Berlin",
+        status: .data)
     }
     options.isZone = ImportHost.isZone
     (options.queue, options.set, options.recipients) = (queue ?? "", set, notify)
     options.overlap = overlap.map { $0 == .allow ? .allow : .skip }
     options.catchUp = catchUp.map { $0 == .latest ? .latest : .nothing }
-    // A wrong flag is said once, and not for every line.
+    // Check the flags here, so that a mistake is reported once and not for every line.
     for text in [selector, options.placement?.preferred ?? ""] where !text.isEmpty {
       if let problem = LabelSelector.problem(of: text) {
         throw Problem(
-          "'\(text)' selects no workers: \(problem)", hint: "as in host=db1", status: .usage)
+          "invalid worker selector '\(text)': \(problem)",
+          hint: "use a label and a value, such as host=db1", status: .usage)
       }
     }
     var probe = Job(name: "probe", queue: options.queue)
@@ -85,11 +99,15 @@ struct ImportFlags: ParsableArguments {
 
     var result = Import(options)
     if zone == nil {
-      result.warn("times are in \(options.zone), this machine's zone; --zone names the host's")
+      result.warn(
+        """
+        schedules use this machine's time zone, \(options.zone); use --zone if the host's is \
+        different
+        """)
     }
     if selector.isEmpty { result.warn("without --on host=NAME, any worker may run these jobs") }
     if overlap == .allow, catchUp != .nothing {
-      result.warn("with --overlap allow, runs pile up while the host is down; see --catch-up")
+      result.warn("with --overlap allow, runs accumulate while the host is down; see --catch-up")
     }
     return result
   }

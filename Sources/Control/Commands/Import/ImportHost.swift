@@ -2,30 +2,33 @@ internal import Glibc
 internal import Sandbox
 internal import Units
 
-/// What an import reads from this machine.
+/// Reads files and settings of this machine for an import.
 enum ImportHost {
   private static let maxFileBytes = 16 << 20
   private static let zoneFolder = "/usr/share/zoneinfo"
 
-  /// Nil if there is no such file.
+  /// Returns the contents of a file, or nil if it does not exist.
   static func contents(_ path: String) throws -> Bytes? {
     do throws(SmallFile.Failure) {
       return try SmallFile.read(path, limit: maxFileBytes)
     } catch {
       if case .missing = error { return nil }
-      throw Problem("\(path) cannot be read: \(error)", status: .data)
+      throw Problem("cannot read \(path): \(error)", status: .data)
     }
   }
 
   static func user() throws -> String {
-    // The entry is valid until the next lookup, and is copied before that.
+    // The entry is valid only until the next lookup, so the name is copied immediately.
     guard let entry = unsafe getpwuid(getuid()) else {
-      throw Problem("your user has no name", hint: "name the owner with --user", status: .usage)
+      throw Problem(
+        "cannot determine the name of the current user", hint: "specify the owner with --user",
+        status: .usage)
     }
     return unsafe String(cString: entry.pointee.pw_name)
   }
 
-  /// Without zone data here, the cluster decides.
+  /// Whether `name` is a time zone. If this machine has no zone data, the check is left to the
+  /// cluster.
   static func isZone(_ name: String) -> Bool {
     guard name.first?.isUppercase == true, !name.contains(".") else { return false }
     return name == "UTC" || !HostFiles.isDirectory(zoneFolder)
@@ -40,12 +43,14 @@ enum ImportHost {
       String($0.split(separator: "zoneinfo/").last ?? "").filter { $0 != ":" && !$0.isWhitespace }
     }
     guard let name = names.first(where: isZone) else {
-      throw Problem("this machine's time zone has no name", hint: "add --zone", status: .usage)
+      throw Problem(
+        "cannot determine the time zone of this machine", hint: "specify it with --zone",
+        status: .usage)
     }
     return name == "Etc/UTC" ? "UTC" : name
   }
 
-  /// Where systemd looks, in its order.
+  /// Returns systemd's unit directories, in its search order.
   static func unitFolders(ofUser: Bool) -> [String] {
     let home = Terminal.variable("HOME") ?? ""
     let roots = ["/etc", "/run", "/usr/local/lib", "/usr/lib", "/lib"]

@@ -4,9 +4,10 @@ internal import Sandbox
 internal import StateMachine
 internal import Units
 
-/// Writes the folders of `import --out`.
+/// Writes the module directories for `import --out`.
 enum ImportModules {
-  /// Returns the folder of each module: `directory`, or folders in it if one manifest is too small.
+  /// Returns the directory of each module: `directory` itself, or subdirectories if the jobs do not
+  /// fit in one manifest.
   static func write(_ jobs: [ImportedJob], to directory: String) throws -> [String] {
     try directory.checkNamesDirectory()
     let given =
@@ -22,15 +23,22 @@ enum ImportModules {
       let text = JSONLayout.indented(Bytes(tree.encoded.utf8))
       if let refusal = ManifestCheck(text).refusals.first {
         throw Problem(
-          "a manifest in \(directory) would be refused at '\(ManifestCheck.pointer(refusal))'",
-          hint: "the module is named after its folder; for other limits, import without --out",
+          """
+          the manifest generated for \(directory) would be invalid at \
+          '\(ManifestCheck.pointer(refusal))'
+          """,
+          hint: """
+            the directory name must be a valid module name; if the jobs exceed a limit of \
+            manifests, import without --out
+            """,
           code: refusal.reason.rawValue, status: .data)
       }
       let path = "\(root)\(inner)/\(ModuleManifest.fileName)"
       let old = try ImportHost.contents(path)
       guard old == nil || old == text else {
         throw Problem(
-          "\(path) exists and differs", hint: "remove it, or choose another folder", status: .data)
+          "\(path) already exists with different contents",
+          hint: "remove it, or choose another directory", status: .data)
       }
       if old == nil { missing.append((root + inner, text)) }
       folders.append(directory + inner)
@@ -38,7 +46,7 @@ enum ImportModules {
     do throws(HostFiles.Failure) {
       for (folder, text) in missing {
         try HostFiles.makeDirectories(folder)
-        // As private as a crontab, which may have passwords.
+        // Keep the file as private as a crontab, because it may contain passwords.
         try HostFiles.write(text, to: "\(folder)/\(ModuleManifest.fileName)", mode: 0o600)
       }
     } catch {

@@ -6,19 +6,22 @@ struct ImportMove: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "move", abstract: "Move imported jobs to another host.",
     discussion: """
-      The jobs keep their names, their history and their state. Their programs and users have to exist
-      on the new host. A later import for either host recognizes them.
+      The jobs keep their names, history and state. Their programs and users must exist on the \
+      new host. A later import for either host recognizes the moved jobs.
 
       Examples:
-        clusterctl import move db1-user-alice --on host=db2
-        clusterctl import move db1-cron-crontab db1-timer-logrotate --on host=db2
+        clusterctl import move db1-user-alice --on db2
+        clusterctl import move db1-cron-crontab db1-timer-logrotate --on db2
       """)
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var sets: ImportSets
   @Option(
     help: ArgumentHelp(
-      "The workers that run them from now on, as in host=db2; may be repeated.",
+      """
+      The host that runs the jobs from now on, or a worker label such as rack=b4. Can be \
+      repeated.
+      """,
       valueName: "key=value"))
   var on: [String]
 

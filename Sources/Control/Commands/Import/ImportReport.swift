@@ -2,20 +2,20 @@ internal import JobImport
 internal import Messages
 internal import Units
 
-/// What an import did, or would do.
+/// The outcome of an import or of its dry run.
 struct ImportReport {
   enum Change: String, CaseIterable { case written, created, updated, unchanged }
 
   var result: Import
   var isDryRun = false
-  /// One for each job; nil in a dry run without a cluster.
+  /// The change to each job, or nil in a dry run without a cluster.
   var changes: [Change]?
-  /// One for each job, if there is a cluster.
+  /// The merge for each job. Empty without a cluster.
   var merges: [JobMerge] = []
-  /// By name, as the cluster has them or would have them.
+  /// The jobs by name, as the cluster stores them or would store them.
   var stored: [String: Job] = [:]
   var deleted: [String] = []
-  /// What the user does next, and the commands after that.
+  /// The instruction for disabling the originals, and the commands to run after that.
   var switchOff = ""
   var steps: [String] = []
   /// The command that runs one of the paused jobs.
@@ -23,7 +23,8 @@ struct ImportReport {
 
   var jobs: [Job] { result.jobs.map { stored[$0.job.name] ?? $0.job } }
 
-  /// What the cluster says about jobs, such as that no worker matches: each sentence once.
+  /// Returns the cluster's warnings about the jobs, such as that no worker matches. Each distinct
+  /// warning appears once.
   static func warnings(of jobs: [Job]) -> [String] {
     var names: [String: [String]] = [:]
     for job in jobs {
@@ -44,7 +45,8 @@ struct ImportReport {
     }
   }
 
-  /// Joins texts, because a tree of thousands of jobs would be parsed only to be written again.
+  /// The report as JSON. It is assembled from strings, to avoid parsing thousands of jobs only to
+  /// encode them again.
   private var json: String {
     func quoted(_ texts: [String]) -> [String] { texts.map { JSON.string($0).encoded } }
     let always = [("jobs", jobs.map(\.jsonLine)), ("warnings", quoted(result.warnings))]
@@ -72,18 +74,19 @@ struct ImportReport {
 
   private static func lines(of difference: JobMerge.Difference) -> [String] {
     let (old, new) = (difference.current, difference.imported)
-    let note = difference.outcome == .editReplaced ? " (replaces an edit)" : ""
+    let note = difference.outcome == .editReplaced ? " (overwrites a manual edit)" : ""
     guard !old.contains("\n"), !new.contains("\n") else {
       let (before, after) = (old.split(separator: "\n"), new.split(separator: "\n"))
       let head =
-        difference.outcome == .editKept ? "keeps an edit; the import differs:" : "changes\(note):"
+        difference.outcome == .editKept
+        ? "keeps a manual edit; the import differs:" : "changes\(note):"
       return ["  \(difference.field): \(head)"]
         + before.filter { !after.contains($0) }.map { "    - \($0)" }
         + after.filter { !before.contains($0) }.map { "    + \($0)" }
     }
     let (from, to) = (old.isEmpty ? "none" : old, new.isEmpty ? "none" : new)
     return difference.outcome == .editKept
-      ? ["  \(difference.field): keeps the edit \(from) (the import has \(to))"]
+      ? ["  \(difference.field): keeps the manual edit \(from) (the import has \(to))"]
       : ["  \(difference.field): \(from) → \(to)\(note)"]
   }
 
@@ -97,7 +100,7 @@ struct ImportReport {
         !$0.isEmpty
       }
       let count = job.command.split(separator: "\n").count
-      var command = count > 1 ? "a script of \(count) lines, for \(one.place)" : job.command
+      var command = count > 1 ? "a \(count)-line script for \(one.place)" : job.command
       if !isWide, command.count > 60 { command = command.prefix(59) + "…" }
       let change = changes.map { [$0[index].rawValue] } ?? []
       table.add(
@@ -118,7 +121,7 @@ struct ImportReport {
     lines += deleted.map { "job \($0) \(isDryRun ? "would be " : "")deleted" }
     lines.append(summary.joined(separator: ", ") + (isDryRun ? " (dry run)" : ""))
     if merges.contains(where: { $0.differences.contains { $0.outcome == .editKept } }) {
-      lines.append("To replace the edits with the imported values, add --overwrite.")
+      lines.append("To replace the manual edits with the imported values, add --overwrite.")
     }
     if let trial { lines += ["To try a job while it is paused, run:", "  " + trial] }
     if !steps.isEmpty {

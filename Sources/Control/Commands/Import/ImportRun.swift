@@ -3,7 +3,7 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// Takes the jobs that were read to their destination: a cluster, a module, or only the terminal.
+/// Sends imported jobs to their destination: a cluster, a module, or only the terminal.
 struct ImportRun {
   let flags: ImportFlags
   let global: GlobalOptions
@@ -11,15 +11,21 @@ struct ImportRun {
   /// A dry run works without a cluster, so it does not wait long for one.
   private static let dryRunTimeout = TimeSpan.seconds(3)
 
-  /// - Parameter switchOff: what has to be done before the jobs are enabled.
+  /// - Parameter switchOff: The instruction for disabling the originals before the jobs are
+  ///   enabled.
   func finish(_ read: Import, switchOff: String) async throws {
     var report = ImportReport(result: read, isDryRun: flags.dryRun)
     if read.skippedCount > 0, flags.strict || flags.prune || read.jobs.isEmpty {
       report.result.assignNames()
       if flags.dryRun { report.show(as: global.outputFormat) } else { Terminal.warn(read.warnings) }
       throw Problem(
-        "nothing was changed, since \(read.skippedCount) of the lines or timers cannot be imported",
-        hint: flags.prune ? "--prune would delete their jobs" : "the warnings say why",
+        """
+        nothing was changed because \(read.skippedCount) of the lines or timers cannot be \
+        imported
+        """,
+        hint: flags.prune
+          ? "--prune would delete their jobs; fix the lines or timers, or omit --prune"
+          : "see the warnings above for the reasons",
         status: .data)
     }
     if flags.out == nil, let (cluster, version) = try await connect(&report) {
@@ -60,7 +66,7 @@ struct ImportRun {
       var cluster = try await Cluster.connect(global)
       cluster.printsWarnings = false
       opened = cluster
-      // A node reports the version that it has applied, so it first has to catch up for a read.
+      // A node reports the version that it has applied, so a read first forces it to catch up.
       let _: ListJobsResponse = try await cluster.read(
         Methods.JobService.listJobs, ListJobsRequest(pageSize: 1),
         timeout: isOptional && global.timeout == nil ? Self.dryRunTimeout : nil)
@@ -71,7 +77,10 @@ struct ImportRun {
       await opened?.close()
       guard isOptional, let problem = error as? Problem else { throw error }
       report.result.warn(
-        "the jobs are shown as new, because they cannot be compared with a cluster: \(problem.message)"
+        """
+        all jobs are shown as new because they cannot be compared with a cluster: \
+        \(problem.message)
+        """
       )
       return nil
     }
@@ -98,10 +107,12 @@ struct ImportRun {
     for warning in ImportReport.warnings(of: report.jobs) { report.result.warn(warning) }
     await advise(&report, on: cluster, hasRecords: hasRecords)
     for job in plan.gone where !flags.prune {
-      let state = job.enabled == false ? "" : ", and still runs"
+      let state = job.enabled == false ? "" : " but is still enabled"
       report.result.warn(
-        "the job \(job.name) is not in the files\(state); --prune deletes it. If it comes from another "
-          + "file, import this one into a set of its own with --set NAME")
+        """
+        job \(job.name) is no longer in the files\(state); use --prune to delete it. If the job \
+        comes from another file, import the current file into a separate set with --set NAME
+        """)
     }
   }
 
@@ -115,7 +126,7 @@ struct ImportRun {
       warnings += ImportAdvice.olderCluster(report.result)
     } else {
       warnings.append(ImportAdvice.earlierDefaults(report.merges))
-      // The cluster's own warnings may have said it.
+      // Do not repeat a warning that the cluster has already given.
       if !report.jobs.contains(where: { $0.hasWarning(.noMailDomain) }) {
         let notified = Set(report.jobs.flatMap { $0.notify?.to ?? [] })
         let recipients = report.result.localRecipients.filter(notified.contains)
@@ -125,7 +136,7 @@ struct ImportRun {
     for case let warning? in warnings { report.result.warn(warning) }
   }
 
-  /// The flags by which a printed command reaches the same cluster.
+  /// The flags that a suggested command needs in order to reach the same cluster.
   private var connection: String {
     let files = [
       ("tls-authority", global.tlsAuthority), ("tls-certificate", global.tlsCertificate),

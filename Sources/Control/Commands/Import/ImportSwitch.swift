@@ -5,10 +5,11 @@ internal import Messages
 struct ImportEnable: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "enable",
-    abstract: "Switch imported jobs on, once cron's or systemd's copy is off.",
+    abstract: "Enable imported jobs.",
     discussion: """
-      Scheduled times that have passed are not run, and runs that have been waiting for a paused job are
-      cancelled. A job that was disabled by hand stays disabled.
+      Run this after you have disabled the originals in cron or systemd. Scheduled times that \
+      have already passed are not run, and runs that have been waiting for a paused job are \
+      cancelled. A job that was disabled manually stays disabled.
 
       Examples:
         clusterctl import enable db1-user-alice
@@ -25,7 +26,10 @@ struct ImportEnable: ClusterCommand {
       guard job.awaitsImportEnable else {
         if job.enabled == false {
           Terminal.warn([
-            "job \(job.name) was disabled by hand, and stays so; see 'clusterctl job enable'"
+            """
+            job \(job.name) stays disabled because it was disabled manually; use 'clusterctl \
+            job enable' to enable it
+            """
           ])
         }
         return nil
@@ -36,7 +40,8 @@ struct ImportEnable: ClusterCommand {
     }
   }
 
-  /// Cron has done the job's work meanwhile, so a run that was requested then would come as a surprise.
+  /// Cancels the runs that were requested while the job was paused. Cron has done the work in the
+  /// meantime, so starting them now would be a surprise.
   private static func cancelForgottenRuns(of job: Job, on cluster: Cluster) async throws {
     guard job.counts.contains(where: { $0.name == "WAITING" && $0.count > 0 }) else { return }
     let newest = try await Listing<Execution>(limit: 1_000) { size, token in
@@ -51,8 +56,10 @@ struct ImportEnable: ClusterCommand {
         CancelExecutionRequest(
           execution: run.id, reason: "it was requested while the import was paused"))
       Terminal.warn([
-        "cancelled the execution \(run.id), which waited while \(job.name) was paused; "
-          + "'clusterctl job run \(job.name)' runs the job now"
+        """
+        cancelled execution \(run.id), which was waiting while \(job.name) was paused; to run \
+        the job now, use 'clusterctl job run \(job.name)'
+        """
       ])
     }
   }
@@ -60,14 +67,16 @@ struct ImportEnable: ClusterCommand {
 
 struct ImportDisable: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "disable", abstract: "Switch imported jobs off, to go back to cron or systemd.",
+    commandName: "disable", abstract: "Disable imported jobs.",
     discussion: """
+      Use this to go back to cron or systemd. 'clusterctl import enable' enables the jobs again.
+
       Examples:
         clusterctl import disable db1-user-alice
         clusterctl import disable db1-cron-crontab db1-timer-logrotate
       """)
 
-  /// By this note `import enable` knows the jobs again.
+  /// The note by which `import enable` recognizes the jobs that this command disabled.
   static let note = "clusterctl import disable"
 
   @OptionGroup var global: GlobalOptions
@@ -84,10 +93,12 @@ struct ImportDisable: ClusterCommand {
 }
 
 struct ImportSets: ParsableArguments {
-  @Argument(help: "As the import printed them; each job has its set in the label 'import'.")
+  @Argument(
+    help: "The import sets, as printed by the import. A job's set is in its 'import' label.")
   var sets: [String]
 
-  /// - Parameter change: returns nil for a job that it leaves alone.
+  /// Applies a change to every job in the sets, and prints a summary.
+  /// - Parameter change: Returns the changed job, or nil if the job needs no change.
   func change(
     _ verb: String, on cluster: Cluster,
     _ change: @escaping @Sendable (Job, Cluster) async throws -> Job?
@@ -97,7 +108,7 @@ struct ImportSets: ParsableArguments {
     if let unknown = sets.first(where: { all[$0] == nil }) {
       let known = all.keys.compactMap { $0 }.sorted().prefix(20).joined(separator: ", ")
       throw Problem(
-        "no job was imported as '\(unknown)'", hint: known.isEmpty ? nil : "there are \(known)",
+        "unknown import set '\(unknown)'", hint: known.isEmpty ? nil : "known sets: \(known)",
         status: .missing)
     }
     let jobs = Set(sets).flatMap { all[$0] ?? [] }

@@ -4,15 +4,19 @@ internal import Units
 
 struct HoldCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "hold", abstract: "List and release what handlers hold back for a while.",
+    commandName: "hold",
+    abstract: "List and release the temporary holds that handlers have requested.",
     subcommands: [HoldList.self, HoldRelease.self], defaultSubcommand: HoldList.self,
     aliases: ["holds"])
 }
 
 struct HoldList: ListCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List the keys, jobs, queues and pools that are held.",
+    commandName: "list", abstract: "List active holds.",
     discussion: """
+      A handler can put a concurrency key, job, queue or pool on hold, for example when a \
+      service asks it to slow down. The affected executions do not start until the hold ends.
+
       Examples:
         clusterctl hold list
         clusterctl hold list --filter 'scope = KEY AND job = sync' -o name
@@ -20,7 +24,10 @@ struct HoldList: ListCommand {
 
   @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
-  @Option(help: "Only those that match (AIP-160), by scope, name, job or queue.") var filter = ""
+  @Option(
+    help:
+      "List only holds that match this filter expression. The fields are scope, name, job and queue."
+  ) var filter = ""
 
   func run(on cluster: Cluster) async throws {
     let holds = try await Listing<HoldRecord>(filter: filter) { size, token in
@@ -33,7 +40,7 @@ struct HoldList: ListCommand {
     Printer(format: cluster.output).list(listing.limited(sorted), names: \.id) { holds, _ in
       let now = TimeText.now()
       var table = Table([
-        .init("HOLD"), .init("SCOPE"), .init("NAME"), .init("LEFT", .right), .init("JOB"),
+        .init("HOLD"), .init("SCOPE"), .init("NAME"), .init("REMAINING", .right), .init("JOB"),
         .init("EXECUTION"),
       ])
       for hold in holds {
@@ -51,7 +58,7 @@ struct HoldList: ListCommand {
 
 struct HoldRelease: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "release", abstract: "End a hold before its time.",
+    commandName: "release", abstract: "End a hold early.",
     discussion: """
       Examples:
         clusterctl hold release 0000000AK0001
@@ -59,13 +66,13 @@ struct HoldRelease: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its id, as 'hold list' shows it.") var id: String
+  @Argument(help: "The ID of the hold, as shown by 'clusterctl hold list'.") var id: String
 
   func run(on cluster: Cluster) async throws {
     let hold: HoldRecord = try await cluster.write(
       Methods.QueueService.releaseHold, ReleaseHoldRequest(hold: id))
     Printer(format: cluster.output).object(hold, name: hold.id) {
-      ["the \(ChoiceText.name(hold.scope)) '\(hold.name)' is released"]
+      ["released the hold on \(ChoiceText.name(hold.scope)) '\(hold.name)'"]
     }
   }
 }

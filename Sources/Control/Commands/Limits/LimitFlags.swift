@@ -7,15 +7,19 @@ enum LimitFlags {
   static let ofExecution: [FlagRow] = [
     FlagRow(
       "concurrency_key", "concurrency-key",
-      "For the job's limit per key, instead of the payload's.", valueName: "key"),
+      "The key for the job's per-key concurrency limit. Overrides the key in the payload.",
+      valueName: "key"),
     FlagRow(
-      "fairness_key", "fairness-key", "For fair shares, instead of the payload's.", valueName: "key"
+      "fairness_key", "fairness-key",
+      "The key by which executions share a queue fairly. Overrides the key in the payload.",
+      valueName: "key"
     ),
-    FlagRow("fairness_weight", "fairness-weight", "The share of that key, 1 to 1000."),
+    FlagRow(
+      "fairness_weight", "fairness-weight", "The weight of the fairness key, from 1 to 1000."),
     JobOptions.row("pools"),
   ]
 
-  /// Reads the value of `--rate`.
+  /// Parses the value of `--rate`.
   static func rate(_ text: String) throws -> FieldValues {
     let limit = try ScheduleBackfill.rate(text)
     return [
@@ -25,11 +29,11 @@ enum LimitFlags {
   }
 
   static let weights = FlagRow(
-    "weights", "weight", "The share of a fairness key, 1 to 1000; may be repeated.",
+    "weights", "weight", "The weight of a fairness key, from 1 to 1000. Can be repeated.",
     valueName: "key=n", clearFlag: "no-weights"
   ) { ["weights": try list($0, "weight", example: "acme=3", Queue.FairnessWeight.init(text:))] }
 
-  /// Reads the values of `--pool`.
+  /// Parses the values of `--pool`.
   static func pools(_ texts: [String]) throws -> FieldValues {
     ["pools": try list(texts, "pool", example: "database or database=2", PoolClaim.init(text:))]
   }
@@ -41,8 +45,8 @@ enum LimitFlags {
       try texts.map { text in
         guard let item = parse(text) else {
           throw Problem(
-            "--\(flag): '\(Table.cut(text, to: 80))' is no name with a number above 0",
-            hint: "as in \(example)", status: .usage)
+            "invalid value '\(Table.cut(text, to: 80))' for --\(flag)",
+            hint: "use a name and a positive number, such as \(example)", status: .usage)
         }
         return FieldValues(of: item)
       })

@@ -5,17 +5,17 @@ extension Pool: NamedResource {
   typealias Flags = PoolOptions
 
   static let help = ResourceHelp(
-    noun: "pool", details: "the units in use and what waits",
-    deletion: "nothing can claim it afterwards",
+    noun: "pool", details: "the units in use and the number of waiting executions",
+    deletion: "jobs and executions can no longer claim units from it",
     exampleName: "database", exampleFilter: "labels.team = billing",
     exampleUpdates: ["--units 40", "--units 5 --dry-run"])
 
   var lines: [String] {
-    ["\(name)   version \(version)   id \(id)"] + FieldLine.all(["about": description])
+    ["\(name)   version \(version)   id \(id)"] + FieldLine.all(["description": description])
       + FieldValues(of: self).lines(of: Flags.type, except: ["name", "description"])
       + FieldLine.all([
         "in use": "\(unitsInUse)",
-        "reserved": unitsReserved == 0 ? "" : "\(unitsReserved), for the claim whose turn it is",
+        "reserved": unitsReserved == 0 ? "" : "\(unitsReserved), for the next execution in line",
         "waiting": NumberText.count(waiting, "execution"),
         "holders": holders.joined(separator: " "),
       ])
@@ -25,7 +25,7 @@ extension Pool: NamedResource {
     var table = Table(
       [
         .init("POOL"), .init("UNITS", .right), .init("USED", .right), .init("RESERVED", .right),
-        .init("WAITING", .right), .init("ABOUT"),
+        .init("WAITING", .right), .init("DESCRIPTION"),
       ],
       width: wide ? nil : Terminal.width)
     for pool in pools {

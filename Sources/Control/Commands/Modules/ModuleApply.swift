@@ -7,27 +7,33 @@ internal import Units
 struct ModuleApply: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "apply",
-    abstract: "Upload a folder with a module.json, and register what it defines.",
+    abstract: "Deploy a module from a directory.",
     discussion: """
-      Prints the changes before and after. What was disabled, paused, added or set by hand stays so.
+      Uploads a directory that contains a module.json, and registers the jobs, schedules and \
+      listeners that it defines. The changes are printed before and after they are made. \
+      Anything that you disabled, paused, added or edited manually is preserved.
+
       Examples:
         clusterctl module apply cluster/examples/datacenter
         clusterctl module apply ./billing --dry-run
       """, aliases: ["push"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The folder that contains module.json.", completion: .directory) var directory:
+  @Argument(help: "The directory that contains module.json.", completion: .directory) var directory:
     String
-  @Flag(help: "Print what would change, and change nothing.") var dryRun = false
+  @Flag(help: "Show what would change, without changing anything.") var dryRun = false
   @Flag(
     inversion: .prefixedNo,
-    help: "Whether to enable it. By default a new module is enabled, and a disabled one stays so.")
+    help: """
+      Whether to enable the module. By default, a new module is enabled and a disabled module \
+      stays disabled.
+      """)
   var enable: Bool?
-  @Flag(help: "Do not check functions with this machine's node, esbuild and python3.")
+  @Flag(help: "Skip checking handler functions with this machine's node, esbuild and python3.")
   var noCheck = false
   @Option(
     help: ArgumentHelp(
-      "Upload this file or folder although its name begins with a dot; may be repeated.",
+      "Upload this file or directory even though its name starts with a dot. Can be repeated.",
       valueName: "path"))
   var include: [String] = []
 
@@ -41,8 +47,10 @@ struct ModuleApply: ClusterCommand {
       where folder.functions != nil && problem.code.hasPrefix("UNIMPLEMENTED")
     {
       throw Problem(
-        "this module has handlers that are functions, which need release 0.3.0 on all nodes",
-        hint: "finish the upgrade; 'clusterctl doctor' shows who holds it back", code: problem.code,
+        "this module has function handlers, which require release 0.3.0 or later on all nodes",
+        hint:
+          "finish the upgrade; 'clusterctl doctor' shows which nodes still run an older release",
+        code: problem.code,
         status: problem.status)
     }
   }
@@ -79,21 +87,22 @@ struct ModuleApply: ClusterCommand {
     }
   }
 
-  /// Warns of attached jobs whose files the folder lacks. Before an upload the cluster cannot.
+  /// Warns about attached jobs whose handler files are missing from the directory. The cluster
+  /// cannot check this before the upload.
   private func lostHandlers(of module: Module, on cluster: Cluster) async throws -> [Warning] {
     let lost = try await ModuleJobs(of: module, on: cluster).attached.compactMap {
       job -> Warning? in
       if job.handler.isEmpty { return nil }
       let file = HandlerFunction(named: job.handler)?.file ?? job.handler
       let isThere = [file, job.handler].contains { HostFiles.isFile("\(directory)/\($0)") }
-      let text = "the job '\(job.name)' runs \(file), which is not in the bundle"
+      let text = "job '\(job.name)' runs \(file), which is not in the bundle"
       return isThere ? nil : Warning(.handlerNotInBundle, about: job.handler, message: text)
     }
     guard lost.count > 100 else { return lost }
     return lost.prefix(100) + [Warning(.moreWarnings, message: "and \(lost.count - 100) more")]
   }
 
-  /// The module as the cluster has it; nil where it is new.
+  /// Returns the deployed module, or nil if the module is new.
   private func known(_ folder: ModuleFolder, on cluster: Cluster) async throws -> Module? {
     // Mistakes in the manifest are reported when the cluster checks it.
     guard let name = (try? JSON(parsing: folder.manifest))?["name"]?.text, !name.isEmpty else {
@@ -115,7 +124,7 @@ struct ModuleApply: ClusterCommand {
     do {
       return try await cluster.write(Methods.ModuleService.applyModule, request)
     } catch let problem as Problem where problem.code.hasSuffix("BUNDLE_UNKNOWN") {
-      // Up to machine version 2 a dry run needs its bundle to be uploaded.
+      // Up to machine version 2, a dry run that names a bundle requires the bundle to be uploaded.
       request.bundle = ""
       return try await cluster.write(Methods.ModuleService.applyModule, request)
     }
@@ -137,8 +146,9 @@ struct ModuleApply: ClusterCommand {
     return lines
   }
 
-  /// Repeats an upload that a change of leader has broken off, for `limit` after the first break. The
-  /// client repeats no stream by itself; the cluster keeps the chunks that it has stored.
+  /// Retries an upload that a leader change has interrupted, for up to `limit` after the first
+  /// interruption. The client does not retry streams by itself. The cluster keeps the chunks that
+  /// it has already stored.
   static func resuming(for limit: TimeSpan, _ upload: () async throws -> Void) async throws {
     var deadline: Instant?
     while true {
@@ -163,7 +173,7 @@ struct ModuleApply: ClusterCommand {
     var offset = Int(known?.received ?? 0)
     let chunk = 256 << 10
     offset -= offset % chunk
-    // Another client sent other bytes under this hash, and more of them.
+    // Start over if another client has sent different, longer data under this hash.
     if offset >= folder.archive.count { offset = 0 }
     repeat {
       let data = Bytes(folder.archive[offset..<min(offset + chunk, folder.archive.count)])

@@ -4,7 +4,8 @@ internal import Units
 
 struct ModuleCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "module", abstract: "Manage modules: bundles of handlers with a manifest.",
+    commandName: "module",
+    abstract: "Manage modules, which are bundles of handlers with a manifest.",
     subcommands: [
       ModuleApply.self, ModuleList.self, ModuleGet.self, ModuleEnable.self, ModuleDisable.self,
       ModuleRollback.self, ModuleValidate.self, ModuleDelete.self, ModuleInit.self,
@@ -13,7 +14,7 @@ struct ModuleCommand: AsyncParsableCommand {
 }
 
 enum ModuleText {
-  /// Who disabled a job or a module, and why.
+  /// Returns the line that says who disabled a job or a module, and why.
   static func disabled(_ off: Pause) -> [String] {
     let time = off.startTime.map { TimeText.moment($0, now: TimeText.now()) } ?? ""
     return [
@@ -22,7 +23,7 @@ enum ModuleText {
     ]
   }
 
-  /// A mistake in the manifest at `path`, with its place if that is known.
+  /// Formats an error in the manifest at `path`, with its line and column if they are known.
   static func line(_ problem: ValidateManifestResponse.Problem, in path: String) -> String {
     let place = problem.line == 0 ? path : "\(path):\(problem.line):\(problem.column)"
     let reason = problem.reason.isEmpty ? "" : "  (\(problem.reason))"
@@ -48,18 +49,18 @@ enum ModuleText {
         ? "role \(ChoiceText.name(route.role))"
         : "signed with \(route.secret) in \(route.signatureHeader)",
       route.keyPointer.isEmpty ? "" : "key \(route.keyPointer)",
-      route.dedupWindow.map { "once in \(DurationText.exact($0)) for equal \(equal)" } ?? "",
+      route.dedupWindow.map { "deduplicates equal \(equal) for \(DurationText.exact($0))" } ?? "",
       route.description,
     ]
     return "  route     " + parts.filter { !$0.isEmpty }.joined(separator: "  ")
   }
 
-  /// The number of handlers, those of listeners included.
+  /// Returns the number of handlers, including those of listeners.
   static func handlerCount(_ module: Module) -> Int {
     module.handlers.count + module.listeners.count
   }
 
-  /// `billing 1.2.0: 3 handlers, 2 schedules, 1 listener`.
+  /// Returns a summary such as `billing 1.2.0: 3 handlers, 2 schedules, 1 listener`.
   static func contents(_ module: Module) -> String {
     func count(_ number: Int, _ noun: String) -> String {
       "\(number) \(noun)\(number == 1 ? "" : "s")"
@@ -72,7 +73,7 @@ enum ModuleText {
       ].joined(separator: ", ")
   }
 
-  /// The contents of a module of the cluster, and whether it is disabled.
+  /// Returns the summary of a deployed module, with a remark if it is disabled.
   static func summary(_ module: Module) -> String {
     contents(module) + (module.state == .disabled ? "  (disabled)" : "")
   }
@@ -80,7 +81,7 @@ enum ModuleText {
 
 struct ModuleList: ListCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List all modules.",
+    commandName: "list", abstract: "List modules.",
     discussion: """
       Examples:
         clusterctl module list
@@ -101,7 +102,7 @@ struct ModuleList: ListCommand {
       var table = Table(
         [
           .init("MODULE"), .init("VERSION"), .init("STATE"), .init("HANDLERS", .right),
-          .init("LISTENERS", .right), .init("UPDATED"), .init("ABOUT"),
+          .init("LISTENERS", .right), .init("UPDATED"), .init("DESCRIPTION"),
         ] + (wide ? [.init("BUNDLE")] : []), width: wide ? nil : Terminal.width)
       for module in modules {
         table.add(
@@ -120,7 +121,7 @@ struct ModuleList: ListCommand {
 struct ModuleGet: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "get",
-    abstract: "Show one module with its handlers, schedules, listeners and routes.",
+    abstract: "Show a module's handlers, schedules, listeners and routes.",
     discussion: """
       Examples:
         clusterctl module get datacenter
@@ -128,7 +129,8 @@ struct ModuleGet: ClusterCommand {
       """, aliases: ["show"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Completion.modules) var module: String
+  @Argument(help: "The name or ID of the module.", completion: Completion.modules) var module:
+    String
 
   func run(on cluster: Cluster) async throws {
     let module: Module = try await cluster.read(
@@ -148,7 +150,7 @@ struct ModuleGet: ClusterCommand {
       }
       for past in module.history {
         let time = past.applyTime.map { TimeText.moment($0, now: TimeText.now()) } ?? ""
-        lines.append("  before    \(past.version)  applied \(time) by \(past.author)")
+        lines.append("  previous  \(past.version)  applied \(time) by \(past.author)")
       }
       return lines
     }
@@ -157,15 +159,18 @@ struct ModuleGet: ClusterCommand {
 
 struct ModuleEnable: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "enable", abstract: "Enable a module: register its jobs, schedules and listeners.",
+    commandName: "enable", abstract: "Enable a module.",
     discussion: """
+      Puts the module's jobs, schedules and listeners into service.
+
       Examples:
         clusterctl module enable datacenter
         clusterctl module enable datacenter -o json
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Completion.modules) var module: String
+  @Argument(help: "The name or ID of the module.", completion: Completion.modules) var module:
+    String
 
   func run(on cluster: Cluster) async throws {
     let module: Module = try await cluster.write(
@@ -179,25 +184,28 @@ struct ModuleEnable: ClusterCommand {
 struct ModuleDisable: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "disable",
-    abstract: "Disable a module: take its jobs, schedules and listeners out of service.",
+    abstract: "Disable a module.",
     discussion: """
-      Running executions end by themselves. Waiting ones start when the module is enabled again,
-      which restores everything as it was.
+      Takes the module's jobs, schedules and listeners out of service. Running executions are \
+      allowed to finish. Waiting executions start when you enable the module again, which \
+      restores everything as it was.
+
       Examples:
         clusterctl module disable datacenter
         clusterctl module disable datacenter --note 'until the audit is over'
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Completion.modules) var module: String
+  @Argument(help: "The name or ID of the module.", completion: Completion.modules) var module:
+    String
 
-  @Option(help: "The reason, which is shown with the module.") var note = ""
+  @Option(help: "The reason for disabling the module, which 'module get' shows.") var note = ""
 
   func run(on cluster: Cluster) async throws {
     let module: Module = try await cluster.write(
       Methods.ModuleService.disableModule, DisableModuleRequest(module: module, note: note))
     Printer(format: cluster.output).object(module, name: module.name) {
-      // Only jobs that still have live executions are listed.
+      // List only the jobs that still have unfinished executions.
       ModuleChanges(tense: .done).lines(module.changes.filter { $0.waiting + $0.running > 0 })
         + ["module \(module.name) disabled"]
     }
@@ -206,18 +214,22 @@ struct ModuleDisable: ClusterCommand {
 
 struct ModuleRollback: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "rollback", abstract: "Apply an earlier version again: manifest and files.",
+    commandName: "rollback", abstract: "Roll a module back to an earlier version.",
     discussion: """
-      What was disabled, paused, added or set by hand stays so. 'module get' lists the versions.
+      Restores the manifest and the files of that version. Anything that you disabled, paused, \
+      added or edited manually is preserved. 'clusterctl module get' lists the available \
+      versions.
+
       Examples:
         clusterctl module rollback datacenter
         clusterctl module rollback datacenter 1.0.0 --dry-run
       """, aliases: ["undo"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Completion.modules) var module: String
-  @Argument(help: "The version (default: the previous one).") var version = ""
-  @Flag(help: "Print what would change, and change nothing.") var dryRun = false
+  @Argument(help: "The name or ID of the module.", completion: Completion.modules) var module:
+    String
+  @Argument(help: "The version to restore (default: the previous version).") var version = ""
+  @Flag(help: "Show what would change, without changing anything.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let module: Module = try await cluster.write(
@@ -233,17 +245,19 @@ struct ModuleRollback: ClusterCommand {
 struct ModuleValidate: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "validate",
-    abstract: "Check a folder's module.json and its functions for mistakes.",
+    abstract: "Check a module for errors without deploying it.",
     discussion: """
-      Functions are checked here, the manifest by a node. Uploads nothing.
-      'module apply --dry-run' also checks whether its names are taken.
+      Checks the handler functions on this machine, and has a node check module.json. No files \
+      are uploaded. To also check for name conflicts with existing jobs, use 'clusterctl module \
+      apply --dry-run'.
+
       Examples:
         clusterctl module validate ./billing
         clusterctl module validate ./billing -o json
       """, aliases: ["check"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The folder that contains module.json.", completion: .directory) var directory:
+  @Argument(help: "The directory that contains module.json.", completion: .directory) var directory:
     String
 
   func run(on cluster: Cluster) async throws {
@@ -264,45 +278,48 @@ struct ModuleValidate: ClusterCommand {
     if mistakes > 0 {
       answer.module = nil
     } else {
-      // The files are not uploaded, but it must be possible to pack them.
+      // The files are not uploaded, but check that they can be packed.
       if let notice = try ModuleFolder.read(directory).omissionNotice {
         Terminal.printError(notice)
       }
     }
     Printer(format: cluster.output).object(answer, name: answer.module?.name ?? "") {
       answer.problems.map { ModuleText.line($0, in: path) }
-        + (answer.module.map { ["\(path) is right", ModuleText.contents($0)] } ?? [])
+        + (answer.module.map { ["\(path) is valid", ModuleText.contents($0)] } ?? [])
     }
     if mistakes > 0 {
       throw Problem(
-        "\(mistakes) \(mistakes == 1 ? "mistake" : "mistakes") in \(path)", status: .data)
+        "\(mistakes) \(mistakes == 1 ? "error" : "errors") in \(path)", status: .data)
     }
   }
 }
 
 struct ModuleDelete: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "delete", abstract: "Delete a disabled module with all its jobs.",
+    commandName: "delete", abstract: "Delete a module and all its jobs.",
     discussion: """
+      The module must be disabled first. Its waiting executions are cancelled.
+
       Examples:
-        clusterctl module delete datacenter --yes
+        clusterctl module delete datacenter
         clusterctl module delete billing --yes
       """, aliases: ["rm"])
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: "Name or id.", completion: Completion.modules) var module: String
+  @Argument(help: "The name or ID of the module.", completion: Completion.modules) var module:
+    String
 
   func run(on cluster: Cluster) async throws {
     let (others, waiting) = try await losses(on: cluster)
-    try confirmation.ask("delete module \(module) and all that it registered\(others)\(waiting)")
+    try confirmation.ask("delete module \(module) and everything it registered\(others)\(waiting)")
     let _: Empty = try await cluster.write(
       Methods.ModuleService.deleteModule, DeleteModuleRequest(module: module))
     Terminal.print("module \(module) deleted\(others)\(waiting)")
   }
 
-  /// The jobs that its manifest does not have, and the waiting executions that are cancelled, as
-  /// ends of a sentence.
+  /// Returns sentence endings that name the attached jobs that are not in the manifest, and count
+  /// the waiting executions that the deletion cancels.
   private func losses(on cluster: Cluster) async throws -> (others: String, waiting: String) {
     let found: Module = try await cluster.read(
       Methods.ModuleService.getModule, GetModuleRequest(module: module))
@@ -312,9 +329,12 @@ struct ModuleDelete: ClusterCommand {
     let names = jobs.attached.map(\.name)
     let more = names.count > 5 ? " and \(names.count - 5) more" : ""
     let others =
-      ", with the \(names.count == 1 ? "job" : "jobs") \(names.prefix(5).joined(separator: ", "))\(more)"
+      """
+      , along with the \(names.count == 1 ? "job" : "jobs") \
+      \(names.prefix(5).joined(separator: ", "))\(more)
+      """
     let waiting =
-      "; \(count) \(count == 1 ? "execution that waits is" : "executions that wait are") cancelled"
+      "; \(count) waiting \(count == 1 ? "execution is" : "executions are") cancelled"
     return (names.isEmpty ? "" : others, count == 0 ? "" : waiting)
   }
 }

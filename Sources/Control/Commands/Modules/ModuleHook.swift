@@ -5,31 +5,36 @@ internal import Units
 
 struct ModuleHook: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "hook", abstract: "Call a route of a module, which publishes the route's event.",
+    commandName: "hook", abstract: "Call one of a module's webhook routes.",
     discussion: """
-      It does the same as POST /api/v1/modules/MODULE/hooks/ROUTE.
+      Publishes the route's event, exactly as a POST to /api/v1/modules/MODULE/hooks/ROUTE does.
 
       Examples:
         clusterctl module hook datacenter alerts --payload @alert.json --dry-run
-        clusterctl module hook deploys done --payload '{"build":412}' --idempotency-key build-412
+        clusterctl module hook deploys done --payload '{"build":412}' \\
+          --idempotency-key build-412
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its name.", completion: Completion.modules) var module: String
-  @Argument(help: "One of the routes in its manifest.", completion: Completion.routes)
+  @Argument(help: "The name of the module.", completion: Completion.modules) var module: String
+  @Argument(help: "The name of a route in the module's manifest.", completion: Completion.routes)
   var route: String
-  @Option(help: .init("JSON, @file, or @- for standard input.", valueName: "json")) var payload = ""
-  @Option(help: "The event's key, instead of the one that the route takes from the payload.")
+  @Option(help: .init("The payload: JSON, @FILE, or @- for standard input.", valueName: "json"))
+  var payload = ""
+  @Option(help: "The event's key. Overrides the key that the route takes from the payload.")
   var key = ""
-  @Option(help: .init("A repeat with this key publishes nothing more.", valueName: "key"))
+  @Option(
+    help: .init(
+      "Publish the event only once, even if the call is repeated with this key.", valueName: "key"))
   var idempotencyKey: String?
   @Option(
-    help: .init("Sign the call with the value in this file.", valueName: "file"),
+    help: .init("Sign the call with the secret in this file.", valueName: "file"),
     completion: .file())
   var signWith: String?
-  @Option(help: .init("The route's header for the signature.", valueName: "name"))
+  @Option(
+    help: .init("The HTTP header in which the route expects the signature.", valueName: "name"))
   var signatureHeader = HookSignature.defaultHeader
-  @Flag(help: "Check the call, and publish nothing.") var dryRun = false
+  @Flag(help: "Validate the call without publishing the event.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let request = CallHookRequest(
@@ -38,7 +43,8 @@ struct ModuleHook: ClusterCommand {
     var metadata: [String: String] = [:]
     if let signWith {
       guard HookSignature.isHeader(signatureHeader) else {
-        throw Problem("--signature-header is not the name of a header", status: .usage)
+        throw Problem(
+          "the value of --signature-header is not a valid HTTP header name", status: .usage)
       }
       let signature = HookSignature(
         header: signatureHeader, of: request.payload, secret: try SecretInput.read(signWith))

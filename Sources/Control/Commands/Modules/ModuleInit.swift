@@ -6,17 +6,20 @@ internal import Units
 struct ModuleInit: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "init",
-    abstract: "Write a new module that runs: a job, a listener and their types.",
+    abstract: "Create a new module from a template.",
     discussion: """
-      The module is named after its folder. No file is overwritten.
+      Writes a working module with one job, one listener and their type definitions. The module \
+      is named after its directory. Existing files are never overwritten.
+
       Examples:
         clusterctl module init billing --language ts
         clusterctl module init --language python
       """)
 
-  @Argument(help: "The folder, which is created if it is missing.", completion: .directory)
+  @Argument(
+    help: "The directory for the module. It is created if necessary.", completion: .directory)
   var directory = "."
-  @Option(help: "The language of its handlers.") var language: ModuleTemplate.Language
+  @Option(help: "The language of the handlers.") var language: ModuleTemplate.Language
 
   func run() async throws {
     try directory.checkNamesDirectory()
@@ -26,13 +29,17 @@ struct ModuleInit: AsyncParsableCommand {
     let template = ModuleTemplate(name: ModuleManifest.name(ofFolder: root), language: language)
     guard !template.name.isEmpty else {
       throw Problem(
-        "the name of \(root) has no letter or digit to name the module after",
-        hint: "choose a folder such as 'billing'", status: .usage)
+        """
+        cannot derive a module name from \(root), because the directory name has no letters or \
+        digits
+        """,
+        hint: "choose a directory such as 'billing'", status: .usage)
     }
     if let taken = template.files.first(where: { HostFiles.resolved("\(root)/\($0.path)") != nil })
     {
       throw Problem(
-        "\(directory)/\(taken.path) exists", hint: "choose an empty folder", status: .data)
+        "\(directory)/\(taken.path) already exists", hint: "choose an empty directory",
+        status: .data)
     }
     do throws(HostFiles.Failure) {
       for (path, text) in template.files {
@@ -49,15 +56,19 @@ struct ModuleInit: AsyncParsableCommand {
       """
       module \(template.name): \(template.files.map(\.path).joined(separator: ", "))
       try it here:     clusterctl module run \(folder) \(template.job)
-      on the cluster:  clusterctl module apply \(folder) && clusterctl execution run \(template.job) --wait
+      on the cluster:  clusterctl module apply \(folder) && clusterctl run \(template.job) \
+      --wait
       """)
   }
 }
 
 struct ModuleTypes: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "types", abstract: "Print the types of the context that handler functions get.",
+    commandName: "types", abstract: "Print the type definitions for handler functions.",
     discussion: """
+      The definitions describe the context object that a handler function receives, for use by \
+      editors and type checkers.
+
       Examples:
         clusterctl module types --language ts > carillon-handler.d.ts
         clusterctl module types --language python > carillon_handler.py

@@ -7,40 +7,54 @@ internal import Worker
 struct ModuleRun: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "run",
-    abstract: "Try a job or a listener of a folder on this machine, without a cluster.",
+    abstract: "Run a module's job or listener locally, without a cluster.",
     discussion: """
-      Runs one attempt as a worker would, as your user and with your PATH. Events are printed, and
-      not published. Exit status 1 if the attempt does not complete.
+      Runs one attempt as a worker would, but as your user and with your PATH. Events that the \
+      handler emits are printed instead of published. Exits with status 1 if the attempt does \
+      not complete successfully.
+
       Examples:
         clusterctl module run ./billing invoice --payload '{"customer": 7}'
         clusterctl module run ./vmware on-vm-created --payload @vm.json -o json
       """)
 
-  @Argument(help: "The folder that contains module.json.", completion: .directory)
+  @Argument(help: "The directory that contains module.json.", completion: .directory)
   var directory: String
-  @Argument(help: "The job or listener (default: the manifest's only job).") var job: String?
-  @Option(help: "JSON, @file or @- for standard input. For a listener: its event's payload.")
-  var payload = ""
-  @Option(help: "JSON or @file, instead of the manifest's config.") var config: String?
-  @Option(help: "For a listener: the event's name (default: the one that it listens to).")
-  var event: String?
-  @Option(help: ArgumentHelp("When it was due (default: now).", valueName: "time")) var due: String?
+  @Argument(help: "The job or listener to run. Can be omitted if the manifest has only one job.")
+  var job: String?
   @Option(
-    help: ArgumentHelp("The value of a secret of the job; may be repeated.", valueName: "name=file")
+    help: """
+      The payload: JSON, @FILE, or @- for standard input. For a listener, this is the payload of \
+      the event.
+      """)
+  var payload = ""
+  @Option(help: "The config to use instead of the manifest's: JSON or @FILE.") var config: String?
+  @Option(help: "The name of the event for a listener (default: the event that it listens to).")
+  var event: String?
+  @Option(
+    help: ArgumentHelp(
+      "The scheduled time that the handler sees (default: now).", valueName: "time")) var due:
+    String?
+  @Option(
+    help: ArgumentHelp(
+      "Read the value of one of the job's secrets from a file. Can be repeated.",
+      valueName: "name=file")
   )
   var secret: [String] = []
   @Option(
     help: ArgumentHelp(
-      "The result of a step that it needs; may be repeated.", valueName: "step=json"))
+      "The result of a step that the job depends on. Can be repeated.", valueName: "step=json"))
   var result: [String] = []
-  @Option(name: [.customShort("o"), .customLong("output")], help: "table, json or yaml.")
+  @Option(
+    name: [.customShort("o"), .customLong("output")],
+    help: "The output format: table, json or yaml.")
   var output = OutputFormat.table
 
   func run() async throws {
     let manifest = try ModuleManifest(in: directory)
     let local = try LocalLease(job: job, of: manifest, in: directory)
     guard event == nil || local.pattern != nil else {
-      throw Problem("--event is for listeners, and this is a job", status: .usage)
+      throw Problem("--event applies only to listeners, not to jobs", status: .usage)
     }
     let now = TimeText.now()
     var lease = local.lease(
@@ -50,8 +64,10 @@ struct ModuleRun: AsyncParsableCommand {
       now: now)
     guard !lease.handler.isEmpty || lease.launch?.command.isEmpty == false else {
       throw Problem(
-        "'\(lease.job)' has steps, which only a cluster runs",
-        hint: "try the job of one step, with --result for those that it needs", status: .usage)
+        "'\(lease.job)' has steps, so it can run only on a cluster",
+        hint:
+          "run the job of a single step, and use --result to supply the results that it depends on",
+        status: .usage)
     }
     lease.children = try result.map {
       let given = try Label(flag: $0, of: "--result")
@@ -76,7 +92,7 @@ struct ModuleRun: AsyncParsableCommand {
     try report(end)
   }
 
-  /// The cluster gives values only to workers, so a trial takes them from files.
+  /// Reads the job's secrets from files, because the cluster gives their values only to workers.
   private func secrets(of lease: Lease) throws(Problem) -> [String: Bytes] {
     var values: [String: Bytes] = [:]
     for text in secret {
@@ -84,20 +100,20 @@ struct ModuleRun: AsyncParsableCommand {
       guard parts.count == 2, lease.secrets.contains(where: { $0.name == parts[0] }) else {
         let names = lease.secrets.map(\.name).joined(separator: ", ")
         throw Problem(
-          "--secret takes NAME=FILE, with a secret of the job",
-          hint: "it has \(names.isEmpty ? "none" : names)", status: .usage)
+          "--secret must be NAME=FILE, where NAME is one of the job's secrets",
+          hint: "the job's secrets: \(names.isEmpty ? "none" : names)", status: .usage)
       }
       do { values[parts[0]] = try SmallFile.read(parts[1], limit: 64 << 10) } catch {
-        // What follows the name may be the value itself, by mistake.
-        throw Problem("the file of --secret \(parts[0]) cannot be read: \(error)", status: .usage)
+        // Do not print the file name, which may be the secret itself, passed by mistake.
+        throw Problem("cannot read the file for --secret \(parts[0]): \(error)", status: .usage)
       }
     }
     if let missing = lease.secrets.first(where: { values[$0.name] == nil }) {
       throw Problem(
         "the job needs the secret \(missing.name)",
-        hint: "give a value with --secret \(missing.name)=FILE", status: .usage)
+        hint: "provide its value with --secret \(missing.name)=FILE", status: .usage)
     }
-    // Like `secret set`, it drops the end of a single line.
+    // As in `secret set`, remove the trailing newline of a single line.
     return values.mapValues { $0.firstIndex(of: 0x0A) == $0.count - 1 ? Bytes($0.dropLast()) : $0 }
   }
 
@@ -116,7 +132,7 @@ struct ModuleRun: AsyncParsableCommand {
       !probe.has(runtime)
     else { return }
     throw Problem(
-      "\(handler) is a \(runtime.rawValue) function, and needs \(runtime.programs) in PATH",
+      "\(handler) is a \(runtime.rawValue) function, which requires \(runtime.programs) in PATH",
       hint: "on Debian: apt install \(runtime == .python ? "python3" : "nodejs esbuild")",
       status: .unavailable)
   }
@@ -155,7 +171,7 @@ struct ModuleRun: AsyncParsableCommand {
     }
   }
 
-  /// The state, and the members of a report that have a meaning without a cluster.
+  /// Returns the state and those fields of the report that are meaningful without a cluster.
   private static func tree(_ state: String, _ report: String, _ keys: [String]) -> JSON {
     let all = try? JSON(parsing: report)
     return .object(

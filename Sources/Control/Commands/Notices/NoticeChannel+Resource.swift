@@ -6,12 +6,13 @@ extension NoticeChannel: NamedResource {
   typealias Flags = NoticeChannelOptions
 
   static let help = ResourceHelp(
-    noun: "notice channel", details: "receivers and warnings",
-    deletion: "its notifications wait for a new channel of that name", exampleName: "ops",
+    noun: "notification channel", details: "the recipients and subscriptions",
+    deletion: "notifications to it wait until a channel with the same name is created",
+    exampleName: "ops",
     exampleFilter: "", exampleUpdates: ["--mail ana@example.org", "--all-jobs --on failed"])
 
   var lines: [String] {
-    ["\(name)   version \(version)   id \(id)"] + FieldLine.all(["about": description])
+    ["\(name)   version \(version)   id \(id)"] + FieldLine.all(["description": description])
       + FieldValues(of: self).lines(
         of: Flags.type, except: ["name", "description", "body_template"])
       + bodyTemplate.split(whereSeparator: \.isNewline).enumerated().map {
@@ -22,7 +23,7 @@ extension NoticeChannel: NamedResource {
 
   static func table(_ channels: [NoticeChannel], wide: Bool) -> Table {
     var table = Table(
-      [.init("CHANNEL"), .init("FORM"), .init("TO"), .init("SUBSCRIBED TO"), .init("ABOUT")],
+      [.init("CHANNEL"), .init("TYPE"), .init("TO"), .init("SUBSCRIBED TO"), .init("DESCRIPTION")],
       width: wide ? nil : Terminal.width)
     for one in channels {
       table.add([one.name, one.formText, one.receiverText, one.scopeText, one.description])

@@ -4,7 +4,8 @@ internal import Units
 
 struct NoticeChannelCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "channel", abstract: "Name a webhook or a list of mail addresses.",
+    commandName: "channel",
+    abstract: "Manage notification channels: webhooks and lists of email addresses.",
     subcommands: [
       NoticeChannelList.self, ResourceGet<NoticeChannel>.self, NoticeChannelCreate.self,
       ResourceUpdate<NoticeChannel>.self, ResourceDelete<NoticeChannel>.self,
@@ -16,42 +17,48 @@ enum NoticeChannelOptions: FlagTable {
 
   static let rows: [FlagRow] = [
     FlagRow(
-      "addresses", "mail", "A mail address; may be repeated.", valueName: "address",
+      "addresses", "mail", "An email address to notify. Can be repeated.", valueName: "address",
       clearFlag: "no-mail"),
     FlagRow("url", "url", "The URL of a webhook.", valueName: "url"),
-    FlagRow("url_secret", "url-secret", "The secret that has the URL.", valueName: "secret"),
-    FlagRow("format", "format", "What the webhook gets (default: json)."),
     FlagRow(
-      "signing_secret", "signing-secret", "The secret that signs the webhook.", valueName: "secret"),
+      "url_secret", "url-secret", "The name of a secret that contains the webhook's URL.",
+      valueName: "secret"),
+    FlagRow("format", "format", "The format of the webhook's request body (default: json)."),
     FlagRow(
-      "headers", "header", "An HTTP header for the webhook; may be repeated.",
+      "signing_secret", "signing-secret",
+      "The name of the secret with which webhook requests are signed.", valueName: "secret"),
+    FlagRow(
+      "headers", "header", "An HTTP header to send to the webhook. Can be repeated.",
       valueName: "name=value", clearFlag: "no-headers"),
     FlagRow(
-      "header_secrets", "header-secret", "An HTTP header whose value is a secret; may be repeated.",
+      "header_secrets", "header-secret",
+      "An HTTP header whose value is taken from a secret. Can be repeated.",
       valueName: "name=secret", clearFlag: "no-header-secrets"),
     FlagRow(
       "body_template", "template",
-      "A supplied body template: \(SuppliedTemplates.names.joined(separator: ", ")).",
+      "Use a built-in body template: \(SuppliedTemplates.names.joined(separator: ", ")).",
       valueName: "name", completion: .list(SuppliedTemplates.names)
     ) { try template(at: SuppliedTemplates.path(of: $0[0]), for: "--template") },
     FlagRow(
-      "body_template", "body-file", "A file with your own body template.", valueName: "file",
+      "body_template", "body-file", "Read a custom body template from this file.",
+      valueName: "file",
       completion: .file()
     ) { try template(at: $0[0], for: "--body-file") },
     FlagRow(
-      "body_template", "body", "A body template: JSON with placeholders such as {{summary}}.",
+      "body_template", "body",
+      "A custom body template: JSON with placeholders such as {{summary}}.",
       valueName: "json"),
-    FlagRow("separate", "separate", "Whether the webhook gets one request for each notification."),
+    FlagRow("separate", "separate", "Send a separate webhook request for each notification."),
     FlagRow(
-      "all_jobs", "all-jobs", "Whether it is subscribed to all jobs, not only those that name it."),
+      "all_jobs", "all-jobs", "Subscribe the channel to all jobs, not only to those that name it."),
     FlagRow(
-      "modules", "module", "Subscribe it to this module's jobs; may be repeated.",
+      "modules", "module", "Subscribe the channel to the jobs of this module. Can be repeated.",
       valueName: "name",
       clearFlag: "no-modules"),
     FlagRow(
-      "on", "on", "With --all-jobs or --module: only this kind; may be repeated.",
+      "on", "on", "Limit --all-jobs or --module to this kind of notification. Can be repeated.",
       clearFlag: "all-kinds"),
-    FlagRow("description", "description", "Who reads it."),
+    FlagRow("description", "description", "A description of the channel, such as who reads it."),
   ]
 
   private static func template(at path: String, for flag: String) throws(Problem) -> FieldValues {
@@ -60,10 +67,10 @@ enum NoticeChannelOptions: FlagTable {
   }
 }
 
-/// Unlike `ResourceList` it has no filter, as the API has none for channels.
+/// Lists channels. Unlike `ResourceList`, it has no filter, because the API cannot filter channels.
 struct NoticeChannelList: ListCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List notification channels, with their receivers.",
+    commandName: "list", abstract: "List notification channels.",
     discussion: NoticeChannel.help.examples(["list", "list -o json"]), aliases: ["ls"])
 
   @OptionGroup var listing: ListOptions
@@ -81,18 +88,19 @@ struct NoticeChannelList: ListCommand {
 
 struct NoticeChannelCreate: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "create", abstract: "Create a channel, which jobs name with --notify.",
+    commandName: "create",
+    abstract: "Create a notification channel that jobs can name with --notify.",
     discussion: NoticeChannel.help.examples([
-      "create ops --mail ana@example.org --mail bo@example.org --all-jobs",
-      "create pager --url https://pager.example.org/in --signing-secret pager/key",
-      "create chat --url-secret slack/url --format slack",
-      "create teams --url-secret teams/url --template teams",
+      "create ops --mail ana@example.org \\\n    --mail bo@example.org --all-jobs",
+      "create pager --signing-secret pager/key \\\n    --url https://pager.example.org/in",
+      "create chat --url-secret slack/url \\\n    --format slack",
+      "create teams --url-secret teams/url \\\n    --template teams",
     ]))
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The channel's name.") var name: String
+  @Argument(help: "The name of the channel.") var name: String
   @OptionGroup var settings: FieldFlags<NoticeChannelOptions>
-  @Flag(help: "Check the definition, and create nothing.") var dryRun = false
+  @Flag(help: "Validate the channel without creating it.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let channel: NoticeChannel = try await settings.given.message(["name": .text(name)])

@@ -5,7 +5,7 @@ internal import Units
 
 struct NoticeCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "notification", abstract: "Notify people about jobs, by mail or webhook.",
+    commandName: "notification", abstract: "Manage email and webhook notifications about jobs.",
     subcommands: [
       NoticeList.self, NoticeSetup.self, NoticeChannelCommand.self, NoticeTest.self,
       NoticeRetry.self, NoticeDiscard.self,
@@ -15,19 +15,24 @@ struct NoticeCommand: AsyncParsableCommand {
 struct NoticeList: WatchableCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
-    abstract: "List notifications, newest first, and say why any is undelivered.",
+    abstract: "List notifications, newest first.",
     discussion: """
+      Shows the delivery state of each notification, and the reason if it has not been \
+      delivered.
+
       Examples:
-        clusterctl notice list --undelivered
-        clusterctl notice list --job backup -o json
+        clusterctl notification list --undelivered
+        clusterctl notification list --job backup -o json
       """, aliases: ["ls"])
 
   @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
-  @Option(help: "Only those of this job.") var job = ""
-  @Option(help: "Only those to this mail address or channel.") var to = ""
-  @Flag(help: "Only those that are waiting, being sent or rejected.") var undelivered = false
-  @Option(name: [.customShort("n"), .long], help: "The most to list.") var limit = 50
+  @Option(help: "List only notifications about this job.") var job = ""
+  @Option(help: "List only notifications to this email address or channel.") var to = ""
+  @Flag(help: "List only notifications that are waiting, being sent or rejected.") var undelivered =
+    false
+  @Option(name: [.customShort("n"), .long], help: "The maximum number of notifications to list.")
+  var limit = 50
 
   func run(on cluster: Cluster) async throws {
     try Problem.check(rows: limit)
@@ -47,7 +52,7 @@ struct NoticeList: WatchableCommand {
     var table = Table(
       [
         .init("TIME"), .init("JOB"), .init("KIND"), .init("TO"), .init("STATE"),
-        .init("TRIES", .right), .init("HOST"), .init("ERROR"),
+        .init("ATTEMPTS", .right), .init("HOST"), .init("ERROR"),
       ], width: wide ? nil : Terminal.width)
     let now = TimeText.now()
     for notice in notices {
@@ -58,7 +63,7 @@ struct NoticeList: WatchableCommand {
         notice.job.isEmpty ? "(various)" : notice.job,
         notice.count > 1 ? "\(kind) ×\(notice.count)" : kind, notice.recipient,
         ChoiceText.name(notice.state)
-          + (notice.shortened && notice.state != .rejected ? " (short)" : ""),
+          + (notice.shortened && notice.state != .rejected ? " (shortened)" : ""),
         "\(notice.tries)", notice.host,
         notice.error.isEmpty ? notice.reason : notice.error,
       ])
@@ -69,20 +74,24 @@ struct NoticeList: WatchableCommand {
 
 struct NoticeTest: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "test", abstract: "Have the leader send a sample, and say whether it was taken.",
+    commandName: "test", abstract: "Send a test notification.",
     discussion: """
+      The leader sends a sample notification, and the command reports whether the mail server \
+      or webhook accepted it.
+
       Examples:
-        clusterctl notice test ops@example.org
-        clusterctl notice test chat
+        clusterctl notification test ops@example.org
+        clusterctl notification test chat
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "A mail address, or a channel.", completion: NoticeChannel.completion)
+  @Argument(
+    help: "An email address or the name of a channel.", completion: NoticeChannel.completion)
   var recipient: String
 
   func run(on cluster: Cluster) async throws {
     let settings = try await NoticeSetup.stored(on: cluster)
-    // A hedged call would send a second sample.
+    // Do not hedge the call, because that would send a second notification.
     let answer: TestNoticeResponse = try await cluster.change(
       Methods.NoticeService.testNotice, TestNoticeRequest(recipient: recipient),
       timeout: cluster.limit ?? settings.testTimeout)
@@ -95,11 +104,14 @@ struct NoticeTest: ClusterCommand {
 struct NoticeRetry: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "retry",
-    abstract: "Send all undelivered notifications again now, including rejected ones.",
+    abstract: "Resend all undelivered notifications now.",
     discussion: """
+      This includes notifications that the receiver rejected. Use it after you have fixed the \
+      cause of the failure.
+
       Examples:
-        clusterctl notice retry
-        clusterctl notice retry -o json
+        clusterctl notification retry
+        clusterctl notification retry -o json
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -109,7 +121,10 @@ struct NoticeRetry: ClusterCommand {
       Methods.NoticeService.updateNoticeSettings, NoticeSetup.stored(on: cluster).retryRequest)
     Printer(format: cluster.output).object(settings, name: "settings") {
       [
-        "undelivered notifications are being sent again; to check: clusterctl notice list --undelivered"
+        """
+        resending undelivered notifications; to check: clusterctl notification list \
+        --undelivered
+        """
       ]
     }
   }
@@ -120,15 +135,15 @@ struct NoticeDiscard: ClusterCommand {
     commandName: "discard", abstract: "Discard the undelivered notifications of one recipient.",
     discussion: """
       Examples:
-        clusterctl notice discard opps@example.org
-        clusterctl notice discard old-chat --yes
-        clusterctl notice discard ops@example.org --rejected
+        clusterctl notification discard opps@example.org
+        clusterctl notification discard old-chat --yes
+        clusterctl notification discard ops@example.org --rejected
       """)
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: "A mail address, or a channel.") var recipient: String
-  @Flag(help: "Discard only those that the receiver has rejected.") var rejected = false
+  @Argument(help: "An email address or the name of a channel.") var recipient: String
+  @Flag(help: "Discard only the notifications that the receiver rejected.") var rejected = false
 
   func run(on cluster: Cluster) async throws {
     try confirmation.ask(

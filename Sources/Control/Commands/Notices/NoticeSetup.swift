@@ -10,34 +10,51 @@ enum NoticeSettingsOptions: FlagTable {
     FlagRow(
       "smtp_url", "smtp", "The mail server: smtp://HOST[:PORT] with STARTTLS, or smtps://HOST.",
       valueName: "url"),
-    FlagRow("sender", "from", "The address that mail comes from.", valueName: "address"),
+    FlagRow("sender", "from", "The sender address of emails.", valueName: "address"),
     FlagRow(
-      "mail_domain", "mail-domain", "The domain for recipients without one, such as root.",
+      "mail_domain", "mail-domain",
+      "The domain to append to recipients that have none, such as root.",
       valueName: "domain"),
-    FlagRow("smtp_user", "smtp-user", "The user at the mail server.", valueName: "name"),
     FlagRow(
-      "smtp_password_secret", "smtp-password-secret", "The secret that has the user's password.",
+      "smtp_user", "smtp-user", "The user name for logging in to the mail server.",
+      valueName: "name"),
+    FlagRow(
+      "smtp_password_secret", "smtp-password-secret",
+      "The name of the secret that contains the mail server password.",
       valueName: "secret"),
-    FlagRow("allow_plaintext", "smtp-plaintext", "Whether mail goes without TLS; not with a user."),
     FlagRow(
-      "trusted_certificates", "trust", "Authorities in PEM, to trust beside the system's.",
+      "allow_plaintext", "smtp-plaintext",
+      "Send email without TLS. Cannot be combined with --smtp-user."),
+    FlagRow(
+      "trusted_certificates", "trust",
+      "A PEM file of certificate authorities to trust in addition to the system's.",
       valueName: "file", completion: .file()
     ) {
       let pem = try read($0[0], for: "--trust")
       return ["trusted_certificates": .text(String(decoding: pem, as: UTF8.self))]
     },
-    FlagRow("proxy", "proxy", "A proxy for webhooks: http://HOST:PORT.", valueName: "url"),
     FlagRow(
-      "console_url", "console-url", "Where people reach the console, for links.", valueName: "url"),
+      "proxy", "proxy", "The proxy for webhook requests: http://HOST:PORT.", valueName: "url"),
     FlagRow(
-      "digest_window", "digest-window",
-      "In a storm, a recipient gets one message in this time (default: 1m)."),
-    FlagRow("timeout", "send-timeout", "How long one try may take (default: 30s)."),
-    FlagRow(
-      "heartbeat_url", "heartbeat-url", "A URL that the cluster requests for as long as it works.",
+      "console_url", "console-url", "The URL of the web console, for links in notifications.",
       valueName: "url"),
     FlagRow(
-      "heartbeat_url_secret", "heartbeat-url-secret", "The secret that has the heartbeat URL.",
+      "digest_window", "digest-window",
+      """
+      During a burst of notifications, send each recipient at most one message in this period \
+      (default: 1m).
+      """),
+    FlagRow("timeout", "send-timeout", "The time limit for one delivery attempt (default: 30s)."),
+    FlagRow(
+      "heartbeat_url", "heartbeat-url",
+      """
+      A URL that the cluster requests regularly while it is working, so that an external \
+      monitor can detect an outage.
+      """,
+      valueName: "url"),
+    FlagRow(
+      "heartbeat_url_secret", "heartbeat-url-secret",
+      "The name of a secret that contains the heartbeat URL.",
       valueName: "secret"),
     FlagRow(
       "heartbeat_interval", "heartbeat-interval", "How often the heartbeat is sent (default: 1m)."),
@@ -47,7 +64,7 @@ enum NoticeSettingsOptions: FlagTable {
     do {
       return try SmallFile.read(path, limit: 64 << 10)
     } catch {
-      throw Problem("\(flag): \(path) cannot be read: \(error)", status: .data)
+      throw Problem("cannot read \(path) for \(flag): \(error)", status: .data)
     }
   }
 }
@@ -55,16 +72,21 @@ enum NoticeSettingsOptions: FlagTable {
 struct NoticeSetup: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "setup",
-    abstract: "Show or change the mail server, the allowed hosts and the heartbeat.",
+    abstract: "Show or change the notification settings.",
     discussion: """
-      Settings that are not given stay. An empty value, as in --proxy '', removes one.
+      Configures the mail server, the hosts that webhooks may reach, and the heartbeat. Without \
+      flags, it shows the current settings. Settings that you do not specify are unchanged, and \
+      an empty value, as in --proxy '', clears a setting.
 
       Examples:
-        clusterctl notice setup --smtp smtp://localhost --from carillon@example.org
-        clusterctl notice setup --smtp-user carillon --smtp-password-file password.txt
-        clusterctl notice setup --allow hooks.slack.com
-        clusterctl notice setup --mail-domain example.org
-        clusterctl notice setup --heartbeat-url https://monitor.example.org/ping/carillon
+        clusterctl notification setup --smtp smtp://localhost \\
+          --from carillon@example.org
+        clusterctl notification setup --smtp-user carillon \\
+          --smtp-password-file password.txt
+        clusterctl notification setup --allow hooks.slack.com
+        clusterctl notification setup --mail-domain example.org
+        clusterctl notification setup \\
+          --heartbeat-url https://monitor.example.org/ping/carillon
       """, aliases: ["settings"])
 
   static let passwordSecret = "notices/smtp-password"
@@ -73,16 +95,20 @@ struct NoticeSetup: ClusterCommand {
   @OptionGroup var settings: FieldFlags<Updating<NoticeSettingsOptions>>
   @Option(
     help: ArgumentHelp(
-      "Store the password in this file as the secret \(passwordSecret); - is standard input.",
+      """
+      Read the mail server password from this file (- for standard input), and store it as the \
+      secret \(passwordSecret).
+      """,
       valueName: "file"), completion: .file())
   var smtpPasswordFile: String?
   @Option(
     help: ArgumentHelp(
-      "Let webhooks reach HOST, HOST:PORT, *.DOMAIN or *; may be repeated.", valueName: "host"))
+      "Allow webhooks to HOST, HOST:PORT, *.DOMAIN or *. Can be repeated.", valueName: "host"))
   var allow: [String] = []
-  @Option(help: ArgumentHelp("Take back what --allow has added.", valueName: "host"))
+  @Option(
+    help: ArgumentHelp("Remove an entry that --allow added. Can be repeated.", valueName: "host"))
   var disallow: [String] = []
-  @Flag(help: "Check the settings, and change nothing.") var dryRun = false
+  @Flag(help: "Validate the settings without changing them.") var dryRun = false
 
   static func stored(on cluster: Cluster) async throws -> NoticeSettings {
     try await cluster.read(Methods.NoticeService.getNoticeSettings, GetNoticeSettingsRequest())
@@ -96,7 +122,7 @@ struct NoticeSetup: ClusterCommand {
     let method = Methods.NoticeService.updateNoticeSettings
     if let smtpPasswordFile {
       let password = try NoticeSettingsOptions.read(smtpPasswordFile, for: "--smtp-password-file")
-      // Settings that are refused must not replace the password in use.
+      // Validate first, so that rejected settings do not replace the password in use.
       request.validateOnly = true
       let _: NoticeSettings = try await cluster.write(method, request)
       try await store(password, on: cluster)
@@ -105,7 +131,9 @@ struct NoticeSetup: ClusterCommand {
     let changed: NoticeSettings = try await cluster.write(method, request)
     printer.object(changed, name: "settings") {
       changed.lines + [
-        dryRun ? "nothing was changed" : "saved; to try it: clusterctl notice test RECIPIENT"
+        dryRun
+          ? "dry run: nothing was changed"
+          : "saved; to test the settings: clusterctl notification test RECIPIENT"
       ]
     }
   }
@@ -120,15 +148,15 @@ struct NoticeSetup: ClusterCommand {
     if smtpPasswordFile != nil {
       guard settings.given["smtp_password_secret"] == nil else {
         throw Problem(
-          "give one of --smtp-password-file and --smtp-password-secret, not both", status: .usage)
+          "--smtp-password-file and --smtp-password-secret cannot be used together", status: .usage)
       }
       wanted.smtpPasswordSecret = NoticeSetup.passwordSecret
     }
     for host in ChoiceText.split(disallow) {
       guard stored.allowedHosts.contains(host) else {
         throw Problem(
-          "--disallow: '\(host)' is no entry of the allowed hosts",
-          hint: "clusterctl notice setup lists them", status: .data)
+          "cannot disallow '\(host)' because it is not in the list of allowed hosts",
+          hint: "'clusterctl notification setup' shows the list", status: .data)
       }
       wanted.allowedHosts.removeAll { $0 == host }
     }
@@ -161,20 +189,22 @@ extension NoticeSettings {
     let server = smtpUrl + (allowPlaintext ? ", without TLS" : "")
     return ["notification settings   version \(version)"]
       + FieldLine.all([
-        "mail server": smtpUrl.isEmpty ? "none: mail waits" : server,
+        "mail server": smtpUrl.isEmpty ? "none (emails wait until one is set)" : server,
         "from": sender,
         "mail domain": mailDomain,
         "login": smtpUser.isEmpty ? "" : "\(smtpUser), with the secret \(smtpPasswordSecret)",
-        "webhooks to": allowedHosts.isEmpty ? "no host" : allowedHosts.joined(separator: ", "),
+        "webhooks to": allowedHosts.isEmpty
+          ? "no allowed hosts" : allowedHosts.joined(separator: ", "),
         "proxy": proxy,
-        "trusts": authorities == 0 ? "" : NumberText.count(authorities, "further certificate"),
+        "trusts": authorities == 0
+          ? "" : NumberText.count(authorities, "additional CA certificate"),
         "links to": consoleUrl.isEmpty ? "the leader's console" : consoleUrl,
         "digest": digestWindow.map { DurationText.exact($0) } ?? "",
         "timeout": timeout.map { DurationText.exact($0) } ?? "",
         "heartbeat": heartbeatTarget.isEmpty
           ? ""
           : "\(heartbeatTarget), every \(DurationText.exact(heartbeatInterval ?? .minutes(1)))",
-        "last beat": heartbeatTarget.isEmpty ? "" : heartbeatStatus,
+        "last sent": heartbeatTarget.isEmpty ? "" : heartbeatStatus,
       ])
   }
 

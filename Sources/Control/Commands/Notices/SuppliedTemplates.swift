@@ -1,16 +1,17 @@
 internal import Glibc
 
-/// The body templates that come with Carillon as files.
+/// The body templates that are shipped as files with Carillon.
 enum SuppliedTemplates {
   static let names = ["discord", "google-chat", "ntfy", "pagerduty", "teams"]
 
-  /// A package has the files in the `share` beside its `bin`. A checkout has them in the `cluster` beside
-  /// its `.build`, which is in the working directory if `.build` is a link to elsewhere.
+  /// Returns the path of a template. An installed package keeps templates in `share`, next to
+  /// `bin`. A checkout keeps them in `cluster`, next to `.build`; if `.build` is a symbolic link,
+  /// they are found through the working directory.
   static func path(of name: String) throws(Problem) -> String {
     guard names.contains(name) else {
       throw Problem(
         "--template: unknown template '\(Table.cut(name, to: 80))'",
-        hint: "use one of \(names.joined(separator: ", ")), or --body-file for your own",
+        hint: "use one of \(names.joined(separator: ", ")), or --body-file for a custom template",
         status: .usage)
     }
     let parts = program.split(separator: "/").dropLast()
@@ -24,7 +25,7 @@ enum SuppliedTemplates {
     guard let found = paths.first(where: { unsafe access($0, F_OK) == 0 }) else {
       throw Problem(
         "--template: \(name).json is not installed; looked for \(paths.joined(separator: ", "))",
-        hint: "pass the file with --body-file; in the sources it is in cluster/templates",
+        hint: "pass the file with --body-file; in a source checkout, it is in cluster/templates",
         status: .data)
     }
     return found

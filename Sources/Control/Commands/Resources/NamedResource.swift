@@ -1,15 +1,16 @@
 internal import ArgumentParser
 internal import Messages
 
-/// A record with a name and a version. Conforming gives it `list`, `get`, `update` and `delete`.
+/// A record with a name and a version. A conforming type gets the commands `list`, `get`, `update`
+/// and `delete`.
 protocol NamedResource: WireMessage {
   associatedtype Flags: FlagTable
 
   var name: String { get }
   var version: UInt64 { get }
-  /// What `get` prints.
+  /// The lines that `get` prints.
   var lines: [String] { get }
-  /// What to know before agreeing to a deletion.
+  /// Warnings to show before asking the user to confirm a deletion.
   var deletionWarnings: [String] { get }
 
   static var help: ResourceHelp { get }
@@ -25,15 +26,24 @@ protocol NamedResource: WireMessage {
 
 /// The parts of the shared commands' help that differ between resources.
 struct ResourceHelp {
-  /// Also the words that select its commands.
+  /// The resource's name in prose, which is also the command path that selects it.
   var noun: String
-  /// What `list` and `get` show beside names and settings.
+  /// A noun phrase for the information that `list` and `get` show besides names and settings.
   var details: String
-  /// What a deletion does.
+  /// The effect of a deletion, as a clause that starts in lower case.
   var deletion: String
   var exampleName: String
   var exampleFilter: String
   var exampleUpdates: [String]
+
+  /// The noun with its indefinite article, such as "a pool" or "an event type".
+  var indefinite: String { (noun.prefix(1).contains(where: "aeiou".contains) ? "an " : "a ") + noun }
+
+  /// The opening paragraph of the help for `list` and `get`.
+  var detailsParagraph: String { "The output includes \(details).\n\n" }
+
+  /// The opening paragraph of the help for `delete`.
+  var deletionParagraph: String { "\(deletion.prefix(1).uppercased())\(deletion.dropFirst()).\n\n" }
 
   func examples(_ lines: [String]) -> String {
     (["Examples:"] + lines.map { "  clusterctl \(noun) \($0)" }).joined(separator: "\n")
@@ -51,7 +61,7 @@ extension NamedResource {
     }
   }
 
-  /// Prints the record, or for people what has happened to it.
+  /// Prints the record in structured formats, or a line that describes the change in table formats.
   func report(_ change: String, on cluster: Cluster) {
     Printer(format: cluster.output).object(self, name: name) {
       ["\(Self.help.noun) \(name) \(change)"]

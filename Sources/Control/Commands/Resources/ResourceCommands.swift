@@ -5,14 +5,14 @@ struct ResourceList<Resource: NamedResource>: ListCommand {
   static var configuration: CommandConfiguration {
     let help = Resource.help
     return CommandConfiguration(
-      commandName: "list", abstract: "List \(help.noun)s, with \(help.details).",
-      discussion: help.examples(["list", "list --filter '\(help.exampleFilter)' -o json"]),
+      commandName: "list", abstract: "List \(help.noun)s.",
+      discussion: help.detailsParagraph + help.examples(["list", "list --filter '\(help.exampleFilter)' -o json"]),
       aliases: ["ls"])
   }
 
   @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
-  @Option(help: "Only those that match (AIP-160).") var filter = ""
+  @Option(help: "List only entries that match this filter expression.") var filter = ""
 
   func run(on cluster: Cluster) async throws {
     let found = try await Listing<Resource>(filter: filter) { size, token in
@@ -29,13 +29,14 @@ struct ResourceGet<Resource: NamedResource>: ClusterCommand {
   static var configuration: CommandConfiguration {
     let help = Resource.help
     return CommandConfiguration(
-      commandName: "get", abstract: "Show one \(help.noun), with its settings, \(help.details).",
-      discussion: help.examples(["get \(help.exampleName)", "get \(help.exampleName) -o json"]),
+      commandName: "get", abstract: "Show the details of \(help.indefinite).",
+      discussion: help.detailsParagraph + help.examples(["get \(help.exampleName)", "get \(help.exampleName) -o json"]),
       aliases: ["show"])
   }
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Resource.completion) var name: String
+  @Argument(help: "The name or ID of the \(Resource.help.noun).", completion: Resource.completion)
+  var name: String
 
   func run(on cluster: Cluster) async throws {
     let found = try await Resource.get(name, on: cluster)
@@ -47,25 +48,27 @@ struct ResourceUpdate<Resource: NamedResource>: ClusterCommand {
   static var configuration: CommandConfiguration {
     let help = Resource.help
     return CommandConfiguration(
-      commandName: "update", abstract: "Change the settings that are given; the others stay.",
+      commandName: "update", abstract: "Change the settings of \(help.indefinite).",
       discussion: """
-        An empty value, as in --description '', puts a setting back to its default. A flag that may be
-        repeated replaces the whole list.
+        Settings that you do not specify are unchanged. An empty value, as in --description '', \
+        resets a setting to its default. A repeatable flag replaces the whole list.
 
         \(help.examples(help.exampleUpdates.map { "update \(help.exampleName) \($0)" }))
         """)
   }
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Resource.completion) var name: String
+  @Argument(help: "The name or ID of the \(Resource.help.noun).", completion: Resource.completion)
+  var name: String
   @OptionGroup var settings: FieldFlags<Updating<Resource.Flags>>
-  @Flag(help: "Check the settings, and change nothing.") var dryRun = false
+  @Flag(help: "Validate the settings without changing them.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     // An empty mask would replace all settings.
     guard !mask.isEmpty else {
       throw Problem(
-        "no setting is given", hint: "see clusterctl \(Resource.help.noun) update --help",
+        "no settings to update",
+        hint: "specify at least one flag; see 'clusterctl \(Resource.help.noun) update --help'",
         status: .usage)
     }
     let stored = try await Resource.get(name, on: cluster)
@@ -80,7 +83,8 @@ struct ResourceUpdate<Resource: NamedResource>: ClusterCommand {
 
   var mask: [String] { Set(settings.given.paths.map(\.topLevelField)).sorted() }
 
-  /// The mask replaces whole messages, so their other fields are taken from the stored record.
+  /// Returns the record to send. The mask replaces nested messages entirely, so their other fields
+  /// are copied from the stored record.
   func edited(_ stored: Resource) async throws -> Resource {
     let touched = mask + ["name"]
     return try await settings.given.message(
@@ -92,20 +96,22 @@ struct ResourceDelete<Resource: NamedResource>: ClusterCommand {
   static var configuration: CommandConfiguration {
     let help = Resource.help
     return CommandConfiguration(
-      commandName: "delete", abstract: "Delete one \(help.noun): \(help.deletion).",
-      discussion: help.examples(["--dry-run", "--yes"].map { "delete \(help.exampleName) \($0)" }),
+      commandName: "delete", abstract: "Delete \(help.indefinite).",
+      discussion: help.deletionParagraph + help.examples(["--dry-run", "--yes"].map { "delete \(help.exampleName) \($0)" }),
       aliases: ["rm"])
   }
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: "Name or id.", completion: Resource.completion) var name: String
-  @Flag(help: "Check that it can be deleted, and change nothing.") var dryRun = false
+  @Argument(help: "The name or ID of the \(Resource.help.noun).", completion: Resource.completion)
+  var name: String
+  @Flag(help: "Check whether the deletion would succeed, without deleting anything.") var dryRun =
+    false
 
   func run(on cluster: Cluster) async throws {
     let (stored, help) = (try await Resource.get(name, on: cluster), Resource.help)
     if !dryRun, !confirmation.yes { Terminal.warn(stored.deletionWarnings) }
-    if !dryRun { try confirmation.ask("delete \(help.noun) \(stored.name): \(help.deletion)") }
+    if !dryRun { try confirmation.ask("delete \(help.noun) \(stored.name) (\(help.deletion))") }
     try await stored.delete(isDryRun: dryRun, on: cluster)
     stored.report(dryRun ? "would be deleted" : "deleted", on: cluster)
   }

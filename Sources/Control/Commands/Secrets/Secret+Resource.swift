@@ -5,23 +5,24 @@ extension Secret: NamedResource {
   typealias Flags = SecretOptions
 
   static let help = ResourceHelp(
-    noun: "secret", details: "who may use it and its last use",
-    deletion: "its value is lost, and what names it fails", exampleName: "db/password",
+    noun: "secret", details: "who may use a secret and when it was last used, but never its value",
+    deletion: "the value is lost, and anything that uses the secret will fail",
+    exampleName: "db/password",
     exampleFilter: "labels.team = billing",
     exampleUpdates: ["--module billing --module reports", "--no-jobs --dry-run"])
 
-  /// Who may use it.
+  /// A phrase that says which jobs may use the secret.
   var audience: String {
-    guard !modules.isEmpty else { return noJobs ? "no job" : "every job" }
+    guard !modules.isEmpty else { return noJobs ? "no jobs" : "all jobs" }
     return "the \(noJobs ? "hooks" : "jobs") of \(modules.joined(separator: ", "))"
   }
 
   var lines: [String] {
     ["\(name)   version \(version)   id \(id)"]
       + FieldLine.all([
-        "about": description, "for": audience,
-        "named by": users.isEmpty ? "nothing" : users.joined(separator: ", "),
-        "changed": Secret.text(updateTime), "last use": Secret.text(resolveTime), "key": key,
+        "description": description, "usable by": audience,
+        "used by": users.isEmpty ? "nothing" : users.joined(separator: ", "),
+        "updated": Secret.text(updateTime), "last used": Secret.text(resolveTime), "key": key,
         "labels": labels.map { "\($0.key)=\($0.value)" }.joined(separator: ", "),
       ])
   }
@@ -33,8 +34,8 @@ extension Secret: NamedResource {
   static func table(_ secrets: [Secret], wide: Bool) -> Table {
     var table = Table(
       [
-        .init("SECRET"), .init("VERSION", .right), .init("FOR"), .init("CHANGED"),
-        .init("LAST USE"), .init("ABOUT"),
+        .init("SECRET"), .init("VERSION", .right), .init("USABLE BY"), .init("UPDATED"),
+        .init("LAST USED"), .init("DESCRIPTION"),
       ],
       width: wide ? nil : Terminal.width)
     for secret in secrets {
@@ -75,6 +76,6 @@ extension Secret: NamedResource {
   }
 
   var deletionWarnings: [String] {
-    users.isEmpty ? [] : ["\(name) is named by \(users.joined(separator: ", "))"]
+    users.isEmpty ? [] : ["\(name) is used by \(users.joined(separator: ", "))"]
   }
 }

@@ -4,7 +4,7 @@ internal import Units
 
 struct SecretCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "secret", abstract: "Store passwords and keys for jobs, hooks and notices.",
+    commandName: "secret", abstract: "Manage passwords and keys for jobs, hooks and notifications.",
     subcommands: [
       ResourceList<Secret>.self, ResourceGet<Secret>.self, SecretSet.self,
       ResourceUpdate<Secret>.self, ResourceDelete<Secret>.self, SecretKeyCommand.self,
@@ -16,32 +16,40 @@ enum SecretOptions: FlagTable {
 
   static let rows: [FlagRow] = [
     FlagRow(
-      "modules", "module", "A module that may use it; may be repeated (default: all).",
+      "modules", "module",
+      "Allow only this module to use the secret. Can be repeated (default: all modules).",
       valueName: "name", completion: Completion.modules, clearFlag: "all-modules"
     ) { texts in
       let names = ChoiceText.split(texts)
-      // A script's unset variable must not open the secret to every job.
+      // An unset shell variable must not make the secret available to every job.
       guard names.contains(where: { !$0.isEmpty }) else {
-        throw Problem("--module is empty", hint: "name one, or give --all-modules", status: .usage)
+        throw Problem(
+          "--module must not be empty", hint: "specify a module, or use --all-modules",
+          status: .usage)
       }
       return ["modules": try FieldValue(names, as: .texts, for: "--module")]
     },
     FlagRow(
-      "no_jobs", "jobs", "Whether jobs get it, and not only hooks and notices (default: yes)."
+      "no_jobs", "jobs",
+      """
+      Whether jobs may use the secret. With --no-jobs, only hooks and notifications may \
+      (default: yes).
+      """
     ) {
       ["no_jobs": .number($0 == ["true"] ? 0 : 1)]
     },
-    FlagRow("description", "description", "What it is for."),
-    FlagRow("labels", "label", "A label of the secret; may be repeated.", clearFlag: "no-labels"),
+    FlagRow("description", "description", "A description of the secret."),
+    FlagRow("labels", "label", "A label for the secret. Can be repeated.", clearFlag: "no-labels"),
   ]
 }
 
 struct SecretSet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "set", abstract: "Create a secret, or give it a new value.",
+    commandName: "set", abstract: "Create a secret or change its value.",
     discussion: """
-      Reads the value from standard input, at a terminal without echo. A single line of text loses its
-      line end; anything else is stored byte for byte. Settings that are not given stay.
+      Reads the value from standard input, or prompts for it on a terminal without showing it. \
+      The trailing newline of a single line of text is removed; any other value is stored byte \
+      for byte. Settings that you do not specify are unchanged.
 
       Examples:
         clusterctl secret set db/password --module billing
@@ -49,17 +57,21 @@ struct SecretSet: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Such as db/password.", completion: Secret.completion) var name: String
-  /// Taken only to refuse it without printing it.
+  @Argument(help: "The name of the secret, such as db/password.", completion: Secret.completion)
+  var name: String
+  /// Captures a value passed as an argument, so that it can be rejected without being printed.
   @Argument(help: .private) var values: [String] = []
   @OptionGroup var settings: FieldFlags<Updating<SecretOptions>>
-  @Flag(help: "Keep the line end of a single line too.") var exact = false
-  @Flag(help: "Check it, and store nothing.") var dryRun = false
+  @Flag(help: "Keep the trailing newline of a single-line value.") var exact = false
+  @Flag(help: "Validate the secret without storing it.") var dryRun = false
 
   func validate() throws {
     guard values.isEmpty, !name.contains("=") else {
       throw ValidationError(
-        "the value comes from standard input, since other users see arguments: secret set NAME < FILE"
+        """
+        do not pass the value as an argument, where other users can see it; use standard input: \
+        clusterctl secret set NAME < FILE
+        """
       )
     }
   }
@@ -77,7 +89,10 @@ struct SecretSet: ClusterCommand {
     let change =
       dryRun ? "would be set" : stored.version == 1 ? "created" : "set to version \(stored.version)"
     stored.report(
-      "\(change): \(NumberText.count(UInt64(secret.value.count), "byte")), for \(stored.audience)",
+      """
+      \(change): \(NumberText.count(UInt64(secret.value.count), "byte")), available to \
+      \(stored.audience)
+      """,
       on: cluster)
   }
 
@@ -96,7 +111,7 @@ struct SecretSet: ClusterCommand {
       Terminal.warn(keys?.warnings ?? [])
       return made
     } catch let problem as Problem where problem.status == .data {
-      // Somebody else may have created it meanwhile.
+      // Another client may have created the secret in the meantime.
       guard (try? await Secret.get(name, on: cluster)) != nil else { throw problem }
       return try await update(secret, on: cluster)
     }

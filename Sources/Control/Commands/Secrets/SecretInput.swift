@@ -2,7 +2,7 @@ internal import Units
 
 /// Reads the value of a secret.
 enum SecretInput {
-  /// - Parameter path: `-` is standard input.
+  /// - Parameter path: A file, or `-` for standard input.
   static func read(_ path: String, isExact: Bool = false) throws -> Bytes {
     let source = path == "-" ? "standard input" : path
     let bytes: Bytes
@@ -14,18 +14,20 @@ enum SecretInput {
     return value
   }
 
-  /// Asks twice, which also catches pasted text of several lines.
+  /// Prompts for the value twice, which also detects pasted text of several lines.
   static func ask(_ name: String) throws -> Bytes {
     let value = Terminal.ask("Value of \(name): ", isSecret: true)
-    guard !value.isEmpty, Terminal.ask("Again: ", isSecret: true) == value else {
+    guard !value.isEmpty, Terminal.ask("Repeat the value: ", isSecret: true) == value else {
       throw Problem(
-        "the value is empty, or the two differ", hint: "give several lines as < FILE", status: .data
+        "the value is empty, or the two entries do not match",
+        hint: "to set a multi-line value, redirect standard input: < FILE", status: .data
       )
     }
     return Bytes(value.utf8)
   }
 
-  /// `echo` and editors add a line end to a password, but a PEM file or a binary key needs its last byte.
+  /// Removes the newline that `echo` and editors append to a single line of text. Other values,
+  /// such as PEM files and binary keys, keep their last byte.
   static func withoutLineEnd(_ bytes: Bytes) -> Bytes {
     guard bytes.last == 0x0A else { return bytes }
     let line = bytes.dropLast(bytes.suffix(2) == [0x0D, 0x0A] ? 2 : 1)

@@ -5,14 +5,14 @@ internal import Units
 
 struct SecretKeyCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "key", abstract: "Make, compare and rotate the keys that seal secrets.",
+    commandName: "key", abstract: "Manage the keys that encrypt secrets.",
     subcommands: [SecretKeyList.self, SecretKeyNew.self, SecretKeyShow.self, SecretKeyRotate.self],
     defaultSubcommand: SecretKeyList.self, aliases: ["keys"])
 }
 
 struct SecretKeyList: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "Show which keys the secrets need, and which each node has.",
+    commandName: "list", abstract: "List the keys in use and the keys that each node has.",
     discussion: """
       Examples:
         clusterctl secret key list
@@ -29,8 +29,8 @@ struct SecretKeyList: ClusterCommand {
       table.add([node.node, node.keys.isEmpty ? node.problem : node.keys.joined(separator: " ")])
     }
     let needed = all.keys.map {
-      "key \($0.id) seals \(NumberText.count(UInt64($0.secrets), "secret"))"
-        + ($0.active ? ", and new values" : "")
+      "key \($0.id) encrypts \(NumberText.count(UInt64($0.secrets), "secret"))"
+        + ($0.active ? " and is used for new values" : "")
     }
     Printer(format: cluster.output).object(all, name: all.keys.map(\.id).joined(separator: "\n")) {
       (needed.isEmpty ? ["there are no secrets, so no key is needed"] : needed) + table.lines
@@ -41,9 +41,10 @@ struct SecretKeyList: ClusterCommand {
 
 struct SecretKeyNew: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "new", abstract: "Create a key file, or add a key to one.",
+    commandName: "new", abstract: "Generate a key and add it to a key file.",
     discussion: """
-      Needs no cluster, and never removes a key. Every node needs the same file.
+      Creates the file if necessary, and never removes a key from it. Every node needs a copy \
+      of the same file. The command does not need a running cluster.
 
       Examples:
         clusterctl secret key new /etc/carillon/keys/secret.key
@@ -62,8 +63,8 @@ struct SecretKeyNew: AsyncParsableCommand {
     Printer(format: global.outputFormat).tree(.object([.init("id", .string(id))]), name: id) {
       [
         "key \(id) added to \(file)",
-        "copy the file to every node, and keep a copy apart from the backups"
-          + (count > 1 ? "; then: clusterctl secret key rotate \(id)" : ""),
+        "copy the file to every node, and keep a copy separate from your backups"
+          + (count > 1 ? "; then run: clusterctl secret key rotate \(id)" : ""),
       ]
     }
   }
@@ -71,9 +72,10 @@ struct SecretKeyNew: AsyncParsableCommand {
 
 struct SecretKeyShow: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "show", abstract: "Print the ids of the keys in a file, in its order.",
+    commandName: "show", abstract: "Print the IDs of the keys in a key file.",
     discussion: """
-      Needs no cluster. 'snapshot inspect' names the keys that a backup needs by these ids.
+      Prints the IDs in the order of the file. 'clusterctl snapshot inspect' uses the same IDs \
+      for the keys that a backup needs. The command does not need a running cluster.
 
       Examples:
         clusterctl secret key show /etc/carillon/keys/secret.key
@@ -95,10 +97,10 @@ struct SecretKeyShow: AsyncParsableCommand {
 
 struct SecretKeyRotate: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "rotate", abstract: "Seal all secrets with another key of the key file.",
+    commandName: "rotate", abstract: "Re-encrypt all secrets with another key.",
     discussion: """
-      First add the key with 'secret key new', and copy the file to every node. Jobs go on meanwhile.
-      If it is interrupted, run it again.
+      First add the key with 'clusterctl secret key new', and copy the key file to every node. \
+      Jobs keep running during the rotation. If it is interrupted, run the command again.
 
       Examples:
         clusterctl secret key rotate
@@ -106,8 +108,9 @@ struct SecretKeyRotate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The key's id (default: the last key in the leader's file).") var id: String?
-  @Flag(help: "Go on although a node lacks the key or is down, or a value cannot be opened.")
+  @Argument(help: "The ID of the new key (default: the last key in the leader's key file).") var id:
+    String?
+  @Flag(help: "Continue even if a node is down or lacks the key, or a value cannot be decrypted.")
   var force = false
 
   func run(on cluster: Cluster) async throws {
@@ -115,10 +118,13 @@ struct SecretKeyRotate: ClusterCommand {
       Methods.SecretService.rotateSecretKey, RotateSecretKeyRequest(key: id ?? "", force: force))
     Printer(format: cluster.output).object(answer, name: answer.key) {
       [
-        "\(NumberText.count(UInt64(answer.resealed), "secret")) sealed again with the key \(answer.key)"
+        """
+        \(NumberText.count(UInt64(answer.resealed), "secret")) re-encrypted with key \
+        \(answer.key)
+        """
       ]
         + (answer.warnings.isEmpty
-          ? ["the nodes need no other key; earlier backups still need theirs"] : [])
+          ? ["the nodes no longer need the other keys, but earlier backups still do"] : [])
     }
   }
 }

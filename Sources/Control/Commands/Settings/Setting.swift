@@ -2,17 +2,17 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// A replicated setting of the cluster. There is one for each served field of `Settings`.
+/// A replicated setting of the cluster. There is one for each supported field of `Settings`.
 struct Setting {
-  /// Its path in an update mask.
+  /// The setting's path in an update mask.
   let name: String
   let field: MessageType.Field
 
   static let all = MessageType(Settings.self).leaves.map { Setting(name: $0.path, field: $0.field) }
   private static let defaults = FieldValues(of: Settings.defaults)
 
-  /// The setting of that name, or those of a group such as `retention`. Names may be spelt as in
-  /// JSON, or with dashes.
+  /// Returns the setting with this name, or all settings in a group such as `retention`. Names may
+  /// also be written in camel case or with dashes.
   static func named(_ typed: String) throws(Problem) -> [Setting] {
     func plain(_ name: String) -> String { name.lowercased().filter { $0 != "_" && $0 != "-" } }
     let found = all.filter { plain($0.name).isOrIsIn(plain(typed)) }
@@ -21,11 +21,11 @@ struct Setting {
     let near = Suggestion.nearest(to: typed, in: all.map(\.name)).map { [$0] } ?? containing
     let question = near.isEmpty ? "" : "did you mean \(near.prefix(4).joined(separator: " or "))? "
     throw Problem(
-      "there is no setting '\(typed)'", hint: question + "'clusterctl settings' lists them",
+      "unknown setting '\(typed)'", hint: question + "'clusterctl settings' lists all settings",
       status: .usage)
   }
 
-  /// Reads `NAME=VALUE…` or `NAME VALUE`. A list gets one item from each assignment.
+  /// Parses `NAME=VALUE…` or `NAME VALUE`. Each assignment to a list adds one item.
   static func assignments(_ words: [String]) throws(Problem) -> FieldValues {
     let isPair = words.count == 2 && !words[0].contains("=")
     var values = FieldValues()
@@ -33,14 +33,14 @@ struct Setting {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       guard parts.count == 2 else {
         throw Problem(
-          "'\(word)' has no value", hint: "write NAME=VALUE, as in retention.failed.age=7d",
+          "missing value for '\(word)'", hint: "use NAME=VALUE, such as retention.failed.age=7d",
           status: .usage)
       }
       let found = try named(String(parts[0]))
       guard found.count == 1, let setting = found.first else {
         throw Problem(
-          "\(parts[0]) is a group of settings",
-          hint: "name one of \(found.map(\.name).joined(separator: ", "))", status: .usage)
+          "\(parts[0]) is a group of settings, not a single setting",
+          hint: "use one of \(found.map(\.name).joined(separator: ", "))", status: .usage)
       }
       if setting.field.kind == .texts {
         var items = [String(parts[1])]
@@ -49,12 +49,12 @@ struct Setting {
         continue
       }
       guard values.updateValue(try setting.value(String(parts[1])), forKey: setting.name) == nil
-      else { throw Problem("\(setting.name) is given twice", status: .usage) }
+      else { throw Problem("\(setting.name) is given more than once", status: .usage) }
     }
     return values
   }
 
-  /// Refuses a zero that the cluster would take for the default.
+  /// Parses a value. Rejects zero where the cluster would interpret it as the default.
   private func value(_ text: String) throws(Problem) -> FieldValue {
     let value = try FieldValue(text, as: field.kind, for: name)
     let isZero =
@@ -68,9 +68,11 @@ struct Setting {
       field.kind == .duration
       ? .duration(.milliseconds(Int64(clamping: minimum))) : .number(minimum)
     throw Problem(
-      "\(name) cannot be \(text): zero stands for its default, \(defaultText)",
+      "\(name) cannot be \(text), because zero means the default (\(defaultText))",
       hint:
-        "write \(smallest.text(as: field.kind)) or more, or: clusterctl settings reset \(name)",
+        """
+        use \(smallest.text(as: field.kind)) or more, or run 'clusterctl settings reset \(name)'
+        """,
       status: .usage)
   }
 
@@ -82,47 +84,47 @@ struct Setting {
 
   var meaning: String { Setting.meanings[name] ?? "" }
 
-  /// What holds for the settings that have no value by default, and are no bounds.
+  /// The text to show for settings that have no default value and are not limits.
   private static let unset = [
-    "retention.cancelled.age": "as failed", "retention.keep_last": "auto",
+    "retention.cancelled.age": "same as failed", "retention.keep_last": "auto",
     "events_must_be_declared": "false", "no_default_masking": "false", "confine_roles": "false",
   ]
 
   private static let meanings: [String: String] = {
     var all = [
-      "payload_bytes": "the largest payload of an execution",
-      "result_bytes": "the largest result of an execution",
-      "event_bytes": "the largest payload of an event",
-      "idempotency_keys": "the most idempotency keys that are kept",
+      "payload_bytes": "maximum payload size of an execution",
+      "result_bytes": "maximum result size of an execution",
+      "event_bytes": "maximum payload size of an event",
+      "idempotency_keys": "maximum number of stored idempotency keys",
       "idempotency_age": "how long an idempotency key is kept",
-      "queue_depth": "the most executions in a queue without a limit",
-      "log_bytes_per_attempt": "the most log that an attempt keeps",
-      "chain_depth": "the longest chain of events and executions",
-      "chain_budget": "the most executions that one cause leads to",
-      "flow_depth": "the most levels of children in a flow",
-      "flow_width": "the most children, steps or hosts of one parent",
-      "sessions": "the most workers",
-      "schedules": "the most schedules",
-      "jobs": "the most jobs",
-      "consumers": "the most consumers",
-      "events_must_be_declared": "whether an event without a type is refused",
-      "redaction_rules": "regular expressions to mask in all jobs' logs",
-      "no_default_masking": "whether tokens and passwords stay in logs",
-      "confine_roles": "keeps narrowed roles to own events and queues",
-      "session_ttl": "a worker that is silent for this long is lost",
-      "kill_grace": "the time between SIGTERM and SIGKILL",
-      "lateness": "for new schedules: a later due time is missed",
-      "catch_up_window": "for new schedules: how far back they catch up",
-      "retention.keep_last": "the newest of each job and outcome stay; auto: 3",
+      "queue_depth": "depth limit of queues that set no limit",
+      "log_bytes_per_attempt": "maximum log size of an attempt",
+      "chain_depth": "maximum length of an event-execution chain",
+      "chain_budget": "maximum number of executions in one chain",
+      "flow_depth": "maximum nesting depth of a flow",
+      "flow_width": "maximum children, steps or hosts per parent",
+      "sessions": "maximum number of workers",
+      "schedules": "maximum number of schedules",
+      "jobs": "maximum number of jobs",
+      "consumers": "maximum number of consumers",
+      "events_must_be_declared": "reject events that have no declared type",
+      "redaction_rules": "regular expressions to mask in all job logs",
+      "no_default_masking": "do not mask tokens and passwords in logs",
+      "confine_roles": "confine scoped roles to their events and queues",
+      "session_ttl": "time until a silent worker is considered lost",
+      "kill_grace": "time between SIGTERM and SIGKILL",
+      "lateness": "delay until a run is missed, for new schedules",
+      "catch_up_window": "how far back new schedules catch up",
+      "retention.keep_last": "runs always kept per job and outcome (auto: 3)",
       "event_retention.age": "how long events are kept",
-      "event_retention.count": "the most events that are kept",
-      "event_retention.bytes": "the most space that events take",
+      "event_retention.count": "maximum number of events to keep",
+      "event_retention.bytes": "maximum total size of events",
       "audit_age": "how long audit events are kept",
     ]
     for outcome in ["completed", "failed", "cancelled"] {
       all["retention.\(outcome).age"] = "how long \(outcome) executions are kept"
-      all["retention.\(outcome).count"] = "the most \(outcome) executions that are kept"
-      all["retention.\(outcome).bytes"] = "the most space that \(outcome) executions take"
+      all["retention.\(outcome).count"] = "maximum number of \(outcome) executions to keep"
+      all["retention.\(outcome).bytes"] = "maximum total size of \(outcome) executions"
     }
     return all
   }()

@@ -4,7 +4,8 @@ internal import Units
 
 struct SettingsCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "settings", abstract: "Show and change the cluster's limits and retention.",
+    commandName: "settings",
+    abstract: "Show and change cluster settings, such as limits and retention.",
     subcommands: [
       SettingsList.self, SettingsGet.self, SettingsSet.self, SettingsReset.self,
       SettingsHistory.self,
@@ -16,7 +17,7 @@ struct SettingsCommand: AsyncParsableCommand {
 
 struct SettingsList: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List all settings with their values, defaults and meanings.",
+    commandName: "list", abstract: "List all settings with their values and defaults.",
     discussion: """
       Examples:
         clusterctl settings
@@ -35,7 +36,7 @@ struct SettingsList: ClusterCommand {
 
 struct SettingsGet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "get", abstract: "Print the value of a setting, or list a group of settings.",
+    commandName: "get", abstract: "Show a setting or a group of settings.",
     discussion: """
       Examples:
         clusterctl settings get session_ttl
@@ -43,7 +44,9 @@ struct SettingsGet: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "A setting or a group.", completion: SettingsCommand.completion) var name: String
+  @Argument(
+    help: "The name of a setting, or of a group such as retention.",
+    completion: SettingsCommand.completion) var name: String
 
   func run(on cluster: Cluster) async throws {
     let chosen = try Setting.named(name)
@@ -58,21 +61,25 @@ struct SettingsGet: ClusterCommand {
 
 struct SettingsSet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "set", abstract: "Change settings, all in one step; the others stay.",
+    commandName: "set", abstract: "Change one or more settings.",
     discussion: """
-      Spans are written as 90s or 7d, sizes as 512KiB or 10GiB.
+      All changes are applied atomically, and other settings are unchanged. Write durations as \
+      90s or 7d, and sizes as 512KiB or 10GiB.
 
       Examples:
         clusterctl settings set retention.completed.age 2d
-        clusterctl settings set retention.failed.age=7d retention.failed.bytes=10GiB --dry-run
+        clusterctl settings set retention.failed.age=7d \\
+          retention.failed.bytes=10GiB --dry-run
       """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(
-    help: ArgumentHelp("NAME=VALUE, or one NAME and its VALUE.", valueName: "name=value"),
+    help: ArgumentHelp(
+      "One or more NAME=VALUE pairs, or a single NAME followed by its VALUE.",
+      valueName: "name=value"),
     completion: SettingsCommand.completion)
   var assignments: [String]
-  @Flag(help: "Check the values, and change nothing.") var dryRun = false
+  @Flag(help: "Validate the values without changing anything.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let values = try Setting.assignments(assignments)
@@ -82,7 +89,7 @@ struct SettingsSet: ClusterCommand {
 
 struct SettingsReset: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "reset", abstract: "Put settings back to their defaults.",
+    commandName: "reset", abstract: "Reset settings to their defaults.",
     discussion: """
       Examples:
         clusterctl settings reset session_ttl kill_grace
@@ -90,12 +97,15 @@ struct SettingsReset: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Settings or groups.", completion: SettingsCommand.completion) var names: [String]
-  @Flag(help: "Print what would change, and change nothing.") var dryRun = false
+  @Argument(
+    help: "The names of the settings or groups to reset.", completion: SettingsCommand.completion)
+  var names: [String]
+  @Flag(help: "Show what would change, without changing anything.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let named = Set(try names.flatMap(Setting.named).map(\.name))
-    // A cluster that is being upgraded refuses the names of newer settings, which it has not set.
+    // Send only settings that have a value, because a cluster that is being upgraded rejects the
+    // names of newer settings.
     let stored = FieldValues(of: try await cluster.settings())
     let chosen = Setting.all.filter { named.contains($0.name) }
     try await cluster.change(
@@ -109,7 +119,7 @@ enum SettingsText {
   }
 
   static func table(_ settings: [Setting], _ values: FieldValues) -> [String] {
-    var table = Table([.init("SETTING"), .init("VALUE"), .init("DEFAULT"), .init("MEANING")])
+    var table = Table([.init("SETTING"), .init("VALUE"), .init("DEFAULT"), .init("DESCRIPTION")])
     for setting in settings {
       table.add([setting.name, setting.text(in: values), setting.defaultText, setting.meaning])
     }
@@ -147,7 +157,7 @@ extension Cluster {
     } catch var problem as Problem {
       let refused = chosen.first { "settings.\($0.name)" == problem.field }
       if refused?.field.kind == .duration, problem.status == .data, problem.hint == nil {
-        problem.hint = "these numbers are milliseconds"
+        problem.hint = "the numbers in this message are milliseconds"
       }
       throw problem
     }

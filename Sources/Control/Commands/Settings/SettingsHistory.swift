@@ -4,9 +4,10 @@ internal import Units
 
 struct SettingsHistory: ListCommand {
   static let configuration = CommandConfiguration(
-    commandName: "history", abstract: "List who changed which settings, newest first.",
+    commandName: "history", abstract: "List changes to the settings, newest first.",
     discussion: """
-      The last 100 changes are kept.
+      Shows who changed each setting, with the old and the new value. The last 100 changes are \
+      kept.
 
       Examples:
         clusterctl settings history

@@ -4,15 +4,18 @@ internal import Units
 
 struct HostCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "host", abstract: "List the hosts of workers, including those that are away.",
+    commandName: "host", abstract: "Manage the hosts on which workers run.",
     subcommands: [HostList.self, HostGet.self, HostForget.self], defaultSubcommand: HostList.self,
     aliases: ["hosts"])
 }
 
 struct HostList: ListCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List hosts, and since when each absent one has been away.",
+    commandName: "list", abstract: "List hosts, including those that are away.",
     discussion: """
+      A host is away when none of its workers is connected. The list shows how long it has been \
+      away.
+
       Examples:
         clusterctl host list
         clusterctl host list --state away -o name
@@ -22,9 +25,14 @@ struct HostList: ListCommand {
   @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
   @Option(
-    help: "Only hosts that are online, or away.", completion: Completion.choices(Host.State.self))
+    help: "List only hosts in this state: online or away.",
+    completion: Completion.choices(Host.State.self))
   var state: String?
-  @Option(help: "Only hosts that match (AIP-160): name, state, away_time and labels.KEY.")
+  @Option(
+    help: """
+      List only hosts that match this filter expression. The fields are name, state, away_time \
+      and labels.KEY.
+      """)
   var filter = ""
 
   func run(on cluster: Cluster) async throws {
@@ -49,14 +57,15 @@ struct HostList: ListCommand {
     }
   }
 
-  /// The end of `worker list`. Formats for programs keep listing only sessions.
+  /// Returns the lines about absent hosts that follow `worker list`. Structured formats list only
+  /// sessions, so they get no lines.
   static func absentLines(on cluster: Cluster) async throws -> [String] {
     guard cluster.output == .table || cluster.output == .wide else { return [] }
     let absent: Listing<Host>
     do {
       absent = try await read("state = AWAY", limit: 50, on: cluster)
     } catch let problem as Problem where problem.code.hasPrefix("UNIMPLEMENTED") {
-      // A node of an earlier release does not know hosts.
+      // Nodes of earlier releases do not track hosts.
       return []
     }
     guard !absent.items.isEmpty else { return [] }
@@ -69,9 +78,9 @@ struct HostList: ListCommand {
 
 struct HostGet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "get", abstract: "Show a host: its state, its workers and the jobs that name it.",
+    commandName: "get", abstract: "Show a host's state, its workers and the jobs that target it.",
     discussion: """
-      'clusterctl execution list --host NAME' shows what ran there.
+      To see what ran on the host, use 'clusterctl execution list --host NAME'.
 
       Examples:
         clusterctl host get db1
@@ -79,7 +88,7 @@ struct HostGet: ClusterCommand {
       """, aliases: ["show"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The host's name.", completion: Completion.hosts) var host: String
+  @Argument(help: "The name of the host.", completion: Completion.hosts) var host: String
 
   func run(on cluster: Cluster) async throws {
     let found: Host = try await cluster.read(
@@ -91,17 +100,19 @@ struct HostGet: ClusterCommand {
 struct HostForget: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "forget",
-    abstract: "Remove a host that is away from the list and from fleet runs.",
+    abstract: "Forget a host that is away.",
     discussion: """
-      Its executions are kept, and it is listed again if one of its workers returns.
+      Removes the host from the host list and from runs on multiple hosts. Its executions are \
+      kept, and it reappears if one of its workers reconnects.
 
       Examples:
         clusterctl host forget db1
-        clusterctl host list --state away -o name | xargs -n 1 clusterctl host forget
+        clusterctl host list --state away -o name | \\
+          xargs -n 1 clusterctl host forget
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The host's name.", completion: Completion.hosts) var host: String
+  @Argument(help: "The name of the host.", completion: Completion.hosts) var host: String
 
   func run(on cluster: Cluster) async throws {
     let answer: ForgetHostResponse = try await cluster.write(

@@ -1,32 +1,33 @@
 internal import Messages
 internal import Units
 
-/// The shell command by which a host becomes a worker.
+/// The shell command that joins a host to the cluster as a worker.
 struct JoinLine {
   var host: String
   var endpoints: [String]
   var labels: [Label] = []
   var users: [String] = []
   var queues: [String] = []
-  /// Further flags of `clusterd worker`.
+  /// Additional flags for `clusterd worker`.
   var flags: [String] = []
-  /// The directory of a worker in the foreground; nil for the default.
+  /// The data directory of a foreground worker, or nil for the default.
   var data: String?
   var token: AccessToken?
-  /// Certificates in PEM; empty in plain text.
+  /// The CA certificates in PEM format. Empty if the cluster does not use TLS.
   var authority = ""
 
   var service: String { command("sudo carillon-join") }
 
   var foreground: String {
-    // Only root can become other users, and they cannot reach into its home.
+    // Only root can switch to other users, and those users cannot access root's home directory.
     let (sudo, index) =
       users.isEmpty ? ("", "\"$HOME\"/.local/state/carillon-") : ("sudo ", "/var/lib/carillon-")
     let directory = data.map(JoinLine.quoted) ?? index + JoinLine.quoted("worker-\(host)")
     return command("\(sudo)clusterd worker --data \(directory)")
   }
 
-  /// The token goes to standard input: every user sees arguments, and sudo logs variables.
+  /// Builds the command. The token is passed on standard input, because every user can see
+  /// arguments, and sudo logs environment variables.
   private func command(_ program: String) -> String {
     var words = ["--endpoint", endpoints.joined(separator: ","), "--name", host]
     for label in [Label("host", host)] + labels {

@@ -4,7 +4,7 @@ internal import Units
 
 struct WorkerGet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "get", abstract: "Show a worker: its labels, and what it can run as whom.",
+    commandName: "get", abstract: "Show a worker's state, labels and capabilities.",
     discussion: """
       Examples:
         clusterctl worker get db1
@@ -12,7 +12,7 @@ struct WorkerGet: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or session.") var worker: String
+  @Argument(help: "The name or session ID of the worker.") var worker: String
 
   func run(on cluster: Cluster) async throws {
     let found: Worker = try await cluster.read(
@@ -27,7 +27,7 @@ struct WorkerGet: ClusterCommand {
     let fields = FieldLine.all([
       "state": worker.state.protoName?.lowercased() ?? "", "note": worker.drain?.note ?? "",
       "host": worker.hostLabel, "labels": list(worker.labels.map { "\($0.key)=\($0.value)" }),
-      "busy": "\(worker.busy) of \(worker.capacity)", "runs": list(worker.leases.map(\.execution)),
+      "busy": "\(worker.busy) of \(worker.capacity)", "running": list(worker.leases.map(\.execution)),
       "queues": worker.queues.isEmpty ? "all" : list(worker.queues),
       "users": list(capabilities.userNames), "features": list(capabilities.features),
       "runtimes": list(capabilities.runtimes), "version": worker.softwareVersion,
@@ -41,6 +41,6 @@ struct WorkerGet: ClusterCommand {
 }
 
 extension Worker {
-  /// What `--on host=…` is compared with.
+  /// The value that `--on host=…` is compared with.
   var hostLabel: String { labels.last { $0.key == "host" }?.value ?? host }
 }

@@ -7,40 +7,54 @@ internal import Worker
 
 struct WorkerJoin: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "join-command", abstract: "Print the command by which a host joins as a worker.",
+    commandName: "join-command", abstract: "Print the command that joins a host as a worker.",
     discussion: """
-      Paste it into a shell on that host. It has the nodes' addresses and their authority's \
-      certificate. Where access control is on, it also has a new token for worker-HOST, which may \
-      only work. The cluster renews the token while the worker is connected.
+      Paste the printed command into a shell on that host. It contains the addresses of the \
+      nodes and the cluster's CA certificate. If access control is enabled, it also contains a \
+      new token for worker-HOST, which has only the worker role. The cluster renews the token \
+      while the worker is connected.
 
       Examples:
         clusterctl worker join-command db1
-        clusterctl worker join-command db1 --service --user postgres --label rack=b4 | ssh db1 sh
-        clusterctl worker join-command build1 -- --slots 16 --worker-isolation sandbox
+        clusterctl worker join-command db1 --service --user postgres \\
+          --label rack=b4 | ssh db1 sh
+        clusterctl worker join-command build1 -- --slots 16 \\
+          --worker-isolation sandbox
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The worker's name, and its label 'host'.") var host: String
-  @Flag(help: "Start the package's service, instead of a worker in the foreground.")
+  @Argument(help: "The name of the host, which becomes the worker's name and its 'host' label.")
+  var host: String
+  @Flag(help: "Run the worker as the package's systemd service instead of in the foreground.")
   var service = false
-  @Option(help: ArgumentHelp("A further label; may be repeated.", valueName: "key=value"))
+  @Option(
+    help: ArgumentHelp(
+      "An additional label for the worker. Can be repeated.", valueName: "key=value"))
   var label: [String] = []
-  @Option(help: "As whom jobs may run, or '*'; may be repeated. The worker itself runs as root.")
+  @Option(
+    help: """
+      A user that jobs may run as, or '*' for any user. The worker itself then runs as root. Can \
+      be repeated.
+      """)
   var user: [String] = []
-  @Option(help: "A queue that the worker and its token serve; may be repeated (default: all).")
+  @Option(
+    help: "Limit the worker and its token to this queue. Can be repeated (default: all queues).")
   var queue: [String] = []
   @Option(
     help: ArgumentHelp(
-      "Where that host reaches the nodes (default: the members' addresses).",
+      "The addresses at which the host reaches the nodes (default: the members' addresses).",
       valueName: "host:port,…"))
   var address: [String] = []
   @Option(
-    help: ArgumentHelp("The directory of a worker in the foreground.", valueName: "directory"))
+    help: ArgumentHelp("The data directory of a foreground worker.", valueName: "directory"))
   var data: String?
-  @Option(help: "How long the token is valid after its last renewal (default: 90).") var days: Int?
-  @Flag(help: "Let the token expire after --days even while the worker is connected.")
+  @Option(
+    help: "The number of days for which the token is valid after its last renewal (default: 90).")
+  var days: Int?
+  @Flag(help: "Let the token expire after --days even if the worker is connected.")
   var fixedExpiry = false
-  @Argument(parsing: .postTerminator, help: "After --: further flags of 'clusterd worker'.")
+  @Argument(
+    parsing: .postTerminator, help: "Additional flags for 'clusterd worker', given after --.")
   var flags: [String] = []
 
   func validate() throws {
@@ -49,22 +63,26 @@ struct WorkerJoin: ClusterCommand {
         != nil
     else {
       throw ValidationError(
-        "'\(host)' is no host's name: 1 to 90 letters, digits, '.', '_' and '-'")
+        "invalid host name '\(host)': use 1 to 90 letters, digits, '.', '_' and '-'")
     }
     for text in label + user + flags + [data ?? ""]
     where text.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F }) {
-      throw ValidationError("\(JSON.string(text).encoded) has a line break or a control character")
+      throw ValidationError(
+        "\(JSON.string(text).encoded) must not contain line breaks or control characters")
     }
     for name in queue where !WorkerOptions.isQueueName(name) {
-      throw ValidationError("--queue '\(name)' is no queue: \(WorkerOptions.queueNameRule)")
+      throw ValidationError("invalid queue name '\(name)': \(WorkerOptions.queueNameRule)")
     }
-    if user.contains("") { throw ValidationError("--user is empty") }
+    if user.contains("") { throw ValidationError("--user must not be empty") }
     if flags.contains(where: { $0 == "--data" || $0.hasPrefix("--data=") }) {
-      throw ValidationError("write --data before the --")
+      throw ValidationError("--data must come before --")
     }
-    if service, data != nil { throw ValidationError("the service has its own --data") }
+    if service, data != nil {
+      throw ValidationError(
+        "--data cannot be used with --service, which has a fixed data directory")
+    }
     if try labels().contains(where: { $0.key == "host" }) {
-      throw ValidationError("the label 'host' is the first argument: leave --label host out")
+      throw ValidationError("the 'host' label is set by the first argument; remove --label host")
     }
   }
 
@@ -85,18 +103,26 @@ struct WorkerJoin: ClusterCommand {
     if caller.accessEnabled {
       if authorities.isEmpty, let exposed = addresses.first(where: { !$0.isLoopback }) {
         throw Problem(
-          "a worker does not send its token to \(exposed) in plain text",
-          hint: "name the nodes' authority with --tls-authority FILE", status: .usage)
+          "a worker will not send its token to \(exposed) without TLS",
+          hint: "specify the cluster's CA certificate with --tls-authority FILE", status: .usage)
       }
       line.token = try await makeToken(for: lifetime, cluster)
     }
     if let end = authorities.map(\.end).max() {
       Terminal.printError(
-        "the authority's certificate expires on \(AccessText.date(end)); join again after you renew it"
+        """
+        the CA certificate expires on \(AccessText.date(end)); after you renew it, join the \
+        host again
+        """
       )
     }
     if addresses.allSatisfy(\.isLoopback) {
-      Terminal.warn(["only the nodes' own machine reaches these addresses; --address names others"])
+      Terminal.warn([
+        """
+        these addresses are reachable only from the nodes' own machine; use --address to give \
+        others
+        """
+      ])
     }
     let command = service ? line.service : line.foreground
     Printer(format: cluster.output).tree(
@@ -116,11 +142,15 @@ struct WorkerJoin: ClusterCommand {
 
   private func makeToken(for lifetime: TimeSpan?, _ cluster: Cluster) async throws -> AccessToken {
     let who = "worker-\(host.lowercased())"
-    // A token has all roles of its principal.
+    // A token has all the roles of its principal, so the principal must be only a worker.
     if let other = try await cluster.bindings(of: who).first(where: { $0.role != .worker }) {
       throw Problem(
-        "\(who) is also \(other.role.name), so its token could do more than work",
-        hint: "clusterctl access revoke --binding \(other.name)", status: .failed)
+        """
+        \(who) also has the \(other.role.name) role, so its token would have more than worker \
+        permissions
+        """,
+        hint: "revoke that role first: clusterctl access revoke --binding \(other.name)",
+        status: .failed)
     }
     let new = NewToken()
     var request = CreateTokenRequest(
@@ -134,10 +164,10 @@ struct WorkerJoin: ClusterCommand {
       .renewable
     let expiry = made.token?.expireTime.map(AccessText.date).map {
       isRenewable == true
-        ? "; use it before \($0), and it is renewed while the worker is connected"
-        : "; join again before \($0), when it expires"
+        ? "; use it before \($0). It is renewed while the worker is connected"
+        : "; it expires on \($0), so join the host again before then"
     }
-    Terminal.printError("the command has a new token for \(who)\(expiry ?? "")")
+    Terminal.printError("the command contains a new token for \(who)\(expiry ?? "")")
     return new.token
   }
 }
