@@ -130,10 +130,13 @@ private struct Scanner {
     }
   }
 
-  private mutating func expect(_ letter: Character, _ after: String, orComma: Bool = false) throws(SyntaxError) {
+  private mutating func expect(_ letter: Character, _ after: String, orComma: Bool = false)
+    throws(SyntaxError)
+  {
     skipSpace()
     guard peek() == letter.asciiValue else {
-      throw SyntaxError(what: "expected \(orComma ? "',' or " : "")'\(letter)' after \(after), but found \(found)")
+      throw SyntaxError(
+        what: "expected \(orComma ? "',' or " : "")'\(letter)' after \(after), but found \(found)")
     }
     position += 1
   }

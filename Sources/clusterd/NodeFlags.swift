@@ -53,7 +53,7 @@ struct NodeFlags: ParsableArguments {
       valueName: "name,..."))
   var workerQueues: String?
 
-  @OptionGroup var worker: WorkerFlags
+  @OptionGroup(title: "Job environment options") var worker: WorkerFlags
 
   @Flag(help: "Create a new cluster if the data directory is empty.")
   var found = false
@@ -132,7 +132,7 @@ struct NodeFlags: ParsableArguments {
       "Serve the console and the REST API under this path, such as /carillon.", valueName: "path"))
   var consolePath: String?
 
-  @OptionGroup var log: LogFlags
-  @OptionGroup var metrics: MetricsFlags
-  @OptionGroup var traces: TraceFlags
+  @OptionGroup(title: "Monitoring options") var log: LogFlags
+  @OptionGroup(title: "Monitoring options") var metrics: MetricsFlags
+  @OptionGroup(title: "Monitoring options") var traces: TraceFlags
 }

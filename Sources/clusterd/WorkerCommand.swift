@@ -46,7 +46,7 @@ struct WorkerCommand: AsyncParsableCommand {
       The comma-separated addresses of the nodes (default: CARILLON_ENDPOINTS, or \
       127.0.0.1:7600).
       """,
-      valueName: "list"))
+      valueName: "host:port,..."))
   var endpoint: String?
 
   @Option(help: ArgumentHelp("The name of the worker (default: the host name)."))
@@ -77,7 +77,7 @@ struct WorkerCommand: AsyncParsableCommand {
       "The directory of the handlers that do not belong to a module.", valueName: "directory"))
   var handlers: String?
 
-  @OptionGroup var worker: WorkerFlags
+  @OptionGroup(title: "Job environment options") var worker: WorkerFlags
 
   @Option(
     help: ArgumentHelp(
@@ -118,8 +118,8 @@ struct WorkerCommand: AsyncParsableCommand {
       "How long running attempts may take to finish when the worker stops.", valueName: "seconds"))
   var drain = 30
 
-  @OptionGroup var log: LogFlags
-  @OptionGroup var traces: TraceFlags
+  @OptionGroup(title: "Monitoring options") var log: LogFlags
+  @OptionGroup(title: "Monitoring options") var traces: TraceFlags
 
   func validate() throws {
     guard (1...1_024).contains(slots) else {

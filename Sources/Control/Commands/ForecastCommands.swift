@@ -17,22 +17,29 @@ struct ScheduleForecast: WatchableCommand {
   @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @Option(
-    help: """
+    help: ArgumentHelp(
+      """
       The start of the period (default: now). Give a duration from now, a time of day such as \
       22:00, or a time, which is local unless it has Z or an offset.
-      """)
+      """, valueName: "time"))
   var from: String?
   @Option(
-    help: """
+    help: ArgumentHelp(
+      """
       The end of the period. Give a duration or a time of day after the start, a time, or 'today' \
       or 'tomorrow' for the end of that day.
-      """)
+      """, valueName: "time"))
   var until = "24h"
   @Option(help: "List only the runs of this job. Can be repeated.", completion: Completion.jobs)
   var job: [String] = []
-  @Option(help: "List only the runs of schedules that match this filter expression.") var filter =
-    ""
-  @Option(name: [.customShort("n"), .long], help: "The maximum number of runs to list.")
+  @Option(
+    help: ArgumentHelp(
+      "List only the runs of schedules that match this filter expression.", valueName: "expression")
+  )
+  var filter = ""
+  @Option(
+    name: [.customShort("n"), .long],
+    help: ArgumentHelp("The maximum number of runs to list.", valueName: "n"))
   var limit = 200
 
   func run(on cluster: Cluster) async throws {

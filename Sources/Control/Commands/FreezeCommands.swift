@@ -25,16 +25,23 @@ struct FreezeCommand: ClusterCommand {
       valueName: "time"
     ))
   var until: String?
-  @Option(name: .customLong("for"), help: "End the freeze after this duration, such as 90m or 2h.")
-  var span: String?
-  @Option(help: "The reason for the freeze, which is shown in the cluster's status.") var note = ""
-  @Option(help: "What to freeze: everything, schedules, queues or modules.") var scope =
-    "everything"
   @Option(
-    help: """
+    name: .customLong("for"),
+    help: ArgumentHelp(
+      "End the freeze after this duration, such as 90m or 2h.", valueName: "duration"))
+  var span: String?
+  @Option(
+    help: ArgumentHelp(
+      "The reason for the freeze, which is shown in the cluster's status.", valueName: "text"))
+  var note = ""
+  @Option(help: "What to freeze: everything, schedules, queues or modules.")
+  var scope = "everything"
+  @Option(
+    help: ArgumentHelp(
+      """
       Freeze only the schedules, queues or modules that match this filter expression. With the \
       scope 'everything', the filter selects jobs.
-      """)
+      """, valueName: "expression"))
   var filter = ""
   @Flag(help: "Show what would be frozen, without changing anything.") var dryRun = false
 
@@ -90,9 +97,10 @@ struct UnfreezeCommand: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The ID of the freeze. Required if more than one is active.") var id: String?
-  @Flag(name: .runMissed, help: "Run the missed scheduled runs, according to each schedule's --catch-up policy.")
-  var makeUp =
-    false
+  @Flag(
+    name: .runMissed,
+    help: "Run the missed scheduled runs, according to each schedule's --catch-up policy.")
+  var makeUp = false
 
   func run(on cluster: Cluster) async throws {
     var others = try await cluster.read(

@@ -19,8 +19,8 @@ struct JobExport: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(
     help: "The names or IDs of the jobs to export (default: all jobs).", completion: Completion.jobs
-  ) var jobs: [String] =
-    []
+  )
+  var jobs: [String] = []
 
   func validate() throws {
     if global.output == .yaml {

@@ -22,10 +22,13 @@ struct LogLevelCommand: ClusterCommand {
     completion: .list(["trace", "debug", "info", "notice", "warning", "error", "critical"]))
   var level: String
   @Option(help: ArgumentHelp("Change only this node.", valueName: "name")) var node: String?
-  @Option(help: "Change only this component: node, worker, gateway or daemon.") var part: String?
+  @Option(
+    help: ArgumentHelp(
+      "Change only this component: node, worker, gateway or daemon.", valueName: "component"))
+  var part: String?
   @Option(
     name: .customLong("for"),
-    help: ArgumentHelp("How long the level applies, up to 7d.", valueName: "span"))
+    help: ArgumentHelp("How long the level applies, up to 7d.", valueName: "duration"))
   var span = "1h"
 
   func validate() throws {

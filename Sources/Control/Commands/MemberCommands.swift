@@ -29,8 +29,9 @@ struct MemberList: WatchableCommand {
   @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @Option(
-    help:
-      "Wait until this many voters are up and the cluster has a leader. --timeout limits the wait.")
+    help: ArgumentHelp(
+      "Wait until this many voters are up and the cluster has a leader. --timeout limits the wait.",
+      valueName: "n"))
   var waitVoters: UInt32?
 
   /// How long to wait for the nodes' built-in workers, which connect shortly after the election. A
@@ -74,7 +75,7 @@ struct MemberList: WatchableCommand {
 
 /// The options shared by the commands that change the membership.
 struct ChangeOptions: ParsableArguments {
-  @Option(help: ArgumentHelp("How long to wait for the change to complete.", valueName: "span"))
+  @Option(help: ArgumentHelp("How long to wait for the change to complete.", valueName: "duration"))
   var wait = "10m"
   @Flag(help: "Return as soon as the change has started. It continues in the background.")
   var noWait = false
@@ -114,8 +115,8 @@ struct MemberAdd: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @OptionGroup var change: ChangeOptions
   @Argument(help: "The name of the new node, which must match its --name.") var name: String
-  @Argument(help: ArgumentHelp("The address of the new node.", valueName: "host:port")) var address:
-    String
+  @Argument(help: ArgumentHelp("The address of the new node.", valueName: "host:port"))
+  var address: String
   @Flag(help: "Keep the node a non-voting learner until you promote it.") var learner = false
 
   func run(on cluster: Cluster) async throws {

@@ -21,19 +21,25 @@ struct RecoverClusterCommand: AsyncParsableCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Option(help: "The data directory of the node, which must be stopped.", completion: .directory)
+  @Option(
+    help: ArgumentHelp(
+      "The data directory of the node, which must be stopped.", valueName: "directory"),
+    completion: .directory)
   var data: String
   @Flag(help: "Show what the directory contains, without changing it.") var inspect = false
   @Flag(help: "Do not ask for the cluster ID as confirmation.") var yes = false
-  @Option(help: "Confirm without a prompt by giving the ID of the cluster to abandon.")
+  @Option(
+    help: ArgumentHelp(
+      "Confirm without a prompt by giving the ID of the cluster to abandon.",
+      valueName: "cluster-id"))
   var confirm: String?
   @Option(help: "A new name for the node (default: its current name).") var name: String?
   @Option(
     help: ArgumentHelp(
       "A new address for the node (default: its current address).", valueName: "host:port"))
   var address: String?
-  @Flag(help: "Discard the first damaged log entry and all entries after it.") var discardDamaged =
-    false
+  @Flag(help: "Discard the first damaged log entry and all entries after it.")
+  var discardDamaged = false
   @OptionGroup var position: LogPositionOptions
 
   func run() async throws {

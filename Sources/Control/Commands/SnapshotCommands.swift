@@ -29,8 +29,8 @@ struct SnapshotSave: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The file to create, or - for standard output.", completion: .file()) var file:
-    String
+  @Argument(help: "The file to create, or - for standard output.", completion: .file())
+  var file: String
   @Option(
     help: ArgumentHelp(
       "Limit the transfer to this many bytes per second, such as 500KiB or 20MiB.",
@@ -159,7 +159,9 @@ struct SnapshotRestore: AsyncParsableCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The backup file.", completion: .file()) var file: String
   @Option(
-    help: "The data directory to create. It must be empty or not exist.", completion: .directory)
+    help: ArgumentHelp(
+      "The data directory to create. It must be empty or not exist.", valueName: "directory"),
+    completion: .directory)
   var data: String
   @Option(help: "The name of the first node.") var name: String
   @Option(
@@ -233,10 +235,12 @@ struct ReleaseCommand: ClusterCommand {
   @OptionGroup var confirmation: Confirmation
   @Option(
     name: .runMissed,
- help: ArgumentHelp("""
+    help: ArgumentHelp(
+      """
       Which missed runs to start: nothing, latest or each. Overrides the catch-up policy of every \
       schedule.
-      """, valueName: "policy")) var makeUp: String?
+      """, valueName: "policy"))
+  var makeUp: String?
   @Flag(help: "Show the interrupted executions and the missed runs, without releasing the cluster.")
   var dryRun = false
 
@@ -266,7 +270,10 @@ struct LogPositionOptions: ParsableArguments {
       "The log index at which the new cluster continues (default: derived from the clock).",
       discussion: "It must be higher than every index that the old cluster used.", valueName: "n"))
   var index: UInt64?
-  @Option(help: "A note to record in the cluster's log, such as the reason.") var note: String?
+  @Option(
+    help: ArgumentHelp(
+      "A note to record in the cluster's log, such as the reason.", valueName: "text"))
+  var note: String?
 
   var logIndex: LogIndex? { index.map { LogIndex($0) } }
 

@@ -43,7 +43,9 @@ enum StatusText {
     }
     let safety =
       status.votersUp < status.voters / 2 + 1
-      ? "NO QUORUM" : status.tolerates == 0 ? "no redundancy" : "can lose \(NumberText.count(UInt64(status.tolerates), "voter"))"
+      ? "NO QUORUM"
+      : status.tolerates == 0
+        ? "no redundancy" : "can lose \(NumberText.count(UInt64(status.tolerates), "voter"))"
     var lines = status.freezes.map { FreezeText.line($0, now: status.time ?? TimeText.now()) }
     lines += [
       "CLUSTER  \(name)   LEADER \(leader)   "

@@ -18,14 +18,14 @@ struct WorkerDrain: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name or session ID of the worker.") var worker: String
-  @Option(help: "The reason for the drain.") var note = ""
+  @Option(help: ArgumentHelp("The reason for the drain.", valueName: "text")) var note = ""
   @Option(
     help: ArgumentHelp(
       """
       Interrupt executions that are still running after this duration. They are retried, unless \
       their job has --on-lost fail.
       """,
-      valueName: "span"
+      valueName: "duration"
     ))
   var deadline: String?
   @Flag(help: "Wait until the worker is idle.") var wait = false

@@ -22,8 +22,8 @@ struct ZonesUpdate: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Flag(help: "Show what would change, without changing anything.") var dryRun = false
-  @Flag(help: "Accept time zone data that is older than the cluster's current data.") var force =
-    false
+  @Flag(help: "Accept time zone data that is older than the cluster's current data.")
+  var force = false
 
   func run(on cluster: Cluster) async throws {
     var request = UpdateZonesRequest()

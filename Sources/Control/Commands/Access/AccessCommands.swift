@@ -63,7 +63,8 @@ struct AccessTokens: ListCommand {
       listing.limited(try await cluster.tokens(of: who)), names: \.id
     ) {
       tokens, _ in
-      var table = Table(["ID", "PRINCIPAL", "CREDENTIAL", "EXPIRES", "CREATED BY"].map { .init($0) })
+      var table = Table(
+        ["ID", "PRINCIPAL", "CREDENTIAL", "EXPIRES", "CREATED BY"].map { .init($0) })
       for token in tokens {
         let remark = !token.isValid ? " (expired)" : token.renewable ? " (renewable)" : ""
         let end = token.expireTime.map { AccessText.date($0) + remark }
@@ -123,7 +124,9 @@ struct AccessCanI: ClusterCommand {
   @Argument(help: "The job, module, event or queue. If omitted, checks whether any is permitted.")
   var resource = ""
   @Option(
-    name: .customLong("as"), help: "Check for another person or program. Requires the admin role.")
+    name: .customLong("as"),
+    help: ArgumentHelp(
+      "Check for another person or program. Requires the admin role.", valueName: "name"))
   var who = ""
 
   func run(on cluster: Cluster) async throws {

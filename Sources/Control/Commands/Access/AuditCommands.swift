@@ -22,18 +22,28 @@ struct AuditList: WatchableCommand {
   @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @Option(
-    help: """
+    help: ArgumentHelp(
+      """
       List only events after this time. Give a duration before now, such as 24h, or a time, which \
       is local unless it has Z or an offset.
-      """) var since: String?
-  @Option(help: "List only events before this time, in the same format as --since.") var until: String?
-  @Option(help: "List only the requests of this person or program.") var who: String?
+      """, valueName: "time"))
+  var since: String?
+  @Option(
+    help: ArgumentHelp(
+      "List only events before this time, in the same format as --since.", valueName: "time"))
+  var until: String?
+  @Option(
+    help: ArgumentHelp("List only the requests of this person or program.", valueName: "name"))
+  var who: String?
   @Option(help: "List only calls of this API method, such as DeleteJob.") var method: String?
-  @Option(help: "List only events whose subject contains this text.") var subject: String?
+  @Option(
+    help: ArgumentHelp("List only events whose subject contains this text.", valueName: "text"))
+  var subject: String?
   @Flag(help: "List only requests that were refused.") var refused = false
-  @Option(name: [.customShort("n"), .long], help: "The maximum number of events to list.")
-  var limit =
-    100
+  @Option(
+    name: [.customShort("n"), .long],
+    help: ArgumentHelp("The maximum number of events to list.", valueName: "n"))
+  var limit = 100
 
   func run(on cluster: Cluster) async throws {
     try Problem.check(rows: limit)

@@ -29,23 +29,36 @@ struct AccessGrant: ClusterCommand {
   @Option(help: "Limit the role to this module. Can be repeated.") var module: [String] = []
   @Option(help: "Limit the role to this queue. Can be repeated.") var queue: [String] = []
   @Option(
-    help: """
+    help: ArgumentHelp(
+      """
       Limit the role to jobs and events (for a worker, handlers) whose name matches this pattern; \
       * matches any text. Can be repeated.
-      """)
+      """, valueName: "pattern"))
   var name: [String] = []
-  @Option(help: "The name of the role binding (default: WHO-ROLE).") var binding = ""
-  @Option(help: "The number of days for which a new token is valid (default: 90).") var days: Int?
+  @Option(
+    help: ArgumentHelp("The name of the role binding (default: WHO-ROLE).", valueName: "name"))
+  var binding = ""
+  @Option(
+    help: ArgumentHelp(
+      "The number of days for which a new token is valid (default: 90).", valueName: "n"))
+  var days: Int?
   @Flag(help: "Create a token that expires after --days even if a connected worker is using it.")
   var fixedExpiry = false
   @Flag(help: "Create a new token even if a valid one exists.") var newToken = false
   @Option(
-    help:
-      "Authenticate with this client certificate instead of a token. Give its file or its subject.")
+    help: ArgumentHelp(
+      "Authenticate with this client certificate instead of a token. Give its file or its subject.",
+      valueName: "file|subject"))
   var certificate: String?
-  @Option(help: "The maximum number of calls per second to each node.") var calls: UInt32?
-  @Option(help: "The maximum number of open streams on each node.") var streams: UInt32?
-  @Option(help: "The maximum number of bytes sent per second to each node, such as 10MiB.")
+  @Option(
+    help: ArgumentHelp("The maximum number of calls per second to each node.", valueName: "n"))
+  var calls: UInt32?
+  @Option(help: ArgumentHelp("The maximum number of open streams on each node.", valueName: "n"))
+  var streams: UInt32?
+  @Option(
+    help: ArgumentHelp(
+      "The maximum number of bytes sent per second to each node, such as 10MiB.", valueName: "size")
+  )
   var bytes: String?
 
   func run(on cluster: Cluster) async throws {
@@ -148,10 +161,12 @@ struct AccessRotate: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The owner of the token, or the token's ID.") var who: String
-  @Option(help: "How long the old token remains valid.") var overlap = "1h"
+  @Option(help: ArgumentHelp("How long the old token remains valid.", valueName: "duration"))
+  var overlap = "1h"
   @Option(
-    help:
-      "The number of days for which the new token is valid (default: the lifetime of the old token)."
+    help: ArgumentHelp(
+      "The number of days for which the new token is valid (default: the lifetime of the old token).",
+      valueName: "n")
   ) var days: Int?
 
   func run(on cluster: Cluster) async throws {
@@ -204,11 +219,14 @@ struct AccessRevoke: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The person or program whose tokens, certificates and roles to revoke.") var who:
-    String?
+  @Argument(help: "The person or program whose tokens, certificates and roles to revoke.")
+  var who: String?
   @Option(help: "Revoke only this token or certificate. 'clusterctl access tokens' lists the IDs.")
   var id: String?
-  @Option(help: "Revoke only this role binding. 'clusterctl access list' lists the names.")
+  @Option(
+    help: ArgumentHelp(
+      "Revoke only this role binding. 'clusterctl access list' lists the names.", valueName: "name")
+  )
   var binding: String?
 
   func run(on cluster: Cluster) async throws {

@@ -25,8 +25,8 @@ struct LoginCommand: AsyncParsableCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The address of any node (default: the addresses that other commands use).")
   var address: String?
-  @Option(help: "Trust the node's CA without asking if it has this fingerprint.") var fingerprint:
-    String?
+  @Option(help: "Trust the node's CA without asking if it has this fingerprint.")
+  var fingerprint: String?
 
   func run() async throws {
     let context =

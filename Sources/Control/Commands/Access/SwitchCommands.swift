@@ -18,9 +18,11 @@ struct AccessEnable: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Flag(help: "Show which clients would be denied, without changing anything.") var report = false
-  @Option(help: "The name of the first admin.") var admin = "admin"
-  @Option(help: "The number of days for which the admin token is valid (default: 365).") var days:
-    Int?
+  @Option(help: ArgumentHelp("The name of the first admin.", valueName: "name")) var admin = "admin"
+  @Option(
+    help: ArgumentHelp(
+      "The number of days for which the admin token is valid (default: 365).", valueName: "n"))
+  var days: Int?
   @Flag(help: "Print the token without saving it on this machine.") var noLogin = false
 
   func run(on cluster: Cluster) async throws {

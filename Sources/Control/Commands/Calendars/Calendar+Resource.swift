@@ -12,7 +12,9 @@ extension Calendar: NamedResource {
 
   var lines: [String] {
     var lines = ["\(name)   version \(version)   id \(id)"]
-    lines += FieldLine.all(["description": description, "schedules": schedules.joined(separator: " ")])
+    lines += FieldLine.all([
+      "description": description, "schedules": schedules.joined(separator: " "),
+    ])
     lines += FieldValues(of: self).lines(
       of: Flags.type, except: ["name", "description", "days", "windows"])
     return lines + FieldLine.windows("window", windows) + days.map { FieldLine.text("day", $0) }

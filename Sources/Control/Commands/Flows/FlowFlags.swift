@@ -33,14 +33,16 @@ enum FlowFlags {
     guard let step = FlowStep(text: text) else {
       throw Problem(
         "invalid step '\(Table.cut(text, to: 80))' for --step",
-        hint: #"use a form such as build, test:build, or 'ship=deploy:build,test {"to":"eu"}'"#, status: .usage)
+        hint: #"use a form such as build, test:build, or 'ship=deploy:build,test {"to":"eu"}'"#,
+        status: .usage)
     }
     return step
   }
 
   private static func children(in file: String) throws -> [FieldValues] {
     let path = file.hasPrefix("@") ? String(file.dropFirst()) : file
-    let example = #"the file must contain a list, such as [{"job": "resize", "payload": {"size": 64}}]"#
+    let example =
+      #"the file must contain a list, such as [{"job": "resize", "payload": {"size": 64}}]"#
     guard let text = try JSONFile.text(path, limit: 4 << 20) else {
       throw Problem("file not found: \(Table.cut(path, to: 200))", hint: example, status: .missing)
     }

@@ -32,11 +32,11 @@ struct ImportSystemd: AsyncParsableCommand {
     help: "Timer files, directories of timer files, or names of installed timers.",
     completion: .file())
   var timers: [String]
-  @Option(help: "The owner of the units, if they are user units ('systemctl --user').") var user:
-    String?
+  @Option(help: "The owner of the units, if they are user units ('systemctl --user').")
+  var user: String?
   @Option(
     help: ArgumentHelp(
-      "An additional directory to search for units. Can be repeated.", valueName: "dir"),
+      "An additional directory to search for units. Can be repeated.", valueName: "directory"),
     completion: .directory)
   var unitPath: [String] = []
   @OptionGroup var flags: ImportFlags

@@ -40,11 +40,11 @@ struct ImportCrontab: AsyncParsableCommand {
       """)
   var user: String?
   @Option(
-    help:
+    help: ArgumentHelp(
       """
       The host's cron implementation, which determines the default PATH and how backslashes are \
       read (default: detected from the files or this machine).
-      """
+      """, valueName: "flavor")
   )
   var cron: Flavor?
   @Flag(

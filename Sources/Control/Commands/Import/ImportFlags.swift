@@ -9,18 +9,24 @@ struct ImportFlags: ParsableArguments {
   enum CatchUp: String, ExpressibleByArgument, CaseIterable { case latest, nothing }
 
   @OptionGroup var placement: PlacementFlags
-  @Option(name: .zone, help: "The time zone of the host (default: the time zone of this machine).", completion: Completion.zones) var zone:
-    String?
+  @Option(
+    name: .zone, help: "The time zone of the host (default: the time zone of this machine).",
+    completion: Completion.zones) var zone: String?
   @Option(help: "The queue in which the jobs run.") var queue: String?
   @Option(
     help: ArgumentHelp(
       "An email address or channel to notify instead of MAILTO or the owner. Can be repeated.",
-      valueName: "to"))
+      valueName: "recipient"))
   var notify: [String] = []
-  @Option(help: "Whether to skip or allow a run while the previous run is still in progress.")
+  @Option(
+    help: ArgumentHelp(
+      "Whether to skip or allow a run while the previous run is still in progress.",
+      valueName: "policy"))
   var overlap: Overlap?
-  @Option(help: "What to run after an outage: the latest missed run, or nothing.") var catchUp:
-    CatchUp?
+  @Option(
+    help: ArgumentHelp(
+      "What to run after an outage: the latest missed run, or nothing.", valueName: "policy"))
+  var catchUp: CatchUp?
   @Option(
     help: ArgumentHelp(
       """
@@ -37,14 +43,15 @@ struct ImportFlags: ParsableArguments {
   var dryRun = false
   @Option(
     help: ArgumentHelp(
-      "Write the jobs to a module in this directory instead of to a cluster.", valueName: "dir"),
+      "Write the jobs to a module in this directory instead of to a cluster.",
+      valueName: "directory"),
     completion: .directory)
   var out: String?
   @Flag(help: "Import nothing if any line or timer cannot be imported.") var strict = false
-  @Flag(help: "Delete jobs in the same import sets that are no longer in the files.") var prune =
-    false
-  @Flag(help: "Overwrite manual edits to the jobs with the values from the files.") var overwrite =
-    false
+  @Flag(help: "Delete jobs in the same import sets that are no longer in the files.")
+  var prune = false
+  @Flag(help: "Overwrite manual edits to the jobs with the values from the files.")
+  var overwrite = false
   @Flag(help: "Apply the current defaults to jobs that an earlier release imported.")
   var updateDefaults = false
   @OptionGroup var confirmation: Confirmation

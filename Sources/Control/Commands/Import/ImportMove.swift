@@ -22,7 +22,7 @@ struct ImportMove: ClusterCommand {
       The host that runs the jobs from now on, or a worker label such as rack=b4. Can be \
       repeated.
       """,
-      valueName: "key=value"))
+      valueName: "host"))
   var on: [String]
 
   func run(on cluster: Cluster) async throws {

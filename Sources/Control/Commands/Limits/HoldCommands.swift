@@ -25,8 +25,9 @@ struct HoldList: ListCommand {
   @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
   @Option(
-    help:
-      "List only holds that match this filter expression. The fields are scope, name, job and queue."
+    help: ArgumentHelp(
+      "List only holds that match this filter expression. The fields are scope, name, job and queue.",
+      valueName: "expression")
   ) var filter = ""
 
   func run(on cluster: Cluster) async throws {

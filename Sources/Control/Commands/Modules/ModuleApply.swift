@@ -19,8 +19,8 @@ struct ModuleApply: ClusterCommand {
       """, aliases: ["push"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The directory that contains module.json.", completion: .directory) var directory:
-    String
+  @Argument(help: "The directory that contains module.json.", completion: .directory)
+  var directory: String
   @Flag(help: "Show what would change, without changing anything.") var dryRun = false
   @Flag(
     inversion: .prefixedNo,

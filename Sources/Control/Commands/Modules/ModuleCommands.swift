@@ -129,8 +129,8 @@ struct ModuleGet: ClusterCommand {
       """, aliases: ["show"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or ID of the module.", completion: Completion.modules) var module:
-    String
+  @Argument(help: "The name or ID of the module.", completion: Completion.modules)
+  var module: String
 
   func run(on cluster: Cluster) async throws {
     let module: Module = try await cluster.read(
@@ -169,8 +169,8 @@ struct ModuleEnable: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or ID of the module.", completion: Completion.modules) var module:
-    String
+  @Argument(help: "The name or ID of the module.", completion: Completion.modules)
+  var module: String
 
   func run(on cluster: Cluster) async throws {
     let module: Module = try await cluster.write(
@@ -196,10 +196,13 @@ struct ModuleDisable: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or ID of the module.", completion: Completion.modules) var module:
-    String
+  @Argument(help: "The name or ID of the module.", completion: Completion.modules)
+  var module: String
 
-  @Option(help: "The reason for disabling the module, which 'module get' shows.") var note = ""
+  @Option(
+    help: ArgumentHelp(
+      "The reason for disabling the module, which 'module get' shows.", valueName: "text"))
+  var note = ""
 
   func run(on cluster: Cluster) async throws {
     let module: Module = try await cluster.write(
@@ -226,8 +229,8 @@ struct ModuleRollback: ClusterCommand {
       """, aliases: ["undo"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or ID of the module.", completion: Completion.modules) var module:
-    String
+  @Argument(help: "The name or ID of the module.", completion: Completion.modules)
+  var module: String
   @Argument(help: "The version to restore (default: the previous version).") var version = ""
   @Flag(help: "Show what would change, without changing anything.") var dryRun = false
 
@@ -257,8 +260,8 @@ struct ModuleValidate: ClusterCommand {
       """, aliases: ["check"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The directory that contains module.json.", completion: .directory) var directory:
-    String
+  @Argument(help: "The directory that contains module.json.", completion: .directory)
+  var directory: String
 
   func run(on cluster: Cluster) async throws {
     var manifest = try ModuleManifest(in: directory)
@@ -307,8 +310,8 @@ struct ModuleDelete: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: "The name or ID of the module.", completion: Completion.modules) var module:
-    String
+  @Argument(help: "The name or ID of the module.", completion: Completion.modules)
+  var module: String
 
   func run(on cluster: Cluster) async throws {
     let (others, waiting) = try await losses(on: cluster)

@@ -23,18 +23,25 @@ struct ModuleRun: AsyncParsableCommand {
   @Argument(help: "The job or listener to run. Can be omitted if the manifest has only one job.")
   var job: String?
   @Option(
-    help: """
+    help: ArgumentHelp(
+      """
       The payload: JSON, @FILE, or @- for standard input. For a listener, this is the payload of \
       the event.
-      """)
+      """, valueName: "json"))
   var payload = ""
-  @Option(help: "The config to use instead of the manifest's: JSON or @FILE.") var config: String?
-  @Option(help: "The name of the event for a listener (default: the event that it listens to).")
+  @Option(
+    help: ArgumentHelp(
+      "The config to use instead of the manifest's: JSON or @FILE.", valueName: "json"))
+  var config: String?
+  @Option(
+    help: ArgumentHelp(
+      "The name of the event for a listener (default: the event that it listens to).",
+      valueName: "name"))
   var event: String?
   @Option(
     help: ArgumentHelp(
-      "The scheduled time that the handler sees (default: now).", valueName: "time")) var due:
-    String?
+      "The scheduled time that the handler sees (default: now).", valueName: "time"))
+  var due: String?
   @Option(
     help: ArgumentHelp(
       "Read the value of one of the job's secrets from a file. Can be repeated.",
@@ -47,7 +54,7 @@ struct ModuleRun: AsyncParsableCommand {
   var result: [String] = []
   @Option(
     name: [.customShort("o"), .customLong("output")],
-    help: "The output format: table, json or yaml.")
+    help: ArgumentHelp("The output format: table, json or yaml.", valueName: "format"))
   var output = OutputFormat.table
 
   func run() async throws {

@@ -28,10 +28,15 @@ struct NoticeList: WatchableCommand {
   @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @Option(help: "List only notifications about this job.") var job = ""
-  @Option(help: "List only notifications to this email address or channel.") var to = ""
-  @Flag(help: "List only notifications that are waiting, being sent or rejected.") var undelivered =
-    false
-  @Option(name: [.customShort("n"), .long], help: "The maximum number of notifications to list.")
+  @Option(
+    help: ArgumentHelp(
+      "List only notifications to this email address or channel.", valueName: "recipient"))
+  var to = ""
+  @Flag(help: "List only notifications that are waiting, being sent or rejected.")
+  var undelivered = false
+  @Option(
+    name: [.customShort("n"), .long],
+    help: ArgumentHelp("The maximum number of notifications to list.", valueName: "n"))
   var limit = 50
 
   func run(on cluster: Cluster) async throws {

@@ -37,7 +37,9 @@ struct ResourceHelp {
   var exampleUpdates: [String]
 
   /// The noun with its indefinite article, such as "a pool" or "an event type".
-  var indefinite: String { (noun.prefix(1).contains(where: "aeiou".contains) ? "an " : "a ") + noun }
+  var indefinite: String {
+    (noun.prefix(1).contains(where: "aeiou".contains) ? "an " : "a ") + noun
+  }
 
   /// The opening paragraph of the help for `list` and `get`.
   var detailsParagraph: String { "The output includes \(details).\n\n" }

@@ -6,13 +6,17 @@ struct ResourceList<Resource: NamedResource>: ListCommand {
     let help = Resource.help
     return CommandConfiguration(
       commandName: "list", abstract: "List \(help.noun)s.",
-      discussion: help.detailsParagraph + help.examples(["list", "list --filter '\(help.exampleFilter)' -o json"]),
+      discussion: help.detailsParagraph
+        + help.examples(["list", "list --filter '\(help.exampleFilter)' -o json"]),
       aliases: ["ls"])
   }
 
   @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
-  @Option(help: "List only entries that match this filter expression.") var filter = ""
+  @Option(
+    help: ArgumentHelp(
+      "List only entries that match this filter expression.", valueName: "expression"))
+  var filter = ""
 
   func run(on cluster: Cluster) async throws {
     let found = try await Listing<Resource>(filter: filter) { size, token in
@@ -30,7 +34,8 @@ struct ResourceGet<Resource: NamedResource>: ClusterCommand {
     let help = Resource.help
     return CommandConfiguration(
       commandName: "get", abstract: "Show the details of \(help.indefinite).",
-      discussion: help.detailsParagraph + help.examples(["get \(help.exampleName)", "get \(help.exampleName) -o json"]),
+      discussion: help.detailsParagraph
+        + help.examples(["get \(help.exampleName)", "get \(help.exampleName) -o json"]),
       aliases: ["show"])
   }
 
@@ -97,7 +102,8 @@ struct ResourceDelete<Resource: NamedResource>: ClusterCommand {
     let help = Resource.help
     return CommandConfiguration(
       commandName: "delete", abstract: "Delete \(help.indefinite).",
-      discussion: help.deletionParagraph + help.examples(["--dry-run", "--yes"].map { "delete \(help.exampleName) \($0)" }),
+      discussion: help.deletionParagraph
+        + help.examples(["--dry-run", "--yes"].map { "delete \(help.exampleName) \($0)" }),
       aliases: ["rm"])
   }
 
@@ -105,8 +111,8 @@ struct ResourceDelete<Resource: NamedResource>: ClusterCommand {
   @OptionGroup var confirmation: Confirmation
   @Argument(help: "The name or ID of the \(Resource.help.noun).", completion: Resource.completion)
   var name: String
-  @Flag(help: "Check whether the deletion would succeed, without deleting anything.") var dryRun =
-    false
+  @Flag(help: "Check whether the deletion would succeed, without deleting anything.")
+  var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let (stored, help) = (try await Resource.get(name, on: cluster), Resource.help)

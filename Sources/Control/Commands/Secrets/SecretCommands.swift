@@ -90,7 +90,7 @@ struct SecretSet: ClusterCommand {
       dryRun ? "would be set" : stored.version == 1 ? "created" : "set to version \(stored.version)"
     stored.report(
       """
-      \(change): \(NumberText.count(UInt64(secret.value.count), "byte")), available to \
+      \(change): \(NumberText.count(UInt64(secret.value.count), "byte")), usable by \
       \(stored.audience)
       """,
       on: cluster)

@@ -108,8 +108,8 @@ struct SecretKeyRotate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The ID of the new key (default: the last key in the leader's key file).") var id:
-    String?
+  @Argument(help: "The ID of the new key (default: the last key in the leader's key file).")
+  var id: String?
   @Flag(help: "Continue even if a node is down or lacks the key, or a value cannot be decrypted.")
   var force = false
 

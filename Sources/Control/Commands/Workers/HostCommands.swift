@@ -29,10 +29,11 @@ struct HostList: ListCommand {
     completion: Completion.choices(Host.State.self))
   var state: String?
   @Option(
-    help: """
+    help: ArgumentHelp(
+      """
       List only hosts that match this filter expression. The fields are name, state, away_time \
       and labels.KEY.
-      """)
+      """, valueName: "expression"))
   var filter = ""
 
   func run(on cluster: Cluster) async throws {

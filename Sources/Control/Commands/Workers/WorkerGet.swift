@@ -27,7 +27,8 @@ struct WorkerGet: ClusterCommand {
     let fields = FieldLine.all([
       "state": worker.state.protoName?.lowercased() ?? "", "note": worker.drain?.note ?? "",
       "host": worker.hostLabel, "labels": list(worker.labels.map { "\($0.key)=\($0.value)" }),
-      "busy": "\(worker.busy) of \(worker.capacity)", "running": list(worker.leases.map(\.execution)),
+      "busy": "\(worker.busy) of \(worker.capacity)",
+      "running": list(worker.leases.map(\.execution)),
       "queues": worker.queues.isEmpty ? "all" : list(worker.queues),
       "users": list(capabilities.userNames), "features": list(capabilities.features),
       "runtimes": list(capabilities.runtimes), "version": worker.softwareVersion,

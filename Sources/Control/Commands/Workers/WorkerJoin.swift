@@ -49,7 +49,9 @@ struct WorkerJoin: ClusterCommand {
     help: ArgumentHelp("The data directory of a foreground worker.", valueName: "directory"))
   var data: String?
   @Option(
-    help: "The number of days for which the token is valid after its last renewal (default: 90).")
+    help: ArgumentHelp(
+      "The number of days for which the token is valid after its last renewal (default: 90).",
+      valueName: "n"))
   var days: Int?
   @Flag(help: "Let the token expire after --days even if the worker is connected.")
   var fixedExpiry = false
