@@ -43,7 +43,7 @@ struct ConsoleSettings {
     let path = try reader.string("consolePath") ?? ""
     guard let base = BasePath(path) else {
       throw reader.invalid(
-        "consolePath", "invalid path '\(path.prefix(140))': it must be \(BasePath.rule)")
+        "consolePath", "invalid path '\(path.prefix(140))': use \(BasePath.rule)")
     }
     self.base = base
     if let address, !address.isLoopback, files == nil, node.tls == nil {

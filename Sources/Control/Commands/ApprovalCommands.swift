@@ -4,16 +4,21 @@ internal import Units
 
 struct ExecutionApprovals: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "approvals", abstract: "List the executions that wait for approval, oldest first.",
+    commandName: "approvals",
+    abstract: "List executions that are waiting for approval, oldest first.",
     discussion: """
+      Use 'clusterctl execution approve' or 'clusterctl execution reject' to decide on them.
+
       Examples:
         clusterctl execution approvals
         clusterctl execution approvals --job patch -o name
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Option(help: "Only of this job.", completion: Completion.jobs) var job = ""
-  @Option(name: [.customShort("n"), .long], help: "The most executions to list, from 1.")
+  @Option(help: "List only executions of this job.", completion: Completion.jobs) var job = ""
+  @Option(
+    name: [.customShort("n"), .long],
+    help: ArgumentHelp("The maximum number of executions to list.", valueName: "n"))
   var limit = 50
 
   func run(on cluster: Cluster) async throws {
@@ -38,7 +43,8 @@ struct ExecutionApprovals: ClusterCommand {
     let now = TimeText.now()
     func moment(_ time: Instant?) -> String { time.map { TimeText.moment($0, now: now) } ?? "–" }
     var table = Table(
-      ["ID", "JOB", "ASKED BY", "NEEDS", "DUE", "EXPIRES"].map { .init($0) }, width: Terminal.width)
+      ["ID", "JOB", "REQUESTED BY", "APPROVER", "SCHEDULED", "EXPIRES"].map { .init($0) },
+      width: Terminal.width)
     for execution in executions {
       let approval = execution.approval ?? ApprovalState()
       let askers =
@@ -54,19 +60,29 @@ struct ExecutionApprovals: ClusterCommand {
 
 struct ExecutionApprove: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "approve", abstract: "Let an execution run that waits for approval.",
+    commandName: "approve", abstract: "Approve an execution so that it can run.",
     discussion: """
+      Executions of a job with --approval wait until someone with the required role approves \
+      them.
+
       Examples:
         clusterctl execution approve 0000000D80001
         clusterctl execution approve 0000000D80001 --note 'change 4711'
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: ExecutionID.help) var execution: String
-  @Option(help: "Why; it stays with the execution.") var note = ""
+  @Argument(help: ExecutionID.help, completion: Completion.executions) var execution: String
+  @Option(
+    name: .note,
+    help: ArgumentHelp(
+      "The reason for the approval, which is recorded with the execution.", valueName: "text"))
+  var note = ""
   @Option(
     help: ArgumentHelp(
-      "If its payload was replaced: the revision that 'execution get' has shown.", valueName: "n"))
+      """
+      The payload revision that you reviewed, as shown by 'execution get'. Required if the \
+      payload has been replaced.
+      """, valueName: "n"))
   var revision: UInt64 = 0
 
   func run(on cluster: Cluster) async throws {
@@ -82,23 +98,29 @@ struct ExecutionApprove: ClusterCommand {
 
 struct ExecutionRefuse: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "refuse", abstract: "End an execution that waits for approval.",
+    commandName: "reject", abstract: "Reject an execution that is waiting for approval.",
     discussion: """
+      The execution ends without running.
+
       Examples:
-        clusterctl execution refuse 0000000D80001
-        clusterctl execution refuse 0000000D80001 --note 'not during the sale'
-      """)
+        clusterctl execution reject 0000000D80001
+        clusterctl execution reject 0000000D80001 --note 'not during the sale'
+      """, aliases: ["refuse"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: ExecutionID.help) var execution: String
-  @Option(help: "Why; it stays with the execution.") var note = ""
+  @Argument(help: ExecutionID.help, completion: Completion.executions) var execution: String
+  @Option(
+    name: .note,
+    help: ArgumentHelp(
+      "The reason for the rejection, which is recorded with the execution.", valueName: "text"))
+  var note = ""
 
   func run(on cluster: Cluster) async throws {
     let id = try await ExecutionID.resolve(execution, on: cluster)
     let refused: Execution = try await cluster.write(
       Methods.ExecutionService.refuseExecution, RefuseExecutionRequest(execution: id, note: note))
     Printer(format: cluster.output).object(refused, name: id) {
-      ["execution \(id) of \(refused.job) refused"]
+      ["execution \(id) of \(refused.job) rejected"]
     }
   }
 }
@@ -111,11 +133,13 @@ extension ApprovalState {
   var summary: String {
     guard decision != .waiting else {
       let until = expireTime.map { " until \(TimeText.utc($0))" } ?? ""
-      let replaced = revision == 0 ? "" : "; the payload was replaced: --revision \(revision)"
-      return "wanted from \(approver)\(until)\(replaced)"
+      let replaced =
+        revision == 0 ? "" : "; the payload was replaced, so approve with --revision \(revision)"
+      return "required from \(approver)\(until)\(replaced)"
     }
     let when = time.map { " at \(TimeText.utc($0))" } ?? ""
     let (who, why) = (by.isEmpty ? "" : " by \(by)", note.isEmpty ? "" : ": \(note)")
-    return "\(ChoiceText.name(decision))\(who)\(when)\(why)"
+    let outcome = decision == .refused ? "rejected" : ChoiceText.name(decision)
+    return "\(outcome)\(who)\(when)\(why)"
   }
 }

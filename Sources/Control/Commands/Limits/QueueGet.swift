@@ -4,7 +4,7 @@ internal import Units
 
 struct QueueGet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "get", abstract: "Show one queue, with its limits and why its executions wait.",
+    commandName: "get", abstract: "Show a queue's limits and why its executions are waiting.",
     discussion: """
       Examples:
         clusterctl queue get default
@@ -12,7 +12,7 @@ struct QueueGet: ClusterCommand {
       """, aliases: ["show"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
+  @Argument(help: "The name of the queue.", completion: Completion.queues) var queue: String
 
   func run(on cluster: Cluster) async throws {
     let found: Queue = try await cluster.read(
@@ -26,7 +26,7 @@ struct QueueGet: ClusterCommand {
 extension Queue {
   func lines(now: Instant) -> [String] {
     var lines = ["\(name)   version \(version)"]
-    lines += FieldLine.all(["about": description, "paused": pauseText])
+    lines += FieldLine.all(["description": description, "paused": pauseText])
     lines += FieldValues(of: self).lines(
       of: QueueOptions.type, except: ["name", "description", "windows"])
     lines += FieldLine.windows("window", windows)

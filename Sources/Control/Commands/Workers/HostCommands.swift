@@ -108,8 +108,7 @@ struct HostForget: ClusterCommand {
 
       Examples:
         clusterctl host forget db1
-        clusterctl host list --state away -o name | \\
-          xargs -n 1 clusterctl host forget
+        clusterctl host list --state away -o name | xargs -n1 clusterctl host forget
       """)
 
   @OptionGroup var global: GlobalOptions
