@@ -1,34 +1,36 @@
 import Messages
 public import Units
 
-/// The replicated state machine: holds in memory what decisions need, and applies the entries of
-/// the log.
+/// The replicated state machine. It applies the entries of the log, and keeps in memory the state
+/// that its decisions depend on.
 ///
-/// Apply reads only its entry and this memory. Everything that it changes in memory it also writes
-/// as records, so that memory is a function of the store at every index (`Loader`), and the store a
-/// function of the log. Ended executions, payloads, results, logs and events are only written;
-/// queries read them from the store.
+/// Apply reads only its entry and this memory. It also writes every change to memory as a record,
+/// so at every log index the memory can be rebuilt from the store (`Loader`), and the store from
+/// the log. Apply only writes ended executions, payloads, results, logs and events. Queries read
+/// those from the store.
 public struct StateMachine: Sendable {
-  // MARK: Where it stands
+  // MARK: Position in the log
 
-  /// The last entry applied.
+  /// The index and term of the last applied entry.
   public internal(set) var index = LogIndex.zero
   public internal(set) var term = Term.zero
-  /// Timestamp of the last batch; it only increases.
+  /// The timestamp of the last applied batch. It only increases.
   public internal(set) var time = Instant.epoch
-  /// Hash chain over all entries: index, term, commands and the changes that they made, in order.
+  /// A hash chain over all applied entries. It covers each entry's index, term and commands, and
+  /// the changes that they made, in order.
   public internal(set) var digest = Hash128.zero
 
-  /// The machine version in force.
+  /// The machine version currently in effect.
   public internal(set) var version = StateMachine.firstVersion {
     didSet { jobs.countsByVersion = version <= Version2.last }
   }
-  /// The release whose leader raised the version to this one; empty up to version 2.
+  /// The release of the leader that raised the machine version to its current value. Empty up to
+  /// version 2.
   public internal(set) var versionSource = ""
-  /// The newest version that this build knows; only tests change it.
+  /// The newest machine version that this build supports. Only tests change it.
   package var knownVersion = StateMachine.newestVersion
 
-  // MARK: What decisions need
+  // MARK: State that decisions depend on
 
   var executions = ExecutionTable()
   var jobs = JobTable()
@@ -59,59 +61,63 @@ public struct StateMachine: Sendable {
   var ledger = Ledger()
   var eventLedger = EventLedger()
   public internal(set) var operations = OperationTable()
-  /// Of the whole cluster.
+  /// The outcome counts of the whole cluster for the current minute.
   var outcomes = OutcomeMinute()
-  /// By hash of job and dedup key: the live execution that holds the key.
+  /// Maps the hash of a job and a deduplication key to the live execution that holds the key.
   var dedup = PartitionedDictionary<Hash128, RecordID>()
-  /// By the same hash: the executions that wait for the key.
+  /// Maps the same hash to the executions that wait for the key.
   var successors: [Hash128: SortedDeque<RecordID>] = [:]
   var throttles = ThrottleWindows()
-  /// Deleted jobs whose executions are still to be cancelled.
+  /// Deleted jobs whose executions still have to be cancelled.
   var jobCancellations: [JobCancellation] = []
   /// Accepted batches that still have executions to create.
   var batches: [PendingBatch] = []
-  /// By queue slot: how many executions of `batches` are still to be created.
+  /// Maps a queue's slot to the number of executions that `batches` still have to create in that
+  /// queue.
   var uncreatedByQueue: [Int32: Int] = [:]
   /// Deleted jobs whose schedules still have records.
   var removals: [ScheduleRemoval] = []
-  /// By node.
+  /// The members of the cluster, sorted by node id.
   var members: [MemberRecord] = []
   public internal(set) var settings = MachineSettings()
   public internal(set) var zones = ZoneState()
   public internal(set) var access = AccessTable()
   public internal(set) var counts = Counts()
-  /// Set after a restore, until an operator releases the cluster: timestamp of the backup. Until
-  /// then no schedule fires and no lease is granted; requests are answered as usual.
+  /// The timestamp of the backup, from a restore until an operator releases the cluster. While it
+  /// is set, no schedule fires and no lease is granted, but requests are answered as usual.
   public internal(set) var heldSince: Instant?
-  /// When delayed executions reach their `notBefore`.
+  /// Timers for delayed executions that reach their `notBefore` time.
   var delays = TimerHeap()
-  /// When attempts end, and when waiting executions reach their `startBy`.
+  /// Timers for the deadlines of attempts, and for waiting executions that reach their `startBy`
+  /// time.
   var deadlines = TimerHeap()
-  /// When executions are late, or their total time is over.
+  /// Timers for executions that become late or exceed their total timeout.
   var timeLimits = TimerHeap()
 
   // MARK: The entry that is being applied
 
   var entry = EntryContext()
-  /// Of the execution that was created last.
+  /// The cached record prefixes of the most recently created execution.
   var prefixes = NewExecutionPrefixes()
   var keyRecords = KeyRecords()
 
-  /// Known bugs that tests switch on; empty otherwise.
+  /// Deliberate bugs that tests switch on. Empty in production.
   package var mutations: StateMutations = []
-  /// Entries applied since this value was created; only the mutation `dependsOnLifetime` uses it.
+  /// The number of entries applied since this value was created. Only the mutation
+  /// `dependsOnLifetime` uses it.
   var age: UInt64 = 0
 
   private let passedByReference = PassedByReference()
 
   public init() {}
 
-  /// Applies a batch of commands. An invalid command gives a failure and changes nothing.
+  /// Applies a batch of commands. An invalid command results in a failure and changes nothing.
   ///
-  /// - Precondition: `index` follows the last one, and a leader made the batch. An unreadable batch
-  ///   stops the node, because skipping it would make its state differ. If `output.unknown` is set
-  ///   afterwards, this build cannot apply the entry: discard the output and this value.
-  /// - Complexity: O(commands), and O(log n) for each timer that became due.
+  /// - Precondition: `index` directly follows the last applied index, and a leader created the
+  ///   batch. An unreadable batch stops the node, because skipping it would make the node's state
+  ///   diverge. If `output.unknown` is set afterwards, this build cannot apply the entry, and the
+  ///   caller must discard both the output and this value.
+  /// - Complexity: O(commands), plus O(log n) for each timer that became due.
   public mutating func apply(
     index: LogIndex, term: Term, batch: Bytes, into output: inout ApplyOutput
   ) {
@@ -119,10 +125,14 @@ public struct StateMachine: Sendable {
     let firstChange = output.changes.count
     let before = digestVersion
     guard var reader = CommandBatchReader(batch) else {
-      preconditionFailure("entry \(index) is no batch of commands that this build can read")
+      preconditionFailure("log entry \(index) is not a command batch that this build can decode")
     }
     precondition(
-      reader.time > time, "entry \(index) is stamped \(reader.time), not after \(time)")
+      reader.time > time,
+      """
+      log entry \(index) has timestamp \(reader.time), which is not after the previous \
+      timestamp \(time)
+      """)
     time = reader.time
     entry = EntryContext(index: index, seed: reader.seed, firstEvent: events.next)
     entry.takesSmallStep = reader.takesSmallStep
@@ -143,12 +153,13 @@ public struct StateMachine: Sendable {
       if output.outcomes.count % ApplyOutput.commandInterval == 0 { output.onProgress?() }
     }
     guard output.unknown == nil else { return }
-    precondition(!reader.isDamaged, "entry \(index) ends within a command")
+    precondition(!reader.isDamaged, "log entry \(index) ends in the middle of a command")
     if version > Version2.last { finishEntry(&output) }
     updateDigest(batch, output.changes, from: firstChange, before)
   }
 
-  /// Advances past an entry without commands: a term's no-op, or a configuration.
+  /// Advances past an entry that has no commands: the no-op at the start of a term, or a
+  /// configuration change.
   public mutating func advance(index: LogIndex, term: Term) {
     begin(index, term)
     updateDigest([], ChangeList(), from: 0, digestVersion)
@@ -156,15 +167,18 @@ public struct StateMachine: Sendable {
 
   private mutating func begin(_ index: LogIndex, _ term: Term) {
     precondition(
-      index == self.index.next(), "entry \(index) cannot be applied after \(self.index)")
-    precondition(term >= self.term, "entry \(index) is of term \(term), before \(self.term)")
+      index == self.index.next(), "log entry \(index) cannot be applied after entry \(self.index)")
+    precondition(
+      term >= self.term,
+      "log entry \(index) has term \(term), which is lower than the previous term \(self.term)")
     self.index = index
     self.term = term
     age += 1
   }
 
-  /// The digest needs no old values: equal logs that made equal changes give equal chains. Nodes
-  /// that run different machine versions get different digests, even if their changes are equal.
+  /// Extends the digest with an entry and its changes. Old values are not needed, because equal
+  /// logs that made equal changes produce equal chains. Nodes that run different machine versions
+  /// get different digests even if their changes are equal.
   mutating func updateDigest(
     _ batch: Bytes, _ changes: ChangeList, from first: Int, _ version: UInt32
   ) {
@@ -191,7 +205,7 @@ public struct StateMachine: Sendable {
     if mutations.contains(.dependsOnLifetime), age % 64 == 0 { digest.low &+= 1 }
   }
 
-  /// Lets the frozen code of machine versions 1 and 2 apply the batch to this state.
+  /// Applies the batch with the frozen code for machine versions 1 and 2.
   private mutating func applyReleased(
     _ reader: inout CommandBatchReader, _ output: inout ApplyOutput
   ) {
@@ -206,7 +220,8 @@ public struct StateMachine: Sendable {
     _ item: CommandBatchReader.Item, _ output: inout ApplyOutput
   ) -> CommandOutcome {
     guard let kind = CommandKind(rawValue: item.kind) else {
-      // The leader proposes a kind once all members know it. A node that does not must stop.
+      // The leader only proposes a command kind once all members support it. A node that does not
+      // must stop.
       output.unknown = .kind(item.kind)
       return .success([])
     }
@@ -227,13 +242,14 @@ public struct StateMachine: Sendable {
     guard let lane = lane(for: key, of: kind) else {
       return .refused(.idempotencyKeysFull(count: idempotency.count))
     }
-    // The answer is stored under the idempotency key, so every node needs it.
+    // The response is stored under the idempotency key, so every node has to compute it.
     let wanted = output.wantsAnswers
     output.wantsAnswers = true
     var outcome = perform(command, &output)
     output.wantsAnswers = wanted
     if case .success(let answer) = outcome, let rules = kind.answerRules {
-      // A repeat is answered without fields that the version in force does not know.
+      // Remove the fields that the current machine version does not know, because a repeated
+      // request is answered without them.
       outcome = .success(rules.known(answer, at: version))
     }
     storeAnswer(key, in: lane, kind, outcome, &output)

@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// The fields that say when a job's attempts are given up, and how much log they keep.
+/// The job fields that control when retries stop, how long an execution may take, and how much log
+/// output is kept.
 extension FieldTable<Job> {
   static let attemptRules = givingUp + timeLimits + logs
 

@@ -1,32 +1,32 @@
 import Messages
 import Units
 
-/// A field that clients write in a job or a schedule. Update masks, comparisons, manifests and deploys
-/// are loops over a table of these.
+/// Describes a field that clients can set in a job or a schedule. Update masks, comparisons,
+/// manifests and deploys are all implemented as loops over a table of these descriptions.
 struct DefinitionField<Message: WireMessage>: Sendable {
-  /// As in an update mask: `retry.delay`.
+  /// The path as it is written in an update mask, such as `retry.delay`.
   let path: String
-  /// The machine version from which a mask may name it.
+  /// The first machine version in which an update mask may name the field.
   let since: MachineVersion
   let copy: @Sendable (_ from: Message, _ to: inout Message) -> Void
   let isSame: @Sendable (Message, Message) -> Bool
-  /// Refuses a wrong value, which is at the given place of the request.
+  /// Throws a refusal if the value is invalid. `field` is the value's path in the request.
   var check: @Sendable (Message, _ field: String) throws(Refusal) -> Void = { _, _ in }
   /// Replaces `check` under machine versions before the given one, whose refusals must not change.
   var earlierCheck:
     (before: MachineVersion, check: @Sendable (Message, String) throws(Refusal) -> Void)?
   var manifest: InManifest?
 
-  /// Where a manifest has the field.
+  /// The location of the field in a manifest.
   struct InManifest: Sendable {
-    /// The keys of the objects around it, outermost first.
+    /// The keys of the enclosing objects, outermost first.
     let objects: [String]
     let key: ManifestKey
-    /// Changes nothing if the innermost object lacks the key.
+    /// Reads the value into the message. Changes nothing if the innermost object lacks the key.
     let read: @Sendable (ManifestObject, inout Message) throws(Refusal) -> Void
   }
 
-  /// Whether it is a field of the message itself, and not of one inside it.
+  /// Whether the field belongs to the message itself rather than to a nested message.
   var isTopLevel: Bool { !path.utf8.contains(UInt8(ascii: ".")) }
 
   func check(_ message: Message, _ field: String, at version: UInt32) throws(Refusal) {
@@ -60,11 +60,11 @@ extension DefinitionField {
   }
 }
 
-/// All fields of one kind of definition.
+/// The updatable fields of one kind of definition, such as a job or a schedule.
 struct FieldTable<Message: WireMessage>: Sendable {
-  /// In the order in which answers list them.
+  /// The fields, in the order in which responses list them.
   let fields: [DefinitionField<Message>]
-  /// Those without fields inside them.
+  /// The fields that have no nested fields.
   let leaves: [DefinitionField<Message>]
 
   init(_ fields: [DefinitionField<Message>]) {
@@ -72,8 +72,9 @@ struct FieldTable<Message: WireMessage>: Sendable {
     leaves = fields.filter { field in !fields.contains { field.contains($0) } }
   }
 
-  /// `base` with the fields in `mask` from `new`; all of `new` if the mask is empty.
-  /// - Parameter keys: the paths that say which record is meant, and never change.
+  /// Returns `base` with the fields in `mask` copied from `new`, or all of `new` if the mask is
+  /// empty.
+  /// - Parameter keys: the paths that identify the record, and therefore never change.
   func merge(
     _ base: Message, _ new: Message, _ mask: [String], keys: [String],
     of kind: Refusal.ResourceKind, at version: UInt32
@@ -89,14 +90,15 @@ struct FieldTable<Message: WireMessage>: Sendable {
     return merged
   }
 
-  /// `current` with every value that changed from `base` to `new`. The others may be an operator's.
+  /// Returns `current` with every value that changed from `base` to `new`. All other values are
+  /// kept, because an operator may have changed them.
   func deploy(_ new: Message, over current: Message, since base: Message) -> Message {
     var merged = current
     for field in leaves where !field.isSame(new, base) { field.copy(new, &merged) }
     return merged
   }
 
-  /// The top-level fields in which two definitions differ.
+  /// Returns the paths of the top-level fields in which two definitions differ.
   func differences(_ left: Message, _ right: Message, at version: UInt32) -> [String] {
     fields.filter { $0.isTopLevel && version >= $0.since && !$0.isSame(left, right) }.map(\.path)
   }
@@ -115,14 +117,15 @@ struct FieldTable<Message: WireMessage>: Sendable {
     }
   }
 
-  /// The keys of one object of a manifest.
+  /// Returns the keys of the manifest object at the path `objects`.
   func manifestKeys(in objects: [String]) -> [ManifestKey] {
     fields.compactMap { $0.manifest?.objects == objects ? $0.manifest?.key : nil }
   }
 }
 
 extension Optional where Wrapped: WireMessage {
-  /// Lets a key path lead through a message that may be absent.
+  /// The message, or an empty message if it is nil. Lets a key path pass through an optional
+  /// message.
   var orEmpty: Wrapped {
     get { self ?? Wrapped() }
     set { self = newValue }

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The fields that give a job's executions children: steps, or runs on several hosts.
+/// The job fields that give an execution children: the steps of a flow, or runs on several hosts.
 extension FieldTable<Job> {
   static let flows: [JobField] = [
     steps,
@@ -62,7 +62,7 @@ extension ManifestPart {
 }
 
 extension Manifest {
-  /// Fills in the mode of a target, and checks it and the steps.
+  /// Fills in the default mode of the job's target, and validates the target and the steps.
   static func completeFlow(of job: inout Job, _ item: ManifestObject) throws(Refusal) {
     if item.gives("target"), job.target.orEmpty.mode == .unspecified {
       job.target.orEmpty.mode = job.target.orEmpty.count > 0 ? .count : .all

@@ -4,8 +4,9 @@ import Units
 typealias JobField = DefinitionField<Job>
 
 extension FieldTable<Job> {
-  /// Every field of a job that an update may change. A row adds the field to masks, comparisons,
-  /// manifests and deploys. Its description and default are in `proto/`.
+  /// Every job field that an update may change. Adding a row makes a field available to update
+  /// masks, comparisons, manifests and deploys. The field's description and default are in
+  /// `proto/`.
   static let job = FieldTable(
     [
       general, retry, timeouts, concurrency, timing, resources, payloads, retention, launch, flows,
@@ -59,7 +60,8 @@ extension FieldTable<Job> {
     JobField(
       "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, since: .v9,
       manifest: .init("withoutContact", .duration(max: maxDuration), since: .v9),
-      check: { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxDuration) }
+      check: { value, field throws(Refusal) in _ = try Bounds.check(span: value, field, maxDuration)
+      }
     ),
   ]
 
@@ -155,7 +157,8 @@ extension FieldTable<Job> {
 }
 
 extension Job {
-  /// A key path that is appended to another is not `Sendable`; one through a subscript is.
+  /// Accesses a retention rule. This is a subscript because a key path through a subscript is
+  /// `Sendable`, whereas an appended key path is not.
   fileprivate subscript(
     rule path: any WritableKeyPath<Job, Retention.Rule?> & Sendable
   ) -> Retention.Rule {

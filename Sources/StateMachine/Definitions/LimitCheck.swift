@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The checks of rates, claims and weights that need no state.
+/// Validates rate limits, pool claims and fairness weights. These checks need no replicated state.
 enum LimitCheck {
   static let maxCount: UInt32 = 1_000_000
   static let maxPeriod = TimeSpan.hours(24 * 31)
@@ -15,7 +15,7 @@ enum LimitCheck {
     }
   }
 
-  /// An empty message is no rate.
+  /// Validates a rate limit. An empty message means that there is no limit.
   static func rate(_ rate: RateLimit?, _ field: String) throws(Refusal) {
     guard let rate, rate != RateLimit() else { return }
     let inner = field + (field.utf8.starts(with: "manifest/".utf8) ? "/" : ".")

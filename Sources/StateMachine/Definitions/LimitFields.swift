@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// The fields that limit a job's starts by key, by rate and by pool, and share them between keys.
+/// The job fields that limit starts by key, by rate and by pool, and that share starts fairly
+/// between keys.
 extension FieldTable<Job> {
   static let startLimits = byKey + rate + [pools]
 
@@ -31,7 +32,8 @@ extension FieldTable<Job> {
   private static var concurrencyPointer: JobField {
     var field = row(
       "concurrency.key_pointer", \.concurrency.orEmpty.keyPointer, "concurrencyPointer", keyPointer)
-    // Release 0.2.0 accepts any text here, but no limit by key.
+    // Release 0.2.0 accepts any text as the pointer but rejects a per-key limit, so the pointer is
+    // only validated together with such a limit.
     field.check = { job, field throws(Refusal) in
       guard let concurrency = job.concurrency, concurrency.limitPerKey > 0 else { return }
       try IndexedLabelValidation.check(pointer: concurrency.keyPointer, field)

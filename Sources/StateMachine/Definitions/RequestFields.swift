@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The fields of deduplication and approval.
+/// The job fields for deduplication and approval.
 extension FieldTable<Job> {
   static let requestRules = deduplication + approval
 
@@ -38,7 +38,7 @@ extension FieldTable<Job> {
     row(
       "approval.expires_after", \.approval.orEmpty.expiresAfter, "approval/expiresAfter",
       .duration(max: maxApprovalWait)
-    ) { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxApprovalWait) },
+    ) { value, field throws(Refusal) in _ = try Bounds.check(span: value, field, maxApprovalWait) },
   ]
 }
 
@@ -57,7 +57,8 @@ extension ManifestValue<Access.Role> {
 }
 
 extension Manifest {
-  /// Fills in the defaults, since an empty message would be no rule.
+  /// Fills in the defaults for approval and deduplication, because an empty message would mean that
+  /// the job has no such rule.
   static func completeRequestRules(of job: inout Job, _ item: ManifestObject) throws(Refusal) {
     if item.gives("approval"), job.approval.orEmpty.by == .unspecified {
       job.approval.orEmpty.by = .operator

@@ -65,7 +65,10 @@ extension FieldTable<Schedule> {
       "lateness", \.lateness,
       manifest: .init(
         "lateness", .durationOrZero(max: day), "the cluster's setting",
-        "A run counts as missed if the cluster gets to it this long after its scheduled time.")),
+        """
+        A run counts as missed if the cluster processes it more than this long after its \
+        scheduled time.
+        """)),
     ScheduleField(
       "catch_up", \.catchUp,
       manifest: .init("catchUp", .choice, "latest", "Which missed runs are run later.")),
@@ -104,7 +107,7 @@ extension FieldTable<Schedule> {
       "calendars", \.calendars, since: .v9,
       manifest: .init(
         "calendars", .texts, "none",
-        "The calendars on whose days no run starts."
+        "Calendars that list the days on which no run starts."
       ),
       check: checkCalendars),
     ScheduleField(
@@ -139,7 +142,8 @@ extension FieldTable<Schedule> {
     }
   }
 
-  /// A schedule has one kind of timing, so a mask that names any of them replaces it.
+  /// Describes one of the timing fields. A schedule has only one kind of timing, so an update mask
+  /// that names any of these fields replaces the whole timing.
   private static func timing<Value: Equatable & Sendable>(
     _ path: String, _ member: any WritableKeyPath<Schedule, Value> & Sendable,
     _ manifest: ManifestEntry<Value>

@@ -5,18 +5,19 @@ import Units
 struct Page: Sendable {
   static let defaultSize = 50
   static let maximum = 1_000
-  /// An approximate limit for pages of large records, because stock clients accept messages of 4
-  /// MiB.
+  /// The approximate size limit for a page of large records. By default, gRPC clients accept
+  /// messages of up to 4 MiB.
   static let maxBytes = 3 << 20
 
   var size: Int
   var filter: Filter
   /// Whether the newest records come first, which is the default.
   var isDescending: Bool
-  /// The key of the last record on the previous page: an id, an offset or a position; 0 for the
-  /// first page.
+  /// The key of the last record on the previous page: an id, an offset or a position. It is 0 for
+  /// the first page.
   var after: UInt64
-  /// A hash of filter and order. A token is only valid for the list that it was created for.
+  /// A hash of the list's name, filter and order. A page token is only valid for the list that it
+  /// was created for.
   private var list: Hash128
 
   /// - Parameter name: see `StateMachine.listName`.
@@ -27,11 +28,12 @@ struct Page: Sendable {
   ) throws(Failure) {
     guard size <= Page.maximum else {
       throw .field(
-        "page_size", .fieldInvalid, "at most \(Page.maximum) records are in a page, not \(size)")
+        "page_size", .fieldInvalid, "page size \(size) is too large: the limit is \(Page.maximum)")
     }
     self.size = size == 0 ? Page.defaultSize : Int(size)
     self.filter = try Filter(parsing: filter, fields: fields, readsShortNames: true)
-    // The requirements' `startedAt` is the time at which an execution's record is created.
+    // `startedAt` is accepted as another name for the time at which an execution's record is
+    // created.
     let alias = ["createdAt", "startedAt"].first { order.hasPrefix($0) }
     switch alias.map({ "create_time" + order.dropFirst($0.count) }) ?? order {
     case "", "create_time desc": isDescending = true
@@ -39,7 +41,7 @@ struct Page: Sendable {
     default:
       throw .field(
         "order_by", .fieldInvalid,
-        "'\(order.prefix(bytes: 64))' is no order: create_time or create_time desc")
+        "invalid order '\(order.prefix(bytes: 64))': use 'create_time' or 'create_time desc'")
     }
     let request = "\(path)\u{0}\(filter)\u{0}\(isDescending)"
     list = Hash128(of: Bytes((name.isEmpty ? request : "\(name)\u{1}\(request)").utf8))
@@ -54,12 +56,15 @@ struct Page: Sendable {
     else {
       throw .field(
         "page_token", .pageTokenInvalid,
-        "it is not of this list, or filter and order are not as they were: begin anew")
+        """
+        the page token is invalid, or belongs to another list, filter or order: start again \
+        from the first page
+        """)
     }
     return key.rawValue
   }
 
-  /// The token of the page after the one that ends with `key`.
+  /// Returns the token for the page that follows the record with `key`.
   func token(_ key: UInt64) -> String { RecordID(key).text + RecordID(list.low).text }
 
   /// Whether a record with this key comes after the previous page.
@@ -67,10 +72,11 @@ struct Page: Sendable {
     after == 0 || (isDescending ? key < after : key > after)
   }
 
-  /// Builds a page from `items`, which ascend by key. It seeks the end of the previous page, and
-  /// examines at most `maxExamined` items from there, or fewer if the filter is costly.
+  /// Builds a page from `items`, which must be sorted by ascending key. Starts at the end of the
+  /// previous page and examines at most `maxExamined` items, or fewer if the filter is expensive.
   ///
-  /// - Parameter storedBytes: the size of the message that has an item's labels.
+  /// - Parameter storedBytes: returns the size of the encoded message that contains an item's
+  ///   labels.
   func select<Items: RandomAccessCollection, Message: WireMessage>(
     _ items: Items, key: (Items.Element) -> UInt64,
     isShown: (Items.Element) -> Bool = { _ in true },
@@ -113,12 +119,13 @@ struct Page: Sendable {
     return (messages, "", nil)
   }
 
-  /// The most records that are examined for one page.
+  /// The maximum number of records that are examined for one page.
   static let maxExamined: UInt64 = 20_000
 }
 
 extension StateMachine {
-  /// What tells a list's tokens from those of other lists. Before machine version 6 there may be nodes
-  /// that know only tokens without it, and these stay valid afterwards.
+  /// Returns the name that distinguishes a list's page tokens from those of other lists. It is
+  /// empty before machine version 6, because some nodes may only understand tokens without a name.
+  /// Those tokens remain valid in later versions.
   func listName(_ name: String) -> String { version >= .v6 ? name : "" }
 }

@@ -1,14 +1,16 @@
 public import Messages
 public import Units
 
-/// A query of the state: a kind and the request that the client sent, byte for byte.
+/// A read-only query of the state: its kind, and the client's request byte for byte.
 ///
-/// `StateMachine.begin(_:)` answers from memory or returns the reads that it needs. Reads check the
-/// overlay first and then the store. A `QueryRun` continues with their results, on any thread.
+/// `StateMachine.begin(_:)` either answers from memory or returns the reads that the query needs. A
+/// read checks the overlay of unwritten changes first, and then the store. A `QueryRun` continues
+/// with the results, on any thread.
 public struct Query: Hashable, Sendable {
   public var kind: QueryKind
   public var body: Bytes
-  /// Who asks; nil for the node itself. Its rights are those of the state that answers.
+  /// The caller, or nil for the node itself. The caller's permissions are looked up in the state
+  /// that answers the query.
   public var principal: String?
 
   public init(_ kind: QueryKind, _ body: Bytes) {
@@ -17,20 +19,22 @@ public struct Query: Hashable, Sendable {
   }
 }
 
-/// The kind of a query; the answer is the method's response message.
+/// The kind of a query. Unless a case says otherwise, the response is the API method's response
+/// message.
 public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getJob, listJobs, summarizeJobs, listJobDays
   case getSchedule, listSchedules, listSkips
   case getExecution, listExecutions, listLogs, listOutcomes
   case getFlow, listChildResults
   case getOperation, listOperations
-  /// A `StartOperationCommand`; answers it with more of its count.
+  /// Takes a `StartOperationCommand`, and returns it with its count of matching items advanced.
   case operationCount
-  /// A `GetExecutionRequest`; answers a `RequeueCandidate`.
+  /// Takes a `GetExecutionRequest`, and returns a `RequeueCandidate`.
   case requeueSource
-  /// A `Selection` of ended executions; answers it with only the ids that match its filter.
+  /// Takes a `Selection` of ended executions, and returns it with only the ids that match its
+  /// filter.
   case matchingExecutions
-  /// A `GetExecutionRequest`; answers a `RetainCommand` that deletes it.
+  /// Takes a `GetExecutionRequest`, and returns a `RetainCommand` that deletes the execution.
   case deletion
   case getQueue, listQueues, listFreezes
   case getCalendar, listCalendars
@@ -38,40 +42,44 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case listWorkers, getWorker
   case listHosts, getHost
   case getEvent, listEvents, traceEvent
-  /// An `EventRange`; answers a `ListEventsResponse` in ascending order.
+  /// Takes an `EventRange`, and returns a `ListEventsResponse` in ascending order.
   case eventRange
   /// See `StoredEvents`.
   case storedEvents
-  /// An `EventSeekRequest`; answers an offset for each of its times.
+  /// Takes an `EventSeekRequest`, and returns an event offset for each time in it.
   case eventOffsets
   case getEventType, listEventTypes
   case getSecret, listSecrets
   case getConsumer, listConsumers, listDeadEvents
-  /// A `FetchRequest` that names the consumer by id; answers a `DeliveryPlan`, or nothing if there is
-  /// nothing to propose.
+  /// Takes a `FetchRequest` that names the consumer by id. Returns a `DeliveryPlan`, or an empty
+  /// response if there is nothing to propose.
   case deliveryPlan
   case getNoticeSettings, getNoticeChannel, listNoticeChannels, listNotices
   case getModule, listModules
-  /// A `RollbackModuleRequest`; answers the `ApplyModuleRequest` that carries it out.
+  /// Takes a `RollbackModuleRequest`, and returns the `ApplyModuleRequest` that performs the
+  /// rollback.
   case rollback
-  /// Body: scope and body of an idempotency key (32 bytes). Answers 0 if the key is unknown, else 1
-  /// and the first answer, or fails as the first call did.
+  /// Takes the scope and body hashes of an idempotency key (32 bytes). Returns the byte 0 if the
+  /// key is unknown. Otherwise it returns the byte 1 followed by the original response, or fails as
+  /// the original call did.
   case keyedAnswer
-  /// A `GetBundleRequest`; answers a `Bundle`.
+  /// Takes a `GetBundleRequest`, and returns a `Bundle`.
   case getBundle
-  /// Body: bundle hash (32 bytes) and number (big-endian u32) of a chunk, as in `Keys.bundleChunk`
-  /// but without the kind; answers the chunk's bytes.
+  /// Takes a bundle hash (32 bytes) and a chunk number (big-endian u32), as in `Keys.bundleChunk`
+  /// but without the kind byte. Returns the chunk's bytes.
   case bundleChunk
   case getSettings, listSettingsHistory
   case listTokens, listBindings, listAudit
-  /// Answers nothing. A linearizable one waits until this node has applied all that is committed.
+  /// Returns an empty response. A linearizable barrier waits until this node has applied every
+  /// committed entry.
   case barrier
-  /// Body: the id to continue from (big-endian), or empty. Answers a `RetainCommand` that deletes
-  /// expired records; the answer is empty if there are none and the scan has reached the end. For
-  /// machine versions before 9; leaders ask `RetentionPlanner`.
+  /// Takes the id to continue from (big-endian), or an empty body. Returns a `RetainCommand` that
+  /// deletes expired records, or an empty response if there are none and the scan has reached the
+  /// end. This is for machine versions before 9. Leaders use `RetentionPlanner` instead of this
+  /// query.
   case retention
 
-  /// Whether it may look at thousands of records in memory.
+  /// Whether the query may examine thousands of records in memory.
   package var isList: Bool {
     switch self {
     case .listJobs, .summarizeJobs, .listJobDays, .listSchedules, .listExecutions, .listOperations,
@@ -84,11 +92,11 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   }
 }
 
-/// A read that a query needs.
+/// A read of the store that a query needs.
 public enum StoreRead: Hashable, Sendable {
   case get(Bytes)
-  /// At most `limit` records and about `bytes` bytes, from the lower end or, `reversed`, from the
-  /// upper end.
+  /// Reads at most `limit` records and about `bytes` bytes. Starts at the lower end of the range,
+  /// or at the upper end if `reversed` is set.
   case scan(Keys.Range, reversed: Bool, limit: Int, bytes: Int)
 }
 
@@ -103,22 +111,22 @@ public struct StoreRecord: Hashable, Sendable {
   }
 }
 
-/// The state of a query.
+/// The result of one step of a query: a final response, an error, or further reads.
 public enum QueryStep: Sendable {
   case answer(Bytes)
   case failure(Failure)
   case refused(Refusal)
-  /// Perform these reads in order and pass their results to `resume`. The number of rounds is
-  /// bounded.
+  /// The caller must perform these reads in order and pass their results to `QueryRun.resume`. The
+  /// number of rounds is bounded.
   case read([StoreRead], QueryRun)
 
-  /// Continues with `next` when this query has its answer or has failed.
+  /// Continues with `next` once this query has succeeded or failed.
   func then(_ next: @escaping @Sendable (QueryStep) -> QueryStep) -> QueryStep {
     guard case .read(let reads, let run) = self else { return next(self) }
     return .read(reads, QueryRun { run.resume($0).then(next) })
   }
 
-  /// Changes the answer.
+  /// Transforms the response of a successful query.
   func map<Answer: WireMessage>(_ change: @escaping @Sendable (Answer) -> Answer) -> QueryStep {
     then { end in
       guard case .answer(let bytes) = end else { return end }

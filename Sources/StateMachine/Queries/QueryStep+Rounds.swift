@@ -1,5 +1,5 @@
 extension QueryStep {
-  /// Performs many reads in several rounds, so that other queries get their turns in between.
+  /// Splits many reads into several rounds, so that other queries can run in between.
   static func read(
     _ reads: ArraySlice<StoreRead>, perRound: Int, after earlier: QueryRun.Found = [],
     then next: @escaping @Sendable (QueryRun.Found) -> QueryStep

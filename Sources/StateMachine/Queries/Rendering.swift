@@ -1,9 +1,9 @@
 import Units
 
-/// Converts resources and answers to the messages of `carillon.v1`. The conversions of a feature are in
-/// its own folder, such as `JobView.swift`.
+/// Converts resources and responses to `carillon.v1` messages. Each feature has its conversions in
+/// its own folder, in a file such as `JobView.swift`.
 public enum Rendering {
-  /// Nil for the epoch, which stands for no time.
+  /// Returns nil for the epoch, which represents an unset time.
   static func time(_ instant: Instant) -> Instant? { instant == .epoch ? nil : instant }
 
   static func text(_ id: RecordID) -> String { id == .none ? "" : id.text }

@@ -4,8 +4,8 @@ public import Units
 extension StateMachine {
   /// Answers a query from memory, or returns the reads that it needs.
   ///
-  /// - Parameter now: the node's clock. The stamped time stands still while nothing is written, but a job
-  ///   can become overdue meanwhile.
+  /// - Parameter now: the time on the node's clock. The state's own time does not advance while
+  ///   nothing is written, but a job can still become overdue.
   public func begin(_ query: Query, now: Instant = .epoch) -> QueryStep {
     do throws(Failure) {
       return try step(query, now: max(now, time))
@@ -87,7 +87,8 @@ extension StateMachine {
     case .listPools: return try listPools(ListPoolsRequest(decoding: query.body), visibility)
     case .listHolds: return try listHolds(ListHoldsRequest(decoding: query.body), visibility)
     case .listFreezes: return try listFreezes(ListFreezesRequest(decoding: query.body))
-    // `Services` adds what only the leader knows by the ids of sessions, and hides them afterwards.
+    // `Services` uses the session ids to add details that only the leader knows, and hides the ids
+    // afterwards.
     case .listWorkers: return try listWorkers(ListWorkersRequest(decoding: query.body))
     case .getWorker:
       let request = try GetWorkerRequest(decoding: query.body)
@@ -101,7 +102,8 @@ extension StateMachine {
       let request = try ListEventsRequest(decoding: query.body)
       if request.delayed { return try listDelayedEvents(request, visibility) }
       return try listEvents(request, visibility)
-    // Subscribers share a range, and each checks the events before it sends them.
+    // Subscribers share one read of a range, so each checks the events' visibility before sending
+    // them.
     case .eventRange: return try eventRange(query.body)
     case .storedEvents: return StoredEvents.read(query.body, events)
     case .traceEvent: return try trace(TraceEventRequest(decoding: query.body), visibility)
@@ -144,7 +146,8 @@ extension StateMachine {
     case .listBindings: return try listBindings(ListBindingsRequest(decoding: query.body))
     case .listAudit: return try AuditList.begin(ListAuditEventsRequest(decoding: query.body))
     case .barrier: return .answer([])
-    // Only who has the bundle, sees its module or got a lease with it knows its hash.
+    // No permission check is needed. A caller only knows the hash if it has the bundle, can see its
+    // module, or received a lease that names it.
     case .getBundle:
       let request = try GetBundleRequest(decoding: query.body)
       guard let hash = ContentHash(text: request.hash), let index = modules.bundle(hash) else {
@@ -161,10 +164,10 @@ extension StateMachine {
     }
   }
 
-  /// Answers with the object that a name refers to. An unknown name is refused as a command refuses
-  /// it.
-  private func found<Place>(
-    _ find: () throws(Refusal) -> Place, _ answer: (Place) -> Bytes
+  /// Responds with the object that `find` looks up. An unknown name gets the same refusal as in a
+  /// command.
+  private func found<Found>(
+    _ find: () throws(Refusal) -> Found, _ answer: (Found) -> Bytes
   ) -> QueryStep {
     do throws(Refusal) {
       return .answer(answer(try find()))
@@ -173,12 +176,13 @@ extension StateMachine {
     }
   }
 
-  /// Parses the id in a query. An id that was never assigned is refused with the text as written:
-  /// it may be a name of 13 letters that only looks like an id.
+  /// Parses an id in a query. If the id was never assigned, the error quotes the text as it was
+  /// written, because the text may be a 13-letter name that only looks like an id.
   func queriedID(_ text: String, _ field: String, _ kind: String) throws(Failure) -> RecordID {
     guard let id = RecordID(text: text), id != .none else {
       throw .field(
-        field, .idInvalid, "'\(text.prefix(40))' is no id: those are 13 characters of 0-9 and A-Z")
+        field, .idInvalid, "invalid ID '\(text.prefix(40))': must be 13 characters from 0-9 and A-Z"
+      )
     }
     guard id.index <= index else { throw .notFound(kind, text) }
     return id

@@ -1,23 +1,26 @@
 import Messages
 import Units
 
-/// What waits in a queue, by reason. Only reads have it.
+/// Counts the waiting executions of a queue by the reason for which they wait. Only the responses
+/// to queries contain these counts.
 ///
-/// It sums the counters of the ready index, and asks for the reason of one execution of each sum. What
-/// its limits leave out is counted as `UNCLASSIFIED`.
+/// It sums the counters of the ready index, and looks up the reason for one execution of each sum.
+/// Executions that it cannot classify within its limits are counted as `UNCLASSIFIED`.
 struct QueueDepths {
-  /// The most work for one call.
+  /// The limits on the work of one call.
   struct Limits {
-    /// Groups of the ready index whose counters are read. A job has one, as a rule.
+    /// The maximum number of ready index groups whose counters are read. A job usually has one
+    /// group.
     var groups = 32_768
-    /// Comparisons of a handler with a worker, or with one of the handlers that it names.
+    /// The maximum number of comparisons between a handler and a worker, or between a handler and
+    /// one of the handlers that a worker lists.
     var comparisons = 2_000
   }
 
   static let unclassified = "UNCLASSIFIED"
 
   private struct Sum {
-    /// Nil if it is not known.
+    /// Nil if the reason is unknown.
     var reason: Waiting.Reason?
     var count: Int
     var oldest: Instant
@@ -26,12 +29,12 @@ struct QueueDepths {
   private var sums: [Sum] = []
   private var comparisonsLeft: Int
 
-  /// The queues with their `depths` and `oldestPendingTime`.
+  /// Returns the queues with `depths` and `oldestPendingTime` filled in.
   static func adding(
     to queues: [Queue], in machine: StateMachine, _ limits: Limits = Limits()
   ) -> [Queue] {
     var queues = queues
-    let waiting: [(place: Int, slot: Int32)] = queues.indices.compactMap { index in
+    let waiting: [(index: Int, slot: Int32)] = queues.indices.compactMap { index in
       guard queues[index].pending > 0 else { return nil }
       return machine.queues.slot(named: queues[index].name).map { (index, $0) }
     }
@@ -45,7 +48,8 @@ struct QueueDepths {
     }
     var comparisons = limits.comparisons
     for (number, (index, slot)) in waiting.enumerated() {
-      // One queue with many handlers must leave the others their share.
+      // Divide the comparisons between the queues, so that a queue with many handlers cannot use
+      // them all.
       let share = comparisons / (waiting.count - number)
       var depths = QueueDepths(comparisonsLeft: share)
       depths.classify(tallies[number], of: slot, in: machine)
@@ -80,7 +84,7 @@ struct QueueDepths {
   ) {
     for tally in tallies.stopped { add(tally, as: QueueDepths.rule(against: tally, in: machine)) }
     guard let free = ReadyIndex.Tally.sum((tallies.startable + tallies.gated)[...]) else { return }
-    // Their jobs let them start, so a rule that stops one of them stops all.
+    // No rule of a job blocks these executions, so any rule that blocks one of them blocks all.
     if let reason = QueueDepths.rule(against: free, in: machine) { return add(free, as: reason) }
     if let closure = machine.closure(of: machine.queueGate(queue)) {
       return add(free, as: closure.reason(at: .queue))
@@ -95,7 +99,8 @@ struct QueueDepths {
       !$0.isDraining && ($0.queues.isEmpty || $0.queues.contains(name))
     }
     if workers.isEmpty { return add(all, as: .noWorker) }
-    // The usual workers run everything, or everything of modules, which needs no comparison.
+    // Most workers run every handler, or every handler of a module. Those cases need no
+    // comparisons.
     let general = workers.filter { machine.access.rights(of: $0.principal).hasEverywhere(.worker) }
     let ready = machine.jobs.ready
     let ofAll = QueueDepths.runtimes(of: general.filter { $0.handlers.isEmpty })
@@ -113,7 +118,7 @@ struct QueueDepths {
       if let served = ReadyIndex.Tally.sum(open[start...]) { add(served, as: .noCapacity) }
       open.removeSubrange(start...)
     }
-    // The large ones first, since the comparisons may not suffice for all.
+    // Classify the large groups first, because there may not be enough comparisons for all groups.
     _ = open.partition { $0.count > all.count / 64 }
     while comparisonsLeft > 0, let tally = open.popLast() {
       add(tally, as: reason(for: tally, among: workers, in: machine))
@@ -121,7 +126,8 @@ struct QueueDepths {
     if let rest = ReadyIndex.Tally.sum(open[...]) { add(rest, as: nil) }
   }
 
-  /// Adds what waits at a gate, and returns the rest. All parts get the age of the group's oldest.
+  /// Counts the executions that wait at a closed gate, and returns the rest. Every count gets the
+  /// age of the group's oldest execution.
   private mutating func addClosed(of tally: ReadyIndex.Tally, in machine: StateMachine)
     -> ReadyIndex.Tally?
   {
@@ -145,12 +151,14 @@ struct QueueDepths {
     return nil
   }
 
-  /// The runtimes that any of the workers has. Nil stands for programs, which every worker runs.
+  /// Returns the runtimes that at least one of the workers supports. Nil represents plain programs,
+  /// which every worker can run.
   private static func runtimes(of workers: [SessionState]) -> Set<HandlerRuntime?> {
     Set(workers.flatMap { [nil] + $0.runtimes.map(HandlerRuntime.init) })
   }
 
-  /// The reason that the executions show, if they would not start even with every worker free.
+  /// Returns the reason for which these executions wait, if they could not start even with every
+  /// worker free. Otherwise returns nil.
   private static func rule(against tally: ReadyIndex.Tally, in machine: StateMachine)
     -> Waiting.Reason?
   {
@@ -160,7 +168,8 @@ struct QueueDepths {
     return Rendering.waiting(machine, slot).reason
   }
 
-  /// Whether they wait for a worker or for their turn; nil if the comparisons run out.
+  /// Returns whether the executions lack a suitable worker or only wait for a free slot. Returns
+  /// nil if the comparisons run out.
   private mutating func reason(
     for tally: ReadyIndex.Tally, among workers: [SessionState], in machine: StateMachine
   ) -> Waiting.Reason? {
@@ -197,10 +206,11 @@ struct QueueDepths {
     sums[index].oldest = min(sums[index].oldest, sum.oldest)
   }
 
-  /// The largest first.
+  /// Stores the counts in `queue`, largest first.
   private mutating func fill(_ queue: inout Queue) {
     let unseen = Int(queue.pending) - sums.reduce(0) { $0 + $1.count }
-    // The epoch stands for a time that is not known, and so does every minimum with it.
+    // The epoch represents an unknown time. It is the lowest value, so any minimum that includes it
+    // is unknown too.
     if unseen > 0 { add(Sum(reason: nil, count: unseen, oldest: .epoch)) }
     queue.oldestPendingTime = sums.map(\.oldest).min().flatMap(Rendering.time)
     queue.depths = sums.map {

@@ -25,7 +25,7 @@ extension FieldTable<Queue> {
 }
 
 extension QueueState {
-  /// What an update may change.
+  /// The queue's fields that an update may change.
   var settings: Queue {
     var queue = limits
     (queue.description, queue.labels) = (description, labels)
@@ -39,7 +39,7 @@ extension QueueState {
     if version >= .v9 { limits = settings }
   }
 
-  /// The settings that its record holds as a message.
+  /// The settings that the queue's record stores as an encoded `Queue` message.
   var limits: Queue {
     get {
       Queue(

@@ -1,43 +1,46 @@
 import Messages
 import Units
 
-/// A queue: created by the first job that names it, and never removed.
+/// The state of a queue. A queue is created by the first job that names it, and is never removed.
 struct QueueState: Sendable, Hashable {
   var name = ""
   var number: UInt64 = 1
   var isPaused = false
   var note = ""
-  /// Who paused it.
+  /// The principal who paused the queue.
   var author = ""
   var pausedSince = Instant.epoch
-  /// The epoch if its pause has no end.
+  /// When the pause ends, or the epoch if it is indefinite.
   var pausedUntil = Instant.epoch
   var description = ""
   var labels: [Label] = []
-  /// How many run at a time; 0 is no limit.
+  /// The maximum number of concurrent executions; 0 means no limit.
   var concurrency: UInt32 = 0
-  /// How many may wait; 0 means the cluster's setting.
+  /// The maximum number of waiting executions; 0 means that the cluster's setting applies.
   var depth: UInt64 = 0
   var rate: RateLimit?
   var weights: [Queue.FairnessWeight] = []
-  /// How many run, and how many may wait, with one fairness key; 0 is no limit.
+  /// The maximum numbers of running and of waiting executions per fairness key; 0 means no limit.
   var concurrencyPerKey: UInt32 = 0
   var depthPerKey: UInt64 = 0
   var windows: [ExclusionWindow] = []
   var created = Instant.epoch
   var updated = Instant.epoch
-  /// Counted, not stored.
+  /// The number of waiting executions. The counters are derived from the executions, and are not
+  /// stored.
   var waiting = 0
-  /// How many of the waiting ones wait for their `notBefore`.
+  /// The number of waiting executions that have not reached their `notBefore` time.
   var delayed = 0
   var running = 0
-  /// How many of the waiting ones are BLOCKED; how many of those for an approval, and by a dedup key.
+  /// The number of waiting executions that are BLOCKED. Of those, `unapproved` wait for an
+  /// approval, and `succeeding` wait for a deduplication key.
   private(set) var blocked = 0
   private(set) var unapproved = 0
   private(set) var succeeding = 0
-  /// Set while its rate or a hold lets nothing start.
+  /// Whether the queue's rate limit or a hold currently prevents all starts.
   var isGated = false
-  /// These follow from its `WindowPlan`, and from the freezes with a filter.
+  /// `isInWindow` is derived from the queue's `WindowPlan`, and `isFrozen` from the freezes that
+  /// have a filter.
   var isInWindow = false
   var isFrozen = false
 
@@ -100,11 +103,11 @@ struct QueueState: Sendable, Hashable {
   }
 }
 
-/// Queues by slot and name; they are never removed.
+/// The queues, indexed by slot and by name. Queues are never removed.
 struct QueueTable: Sendable {
   private(set) var queues: [QueueState] = []
   private var names: [String: Int32] = [:]
-  /// The pauses that end by themselves, by time and name.
+  /// The end times of timed pauses, sorted by time and queue name.
   private(set) var pauseEnds: [(time: Instant, queue: String)] = []
 
   init() {}
@@ -123,8 +126,8 @@ struct QueueTable: Sendable {
     return slot
   }
 
-  /// The slot of a queue, which is created if it does not exist. The loader needs this, since it
-  /// reads records that name a queue before the queue itself.
+  /// Returns the slot of a queue, and creates the queue if it does not exist. The loader needs this
+  /// because it reads records that name a queue before it reads the queue's own record.
   mutating func findOrCreate(_ name: String) -> Int32 {
     if let slot = names[name] { return slot }
     var queue = QueueState()
@@ -132,7 +135,7 @@ struct QueueTable: Sendable {
     return insert(queue)
   }
 
-  /// Puts a stored or changed queue into its slot.
+  /// Puts a loaded or changed queue into its slot.
   mutating func put(_ queue: QueueState) {
     let slot = findOrCreate(queue.name)
     if queues[Int(slot)].pausedUntil != .epoch { pauseEnds.removeAll { $0.queue == queue.name } }
@@ -143,7 +146,7 @@ struct QueueTable: Sendable {
     queues[Int(slot)] = queue
   }
 
-  /// By name.
+  /// Returns the slots, sorted by queue name.
   func sortedSlots() -> [Int32] {
     queues.indices.map { Int32($0) }.sorted { queues[Int($0)].name < queues[Int($1)].name }
   }

@@ -5,7 +5,7 @@ extension StateMachine {
   static let maxQueues = 10_000
   private static let maxQueuePause = TimeSpan.hours(24 * 366)
 
-  /// The queue of this name, which is created if it does not exist.
+  /// Returns the slot of the named queue, and creates the queue if it does not exist.
   mutating func queue(named name: String, _ output: inout ApplyOutput) -> Int32 {
     if let slot = queues.slot(named: name) { return slot }
     var queue = QueueState()
@@ -29,7 +29,7 @@ extension StateMachine {
     return queue(named: name, &output)
   }
 
-  /// Changes a queue, and creates it if it is new.
+  /// Updates a queue, or creates it if it does not exist.
   mutating func updateQueue(
     _ request: UpdateQueueRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -56,7 +56,8 @@ extension StateMachine {
     let slot = try findOrCreateQueue(message.name, &output)
     var queue = queues[slot]
     queue.take(merged, at: version)
-    // By bytes, because keys that Swift takes as equal may differ.
+    // Compare the encoded bytes, because Swift treats some strings as equal although their bytes
+    // differ.
     let changesLimits = queue.limits.encoded() != queues[slot].limits.encoded()
     if changesLimits || queue != queues[slot] {
       put(queue, slot, "queue.updated", command.principal, &output)
@@ -100,7 +101,8 @@ extension StateMachine {
     return answer(output) { Rendering.queue(self, slot).encoded() }
   }
 
-  /// What does not fit into this entry is left to the next.
+  /// Resumes the queues whose timed pause has ended. Those that do not fit into this entry are
+  /// resumed by the next one.
   mutating func endQueuePauses(_ output: inout ApplyOutput) {
     var count = 0
     while let end = queues.pauseEnds.first, end.time <= time, count < 100,

@@ -1,28 +1,34 @@
 public import Units
 
-/// The key space of the replicated state, in the store and in the overlay before it.
+/// The key space of the replicated state. The store and the overlay of unwritten changes in front of
+/// it use the same keys.
 ///
-/// A key is one byte for its kind and then fixed-width numbers, most significant byte first, so
-/// that keys sort by age and inserts append. Kinds below 0x80 hold the state that apply decides on:
-/// they are read at every start. Kinds from 0x80 on are only read by queries and grants.
+/// A key is one byte for its kind, followed by fixed-width big-endian numbers. Keys therefore sort by
+/// age, and inserts append. Kinds below 0x80 hold the state that apply bases decisions on, and are
+/// loaded at every start. Kinds from 0x80 on are only read by queries and grants.
+///
+/// The table shows each kind in hexadecimal, the rest of its key, and its value.
 ///
 /// ```
-/// 01                          Meta: position, time, digest, counters
+/// 01                          log position, time, digest, counters
 /// 10 setting                  MachineSettings
 /// 11                          zone bundle
 /// 12 node                     MemberRecord
 /// 13                          whether access control is on
 /// 14 binding                  BindingRecord
 /// 15 token                    TokenRecord
-/// 17 hash of a label's key    from which execution on the label is indexed
+/// 16 pool                     PoolState
+/// 17 hash of a label's key    first execution for which the label is indexed
 /// 18 freeze                   FreezeState
 /// 19 secret                   SecretState
 /// 1A                          the id of the key that seals new values
+/// 1B calendar                 CalendarState
 /// 1C                          NoticeSettings
 /// 1D channel                  ChannelState
-/// 1E job                      JobWatch; under job 0, what WatchTable has handled
+/// 1E job                      JobWatch; under job 0, the progress of WatchTable
+/// 1F                          RestoreRecord
 /// 20 job                      JobState
-/// 21 job version              JobVersion that a live execution still names
+/// 21 job version              JobVersion that a live execution still uses
 /// 22 job                      JobCounts
 /// 23 job                      ScheduleRemoval
 /// 24 schedule                 ScheduleState
@@ -42,47 +48,50 @@ public import Units
 /// 32 hash of a host's name    its workers in DepartedHosts
 /// 33 execution                the store in ResultStores that it holds
 /// 34 store                    the number of its results
+/// 36 execution                the window in ThrottleWindows that it opened
+/// 39 name of a queue          WindowPlan
+/// 3F owner key                Bucket of a gate
 /// 40 execution                LiveExecution
 /// 41 execution                DeadLetterRecord
 /// 42 root                     number of executions in a chain of causes
-/// 44 execution                PendingBatch, by its first execution
-/// 45 execution                how much of that batch is created
-/// 46 event                    EventRecord that waits for its time
-/// 47 execution                CoalescedEvents.Run that waits for its end
+/// 44 execution                PendingBatch, keyed by its first execution
+/// 45 execution                how much of that batch has been created
+/// 46 event                    EventRecord of a delayed event
+/// 47 execution                CoalescedEvents.Run that waits for the execution to end
 /// 48 operation                OperationRecord
 /// 49 event                    HookCalls.Call
 /// 4A                          counters of OutboxTable
 /// 4B recipient                Outbox
-/// 4C recipient                SealNoticesCommand of its message under way
+/// 4C recipient                SealNoticesCommand of the message that is being sent
 /// 4D serial                   JobNotice
 /// 50 record                   KeyRecords: hashes of idempotency keys
 /// 51 execution                Flow.Source
 /// 52 execution                Flow.Progress
-/// 53 execution place          FlowMember
+/// 53 execution index          FlowMember
 /// 80 execution                FinishedExecution
 /// 81 job execution            NewExecutionRecord
-/// 82 execution                payload that NewExecutionRecord has no room for
-/// 83 execution                result that FinishedExecution has no room for
+/// 82 execution                payload that is too large for NewExecutionRecord
+/// 83 execution                result that is too large for FinishedExecution
 /// 84 execution attempt        AttemptRecord of all attempts but the last
 /// 85 execution attempt offset log chunk
 /// 86 execution                the execution that it was requeued as
-/// 87 state execution          index of ended executions
-/// 88 label's hash execution   the same
-/// 89 hash of a job's name     a job of that name was removed
-/// 8A schedule number          SkipRange, all but the newest of a schedule
+/// 87 state execution          index of ended executions by state
+/// 88 label's hash execution   index of ended executions by label
+/// 89 hash of a job's name     marker that a job with this name was deleted
+/// 8A schedule number          SkipRange, for all but a schedule's newest range
 /// 8B job group end execution  LedgerEntry
 /// 8C number                   LedgerNote
 /// 8D execution                FlowArchive
 /// 8E store number             ChildResult
 /// 90 offset                   EventRecord
-/// 91 index                    first offset and count of the events of an entry, and how many are left
-/// 92 root id                  a record that the root of a chain caused
+/// 91 index                    first offset, count and remaining count of an entry's events
+/// 92 root id                  a record in the chain of causes that began with root
 /// 93 series offset            EventSeries.Entry
 /// 98 event                    offset of an event that was delayed
-/// A0 record                   KeyRecords: their answers
+/// A0 record                   KeyRecords: responses stored under idempotency keys
 /// B0 bundle hash chunk        bytes of a bundle
 /// B1 module number            manifest of a version that was replaced
-/// C0 index place              AuditRecord
+/// C0 index position           AuditRecord
 /// C1 hour job minute          OutcomeMinute
 /// C8 job day%64               JobDay
 /// C9 version                  MachineSettings that were replaced
@@ -127,11 +136,11 @@ public enum Keys {
     case departedHost = 0x32
     case resultHolder = 0x33
     case resultStore = 0x34
-    /// By the execution that began it.
+    /// Keyed by the execution that opened the window.
     case throttleWindow = 0x36
-    /// By the name of a queue.
+    /// Keyed by queue name.
     case windowPlan = 0x39
-    /// By `GateID`: what a rate has used, and a hold.
+    /// Keyed by `GateID`. Holds the usage of a rate limit, and any hold on the gate.
     case bucket = 0x3F
     case live = 0x40
     case deadLetter = 0x41
@@ -179,7 +188,7 @@ public enum Keys {
     case earlierSettings = 0xC9
   }
 
-  /// Keys from `lower` up to but without `upper`.
+  /// The keys from `lower` (inclusive) to `upper` (exclusive).
   public struct Range: Hashable, Sendable {
     public var lower: Bytes
     public var upper: Bytes
@@ -193,14 +202,14 @@ public enum Keys {
   /// The range that `StateMachine.Loader` has to read, in key order.
   public static let decisions = Range(lower: [0x01], upper: [0x80])
 
-  /// The one record that the replica writes with every batch: `StateMachine.metaRecord()`.
+  /// The key of `StateMachine.metaRecord()`, which the replica writes with every batch.
   public static let meta: Bytes = [Kind.meta.rawValue]
 
   @inline(__always)
   public static func key(_ kind: Kind) -> Bytes { [kind.rawValue] }
 
-  // Most records have keys of the next two forms. They are array literals because the compiler
-  // allocates those directly; an array made by a call looks up its type at run time each time.
+  // Most keys have one of the next two forms. They are built as array literals because the compiler
+  // allocates those directly, whereas an array created by a call looks up its type at run time.
 
   @inline(__always)
   public static func key(_ kind: Kind, _ number: UInt64) -> Bytes {
@@ -222,7 +231,7 @@ public enum Keys {
     ]
   }
 
-  /// - Parameter place: counts from the most significant byte.
+  /// Returns one byte of `number`. Index 0 is the most significant byte.
   @inline(__always)
   private static func byte(_ index: UInt64, of number: UInt64) -> UInt8 {
     UInt8(truncatingIfNeeded: number >> (56 - 8 * index))
@@ -246,7 +255,8 @@ public enum Keys {
     return key
   }
 
-  /// A log chunk of an attempt, at the offset of its first byte.
+  /// Returns the key of an attempt's log chunk. `offset` is the position of the chunk's first byte
+  /// in the log.
   public static func log(_ execution: RecordID, attempt: UInt16, offset: UInt64) -> Bytes {
     var key = key(.log, execution)
     key.append(bigEndian: attempt)
@@ -261,14 +271,14 @@ public enum Keys {
     return key
   }
 
-  /// The offset at the end of a log chunk's key.
+  /// Returns the offset at the end of a log chunk's key.
   static func logOffset(_ key: Bytes) -> UInt64? {
     guard key.count == 19 else { return nil }
     var reader = ByteReader(key[11...])
     return reader.bigEndian(UInt64.self)
   }
 
-  /// The number directly after a key's kind.
+  /// Returns the number that follows a key's kind byte.
   static func number(_ key: Bytes) -> UInt64? {
     guard key.count >= 9 else { return nil }
     var reader = ByteReader(key[1...])
@@ -277,7 +287,7 @@ public enum Keys {
 
   static func id(_ key: Bytes) -> RecordID? { number(key).map { RecordID($0) } }
 
-  /// The second of two numbers after a key's kind.
+  /// Returns the second of the two numbers that follow a key's kind byte.
   static func secondID(_ key: Bytes) -> RecordID? {
     guard key.count == 17 else { return nil }
     var reader = ByteReader(key[9...])
@@ -290,16 +300,17 @@ public enum Keys {
     return key
   }
 
-  /// Every key of a kind.
+  /// Returns the range of all keys of a kind.
   public static func all(_ kind: Kind) -> Range {
     Range(lower: [kind.rawValue], upper: [kind.rawValue + 1])
   }
 
-  /// Every key that starts with `prefix`, which must not consist of 0xFF alone.
+  /// Returns the range of all keys that start with `prefix`. The prefix must contain a byte other
+  /// than 0xFF.
   public static func starting(with prefix: Bytes) -> Range {
     var upper = prefix
     while upper.last == 0xFF { upper.removeLast() }
-    precondition(!upper.isEmpty, "a prefix of 0xFF alone has no end")
+    precondition(!upper.isEmpty, "a key prefix must contain a byte other than 0xFF")
     upper[upper.count - 1] += 1
     return Range(lower: prefix, upper: upper)
   }

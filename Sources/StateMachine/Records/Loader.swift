@@ -2,33 +2,35 @@ public import Messages
 public import Units
 
 extension StateMachine {
-  /// Rebuilds a machine from the store: every record of `Keys.decisions`, in the order of the keys.
-  /// The result equals the machine that wrote them, except for the layout of its indexes.
+  /// Rebuilds a state machine from the store. The caller passes it every record in
+  /// `Keys.decisions`, in key order. The result equals the state machine that wrote the records,
+  /// except for the layout of its indexes.
   public struct Loader: Sendable {
     private var machine = StateMachine()
     private var hasMeta = false
 
-    /// - Parameter knows: the newest machine version that can be read.
+    /// - Parameter knows: the newest machine version that the loader accepts.
     public init(knows version: UInt32 = StateMachine.newestVersion) {
       machine.knownVersion = version
     }
 
-    /// Reads one record. Throws DATA_LOSS if it cannot be read: neither this build nor an older one
-    /// wrote it.
+    /// Loads one record. Throws DATA_LOSS if the record cannot be decoded, which means that neither
+    /// this build nor an older one wrote it.
     public mutating func add(_ key: Bytes, _ value: Bytes) throws(Failure) {
       guard let first = key.first, let kind = Keys.Kind(rawValue: first) else {
-        throw damaged(key, "its kind is unknown")
+        throw damaged(key, "has an unknown kind")
       }
       guard try load(kind, RecordReader.KeyReader(key), value) else {
-        throw damaged(key, "it cannot be read")
+        throw damaged(key, "cannot be decoded")
       }
     }
 
-    /// Returns the machine; an empty store gives a new one.
+    /// Returns the loaded state machine, or a new one if the store is empty.
     public consuming func finish() throws(Failure) -> StateMachine {
       if !hasMeta && machine.jobs.count > 0 {
         throw Failure(
-          .dataLoss, .internalError, "the store has records but none says where it stands")
+          .dataLoss, .internalError,
+          "the store contains records, but the metadata record with its log position is missing")
       }
       machine.finishLoading()
       return machine
@@ -37,7 +39,7 @@ extension StateMachine {
     private func damaged(_ key: Bytes, _ what: String) -> Failure {
       Failure(
         .dataLoss, .internalError,
-        "the record under \(key.map { String($0, radix: 16) }.joined(separator: " ")): \(what)")
+        "the record with key \(key.map { String($0, radix: 16) }.joined(separator: " ")) \(what)")
     }
 
     private mutating func load(
@@ -50,11 +52,13 @@ extension StateMachine {
         guard machine.version <= machine.knownVersion else {
           throw Failure(
             .failedPrecondition, .versionMismatch,
-            "it is of machine version \(machine.version)"
+            "the state has machine version \(machine.version)"
               + (machine.versionSource.isEmpty
-                ? "" : ", which release \(machine.versionSource) brought")
-              + ", and this build, release \(Release.version), knows versions up to "
-              + "\(machine.knownVersion)")
+                ? "" : " (set by release \(machine.versionSource))")
+                + """
+                , but this build (release \(Release.version)) only supports versions up to \
+                \(machine.knownVersion)
+                """)
         }
         return true
       case .setting:
@@ -225,7 +229,8 @@ extension StateMachine {
       guard let id = key.number() else { return false }
       let batch = PendingBatch(RecordID(id), value) { job, queue in
         guard let queue = machine.queues.slot(named: queue) else { return nil }
-        // A deleted job is gone once all that the batch had for it has ended.
+        // The job may be missing: a deleted job is removed once all of its executions in the batch
+        // have ended.
         return PendingBatch.Target(job: machine.jobs.slot(of: job) ?? -1, queue: queue)
       }
       guard let batch else { return false }
@@ -250,7 +255,7 @@ extension StateMachine {
     }
   }
 
-  /// Derives what depends on several records, after all of them are read.
+  /// Derives the state that depends on several records. Called after all records have been loaded.
   mutating func finishLoading() {
     if !freezes.partial.isEmpty { updateAllFrozen() }
     let loaded = batches

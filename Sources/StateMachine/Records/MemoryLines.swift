@@ -2,9 +2,9 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Everything in memory that apply decides on, as lines in a defined order. A machine and its
-  /// copy that was loaded from the store give the same lines, whatever the order of their slots and
-  /// heaps is.
+  /// All in-memory state that apply bases decisions on, as lines of text in a defined order. A
+  /// state machine and a copy loaded from its store produce the same lines, regardless of the order
+  /// of their slots and heaps.
   package var memoryLines: [String] { Keys.Kind.allCases.flatMap { memoryLines(of: $0) ?? [] } }
 
   /// Returns the lines for the state that is loaded from one kind of record, or nil if the kind is not
@@ -56,7 +56,7 @@ extension StateMachine {
       }
     case .module:
       for module in modules.modules { add("module", module.encoded(), "\(module.id)") }
-      // A name for each pattern: `vm.x` for `vm.*`.
+      // Build one matching event name for each pattern, such as `vm.x` for `vm.*`.
       let names = modules.modules.flatMap(\.listeners).map { listener in
         String(listener.pattern.map { $0 == "*" ? "x" : $0 })
       }
@@ -169,7 +169,8 @@ extension StateMachine {
       let left = sweep.left.filter {
         executions.slot(of: $0).map { executions[$0].cancelling == nil } ?? false
       }
-      // A node that has just started may have more of a very large job in its list.
+      // Compare only the first execution. For a very large job, a node that has just started may
+      // have a longer list.
       lines.append("sweep \(sweep.job) \(left.first ?? .none)")
     }
     return lines

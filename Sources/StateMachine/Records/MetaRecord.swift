@@ -1,8 +1,9 @@
 public import Units
 
 extension StateMachine {
-  /// The record under `Keys.meta`: index, time and digest of the state, and totals that no other
-  /// record has. Every batch that is written to the store must include it.
+  /// Encodes the record under `Keys.meta`: the state's log index, time and digest, and the totals
+  /// that no other record contains. Every batch that is written to the store must include this
+  /// record.
   public func metaRecord() -> Bytes {
     var record = RecordWriter(capacity: 128)
     record.byte(1)
@@ -17,7 +18,8 @@ extension StateMachine {
     record.number(events.first)
     events.write(to: &record)
     record.time(heldSince ?? .epoch)
-    // Left out at the first version: builds that know only that one cannot read the field.
+    // The first version is omitted, because builds that support only that version cannot read the
+    // field.
     if version > StateMachine.firstVersion { record.number(UInt64(version)) }
     if version > Version2.last { record.text(versionSource) }
     if version >= .v6 {
@@ -39,7 +41,7 @@ extension StateMachine {
     for state in counts.ended.indices { counts.ended[state] = record.number() }
     events.next = record.number()
     events.first = record.number()
-    // Records of older builds end here.
+    // Records written by older builds end here.
     if !record.isAtEnd {
       guard events.read(from: &record) else { return false }
       let held = record.time()
@@ -48,7 +50,8 @@ extension StateMachine {
         guard let version = UInt32(exactly: record.number()) else { return false }
         self.version = version
         if version > Version2.last { versionSource = record.text() }
-        // A build that does not know the version has to get as far as saying so.
+        // These fields are optional, so that loading gets far enough to report an unsupported
+        // version.
         if version >= .v6, !record.isAtEnd {
           searchIndex.read(from: &record)
           outcomes = OutcomeMinute(from: &record)

@@ -80,7 +80,8 @@ struct RecordReader {
     let size = count()
     if size == 0 { return "" }
     let bytes = slice(size)
-    // `String(validating:)` looks up types at run time, which costs more than a whole short text.
+    // Use a fast path for ASCII. `String(validating:)` looks up types at run time, which costs more
+    // than decoding a short text.
     if bytes.allSatisfy({ $0 < 0x80 }) { return String(decoding: bytes, as: UTF8.self) }
     guard let text = String(validating: bytes, as: UTF8.self) else {
       isDamaged = true
@@ -92,7 +93,7 @@ struct RecordReader {
   mutating func numbers() -> [UInt64] { (0..<items()).map { _ in number() } }
   mutating func texts() -> [String] { (0..<items()).map { _ in text() } }
 
-  /// A case of an enumeration, by its byte.
+  /// Reads a case of an enumeration from its one-byte raw value.
   mutating func value<Value: RawRepresentable & CaseIterable>() -> Value
   where Value.RawValue == UInt8 {
     guard let value = Value(rawValue: byte()) else {
@@ -102,8 +103,8 @@ struct RecordReader {
     return value
   }
 
-  /// The number of items that follow. It is 0, and the record damaged, if fewer bytes than that are
-  /// left.
+  /// Reads the number of items that follow. If fewer bytes than items remain, marks the record as
+  /// damaged and returns 0.
   mutating func items() -> Int {
     let number = count()
     guard number >= 0, number <= bytes.endIndex - position else {
@@ -115,7 +116,7 @@ struct RecordReader {
 }
 
 extension RecordReader {
-  /// Reads the parts of a store key behind its kind.
+  /// Reads the parts of a store key that follow its kind byte.
   struct KeyReader {
     private let rest: ArraySlice<UInt8>
 

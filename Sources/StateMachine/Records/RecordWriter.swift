@@ -1,22 +1,22 @@
 import Messages
 import Units
 
-/// Writes the fields of a state record or of a leader-made command, one after another.
+/// Writes the fields of a state record, or of a command that the leader creates, one after another.
 ///
-/// Numbers are LEB128 varints, signed ones zigzag; bytes and text are prefixed with their length. A
-/// record begins with a byte for its format, and new fields are only added at its end.
+/// Numbers are LEB128 varints, and signed numbers are zigzag-encoded. Bytes and text are prefixed
+/// with their length. A record begins with a format byte, and new fields are only added at its end.
 struct RecordWriter {
   private(set) var arena: ByteArena
 
   init(capacity: Int = 128) { arena = ByteArena(capacity: capacity) }
 
   var count: Int { arena.count }
-  /// A copy of what was written.
+  /// A copy of the bytes written so far.
   var bytes: Bytes { arena.bytes }
 
   mutating func removeAll() { arena.removeAll() }
 
-  /// The beginning of a key, as `Keys.key` makes it.
+  /// Writes the beginning of a key, in the same format as `Keys.key`.
   mutating func key(_ kind: Keys.Kind, _ number: UInt64) {
     arena.append(kind.rawValue)
     arena.append(bigEndian: number)
@@ -27,7 +27,7 @@ struct RecordWriter {
     keyPart(id.rawValue)
   }
 
-  /// A further number of a key.
+  /// Appends another number to a key.
   @inline(__always) mutating func keyPart(_ number: UInt64) { arena.append(bigEndian: number) }
 
   @inline(__always) mutating func number(_ value: UInt64) { arena.append(varint: value) }
@@ -36,7 +36,7 @@ struct RecordWriter {
   @inline(__always) mutating func flag(_ value: Bool) { arena.append(value ? 1 : 0) }
   @inline(__always) mutating func id(_ value: RecordID) { number(value.rawValue) }
 
-  /// Zigzag, so that small magnitudes stay short.
+  /// Writes a zigzag-encoded number, so that small negative values stay short.
   @inline(__always)
   mutating func signed(_ value: Int64) {
     number(UInt64(bitPattern: value << 1 ^ value >> 63))

@@ -5,23 +5,23 @@ protocol StoredResource: Sendable {
   static var keyKind: Keys.Kind { get }
   static var kind: Refusal.ResourceKind { get }
 
-  /// Neither the id nor the name ever changes.
+  /// A resource's id and name never change.
   var id: RecordID { get }
   var name: String { get }
-  /// Grows with every change by a user.
+  /// Increases each time a user changes the resource.
   var version: UInt64 { get }
 
   func encoded() -> Bytes
   init?(_ id: RecordID, _ bytes: Bytes)
 }
 
-/// The resources of one kind, with the checks and the records that all kinds have in common.
+/// Holds the resources of one kind, and implements the checks and storage that all kinds share.
 struct ResourceTable<Resource: StoredResource>: Sendable {
-  /// Sorted by id, as pages need them.
+  /// The resources, sorted by id as pagination requires.
   private(set) var all: [Resource] = []
   private var ids: [String: RecordID] = [:]
 
-  /// Whoever changes what a resource encodes calls `write`.
+  /// After changing a stored field of a resource, the caller must call `write`.
   subscript(index: Int) -> Resource {
     _read { yield all[index] }
     _modify { yield &all[index] }
@@ -38,9 +38,9 @@ struct ResourceTable<Resource: StoredResource>: Sendable {
     index(named: text) ?? RecordID(text: text).flatMap(index(of:))
   }
 
-  /// Finds what a request names.
+  /// Returns the index of the resource that a request identifies by name or id.
   ///
-  /// - Parameter version: 0 accepts any.
+  /// - Parameter version: the version that the resource must have; 0 accepts any version.
   func find(_ text: String, field: String, expecting version: UInt64 = 0) throws(Refusal) -> Int {
     guard !text.isEmpty else { throw .required(field) }
     guard let index = index(nameOrID: text) else { throw .notFound(Resource.kind, name: text) }
@@ -56,7 +56,7 @@ struct ResourceTable<Resource: StoredResource>: Sendable {
     guard all.count < maxCount else { throw .quota(Resource.kind, count: all.count) }
   }
 
-  /// - Precondition: it has the highest id.
+  /// - Precondition: the resource's id is higher than all others.
   @discardableResult
   mutating func insert(_ resource: Resource, _ output: inout ApplyOutput) -> Int {
     append(resource)

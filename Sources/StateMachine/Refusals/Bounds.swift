@@ -2,11 +2,12 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// The most labels of a resource or headers of an event.
+  /// The maximum number of labels on a resource, or of headers on an event.
   public static let labelLimit = Bounds.labels
 }
 
-/// Limits that apply to every record that a client writes. A field's path is only built for a refusal.
+/// Limits that apply to every record that a client writes. Field paths are autoclosures, so they
+/// are only built when a check fails.
 enum Bounds {
   static let labels = 64
   static let labelKey = 63
@@ -44,7 +45,7 @@ enum Bounds {
     }
   }
 
-  /// Refuses a negative span and one above the limit.
+  /// Returns the duration. Throws a refusal if it is negative or above `maximum`.
   static func check(span: TimeSpan?, _ field: @autoclosure () -> String, _ maximum: TimeSpan)
     throws(Refusal) -> TimeSpan?
   {

@@ -1,14 +1,14 @@
-/// What is wrong with a field that says how a job's process starts.
+/// The rule that one of a job's process settings violates.
 public enum LaunchRule: UInt8, Hashable, Sendable, CaseIterable {
   case nul = 1
   case blank = 2
   case relativePath = 3
-  /// A writable path has `.` or `..` as a part, or is the root.
+  /// A writable path contains a `.` or `..` component, or is the root directory.
   case indirectPath = 4
   case variableName = 5
   case reservedVariable = 6
   case userName = 7
-  /// The file of one secret would be the folder of another.
+  /// The file of one secret would also have to be the directory of another.
   case nestedSecret = 8
   case keepsAndWaitsForBackground = 9
   case keepsBackgroundInSandbox = 10

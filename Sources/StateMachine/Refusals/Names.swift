@@ -1,10 +1,10 @@
 import Messages
 
-/// Names that users choose: `[a-z0-9][a-z0-9._-]{0,127}`.
+/// Validates the names that users choose: `[a-z0-9][a-z0-9._-]{0,127}`.
 enum Names {
   static let maximum = 128
 
-  /// Why `name` cannot name a job, queue, schedule or module; nil if it can.
+  /// Returns a refusal if `name` is not a valid name for a job, queue, schedule or module.
   static func refuse(_ name: String, _ field: String) -> Refusal? {
     if name.isEmpty { return .badName(field, kind: .plain, name: name) }
     guard name.utf8.count <= maximum else {
@@ -21,12 +21,14 @@ enum Names {
     return nil
   }
 
-  /// Why `name` cannot name an event: dotted parts of letters, digits, `_` and `-`.
+  /// Returns a refusal if `name` is not a valid event name. An event name consists of dot-separated
+  /// parts made of letters, digits, `_` and `-`.
   static func refuse(event name: String, _ field: @autoclosure () -> String) -> Refusal? {
     ReportRules.isEventName(name) ? nil : .badName(field(), kind: .event, name: name)
   }
 
-  /// Why `pattern` cannot select events: a name whose parts may be `*`, and the last one `**`.
+  /// Returns a refusal if `pattern` is not a valid event pattern. A pattern is an event name in
+  /// which any part may be `*`, and the last part may be `**`.
   static func refuse(pattern: String, _ field: String) -> Refusal? {
     let parts = pattern.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
     var plain: [String] = []

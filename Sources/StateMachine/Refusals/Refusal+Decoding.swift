@@ -1,8 +1,8 @@
 import Units
 
-/// Reads what `write(to:)` stored.
+/// Decodes the refusals that `write(to:)` stored.
 extension Refusal {
-  /// Nil if the number is unknown. The reader reports a damaged record.
+  /// Returns nil if the refusal's number is unknown. The caller must also check `record.isDamaged`.
   init?(from record: inout RecordReader) {
     switch record.number() {
     case 1: self = .required(record.text())

@@ -4,7 +4,9 @@ import Units
 /// The parts of a refusal that programs read: status, reason, field and metadata. They never
 /// change.
 extension Refusal {
-  /// - Parameter sentence: explains to people what was wrong and what would be right.
+  /// Converts the refusal to the error that a client receives.
+  ///
+  /// - Parameter sentence: the human-readable message, which says what was wrong and how to fix it.
   public func failure(_ sentence: String = "") -> Failure {
     let (code, reason) = status
     guard let field else {
@@ -15,7 +17,7 @@ extension Refusal {
       violations: [FieldViolation(field: field, description: sentence)], metadata: metadata)
   }
 
-  /// A short code for programs.
+  /// The machine-readable reason code.
   public var reason: Reason { status.1 }
 
   private var status: (StatusCode, Reason) {
@@ -86,7 +88,7 @@ extension Refusal {
     }
   }
 
-  /// The path of the invalid field, with the names of the request or the manifest.
+  /// The path of the invalid field, spelled as in the request or the manifest.
   private var field: String? {
     switch self {
     case .required(let field), .tooMany(let field, _, _), .textTooLong(let field, _, _),
@@ -159,7 +161,7 @@ extension Refusal {
     }
   }
 
-  /// How long to wait before the call may succeed; nil if it never will.
+  /// How long the client should wait before it retries, or nil if a retry cannot succeed.
   var retryAfter: TimeSpan? {
     switch self {
     case .entryFull: .milliseconds(10)
@@ -177,7 +179,7 @@ extension Refusal {
 }
 
 extension Refusal.ResourceKind {
-  /// The name in the metadata of NOT_FOUND.
+  /// The name of the kind, as it appears in the metadata of a NOT_FOUND error.
   public var name: String {
     switch self {
     case .job: "job"

@@ -1,9 +1,10 @@
 import Units
 
-/// The form in which a refusal is stored under its idempotency key. Once a release has written a
-/// number and the order of its values, they never change; a new rule takes a new number.
+/// The encoding in which a refusal is stored under its idempotency key. Once a release has used a
+/// number, that number and the order of its values never change. A new kind of refusal takes a new
+/// number.
 extension Refusal {
-  /// The most bytes of a text that are stored.
+  /// The maximum number of bytes of a text that are stored.
   static let maxText = 256
 
   func write(to record: inout RecordWriter) {
@@ -225,7 +226,7 @@ extension Refusal {
     case .rerunNotConfirmed:
       record.number(65)
     case .denied, .foreignSession:
-      preconditionFailure("a refusal for lack of rights is not stored: see storeAnswer")
+      preconditionFailure("a permission refusal must never be stored: see storeAnswer")
     case .lastAdmin:
       record.number(100)
     case .belongsToAnother(let kind, let principal):
@@ -390,7 +391,8 @@ extension RecordWriter {
     for value in values { shortText(value) }
   }
 
-  /// Shortens a text, because users' texts may be as long as a request.
+  /// Writes a text truncated to `Refusal.maxText` bytes, because user input can be as long as a
+  /// whole request.
   mutating func shortText(_ value: String) {
     text(value.prefix(bytes: Refusal.maxText))
   }

@@ -1,89 +1,92 @@
 public import Units
 
-/// Why a command was refused, as the replicated state stores it: the rule and the objects
-/// concerned. It holds no sentence. `Services` writes that for the client, and a later build may
-/// word it differently.
+/// The reason for which a command was rejected, as the replicated state stores it: the violated
+/// rule and the values involved. A refusal contains no message. `Services` writes the message for
+/// the client, so a later build can word it differently.
+///
+/// In most cases, the first `String` is the path of the offending field.
 public enum Refusal: Error, Hashable, Sendable {
-  // MARK: A field of the request
-  /// The field must be given.
+  // MARK: Invalid fields
+  /// A required field is missing.
   case required(String)
   /// The request or one of its fields cannot be decoded.
   case unreadable(String)
   case textTooLong(String, bytes: Int, maximum: Int)
-  /// A payload, a result or a file.
+  /// A payload, a result or a file exceeds its size limit.
   case tooLarge(String, bytes: UInt64, maximum: UInt64)
   case tooMany(String, count: Int, maximum: Int)
   case outOfRange(String, value: Int64, minimum: Int64, maximum: Int64)
-  /// The range of a span starts at zero.
+  /// A duration is negative or above the maximum.
   case durationOutOfRange(String, value: TimeSpan, maximum: TimeSpan)
   case timeOutOfRange(String, after: Instant, latest: Instant)
-  /// A value of an enumeration that is unknown, or not allowed here.
+  /// An enumeration value is unknown, or is not allowed in this field.
   case unknownValue(String, value: Int32)
   case badName(String, kind: NameKind, name: String)
   case badID(String, text: String)
-  /// The hash of a bundle.
+  /// A bundle hash is malformed.
   case badHash(String)
-  /// The path of a handler inside its bundle.
+  /// The path of a handler inside its bundle is invalid.
   case badPath(String, path: String)
   case badLabelKey(String, key: String)
   case givenTwice(String, name: String)
-  /// Only one of two fields may be given.
+  /// Two mutually exclusive fields are both set.
   case exclusive(String, other: String)
   case endsBeforeStart(String)
   /// The cron expression is empty.
   case emptyExpression(String)
-  /// A path of the update mask.
+  /// The update mask names a field that cannot be updated.
   case notUpdatable(ResourceKind, path: String)
-  /// The source of the runtime's own events.
+  /// The event source is reserved for the runtime's own events.
   case reservedSource(String)
   case jsonSyntax(String, line: Int, column: Int)
   /// A member of a manifest has the wrong type.
   case wrongType(String, expected: JSONKind)
   /// An object of a manifest has an unknown member.
   case unknownMember(String, allowed: [String])
-  /// The field has no meaning in this place.
+  /// The field has no meaning in this context.
   case meaningless(String)
-  /// A member of a manifest has to be a number in this range.
+  /// A member of a manifest must be a number in this range.
   case numberExpected(String, minimum: Int64, maximum: Int64)
-  /// Other commands support the field, but not this one.
+  /// Other commands support the field, but this command does not.
   case unsupportedHere(String, instead: [String])
-  /// A schedule without cron, interval or time.
+  /// A schedule has no cron expression, interval or single time.
   case noTiming(String)
-  /// The text is no JSON pointer.
+  /// The text is not a valid JSON pointer.
   case badPointer(String, text: String)
-  /// `Services` says where a filter is wrong before the request is logged.
+  /// A filter is invalid. This case has no details, because `Services` reports the position of the
+  /// error before the request reaches the log.
   case badFilter(String)
   case badSelector(String, text: String)
   case tooManyPlacements(maximum: Int)
   case offsetOutOfRange(String, offset: UInt64, first: UInt64, last: UInt64)
-  /// The field of a consumer needs another setting, such as `mode = KEYED`.
+  /// A consumer's field requires another setting, such as `mode = KEYED`.
   case needsSetting(String, setting: String)
   case badLaunch(String, rule: LaunchRule, text: String)
 
-  // MARK: What the request names
+  // MARK: Missing or conflicting resources
   case notFound(ResourceKind, name: String)
-  /// A field names something that does not exist.
+  /// A field refers to a resource that does not exist.
   case unknownReference(String, kind: ResourceKind, name: String)
   case ambiguous(String, kind: ResourceKind, name: String, count: Int)
   case exists(ResourceKind, name: String, id: RecordID)
   case scheduleExists(String, job: String)
-  /// A deleted job's name is taken until its last execution has ended.
+  /// The name of a deleted job cannot be reused until the job's last execution has ended.
   case keptWhileLive(job: String, id: RecordID)
   case jobDeleted(job: String, live: Int)
-  /// The job comes back when its module is enabled.
+  /// The job is unavailable until its module is enabled again.
   case moduleDisabled(job: String, module: String)
   case versionMismatch(ResourceKind, name: String, has: UInt64, expected: UInt64)
-  /// A module would register a job that is not its own.
+  /// A module tries to register a job that does not belong to it.
   case foreignJob(String)
 
-  // MARK: What state it is in
+  // MARK: Resources in the wrong state
   case jobHasLiveExecutions(job: String, live: Int)
   case executionLive(RecordID, state: ExecutionState)
   case executionEnded(RecordID)
   /// The execution was deleted, or never existed.
   case executionGone
   case jobOfExecutionDeleted(RecordID)
-  /// Another execution with the same dedup key is live.
+  /// Another execution with the same deduplication key is live.
   case duplicateExecution(RecordID)
   case moduleEnabled(String)
   case routeDisabled(module: String)
@@ -94,8 +97,8 @@ public enum Refusal: Error, Hashable, Sendable {
   case bundleCorrupt(found: ContentHash, named: ContentHash)
   case bundleUnknown(ContentHash)
   case bundleIncomplete(ContentHash, received: UInt64)
-  /// The module has no past version with this release; with an empty release it has no past version
-  /// at all.
+  /// The module has no earlier version with this release. If `release` is empty, the module has no
+  /// earlier version at all.
   case noModuleVersion(String, release: String)
   /// The execution was created with an older version of its job, and only the newest version is
   /// stored.
@@ -104,22 +107,22 @@ public enum Refusal: Error, Hashable, Sendable {
   /// The member with the highest number cannot be removed, because its number would be assigned
   /// again.
   case newestMember(NodeID)
-  /// The request to release a restored cluster lacks the confirmation that interrupted work runs
+  /// The request to release a restored cluster does not confirm that interrupted work may run
   /// again.
   case rerunNotConfirmed
-  /// The due time has run or was left out already.
+  /// The scheduled time has already been run or skipped.
   case dueTimeDecided(Instant)
   case operationEnded(RecordID)
-  /// The consumer has made no such delivery.
+  /// The consumer has not delivered an event with this offset.
   case notDelivered(String, offset: UInt64)
-  /// Its events go to a job, and to no client.
+  /// The consumer delivers its events to a job, so clients cannot fetch them.
   case consumerHasJob(String)
   indirect case approval(ApprovalRefusal)
   indirect case pool(PoolRefusal)
   indirect case calendar(CalendarRefusal)
   indirect case host(HostRefusal)
 
-  // MARK: Bounds of the cluster
+  // MARK: Limits of the cluster
   /// The entry has no record ids left for the records that the command creates.
   case entryFull
   case queueFull(String, waiting: Int, maximum: UInt64)
@@ -127,57 +130,59 @@ public enum Refusal: Error, Hashable, Sendable {
   case idempotencyKeysFull(count: Int)
   case idempotencyKeyReused
   case tooManyListeners(event: String, count: Int)
-  /// With this event, the filters of listeners cost more than one request may.
+  /// Evaluating the listeners' filters for this event would exceed the work limit of one request.
   case filtersTooCostly(String)
   case delayedEventsFull(count: Int, bytes: Int, isFinal: Bool)
   case hookCallsFull(count: Int)
   case chainTooDeep(depth: Int)
-  /// One record has caused more records than a chain may have.
+  /// A chain of causes has created more records than its limit allows.
   case chainTooLong(root: RecordID, made: UInt64, maximum: UInt64)
 
   // MARK: Event types
-  /// The setting `events_must_be_declared` is on, and no type matches.
+  /// The setting `events_must_be_declared` is on, and no event type matches the event.
   case undeclaredEvent(String, name: String)
-  /// The setting `confine_roles` is on, and an attempt emits what is not its own.
+  /// The setting `confine_roles` is on, and an attempt emits an event that its job is not allowed
+  /// to emit.
   case foreignEvent(String, name: String)
-  /// `isFinal`: the caller is not asked to try again.
+  /// An event type has reached its hard cap. If `isFinal` is set, the caller is not asked to retry.
   case eventTypeFull(String, cap: UInt64, isFinal: Bool)
   case badHardCap
   case eventTypeInUse(String, module: String)
-  /// One of the runtime's own events, for which nobody has created a type.
+  /// The name is one of the runtime's own events, and no event type has been created for it.
   case builtInEventType(String)
-  /// Another module declares the event with another value of this field.
+  /// Another module declares the same event with a different value in this field.
   case emitterConflict(String, module: String)
   case tooManyTypePatterns(count: Int)
 
   // MARK: Access control
   indirect case denied(Denial)
-  /// The creator of an operation has lost the right to what it does.
+  /// The creator of an operation no longer has the permission that the operation needs.
   case rightsLost(principal: String)
-  /// Another principal has opened the session.
+  /// The session was opened by another principal.
   case foreignSession
-  /// The change would leave no admin who can get in.
+  /// The change would leave no admin who can authenticate.
   case lastAdmin
-  /// A credential, or the name of a binding.
+  /// The credential, or the name of the binding, belongs to another principal.
   case belongsToAnother(ResourceKind, principal: String)
   case badSecretHash(bytes: Int)
-  /// A publisher is narrowed by something that published events do not have.
+  /// A publisher's scope is restricted by an attribute that published events do not have.
   case publisherScope(String)
   case signIn(SignInRule)
   indirect case secret(SecretRefusal)
   indirect case gate(GateRefusal)
   indirect case flow(FlowRefusal)
 
-  /// What stands against a sign-in, or against a change of one.
+  /// The reason for which a sign-in, or a change to one, is rejected.
   public enum SignInRule: UInt8, Hashable, Sendable, CaseIterable {
     case accessOff = 1
-    /// The caller is a node or the like, and has no record that a sign-in could end with.
+    /// The caller (a node, for example) has no credential record whose end would also end the
+    /// sign-in.
     case noCredential = 2
-    /// It was revoked, or has reached its end, since the call began.
+    /// The credential was revoked or has expired since the call began.
     case credentialEnded = 3
     case ticketUsed = 4
     case ticketForTicket = 5
-    /// `SignOut` with another credential.
+    /// `SignOut` was called with a credential that is not a sign-in.
     case noSignIn = 6
     case notRotatable = 7
   }
@@ -191,31 +196,31 @@ public enum Refusal: Error, Hashable, Sendable {
     case pattern = 3
     case worker = 4
     case principal = 5
-    /// A pattern in a binding.
+    /// A glob pattern in an access binding.
     case glob = 6
-    /// Of a certificate.
+    /// The subject of a certificate.
     case subject = 7
     case secret = 8
     case header = 9
-    /// For mail.
+    /// An email address.
     case address = 20
-    /// A mail address, or the name of a channel.
+    /// An email address, or the name of a notification channel.
     case recipient = 21
   }
 
-  /// Types of a manifest's members.
+  /// The types that a member of a manifest can have.
   public enum JSONKind: UInt8, Hashable, Sendable, CaseIterable {
     case object = 1
     case list = 2
     case string = 3
     case flag = 4
-    /// A number of milliseconds, or a text with a unit.
+    /// A number of milliseconds, or a string with a unit.
     case duration = 5
     case time = 6
     case interval = 7
-    /// An object that says when a schedule is due.
+    /// An object that says when a schedule runs.
     case timing = 8
-    /// A number of bytes, or a text with a unit.
+    /// A number of bytes, or a string with a unit.
     case size = 9
   }
 

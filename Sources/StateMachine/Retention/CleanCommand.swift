@@ -1,16 +1,18 @@
 import Units
 
-/// One step of retention from machine version 9 on, as `RetentionPlanner` found it outside apply.
+/// One step of retention, from machine version 9 on. `RetentionPlanner` computes it outside of
+/// apply.
 struct CleanCommand: Hashable, Sendable {
-  /// The oldest executions of a series.
+  /// The oldest executions of one series, which the step removes.
   struct Removal: Hashable, Sendable {
     var series: Ledger.SeriesID
-    /// Of the definition whose rule was followed; 0 for a deleted job.
+    /// The version of the job definition whose retention rule was used; 0 for a deleted job.
     var jobVersion: UInt64
     var entries: [LedgerEntry] = []
-    /// Keys of attempts and log chunks. An execution with too many for one step loses them first.
+    /// The keys of attempts and log chunks to delete. If an execution has too many for one step,
+    /// they are deleted over several steps before the execution itself.
     var keys: [Bytes] = []
-    /// When the oldest execution that stays ended.
+    /// The end time of the oldest execution that is kept.
     var oldest: Instant
   }
 
@@ -19,28 +21,31 @@ struct CleanCommand: Hashable, Sendable {
     var entry: LedgerEntry
   }
 
-  /// Of the ledger and of the settings that the leader saw. Under others the command is void.
+  /// The revisions of the ledger and of the settings that the leader saw. The command has no effect
+  /// if either has changed.
   var revision: UInt64
   var settings: UInt64
 
-  // What it removes.
+  // The next properties list the records that the step removes.
   var removals: [Removal] = []
-  /// Audit events and minutes with outcomes. Stored logs may also have events here.
+  /// The audit events and per-minute outcome counts to delete. Commands in older logs may also list
+  /// events here.
   var history = RetainCommand()
-  /// The size of those of its events that the ledger has counted.
+  /// The total size of the events in `history` that the ledger has counted.
   var trimmedEventBytes: UInt64 = 0
   var events: EventCleaning?
 
-  // What it counts.
-  /// Opens the ledger, and its count of events if a bound needs that.
+  // The remaining properties update the ledger's counts.
+  /// Whether to open the ledger, and to start counting event bytes if a size limit requires it.
   var opens = false
   var entered: [Item] = []
-  /// Entries of executions that clients deleted.
+  /// The ledger entries of executions that clients have deleted.
   var withdrawn: [Item] = []
-  /// How far it has worked off `Ledger.notes` and `Ledger.uncounted`; 0 if it did not.
+  /// How far the step has processed `Ledger.notes` and `Ledger.uncounted`; 0 means no progress.
   var notesEnd: UInt64 = 0
   var countedEnd: UInt64 = 0
-  /// The offset back to which it has counted events, or 0, and their size.
+  /// The lowest offset of the events that the step has counted (0 if it counted none), and the
+  /// total size of those events.
   var firstCountedEvent: UInt64 = 0
   var countedEventBytes: UInt64 = 0
 
@@ -85,7 +90,7 @@ struct CleanCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

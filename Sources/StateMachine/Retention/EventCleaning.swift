@@ -1,35 +1,37 @@
 import Units
 
-/// The part of a `CleanCommand` that removes events, or counts them for their types.
+/// The part of a `CleanCommand` that removes events, or adds them to the series of their types.
 struct EventCleaning: Hashable, Sendable {
-  /// What changes in the series of one type.
+  /// The changes to the series of one event type.
   struct SeriesChange: Hashable, Sendable {
     var entered: [EventSeries.Entry] = []
     var removed: [UInt64] = []
     var removedBytes: UInt64 = 0
-    /// As in `EventSeries`; 0 leaves both as they are.
+    /// New values for `EventSeries.floor` and `oldest`. A `floor` of 0 leaves both unchanged.
     var floor: UInt64 = 0
     var oldest = Instant.epoch
   }
 
-  /// Of the `EventLedger` that the leader saw. Under another this part is void.
+  /// The revision of the `EventLedger` that the leader saw. This part of the command has no effect
+  /// if the revision has changed.
   var revision: UInt64
   var losses = ConsumerLosses()
 
-  /// The events to delete, and the keys that refer to them.
+  /// The offsets of the events to delete, and the keys that refer to those events.
   var offsets: [UInt64] = []
   var keys: [Bytes] = []
-  /// The `eventIndex` records of entries that lose only some of their events.
+  /// The updated `eventIndex` records of log entries that lose only some of their events.
   var indexes: [StoreRecord] = []
-  /// The size of those events that `Ledger` has counted.
+  /// The total size of the deleted events that `Ledger` has counted.
   var countedBytes: UInt64 = 0
   var series: [RecordID: SeriesChange] = [:]
-  /// New values of `EventState.first` and `EventLedger.Position.swept`, and the offset below which all
-  /// types are counted. 0 leaves each as it is.
+  /// New values for `EventState.first` and `EventLedger.Position.swept`, and the offset below which
+  /// all types are counted. A value of 0 leaves the current value unchanged.
   var first: UInt64 = 0
   var swept: UInt64 = 0
   var countedEnd: UInt64 = 0
-  /// For each of the first dropped series: the offsets of the entries to delete.
+  /// The offsets of the entries to delete, for each of the first series in
+  /// `EventLedger.Position.dropped`.
   var dropped: [[UInt64]] = []
 
   init(revision: UInt64) { self.revision = revision }
@@ -94,7 +96,8 @@ struct EventCleaning: Hashable, Sendable {
 }
 
 extension RecordWriter {
-  /// Takes one byte for each offset that closely follows the last.
+  /// Writes offsets as differences, so that an offset close to the previous one takes a single
+  /// byte.
   fileprivate mutating func deltas(_ offsets: [UInt64]) {
     numbers(zip(offsets, [0] + offsets).map { $0 &- $1 })
   }

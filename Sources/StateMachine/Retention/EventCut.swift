@@ -1,7 +1,7 @@
 import Units
 
-/// Collects the events that one step removes, by whichever rule, with all that goes with them: keys,
-/// sums, and the losses of consumers.
+/// Collects the events that one retention step removes under any rule, together with the changes
+/// that follow: keys to delete, updated totals, and the events that consumers lose.
 struct EventCut: Sendable {
   typealias Next = @Sendable (EventCut) -> QueryStep
 
@@ -9,18 +9,18 @@ struct EventCut: Sendable {
 
   let types: EventTypeTable
   let claims: EventClaims
-  /// Of the stored events when the step began.
+  /// The offsets of the stored events when the step began.
   let offsets: Range<UInt64>
   var step: RetentionStep
   var cleaning: EventCleaning
-  /// No event below this offset stays.
+  /// No event below this offset is kept.
   var first: UInt64
-  /// What the filters of consumers have cost.
+  /// The work spent so far on evaluating consumers' filters.
   var work = 0
 
   private let ledger: EventLedger
   private let firstCounted: UInt64
-  /// The log entry of each of `cleaning.offsets`.
+  /// The index of the log entry that created each event in `cleaning.offsets`.
   private var entries: [LogIndex] = []
 
   init(_ machine: StateMachine, _ step: RetentionStep) {
@@ -37,7 +37,8 @@ struct EventCut: Sendable {
 
   var isExhausted: Bool { work >= Filter.maxWorkElsewhere }
 
-  /// Returns what the event counts for the cluster's bound.
+  /// Marks an event for removal. Returns the volume that the event counts toward the cluster's
+  /// limit.
   @discardableResult
   mutating func remove(_ event: EventRecord, bytes: UInt64) -> Volume {
     claims.addLosses(of: event, to: &cleaning.losses, work: &work)
@@ -57,8 +58,9 @@ struct EventCut: Sendable {
     return Volume(count: 1, bytes: counted)
   }
 
-  /// Completes the command. The `eventIndex` record of a log entry goes with the last of its events, so
-  /// it gets a third number once it has lost some: how many are left.
+  /// Completes the command. A log entry's `eventIndex` record is deleted together with the entry's
+  /// last event. Once some of the events are removed, the record therefore gets a third number,
+  /// which counts the remaining events.
   func finish(then next: @escaping RetentionStep.Next) -> QueryStep {
     var cut = self
     var touched: [(entry: LogIndex, count: UInt64)] = []

@@ -1,30 +1,32 @@
 import Units
 
-/// What retention knows of events by their types. It stays empty in a cluster without types.
+/// Retention's bookkeeping for events by type. It stays empty in a cluster that has no event types.
 struct EventLedger: Sendable {
   struct Position: Hashable, Sendable {
-    /// Grows with every change of a type.
+    /// Increases each time an event type changes.
     var revision: UInt64 = 0
     var lastSeries: UInt64 = 0
-    /// All events below this offset belong to types with a rule, so the cluster's rule begins here.
+    /// All stored events below this offset belong to types with their own retention rule, so the
+    /// cluster's rule starts here.
     var swept: UInt64 = 0
-    /// How many events above `EventState.first` are removed.
+    /// The number of removed events above `EventState.first`.
     var holes: UInt64 = 0
-    /// Series without a type, whose entries are still to be deleted.
+    /// Series that no longer belong to a type, and whose entries still have to be deleted.
     var dropped: [EventSeries] = []
   }
 
   var position = Position()
   private var stored = Position()
   private var series: [RecordID: EventSeries] = [:]
-  /// The types whose series the current entry has changed.
+  /// The types whose series the current log entry has changed.
   private var touched: Set<RecordID> = []
-  /// The types whose count has not begun. It only hurries the leader, so it is not stored.
+  /// The types whose events have not begun to be counted. This only makes the leader act sooner, so
+  /// it is not stored.
   private(set) var waiting: Set<RecordID> = []
 
   subscript(type: RecordID) -> EventSeries { series[type] ?? EventSeries() }
 
-  /// The uncounted offsets of all types, in no order.
+  /// The ranges of uncounted offsets of all types, in no particular order.
   var uncounted: [Range<UInt64>] { series.values.map(\.uncounted).filter { !$0.isEmpty } }
 
   mutating func advanceRevision() { position.revision += 1 }
@@ -58,7 +60,7 @@ struct EventLedger: Sendable {
     }
   }
 
-  // MARK: As stored
+  // MARK: Storage
 
   mutating func writeChanges(_ output: inout ApplyOutput) {
     if position != stored {

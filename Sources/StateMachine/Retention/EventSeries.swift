@@ -1,23 +1,26 @@
 import Units
 
-/// The stored events of one type. Memory has the sums, and the store an entry for each event.
+/// The stored events of one type. The totals are in memory, and the store has one entry for each
+/// event.
 struct EventSeries: Hashable, Sendable {
   struct Entry: Hashable, Sendable {
     var offset: UInt64
     var time: Instant
-    /// Of the event's record.
+    /// The size of the event's record.
     var bytes: UInt64
 
     var volume: Volume { Volume(count: 1, bytes: bytes) }
   }
 
-  /// Part of the keys. A type that is counted again gets a new one, so that no entry is ever outdated.
+  /// The number of the series, which is part of its keys. A type that is counted again gets a new
+  /// number, so that no entry is ever outdated.
   var number: UInt64 = 0
   var volume = Volume()
-  /// No entry has a lower offset or an earlier time. Scans begin here, and so pass no deleted keys.
+  /// No entry has an offset below `floor` or a time before `oldest`. Scans start here, so they do
+  /// not have to step over deleted keys.
   var floor: UInt64 = 0
   var oldest = Instant.epoch
-  /// The offsets among which events of the type lack their entry.
+  /// The range of offsets in which events of the type do not have an entry yet.
   var uncounted: Range<UInt64> = 0..<0
 
   func key(_ offset: UInt64) -> Bytes { Keys.key(.eventByType, number, offset) }

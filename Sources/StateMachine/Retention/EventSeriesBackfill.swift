@@ -1,7 +1,7 @@
 import Units
 
-/// Enters stored events into the series of new types, and deletes the entries of dropped series. One pass
-/// over the events serves all types that wait for it.
+/// Adds stored events to the series of new types, and deletes the entries of dropped series. One
+/// pass over the events serves all types that need it.
 struct EventSeriesBackfill: Sendable {
   private static let maxDroppedPerStep = 16
 

@@ -1,6 +1,7 @@
 import Units
 
-/// Finds the events that the cluster's rule gives up. It passes those of types with a rule, each once.
+/// Finds the events that the cluster's retention rule removes. Events of types with their own rule
+/// are skipped, and each is read only once.
 struct EventTrim: Sendable {
   private let offsets: Range<UInt64>
   private let unswept: Range<UInt64>
@@ -8,11 +9,12 @@ struct EventTrim: Sendable {
   private let oldest: Instant
   private let excess: Volume
   private let firstCounted: UInt64
-  /// Whether a bound asks for the size of events from before it was set. Once the newer ones exceed it,
-  /// the older ones go whatever their size is.
+  /// Whether a size limit requires measuring events that were stored before the limit was set. This
+  /// is unnecessary once the newer events alone exceed the limit, because the older ones are then
+  /// removed regardless of their size.
   let needsCount: Bool
 
-  /// - Parameter exempt: the series of the types with a rule.
+  /// - Parameter exempt: the series of the types that have their own retention rule.
   init(_ machine: StateMachine, exempt: [EventSeries], now: Instant) {
     let bound = machine.settings.eventBound
     offsets = machine.events.first..<machine.events.next
@@ -21,7 +23,8 @@ struct EventTrim: Sendable {
     oldest = now - machine.settings.eventAge
     var volume = Volume(count: machine.storedEventCount, bytes: machine.ledger.eventBytes)
     for series in exempt { volume.subtract(series.volume) }
-    // While exempt events are uncounted, others would be removed in their place.
+    // Do not enforce the limit while exempt events are uncounted. Other events would be removed in
+    // their place.
     excess = exempt.allSatisfy(\.uncounted.isEmpty) ? volume.excess(over: bound) : Volume()
     firstCounted = machine.ledger.firstCountedEvent
     needsCount = bound.bytes > 0 && firstCounted > offsets.lowerBound && excess.bytes == 0
@@ -44,7 +47,7 @@ struct EventTrim: Sendable {
       })
   }
 
-  /// Looks at the oldest event, and reads more only if that is due.
+  /// Reads the oldest event, and reads more events only if that one is due for removal.
   func read(_ cut: EventCut, then next: @escaping EventCut.Next) -> QueryStep {
     .read(
       (unswept == offsets ? [offsets] : [offsets, unswept]).map { .events($0, limit: 1, bytes: 1) },
@@ -52,7 +55,8 @@ struct EventTrim: Sendable {
         let starts = found.map { $0.first.flatMap { Keys.number($0.key) } ?? offsets.upperBound }
         let start = starts[starts.count - 1]
         var cut = cut
-        // The types may have used up their allowance, which must not starve the cluster's rule.
+        // Reset the work counter, so that the types' rules cannot starve the cluster's rule by
+        // using up the allowance.
         cut.work = 0
         if hasHoles {
           cut.first = starts[0]

@@ -1,31 +1,34 @@
 import Units
 
-/// Finds the executions that one step removes: the oldest of each series as far as its rule says, and
-/// then the oldest of all jobs as far as the cluster is above a bound.
+/// Finds the executions that one retention step removes. It first takes the oldest executions of
+/// each series as far as the series' rule requires. If the cluster is still above a limit, it then
+/// takes the oldest executions across all jobs.
 ///
-/// How much a series gives up is known only from its entries. So all series get an equal share of the
-/// step, and further rounds of reads give the rest to those that had more.
+/// How much a series loses is known only after reading its entries. All series therefore start with
+/// an equal share of the step, and further rounds of reads give the remainder to those that have
+/// more to remove.
 struct Expiry: Sendable {
-  /// A series, and the oldest of its entries.
+  /// A series, and those of its oldest entries that have been read.
   private struct Scan: Sendable {
     var series: Ledger.Series
     var rule: RetentionRule
     var jobVersion: UInt64
     var entries: [LedgerEntry] = []
     var isComplete = false
-    /// How many of `entries` are removed.
+    /// The number of `entries` that the step removes.
     var taken = 0
 
-    /// The last entry that was read has to stay while more follow: it gives the next `oldest`.
+    /// Whether the entry may be removed. Unless the whole series has been read, the last entry read
+    /// must stay, because it provides the next value of `oldest`.
     func mayTake(_ index: Int) -> Bool { isComplete || index < entries.count - 1 }
 
-    /// The places of the entries that are neither taken nor among the job's last runs.
+    /// The indexes of the entries that are not yet taken and are not protected by `keep_last`.
     var unprotected: Range<Int> {
       let end = series.volume.count - min(series.volume.count, rule.keepLast)
       return taken..<max(taken, min(entries.count, Int(clamping: end)))
     }
 
-    /// Reads `count` entries that may be taken.
+    /// Returns a read for the next `count` entries that may be removed, plus one more.
     func read(_ count: Int) -> StoreRead {
       let lower =
         entries.last.map { $0.key(job: series.id.job) + [0] }
@@ -36,7 +39,7 @@ struct Expiry: Sendable {
     }
 
     mutating func add(_ records: [StoreRecord], of count: Int) {
-      // Executions that ended since the step began are left to the next one.
+      // Executions that ended after the step began are left for the next step.
       let left = Int(clamping: series.volume.count) - entries.count
       entries += records.prefix(left).compactMap(LedgerEntry.init)
       isComplete = records.count >= left || records.count <= count
@@ -46,13 +49,13 @@ struct Expiry: Sendable {
   private static let maxRounds = 4
 
   private let now: Instant
-  /// Of the last entry of the log that was applied when the step began.
+  /// The timestamp of the last applied log entry when the step began.
   private let stamp: Instant
   private var scans: [Scan] = []
-  /// By `OutcomeGroup.index`: how far the cluster is above its bound.
+  /// How far the cluster is above its limit, indexed by `OutcomeGroup.index`.
   private let excess: [Volume]
-  /// By `OutcomeGroup.index`: series that are not read have nothing older. Nil if the step leaves the
-  /// cluster's bound alone.
+  /// The series that this step does not read have no execution older than this time. Indexed by
+  /// `OutcomeGroup.index`, and nil if the step does not enforce the cluster's limit for that group.
   private var horizons: [Instant?]
 
   init(_ machine: StateMachine, now: Instant) {
@@ -71,7 +74,8 @@ struct Expiry: Sendable {
     scans.append(Scan(series: series, rule: rule, jobVersion: jobVersion))
   }
 
-  /// Adds the series with the oldest executions of each group that is above its bound.
+  /// Adds the series with the oldest executions, for each outcome group that is above the cluster's
+  /// limit.
   mutating func addOldestSeries(of machine: StateMachine, maxSeries: Int) {
     let known = Set(scans.map(\.series.id))
     for group in OutcomeGroup.allCases where !excess[group.index].isZero {
@@ -106,18 +110,18 @@ struct Expiry: Sendable {
   }
 
   private func read(
-    _ places: [Int], share: Int, round: Int, _ step: RetentionStep,
+    _ indexes: [Int], share: Int, round: Int, _ step: RetentionStep,
     then next: @escaping RetentionStep.Next
   ) -> QueryStep {
-    guard !places.isEmpty else { return decide(round: round, step, then: next) }
-    let part = places.prefix(RetentionStep.maxScans)
+    guard !indexes.isEmpty else { return decide(round: round, step, then: next) }
+    let part = indexes.prefix(RetentionStep.maxScans)
     return .read(
       part.map { scans[$0].read(share) },
       QueryRun { found in
         var expiry = self
         for (index, records) in zip(part, found) { expiry.scans[index].add(records, of: share) }
         return expiry.read(
-          Array(places.dropFirst(part.count)), share: share, round: round, step, then: next)
+          Array(indexes.dropFirst(part.count)), share: share, round: round, step, then: next)
       })
   }
 
@@ -153,7 +157,8 @@ struct Expiry: Sendable {
 
   // MARK: Deciding
 
-  /// Takes what the rule of each series gives up. Returns the series of which too little was read.
+  /// Takes the executions that each series' own rule removes. Returns the series that need more
+  /// entries read.
   private mutating func takeByRules(_ left: inout Int, _ excess: inout [Volume]) -> [Int] {
     var short: [Int] = []
     for index in scans.indices {
@@ -175,8 +180,8 @@ struct Expiry: Sendable {
     return short
   }
 
-  /// Takes the oldest executions of a group until `excess` is gone. Returns the series of which too
-  /// little was read.
+  /// Takes the oldest executions of an outcome group until `excess` is gone. Returns the series
+  /// that need more entries read.
   private mutating func takeOldest(
     of group: OutcomeGroup, _ excess: Volume, _ left: inout Int, _ hasMore: inout Bool
   ) -> [Int] {
@@ -191,7 +196,8 @@ struct Expiry: Sendable {
     var (excess, room, short) = (excess, left, [Int]())
     for candidate in candidates {
       guard !excess.isZero, room > 0, candidate.ended <= horizon else { break }
-      // Behind an unread entry nothing is taken. The walk goes on to find the other short series.
+      // Nothing is taken past an unread entry. The loop continues only to find the other series
+      // that need more entries read.
       if !scans[candidate.scan].mayTake(candidate.index) { short.append(candidate.scan) }
       if short.isEmpty {
         scans[candidate.scan].taken += 1

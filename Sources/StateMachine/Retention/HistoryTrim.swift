@@ -1,6 +1,6 @@
 import Units
 
-/// Finds the audit events and the minutes with outcomes that one step removes.
+/// Finds the audit events and the per-minute outcome counts that one retention step removes.
 struct HistoryTrim: Sendable {
   private let oldestAudit: Instant
   private let oldestMinute: UInt64
@@ -10,7 +10,7 @@ struct HistoryTrim: Sendable {
     oldestMinute = OutcomeMinute.oldest(at: now)
   }
 
-  /// Looks at the oldest audit event, and reads more only if that has to go.
+  /// Reads the oldest audit event, and reads more only if that one has expired.
   func read(_ step: RetentionStep, then next: @escaping RetentionStep.Next) -> QueryStep {
     let limit = StateMachine.maxScanned
     let minutes = Keys.Range(

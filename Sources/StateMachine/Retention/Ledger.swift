@@ -1,8 +1,11 @@
 import Units
 
-/// What retention knows of the history without reading it. The ended executions of one job and one group
-/// of outcomes are a series. The store has a `LedgerEntry` for each, in the order of their ends, and
-/// memory has the sums. Dead letters join their series when they are requeued or discarded.
+/// Retention's summary of the execution history, which lets it find what to remove without
+/// scanning.
+///
+/// The ended executions of one job and one outcome group form a series. The store has a
+/// `LedgerEntry` for each execution, ordered by end time, and the totals are in memory. A dead
+/// letter joins its series when it is requeued or discarded.
 struct Ledger: Sendable {
   struct SeriesID: Hashable, Sendable {
     var job: RecordID
@@ -14,39 +17,43 @@ struct Ledger: Sendable {
   struct Series: Hashable, Sendable {
     var id: SeriesID
     var volume = Volume()
-    /// No entry ended earlier. Scans begin here, and so pass none of the keys that were deleted.
+    /// No entry has an earlier end time. Scans start here, so they do not have to step over deleted
+    /// keys.
     var oldest: Instant
     fileprivate var isTouched = false
   }
 
-  /// Whether executions are measured and entered. The leader opens the ledger, once.
+  /// Whether executions are being measured and added to the ledger. The leader opens the ledger
+  /// once.
   private(set) var isOpen = false
-  /// The number of `CleanCommand`s that were applied.
+  /// The number of `CleanCommand`s that have been applied.
   private(set) var revision: UInt64 = 0
-  /// The ids among which ended executions from before the opening may still lack their entry.
+  /// The range of ids in which executions that ended before the ledger was opened may still lack an
+  /// entry.
   private(set) var uncounted: Range<UInt64> = 0..<0
-  /// The numbers of the stored `LedgerNote`s.
+  /// The sequence numbers of the stored `LedgerNote`s.
   private(set) var notes: Range<UInt64> = 0..<0
-  /// The size of the events from `firstCountedEvent` on. That is 0 until a bound asks for their size.
+  /// The total size of the events from offset `firstCountedEvent` on. That offset is 0 until a size
+  /// limit requires events to be measured.
   private(set) var eventBytes: UInt64 = 0
   private(set) var firstCountedEvent: UInt64 = 0
 
-  /// In no particular order.
+  /// All series, in no particular order.
   private(set) var series: [Series] = []
-  /// By `OutcomeGroup.index`.
+  /// The totals across all jobs, indexed by `OutcomeGroup.index`.
   private(set) var totals = [Volume](repeating: Volume(), count: OutcomeGroup.allCases.count)
-  /// Grows with all that retention will have to handle. It is not stored, since it only sizes what a
-  /// leader proposes.
+  /// A running total of the work that retention will have to do. It is not stored, because it only
+  /// determines the size of the steps that a leader proposes.
   private(set) var traffic = RetentionWork()
 
-  private var places: [SeriesID: Int] = [:]
-  /// What the current entry has changed.
+  private var seriesIndexes: [SeriesID: Int] = [:]
+  /// The series that the current log entry has changed.
   private var touched: [SeriesID] = []
   private var isTouched = false
 
   init() {}
 
-  func contains(_ id: SeriesID) -> Bool { places[id] != nil }
+  func contains(_ id: SeriesID) -> Bool { seriesIndexes[id] != nil }
 
   // MARK: Executions
 
@@ -63,7 +70,7 @@ struct Ledger: Sendable {
 
   mutating func add(_ entry: LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
     let id = SeriesID(job: job, group: OutcomeGroup(entry.state))
-    let index = places[id] ?? append(Series(id: id, oldest: entry.ended))
+    let index = seriesIndexes[id] ?? append(Series(id: id, oldest: entry.ended))
     series[index].volume.add(entry.volume)
     series[index].oldest = min(series[index].oldest, entry.ended)
     totals[id.group.index].add(entry.volume)
@@ -76,7 +83,7 @@ struct Ledger: Sendable {
 
   mutating func remove(_ entry: LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
     let id = SeriesID(job: job, group: OutcomeGroup(entry.state))
-    guard let index = places[id] else { return }
+    guard let index = seriesIndexes[id] else { return }
     series[index].volume.subtract(entry.volume)
     totals[series[index].id.group.index].subtract(entry.volume)
     touch(index)
@@ -84,7 +91,7 @@ struct Ledger: Sendable {
   }
 
   mutating func setOldest(of id: SeriesID, to time: Instant) {
-    guard let index = places[id] else { return }
+    guard let index = seriesIndexes[id] else { return }
     series[index].oldest = time
     touch(index)
   }
@@ -108,7 +115,7 @@ struct Ledger: Sendable {
   }
 
   private mutating func append(_ new: Series) -> Int {
-    places[new.id] = series.count
+    seriesIndexes[new.id] = series.count
     series.append(new)
     return series.count - 1
   }
@@ -128,7 +135,8 @@ struct Ledger: Sendable {
     isTouched = true
   }
 
-  /// Extends the count back to `offset`, by events of this size.
+  /// Extends the counted range of events back to `offset`, and adds the size of the newly counted
+  /// events.
   mutating func countEvents(from offset: UInt64, bytes: UInt64) {
     firstCountedEvent = offset
     eventBytes &+= bytes
@@ -136,15 +144,15 @@ struct Ledger: Sendable {
 
   mutating func removeEvents(bytes: UInt64) { eventBytes -= min(eventBytes, bytes) }
 
-  // MARK: As stored
+  // MARK: Storage
 
-  /// Writes what the current entry has changed, and drops the series that it has emptied.
+  /// Writes the changes of the current log entry, and drops the series that have become empty.
   mutating func writeChanges(_ output: inout ApplyOutput) {
     if isTouched { output.put(Keys.key(.ledger), encoded()) }
     isTouched = false
     guard !touched.isEmpty else { return }
     for id in touched {
-      guard let index = places[id] else { continue }
+      guard let index = seriesIndexes[id] else { continue }
       series[index].isTouched = false
       if series[index].volume.count > 0 {
         output.put(id.key, series[index].encoded())
@@ -152,8 +160,8 @@ struct Ledger: Sendable {
       }
       output.delete(id.key)
       series.swapAt(index, series.count - 1)
-      places[series[index].id] = index
-      places[series.removeLast().id] = nil
+      seriesIndexes[series[index].id] = index
+      seriesIndexes[series.removeLast().id] = nil
     }
     touched.removeAll(keepingCapacity: true)
   }

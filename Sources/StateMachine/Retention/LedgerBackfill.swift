@@ -1,11 +1,12 @@
 import Units
 
-/// Brings the ledger up to date by reading: works off its notes, and then enters the executions that
-/// ended before it was opened. Only its own steps change entries, one at a time, so none counts twice.
+/// Brings the ledger up to date by reading the store. It first processes the ledger's notes, and
+/// then adds the executions that ended before the ledger was opened. Only retention steps change
+/// existing entries, and they run one at a time, so no execution is counted twice.
 struct LedgerBackfill: Sendable {
-  /// An ended execution that may lack its entry.
+  /// An ended execution that may not have a ledger entry yet.
   private struct Candidate: Sendable {
-    /// The number of its note, or its id.
+    /// The number of the execution's note, or else the execution's id.
     var position: UInt64
     var id: RecordID
     var finished: FinishedExecution
@@ -33,7 +34,7 @@ struct LedgerBackfill: Sendable {
           footprint.logBytes += AttemptRecord(record.value)?.logged ?? 0
         }
       }
-      // A lease that was returned may have left a log that no attempt tells of.
+      // A returned lease may have left a log that no attempt record mentions.
       let parts: LedgerEntry.Parts = hasEarlierAttempts ? [.attempts, .logChunks] : .logChunks
       return CleanCommand.Item(
         job: finished.job, entry: LedgerEntry(id, finished, footprint, parts: parts))
@@ -41,7 +42,7 @@ struct LedgerBackfill: Sendable {
   }
 
   private static let maxExecutions: UInt64 = 2_000
-  /// Each may have megabytes.
+  /// The limit is low because each payload may be several megabytes.
   private static let maxPayloadsPerRound = 8
   private static let maxRounds = 64
 
@@ -49,7 +50,7 @@ struct LedgerBackfill: Sendable {
   private let uncounted: Range<UInt64>
   private var candidates: ArraySlice<Candidate> = []
   private var withdrawn: [(position: UInt64, item: CleanCommand.Item)] = []
-  /// The position behind all that was read.
+  /// The position after the last record that was read.
   private var end: UInt64 = 0
 
   init(_ machine: StateMachine) {
@@ -70,15 +71,15 @@ struct LedgerBackfill: Sendable {
     return .read(
       [.scan(keys, reversed: false, limit: limit, bytes: bytes)],
       QueryRun { found in
-        var census = self
+        var backfill = self
         let records = found[0].compactMap { record in
           Keys.number(record.key).map { (position: $0, value: record.value) }
         }
         let isCut = found[0].count >= limit || found[0].storedBytes >= bytes
-        census.end = records.last.flatMap { isCut ? $0.position + 1 : nil } ?? range.upperBound
-        if kind == .ledgerNote { return census.follow(records, step, then: next) }
-        for (position, value) in records { census.add(RecordID(position), value, at: position) }
-        return census.sift(step, then: next)
+        backfill.end = records.last.flatMap { isCut ? $0.position + 1 : nil } ?? range.upperBound
+        if kind == .ledgerNote { return backfill.follow(records, step, then: next) }
+        for (position, value) in records { backfill.add(RecordID(position), value, at: position) }
+        return backfill.sift(step, then: next)
       })
   }
 
@@ -87,7 +88,7 @@ struct LedgerBackfill: Sendable {
     candidates.append(Candidate(position: position, id: id, finished: finished))
   }
 
-  /// Reads what the notes are about.
+  /// Reads the records that the notes refer to.
   private func follow(
     _ records: [(position: UInt64, value: Bytes)], _ step: RetentionStep,
     then next: @escaping RetentionStep.Next
@@ -105,20 +106,21 @@ struct LedgerBackfill: Sendable {
     return .read(
       reads,
       QueryRun { found in
-        var census = self
+        var backfill = self
         for ((position, note), records) in zip(notes, found) {
           guard let record = records.first else { continue }
           if case .unmeasured(let id) = note {
-            census.add(id, record.value, at: position)
+            backfill.add(id, record.value, at: position)
           } else if let entry = LedgerEntry(record), let job = Keys.id(record.key) {
-            census.withdrawn.append((position, CleanCommand.Item(job: job, entry: entry)))
+            backfill.withdrawn.append((position, CleanCommand.Item(job: job, entry: entry)))
           }
         }
-        return census.sift(step, then: next)
+        return backfill.sift(step, then: next)
       })
   }
 
-  /// Drops the candidates that have an entry, and reads how the others were created.
+  /// Drops the candidates that already have a ledger entry, and reads the creation records of the
+  /// others.
   private func sift(_ step: RetentionStep, then next: @escaping RetentionStep.Next) -> QueryStep {
     let reads = candidates.flatMap { candidate -> [StoreRead] in
       [
@@ -129,19 +131,19 @@ struct LedgerBackfill: Sendable {
     return .read(
       reads,
       QueryRun { found in
-        var census = self
-        census.candidates = []
+        var backfill = self
+        backfill.candidates = []
         for (index, var candidate) in candidates.enumerated() where found[2 * index].isEmpty {
-          // Without this record, a client has just deleted the execution.
+          // If the creation record is missing, a client has just deleted the execution.
           guard let record = found[2 * index + 1].first else { continue }
           let payload = NewExecutionRecord(
             job: candidate.finished.job, id: candidate.id, record.value)?
             .payload
           candidate.hasSeparatePayload = payload == nil
           candidate.footprint.payloadBytes = UInt32(clamping: payload?.count ?? 0)
-          census.candidates.append(candidate)
+          backfill.candidates.append(candidate)
         }
-        return census.measure(round: 0, bytes: 0, step, then: next)
+        return backfill.measure(round: 0, bytes: 0, step, then: next)
       })
   }
 
@@ -160,14 +162,14 @@ struct LedgerBackfill: Sendable {
     return .read(
       part.flatMap(\.reads),
       QueryRun { found in
-        var (census, step, rest) = (self, step, found[...])
+        var (backfill, step, rest) = (self, step, found[...])
         for candidate in part {
           let count = candidate.reads.count
           step.command.entered.append(candidate.measured(rest.prefix(count)))
           rest = rest.dropFirst(count)
         }
-        census.candidates = candidates.dropFirst(part.count)
-        return census.measure(
+        backfill.candidates = candidates.dropFirst(part.count)
+        return backfill.measure(
           round: round + 1, bytes: found.reduce(bytes) { $0 + $1.storedBytes }, step, then: next)
       })
   }

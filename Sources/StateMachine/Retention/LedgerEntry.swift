@@ -1,13 +1,13 @@
 import Units
 
-/// What a live execution has stored so far.
+/// The amount of data that a live execution has stored so far.
 struct Footprint: Hashable, Sendable {
-  /// What counts for an execution besides its payload, result and logs.
+  /// The bytes that are counted for each execution in addition to its payload, result and logs.
   static let overhead: UInt64 = 300
 
   var logBytes: UInt64 = 0
   var payloadBytes: UInt32 = 0
-  /// Counted up to 255.
+  /// The number of log chunks, capped at 255.
   var logChunks: UInt8 = 0
 
   mutating func addLogChunk(bytes: UInt64) {
@@ -30,19 +30,21 @@ extension Footprint {
   }
 }
 
-/// An ended execution in the ledger: its size, and enough to delete it without reading it.
+/// The ledger's entry for an ended execution: its size, and enough information to delete its
+/// records without reading them.
 struct LedgerEntry: Hashable, Sendable {
-  /// The records that an execution may have besides those that all have.
+  /// The optional records that an execution has in addition to those that every execution has.
   struct Parts: OptionSet, Hashable, Sendable {
     let rawValue: UInt8
 
-    /// Keys in `ExecutionIndex`.
+    /// The execution has keys in `ExecutionIndex`.
     static let index = Parts(rawValue: 1)
     static let payload = Parts(rawValue: 2)
     static let result = Parts(rawValue: 4)
     /// The whole log is one chunk of the first attempt.
     static let oneLogChunk = Parts(rawValue: 8)
-    /// The keys of these two have to be read.
+    /// The keys of `logChunks` and `attempts` cannot be derived, so they have to be read from the
+    /// store.
     static let logChunks = Parts(rawValue: 16)
     static let attempts = Parts(rawValue: 32)
     static let flow = Parts(rawValue: 64)
@@ -54,13 +56,13 @@ struct LedgerEntry: Hashable, Sendable {
   var root = RecordID.none
   var labelHashes: [UInt64] = []
   var parts: Parts = []
-  /// All that counts, `logBytes` included.
+  /// The execution's total size, including `logBytes`.
   var bytes: UInt64 = 0
   var logBytes: UInt64 = 0
 
   var volume: Volume { Volume(count: 1, bytes: bytes) }
 
-  /// - Parameter parts: those that `finished` and `footprint` do not tell.
+  /// - Parameter parts: the parts that cannot be derived from `finished` and `footprint`.
   init(
     _ id: RecordID, _ finished: borrowing FinishedExecution, _ footprint: Footprint, parts: Parts
   ) {
@@ -81,7 +83,7 @@ struct LedgerEntry: Hashable, Sendable {
     if finished.resultSize > 0, finished.result == nil { self.parts.insert(.result) }
   }
 
-  // MARK: As stored
+  // MARK: Storage
 
   private static let keyLength = 26
 
@@ -112,7 +114,7 @@ struct LedgerEntry: Hashable, Sendable {
     LedgerEntry.key(Ledger.SeriesID(job: job, group: OutcomeGroup(state)), ended: ended, id)
   }
 
-  /// Without what the key has.
+  /// Writes the entry's record, which omits the fields that are in its key.
   func writeRecord(to record: inout RecordWriter) {
     record.byte(1)
     writeValue(to: &record)
@@ -129,7 +131,7 @@ struct LedgerEntry: Hashable, Sendable {
     if record.isDamaged { return nil }
   }
 
-  /// As part of a command.
+  /// Writes the whole entry as part of a command.
   func write(to record: inout RecordWriter) {
     record.id(id)
     record.time(ended)
@@ -161,12 +163,12 @@ struct LedgerEntry: Hashable, Sendable {
   }
 }
 
-/// What apply cannot settle in the ledger without reading the store. The leader works the notes off in
-/// their order.
+/// A pending change to the ledger that apply cannot make, because it requires reading the store.
+/// The leader processes the notes in order.
 enum LedgerNote: Hashable, Sendable {
-  /// The execution belongs into the ledger, and its size is not known.
+  /// The execution must be added to the ledger, but its size is unknown.
   case unmeasured(RecordID)
-  /// A client deleted the execution whose entry, if it has one, is under this key.
+  /// A client deleted an execution. Its ledger entry, if there is one, is under this key.
   case deleted(key: Bytes)
 
   func encoded() -> Bytes {

@@ -1,16 +1,16 @@
 import Units
 
-/// Reads the keys of the attempts and log chunks of the executions that a step removes. A series ends
-/// before the first execution whose keys do not fit into the step.
+/// Reads the keys of the attempts and log chunks of the executions that a step removes. The removal
+/// of a series stops before the first execution whose keys do not fit into the step.
 struct PartKeys: Sendable {
-  /// One scan, for the entry at `place` of a removal.
+  /// One scan of the store, for the entry at `entryIndex` in a removal.
   private struct Wanted: Sendable {
     var removal: Int
-    var place: Int
+    var entryIndex: Int
     var kind: Keys.Kind
   }
 
-  /// The most keys of one scan, and of a step.
+  /// The maximum numbers of keys in one scan and in one step.
   static let maxKeysPerScan = 2_000
   private static let maxKeys = 50_000
   private static let maxAttemptBytes = 256 << 10
@@ -25,17 +25,17 @@ struct PartKeys: Sendable {
     for (number, removal) in removals.enumerated() {
       for (index, entry) in removal.entries.enumerated() {
         if entry.parts.contains(.attempts) {
-          wanted.append(Wanted(removal: number, place: index, kind: .attempt))
+          wanted.append(Wanted(removal: number, entryIndex: index, kind: .attempt))
         }
         if entry.parts.contains(.logChunks) {
-          wanted.append(Wanted(removal: number, place: index, kind: .log))
+          wanted.append(Wanted(removal: number, entryIndex: index, kind: .log))
         }
       }
     }
   }
 
   func read(_ step: RetentionStep, then next: @escaping RetentionStep.Next) -> QueryStep {
-    // The first scan always fits, so that an execution of any size is removed in the end.
+    // The first scan always fits, so that an execution of any size is eventually removed.
     var planned = bytes
     var count = 0
     for scan in wanted.prefix(RetentionStep.maxScans) {
@@ -49,7 +49,8 @@ struct PartKeys: Sendable {
     rest.wanted.removeFirst(count)
     let reads = round.map { scan in
       StoreRead.scan(
-        Keys.starting(with: Keys.key(scan.kind, removals[scan.removal].entries[scan.place].id)),
+        Keys.starting(
+          with: Keys.key(scan.kind, removals[scan.removal].entries[scan.entryIndex].id)),
         reversed: false, limit: PartKeys.maxKeysPerScan, bytes: maxBytes(of: scan, step))
     }
     return .read(
@@ -61,9 +62,10 @@ struct PartKeys: Sendable {
       })
   }
 
-  /// Nil if its series ends before it.
+  /// Returns the entry that a scan is for, or nil if the removal has been cut short before that
+  /// entry.
   private func entry(of scan: Wanted) -> LedgerEntry? {
-    removals[scan.removal].entries.dropFirst(scan.place).first
+    removals[scan.removal].entries.dropFirst(scan.entryIndex).first
   }
 
   private func maxBytes(of scan: Wanted, _ step: RetentionStep) -> Int {
@@ -86,7 +88,7 @@ struct PartKeys: Sendable {
   private mutating func cut(at scan: Wanted, _ step: inout RetentionStep) {
     guard let first = entry(of: scan) else { return }
     removals[scan.removal].oldest = first.ended
-    removals[scan.removal].entries.removeSubrange(scan.place...)
+    removals[scan.removal].entries.removeSubrange(scan.entryIndex...)
     step.hasMore = true
   }
 

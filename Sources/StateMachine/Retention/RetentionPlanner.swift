@@ -1,49 +1,54 @@
 public import Units
 
-/// Finds the steps of retention for a leader. It starts from nothing in each term.
+/// Plans the steps of retention on the leader. Each term starts with a new planner.
 ///
-/// One step is under way at a time. A step either removes what the rules give up, or counts what the
-/// ledger lacks; they take turns while both have work. While more is left, each step may do twice what
-/// has arrived since the last one on top of `RetentionWork.base`. So retention gains on any load, and its
-/// entries are large only when those of the load are.
+/// Only one step is in progress at a time. A step either removes expired records or adds missing
+/// entries to the ledger, and the two kinds alternate while both have work. While there is a
+/// backlog, each step may do `RetentionWork.base` plus twice the work that has arrived since the
+/// previous step. Retention therefore catches up under any load, and its log entries are large only
+/// when the load's entries are large too.
 public struct RetentionPlanner: Sendable {
   public enum Pace: Hashable, Sendable {
-    /// More is due.
+    /// More work is due.
     case behind
-    /// The step has done all that was due.
+    /// The step has done all the work that was due.
     case caughtUp
-    /// Nothing was due.
+    /// No work was due.
     case idle
   }
 
-  /// The most series that one step looks at, unless the cluster is above a bound.
+  /// The maximum number of series that one step examines, unless the cluster is above a limit.
   static let maxSeriesSeen = 4_096
 
-  /// Where in `Ledger.series` the next step begins, and how many are left to see; nil for all.
-  private var place = 0
+  /// The index in `Ledger.series` at which the next step starts, and the number of series that
+  /// remain to be examined (nil means all).
+  private var nextSeries = 0
   private var unseen: Int?
-  /// The same for the event types that are due.
+  /// The last event type that was trimmed, and the number of due types that remain (nil means all).
   private var lastType = RecordID.none
   private var unseenTypes: Int?
   private var countedLast = false
   private var hasOtherWork = false
-  /// `Ledger.traffic` when the last step began; nil after a rest.
+  /// The value of `Ledger.traffic` when the last step began, or nil if retention has caught up
+  /// since.
   private var traffic: RetentionWork?
   private var owed = RetentionWork()
-  /// Before machine version 9: where the scan of ended executions continues.
+  /// The id at which the scan of ended executions continues. Only used before machine version 9.
   private var scanStart = RecordID.none
   private var usesLedger = false
 
   public init() {}
 
-  /// Whether a step should not wait for its turn: executions that are created before the ledger is open
-  /// have to be measured by reading them, and a new event type shows no events until it is counted.
+  /// Whether the next step should run without the usual delay. Executions that are created before
+  /// the ledger is open must later be read to be measured, and a new event type shows no events
+  /// until it has been counted.
   public static func isUrgent(_ machine: StateMachine) -> Bool {
     (!machine.ledger.isOpen || !machine.eventLedger.waiting.isEmpty)
       && machine.version >= .v9 && machine.heldSince == nil
   }
 
-  /// Begins a step; `end` takes its answer. Nil while the cluster is held.
+  /// Begins a step. The caller passes the query's response to `end`. Returns nil while the cluster
+  /// is held after a restore.
   ///
   /// - Parameter now: the time that ages are measured against.
   public mutating func begin(_ machine: StateMachine, now: Instant) -> QueryStep? {
@@ -58,15 +63,15 @@ public struct RetentionPlanner: Sendable {
       hasOtherWork = machine.ledger.isOpen
       return step.answer()
     }
-    let census = LedgerBackfill(machine)
+    let backfill = LedgerBackfill(machine)
     let seriesBackfill = EventSeriesBackfill(machine)
     let types = machine.eventTypes.resources.all.filter(\.hasRule)
     let events = EventTrim(machine, exempt: types.map { machine.eventLedger[$0.id] }, now: now)
-    let needsCount = census.hasWork || events.needsCount || seriesBackfill.hasWork
+    let needsCount = backfill.hasWork || events.needsCount || seriesBackfill.hasWork
     hasOtherWork = needsCount
     countedLast = needsCount && !countedLast
     if countedLast {
-      return census.read(step) { events.count($0) { seriesBackfill.read($0) { $0.answer() } } }
+      return backfill.read(step) { events.count($0) { seriesBackfill.read($0) { $0.answer() } } }
     }
     let expiry = expiry(machine, now: now, maxSeries: Int(step.budget.executions))
     let history = HistoryTrim(machine, now: now)
@@ -78,7 +83,8 @@ public struct RetentionPlanner: Sendable {
     }
   }
 
-  /// The command to propose, if any. The next step may begin once that is applied.
+  /// Ends a step, and returns the command to propose, if any. The next step may begin once that
+  /// command has been applied.
   public mutating func end(_ answer: Bytes) -> (command: Command?, pace: Pace) {
     guard usesLedger else {
       let command = RetainCommand(answer[...]) ?? RetainCommand()
@@ -106,7 +112,8 @@ public struct RetentionPlanner: Sendable {
     return owed.combined(with: .base, +).combined(with: .max, min)
   }
 
-  /// Takes the types in turn. The largest comes last in a step, and gets what the others leave of it.
+  /// Picks event types in round-robin order. Within a step the largest type comes last, so that it
+  /// gets the budget that the others leave unused.
   private mutating func pick(_ due: [TypeTrim]) -> [TypeTrim] {
     let start = due.lowerBound(where: { $0.type <= lastType })
     let picked = (due[start...] + due[..<start]).prefix(TypeTrim.maxTypesPerStep)
@@ -115,25 +122,28 @@ public struct RetentionPlanner: Sendable {
     return picked.sorted { $0.series.volume.count < $1.series.volume.count }
   }
 
-  /// Picks the series that a step reads: those that their own rule shortens, and the oldest ones of each
-  /// group that is above the cluster's bound. O(series) in that case, else O(`maxSeriesSeen`).
+  /// Picks the series that a step reads: those in which their own rule removes executions, and the
+  /// oldest series of each group that is above the cluster's limit. Takes O(series) if the cluster
+  /// is above a limit, and O(`maxSeriesSeen`) otherwise.
   private mutating func expiry(_ machine: StateMachine, now: Instant, maxSeries: Int) -> Expiry {
     let all = machine.ledger.series
     var expiry = Expiry(machine, now: now)
     let window = expiry.isAboveBound ? all.count : min(all.count, RetentionPlanner.maxSeriesSeen)
     var seen = 0
     while seen < window, expiry.seriesCount < maxSeries {
-      let series = all[(place + seen) % all.count]
+      let series = all[(nextSeries + seen) % all.count]
       let (rule, jobVersion) = machine.rule(of: series.id)
       if rule.removes(oldestOf: series.volume, ended: series.oldest, at: now) {
         expiry.add(series, rule, jobVersion: jobVersion)
       }
       seen += 1
     }
-    // The first series has the first claim on a step's bytes, so that place changes even after a round.
-    place = all.isEmpty ? 0 : (place + seen + (seen == all.count ? 1 : 0)) % all.count
+    // The first series has first claim on a step's bytes, so the starting index moves even after a
+    // full pass.
+    nextSeries = all.isEmpty ? 0 : (nextSeries + seen + (seen == all.count ? 1 : 0)) % all.count
     unseen = (unseen ?? all.count) - seen
-    // What jobs give up by their own rules goes first, or a noisy job would push out the others' history.
+    // Apply the jobs' own rules first. Otherwise a busy job would push out the history of other
+    // jobs.
     if seen == all.count { expiry.addOldestSeries(of: machine, maxSeries: maxSeries) }
     return expiry
   }

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The ended executions that one rule of `Retention` is about.
+/// A group of final states. Each rule in `Retention` applies to one group.
 package enum OutcomeGroup: UInt8, Sendable, CaseIterable {
   case completed = 0
   /// FAILED, TIMEOUT and EXPIRED.
@@ -31,7 +31,7 @@ package enum OutcomeGroup: UInt8, Sendable, CaseIterable {
   }
 }
 
-/// A number of executions or events, and their size.
+/// A count of executions or events, and their total size.
 package struct Volume: Hashable, Sendable {
   package var count: UInt64 = 0
   package var bytes: UInt64 = 0
@@ -48,7 +48,8 @@ package struct Volume: Hashable, Sendable {
     bytes -= min(bytes, less.bytes)
   }
 
-  /// How far it is above `bound`, in which 0 sets no limit.
+  /// Returns the amount by which this volume exceeds `bound`. A value of 0 in `bound` means no
+  /// limit.
   func excess(over bound: Volume) -> Volume {
     Volume(
       count: bound.count == 0 ? 0 : count - min(count, bound.count),
@@ -56,20 +57,23 @@ package struct Volume: Hashable, Sendable {
   }
 }
 
-/// What one job keeps of one group of outcomes: its own `Retention` over the cluster's settings.
-/// The cluster's count and bytes are not part of it, because they bound the sum of all jobs.
+/// The effective retention rule for one job and one outcome group: the job's own `Retention`, with
+/// the cluster's settings as defaults. The cluster's count and byte limits are not part of the
+/// rule, because they apply to the total of all jobs.
 struct RetentionRule: Hashable, Sendable {
   var age: TimeSpan
   var bound = Volume()
   var keepLast: UInt64 = 0
-  /// How many stay above `bound`. That is the job's own, so only a chosen `keep_last` overrides it.
+  /// The number of executions that are kept even if they exceed `bound`. The job sets `bound`
+  /// itself, so only an explicit `keep_last` overrides it, and the default does not.
   private var keepAboveBound: UInt64 = 0
 
   static let defaultKeepLast: UInt64 = 3
-  /// Whoever sets a shorter age wants the data gone, so the default of `keep_last` does not apply.
+  /// The default `keep_last` does not apply to ages below this, because a user who sets such a
+  /// short age wants the data deleted.
   static let minAgeForDefault = TimeSpan.hours(1)
 
-  /// The rule for what a deleted job has left. It has no last runs to keep.
+  /// Creates the rule for the executions of a deleted job. `keep_last` does not apply to them.
   init(_ group: OutcomeGroup, _ settings: MachineSettings) { age = settings.age(of: group) }
 
   init(_ group: OutcomeGroup, _ settings: MachineSettings, job: Retention?) {
@@ -85,7 +89,7 @@ struct RetentionRule: Hashable, Sendable {
     }
   }
 
-  /// Whether the oldest of `kept`, which ended at `ended`, has to go.
+  /// Whether the oldest execution in `kept`, which ended at `ended`, must be removed.
   func removes(oldestOf kept: Volume, ended: Instant, at now: Instant) -> Bool {
     kept.count > keepLast && ended < now - age
       || kept.count > keepAboveBound && !kept.excess(over: bound).isZero
@@ -93,7 +97,7 @@ struct RetentionRule: Hashable, Sendable {
 }
 
 extension MachineSettings {
-  /// Nil unless somebody has set it.
+  /// The cluster's `keep_last`, or nil if it has not been set.
   var keepLast: UInt32? { keepLastPlusOne == 0 ? nil : UInt32(clamping: keepLastPlusOne - 1) }
 
   func age(of group: OutcomeGroup) -> TimeSpan {
@@ -106,7 +110,7 @@ extension MachineSettings {
     return .milliseconds(Int64(clamping: duration))
   }
 
-  /// The most that all jobs together keep.
+  /// Returns the limit on the executions that all jobs together keep in an outcome group.
   func bound(of group: OutcomeGroup) -> Volume {
     switch group {
     case .completed: completedBound
@@ -117,8 +121,8 @@ extension MachineSettings {
 }
 
 extension StateMachine {
-  /// The rule of a series, and the number of the job's definition that it comes from; 0 if the job is
-  /// deleted.
+  /// Returns the rule for a series, and the version of the job definition that the rule comes from.
+  /// The version is 0 if the job is deleted.
   func rule(of series: Ledger.SeriesID) -> (rule: RetentionRule, jobVersion: UInt64) {
     guard let slot = jobs.slot(of: series.job) else {
       return (RetentionRule(series.group, settings), 0)

@@ -1,13 +1,14 @@
 import Units
 
-/// An amount of work for retention: what has arrived, what a step may do, or what it did.
+/// An amount of retention work. It can describe the work that has arrived, a step's budget, or the
+/// work that a step did.
 struct RetentionWork: Hashable, Sendable {
   var executions: UInt64 = 0
   var events: UInt64 = 0
-  /// Of logs and events, which a step has to read.
+  /// The size of the logs and events that a step has to read.
   var bytes: UInt64 = 0
 
-  /// A step while nothing arrives. Applying it takes about a millisecond.
+  /// The budget of a step when no new work arrives. Applying such a step takes about a millisecond.
   static let base = RetentionWork(executions: 250, events: 500, bytes: 4 << 20)
   static let max = RetentionWork(executions: 8_000, events: 40_000, bytes: 64 << 20)
 
@@ -20,20 +21,22 @@ struct RetentionWork: Hashable, Sendable {
   }
 }
 
-/// A step of retention while it is being read. Each stage adds to it and hands it to the next.
+/// A retention step that is being assembled from reads of the store. Each stage adds to the step
+/// and passes it to the next stage.
 struct RetentionStep: Sendable {
   typealias Next = @Sendable (RetentionStep) -> QueryStep
 
-  /// The most scans in one round of reads. Clients' reads wait in the same queue.
+  /// The maximum number of scans in one round of reads. It is limited because clients' reads wait
+  /// in the same queue.
   static let maxScans = 256
 
   var command: CleanCommand
   let budget: RetentionWork
   var done = RetentionWork()
-  /// Whether a bound ended a stage before its work.
+  /// Whether a stage reached a limit before it had finished its work.
   var hasMore = false
 
-  /// What the planner learns from a step.
+  /// The result that a step reports to the planner.
   struct Result {
     var done: RetentionWork
     var hasMore: Bool
@@ -60,6 +63,6 @@ struct RetentionStep: Sendable {
 }
 
 extension [StoreRecord] {
-  /// As the byte limit of a scan counts them.
+  /// The size of the records, measured in the same way as the byte limit of a scan.
   var storedBytes: Int { reduce(0) { $0 + $1.key.count + $1.value.count } }
 }

@@ -1,12 +1,12 @@
 import Messages
 import Units
 
-/// Checks the `Retention` of a job.
+/// Validates a job's `Retention`.
 enum RetentionValidation {
   static let maxAge = TimeSpan.hours(3_660 * 24)
   static let maxKeepLast: UInt32 = 1_000
 
-  /// - Parameter path: of the message, such as `job.retention`.
+  /// - Parameter path: the path of the message in the request, such as `job.retention`.
   static func check(_ retention: Retention?, _ path: String) throws(Refusal) {
     for group in OutcomeGroup.allCases {
       guard let age = group.rule(in: retention)?.age, age < .zero || age > maxAge else { continue }

@@ -1,8 +1,9 @@
 import Units
 
-/// Retention in apply: keeps the ledger, and carries out the leader's steps.
+/// The part of retention that runs in apply. It maintains the ledger and executes the leader's
+/// steps.
 extension StateMachine {
-  /// Enters an execution that has just ended.
+  /// Adds an execution that has just ended to the ledger.
   mutating func enter(
     _ live: borrowing LiveExecution, _ ended: borrowing FinishedExecution,
     _ output: inout ApplyOutput
@@ -11,7 +12,8 @@ extension StateMachine {
     guard let footprint = live.footprint else {
       return ledger.note(.unmeasured(live.id), &output)
     }
-    // The last attempt has no record of its own, unless the execution waited for another.
+    // The last attempt has no separate record, unless the execution ended while it was waiting for
+    // another attempt.
     var parts: LedgerEntry.Parts = live.attempt > min(1, ended.last.number) ? .attempts : []
     if footprint.logChunks > 0 {
       let isOne = footprint.logChunks == 1 && ended.last.number == 1
@@ -54,7 +56,8 @@ extension StateMachine {
   var needsEventCount: Bool { settings.eventBound.bytes > 0 && ledger.firstCountedEvent == 0 }
 
   private mutating func remove(_ removal: CleanCommand.Removal, _ output: inout ApplyOutput) {
-    // Whoever has just lengthened a job's retention loses nothing to a step that was under way.
+    // Skip the removal if the job has changed, so that a step in progress cannot delete executions
+    // whose retention was just extended.
     guard ledger.contains(removal.series), rule(of: removal.series).jobVersion == removal.jobVersion
     else { return }
     for key in removal.keys

@@ -1,8 +1,8 @@
 import Units
 
-/// Retention of events in apply.
+/// The part of event retention that runs in apply.
 extension StateMachine {
-  /// How many events are stored.
+  /// The number of stored events.
   var storedEventCount: UInt64 { events.kept - min(events.kept, eventLedger.position.holes) }
 
   mutating func store(_ event: EventRecord, _ output: inout ApplyOutput) {

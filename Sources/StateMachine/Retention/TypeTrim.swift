@@ -1,7 +1,7 @@
 import Units
 
-/// Finds the events that the rule of one type gives up. It reads the type's series, and so passes no
-/// event of another type.
+/// Finds the events that one event type's retention rule removes. It reads the type's series, so it
+/// never has to step over events of other types.
 struct TypeTrim: Sendable {
   static let maxTypesPerStep = 32
 
@@ -11,10 +11,10 @@ struct TypeTrim: Sendable {
   private let bound: Volume
   private let hardCap: UInt64?
   private let matchesRuntime: Bool
-  /// What it may still remove in this step.
+  /// The volume that this type may still remove in the current step.
   private var share = Volume()
 
-  /// Nil if nothing is due.
+  /// Returns nil if no event of the type is due for removal.
   init?(_ type: EventTypeState, _ machine: StateMachine, now: Instant) {
     self.type = type.id
     series = machine.eventLedger[type.id]
@@ -25,7 +25,8 @@ struct TypeTrim: Sendable {
     guard series.volume.count > 0, isDue(series.oldest, in: series.volume) else { return nil }
   }
 
-  /// Gives each type an equal share of what those before it have left of the step.
+  /// Trims the types in order. Each gets an equal share of the budget that the earlier types have
+  /// left.
   static func read(
     _ trims: ArraySlice<TypeTrim>, _ cut: EventCut, then next: @escaping EventCut.Next
   ) -> QueryStep {
@@ -35,7 +36,8 @@ struct TypeTrim: Sendable {
     left.subtract(Volume(count: done.events, bytes: done.bytes))
     let count = UInt64(trims.count)
     trim.share = Volume(count: max(1, left.count / count), bytes: max(1, left.bytes / count))
-    // A consumer may hold the oldest event for days, and each step then reads only that one.
+    // With a hard cap, a consumer may hold the oldest event for days. Start with one event, so that
+    // each step then reads only that one.
     return trim.read(limit: trim.hardCap == nil ? 256 : 1, cut) {
       read(trims.dropFirst(), $0, then: next)
     }
@@ -46,7 +48,7 @@ struct TypeTrim: Sendable {
   }
 
   private func read(limit: Int, _ cut: EventCut, then next: @escaping EventCut.Next) -> QueryStep {
-    // Entries above the uncounted events are not the oldest.
+    // Stop at the uncounted range, because the entries above it are not the oldest events.
     let end = series.uncounted.isEmpty ? cut.offsets.upperBound : series.uncounted.lowerBound
     return .read(
       [series.read(0..<end, limit: limit + 1)],
@@ -75,8 +77,8 @@ struct TypeTrim: Sendable {
     }
   }
 
-  /// Returns whether more can be removed.
-  /// - Parameter events: the records of the first entries.
+  /// Removes the due events, and returns whether more can be removed.
+  /// - Parameter events: the event records for the first of `entries`.
   private mutating func remove(
     _ entries: [EventSeries.Entry], _ events: QueryRun.Found, _ cut: inout EventCut
   ) -> Bool {
@@ -101,7 +103,8 @@ struct TypeTrim: Sendable {
 
   private func isHeld(_ event: EventRecord, _ cut: inout EventCut) -> Bool {
     guard let hardCap else { return false }
-    // The runtime's own events cannot be refused, so only their removal keeps such a type at its cap.
+    // The runtime's own events cannot be rejected, so removing them is the only way to keep such a
+    // type within its cap.
     if matchesRuntime, series.volume.bytes > hardCap { return false }
     return cut.claims.isClaimed(event, work: &cut.work)
   }

@@ -1,42 +1,45 @@
 public import Units
 
-/// Decides a due time, or a range of missed ones, of one schedule.
+/// Decides whether to run or skip one scheduled time of a schedule, or a range of missed times.
 ///
-/// It names the inputs of the computation: the schedule's version, the zone data and the pending
-/// due time. If one of them has changed, the command is void. The time stamped on the entry decides
-/// whether the due times count as missed, never the leader's clock.
+/// The command names the inputs that the leader computed it from: the schedule's version, the time
+/// zone data and the pending scheduled time. It has no effect if any of them has changed. Whether
+/// the times count as missed depends on the entry's timestamp, never on the leader's clock.
 public struct FireCommand: Hashable, Sendable {
   public var schedule: RecordID
-  /// `ScheduleState.number`.
+  /// The expected value of `ScheduleState.number`.
   public var number: UInt64
-  /// `ZoneState.hash`.
+  /// The expected value of `ZoneState.hash`.
   public var zones: Hash128
-  /// `ScheduleState.next`: the due time to decide, or the first of the range.
+  /// The scheduled time to decide, or the first time of the range. It must equal
+  /// `ScheduleState.next`.
   public var due: Instant
-  /// The last due time of the range; equal to `due` for a single one.
+  /// The last scheduled time of the range. It equals `due` if there is only one.
   public var through: Instant
-  /// How many due times there are from `due` to `through`; at least 1.
+  /// The number of scheduled times from `due` to `through`; at least 1.
   public var count: UInt64
-  /// For `CatchUpPolicy.all`: the missed due times that still run, oldest first, at most the
-  /// schedule's limit. Empty otherwise.
+  /// The missed times that still run under `CatchUpPolicy.all`, oldest first and at most the
+  /// schedule's limit. Empty under other policies.
   public var madeUp: [Instant]
-  /// The first due time after `through`; `distantFuture` if there is none.
+  /// The first scheduled time after `through`, or `distantFuture` if there is none.
   public var next: Instant
-  /// Set for a range of several due times, if some of them are left out on request. Apply cannot
-  /// tell which due times a range has. From machine version 6.
+  /// The times that a user asked to skip, if the range has several times and any of them is
+  /// skipped. The leader lists them because apply cannot compute the times in a range. Used from
+  /// machine version 6 on.
   public var requested: RequestedSkips?
-  /// Set if a calendar or a window leaves out some of the due times. None of them is in `madeUp` or
-  /// `requested`. This and `excludedUntil` are from machine version 9.
+  /// The times that a calendar or a window excludes, if any. None of them is in `madeUp` or
+  /// `requested`. This property and `excludedUntil` are used from machine version 9 on.
   public var excluded: Excluded?
-  /// As in `NextDue`.
+  /// See `NextDue.excludedUntil`.
   public var excludedUntil = Instant.epoch
 
   public struct Excluded: Hashable, Sendable {
     var times: ClosedRange<Instant>
     var count: UInt64
-    /// Which excludes the first of them; `none` for a window of the schedule.
+    /// The calendar that excludes the first of the times, or `none` if one of the schedule's own
+    /// windows does.
     var calendar: RecordID
-    /// From the first to the last of the other due times, if there are any.
+    /// The range from the first to the last scheduled time that is not excluded, if there is one.
     var others: ClosedRange<Instant>?
 
     public init(
@@ -48,9 +51,9 @@ public struct FireCommand: Hashable, Sendable {
   }
 
   public struct RequestedSkips: Hashable, Sendable {
-    /// The due times of the range that are left out, oldest first. None of them is in `madeUp`.
+    /// The skipped times in the range, oldest first. None of them is in `madeUp`.
     public var times: [Instant]
-    /// The newest of the other due times; the epoch if there is none.
+    /// The newest scheduled time that is not skipped, or the epoch if there is none.
     public var newestOther: Instant
 
     public init(times: [Instant], newestOther: Instant) {
@@ -95,7 +98,7 @@ public struct FireCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     let format = record.byte()
@@ -150,23 +153,24 @@ extension RecordReader {
   }
 }
 
-/// A computed next due time, with the inputs of the computation.
+/// A schedule's next time as the leader computed it, with the inputs of the computation.
 public struct NextDue: Hashable, Sendable {
   public var schedule: RecordID
-  /// `ScheduleState.number`.
+  /// The expected value of `ScheduleState.number`.
   public var number: UInt64
-  /// `ScheduleState.decided`: the due time is the first after it.
+  /// The expected value of `ScheduleState.decided`. `next` is the first scheduled time after it.
   public var decided: Instant
-  /// `distantFuture` if there is none.
+  /// The next scheduled time, or `distantFuture` if there is none.
   public var next: Instant
-  /// Why there is none, if the expression or the zone cannot be read. The leader shortens it; apply
-  /// takes it as it is in the log.
+  /// The error message if the expression or the time zone is invalid. The leader truncates it, and
+  /// apply stores it exactly as it appears in the log.
   public var problem: String
-  /// If `next` is excluded, the first due time that is not, or `distantFuture`; else the epoch.
+  /// If `next` is excluded, the first scheduled time that is not excluded, or `distantFuture` if
+  /// there is none. Otherwise the epoch.
   public var excludedUntil = Instant.epoch
 
-  /// In bytes. Release 0.1.0 keeps 128 characters of what it reads, which is all of it, so that old
-  /// and new nodes store the same.
+  /// The maximum length of `problem` in bytes. Release 0.1.0 truncates the text to 128 characters
+  /// when it reads it. That never removes anything, so old and new nodes store the same text.
   private static let maxProblem = 128
 
   public init(
@@ -202,10 +206,11 @@ public struct NextDue: Hashable, Sendable {
   }
 }
 
-/// Stores next due times for schedules that are marked as to be computed. An item is void if its
-/// schedule has changed since, and all items are void if the zone data has.
+/// Stores the next scheduled time of schedules that are waiting for it to be computed. An item is
+/// ignored if its schedule has changed in the meantime, and all items are ignored if the time zone
+/// data has changed.
 public struct NextDueCommand: Hashable, Sendable {
-  /// `ZoneState.hash`.
+  /// The expected value of `ZoneState.hash`.
   public var zones: Hash128
   public var items: [NextDue]
 
@@ -225,7 +230,7 @@ public struct NextDueCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

@@ -1,7 +1,7 @@
 import Units
 
-/// The schedules of a deleted job. They are out of service at once, and several entries delete
-/// their records.
+/// The schedules of a deleted job. They stop firing at once, but their records are deleted over
+/// several log entries.
 struct ScheduleRemoval: Sendable {
   struct Item: Sendable {
     var id: RecordID
@@ -19,9 +19,10 @@ struct ScheduleRemoval: Sendable {
 
   var job: RecordID
   var jobName: String
-  /// Who deleted the job; nil if the removal of its schedules is not announced.
+  /// The principal who deleted the job, or nil if no events are published for the removed
+  /// schedules.
   var principal: String?
-  /// Sorted by id.
+  /// The schedules that remain to be deleted, sorted by id.
   var left: ArraySlice<Item> = []
 
   func encoded() -> Bytes {
@@ -39,8 +40,8 @@ struct ScheduleRemoval: Sendable {
     self.principal = principal
   }
 
-  /// Reads the record without the schedules, which have records of their own. Nil if the bytes are
-  /// not such a record.
+  /// Decodes the record, or returns nil if it is invalid. The schedules are not part of it, because
+  /// they have their own records.
   init?(_ job: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
@@ -52,18 +53,19 @@ struct ScheduleRemoval: Sendable {
   }
 }
 
-/// `removals` is sorted by the jobs' ids.
+/// Removes the schedules of deleted jobs. `removals` is kept sorted by job id.
 extension StateMachine {
-  /// The most schedules of deleted jobs that one entry removes.
+  /// The maximum number of schedules of deleted jobs that one entry removes.
   static let removedPerEntry = 100
 
-  /// The number of a job's schedules that are removed in the same entry as the job.
+  /// Returns how many of a job's schedules are removed in the same entry as the job.
   func removedAtOnce(with job: Int32) -> Int {
     let count = jobs[job: job].schedules.count
     return splitsLongWork && count > StateMachine.removedPerEntry ? 0 : count
   }
 
-  /// Removes all schedules of a job. If `principal` is set, events announce that it deleted them.
+  /// Removes all schedules of a job. If `principal` is set, publishes a `schedule.deleted` event in
+  /// that principal's name for each schedule.
   mutating func removeSchedules(
     of job: Int32, principal: String?, _ output: inout ApplyOutput
   ) {

@@ -1,22 +1,25 @@
 public import Units
 
-/// What a live execution means for the overlap policy of its schedule. Before machine version 9 all
-/// are `own`.
+/// How a live execution affects the overlap policy of its schedule. Before machine version 9, every
+/// execution is `own`.
 enum ScheduleRole: UInt8, Hashable, Sendable {
-  /// A due time or a trigger: the policy decides what happens to the next due time.
+  /// A scheduled or triggered run. The overlap policy decides what happens to the next scheduled
+  /// run.
   case own = 0
-  /// A due time that has waited for a backfill. The next one waits too, so that the delay costs no run.
+  /// A scheduled run that had to wait for a backfill. The next scheduled run waits too, so that no
+  /// run is lost to the delay.
   case delayed = 1
-  /// Of a backfill that runs one at a time. Present due times wait for it, and do not end it.
+  /// A run of a sequential backfill. Regular scheduled runs wait for it, and never end it.
   case backfill = 2
-  /// Of a backfill that allows overlap. Present due times run beside it.
+  /// A run of a backfill that allows overlap. Regular scheduled runs start alongside it.
   case parallelBackfill = 3
 
   var isBackfill: Bool { self == .backfill || self == .parallelBackfill }
 }
 
 extension StateMachine {
-  /// The oldest live execution that keeps a schedule from starting another; nil if it is free.
+  /// Returns the oldest live execution that prevents the schedule from starting another, or nil if
+  /// there is none.
   func occupant(of index: Int) -> (id: RecordID, role: ScheduleRole)? {
     for id in schedules[index].live {
       let role = executions.slot(of: id).map { executions[$0].role } ?? .own
@@ -25,7 +28,7 @@ extension StateMachine {
     return nil
   }
 
-  /// Whether the overlap policy would skip a due time of the schedule that came now.
+  /// Whether the overlap policy would skip a run of the schedule that became due now.
   public func skipsForOverlap(schedule id: RecordID) -> Bool {
     guard let index = schedules.index(of: id), let other = occupant(of: index) else { return false }
     return schedules[index].overlap.behind(other.role) == .skip
@@ -33,8 +36,8 @@ extension StateMachine {
 }
 
 extension OverlapPolicy {
-  /// The policy for a due time that finds such an execution live. No policy loses a run to a
-  /// backfill, and none ends a backfilled run.
+  /// Returns the effective policy for a scheduled run that finds a live execution with this role.
+  /// No policy skips a run because of a backfill, and no policy ends a backfill's run.
   func behind(_ role: ScheduleRole) -> OverlapPolicy {
     switch (self, role) {
     case (.skip, .backfill), (.skip, .delayed), (.bufferOne, .backfill), (.bufferOne, .delayed):

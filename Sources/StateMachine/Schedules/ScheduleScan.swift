@@ -1,16 +1,18 @@
 public import Messages
 public import Units
 
-/// A pass over the schedules that a forecast is about, in parts that are short enough for the event
-/// loop. It continues by id, so schedules may come and go between two parts.
+/// Iterates over the schedules of a forecast, in parts that are short enough to run on the event
+/// loop. The scan resumes by id, so schedules may be created or deleted between two parts.
 public struct ScheduleScan: Sendable {
   private let filter: Filter
-  /// Paused and disabled schedules will not run, so only a filter that names these fields gets them.
+  /// Whether to include paused and disabled schedules. They will not run, so they are only included
+  /// if the filter names `paused` or `enabled`.
   private let includesInactive: Bool
-  /// Where the next part begins; nil at the end.
+  /// The id at which the next part begins, or nil if the scan is complete.
   private var next: RecordID? = RecordID(0)
 
-  /// The bounds of one part: schedules that are looked at and copied, and the filter's work.
+  /// The limits for one part: the schedules examined, the schedules copied, and the work of the
+  /// filter.
   private static let maxExamined = 16_384
   private static let maxCopied = 2_048
   private static let maxWork = Filter.maxWork / 4
@@ -24,7 +26,8 @@ public struct ScheduleScan: Sendable {
 
   public var isAtEnd: Bool { next == nil }
 
-  /// The next of the schedules that the principal sees and that may be due by `horizon`.
+  /// Returns the next batch of schedules that the principal can see and that may be due by
+  /// `horizon`.
   public mutating func part(
     of machine: StateMachine, dueBy horizon: Instant, for principal: String?
   ) -> [ScheduleState] {
@@ -40,7 +43,7 @@ public struct ScheduleScan: Sendable {
         next = machine.schedules[index].id
         return found
       }
-      // The pending due time is never later than the first one of the forecast.
+      // The pending scheduled time is never later than the schedule's first time in the forecast.
       if let due = machine.schedules[index].next, due > horizon { continue }
       guard !machine.schedules[index].isSuspended,
         includesInactive || machine.schedules[index].isActive
@@ -63,16 +66,17 @@ public struct ScheduleScan: Sendable {
   }
 }
 
-/// What a forecast says about the job of a due time.
+/// The details that a forecast needs about the job of a scheduled run.
 public struct JobOutlook: Hashable, Sendable {
   public var name: String
   public var isEnabled: Bool
   /// The queue of the schedule's runs.
   public var queue: String
-  /// Until when that is paused; the epoch if it is not.
+  /// The time until which that queue is paused, or the epoch if it is not paused.
   public var queuePausedUntil: Instant
   public var queueWindows: [ExclusionWindow]
-  /// Until when freezes leave out its due times, and until when they keep its runs waiting.
+  /// Freezes skip the scheduled runs until `frozenUntil`, and keep created runs waiting until
+  /// `runsFrozenUntil`.
   public var frozenUntil: Instant
   public var runsFrozenUntil: Instant
   public var usualDuration: TimeSpan?
@@ -98,7 +102,7 @@ extension StateMachine {
       usualDuration: usualDuration(ofJob: schedules[index].job))
   }
 
-  /// The schedule that a request names.
+  /// Returns the schedule that a request identifies by name or id.
   public func schedule(named text: String) -> ScheduleState? {
     (try? scheduleIndex(text)).map { schedules[$0] }
   }

@@ -2,7 +2,7 @@ public import Messages
 public import Units
 
 extension ScheduleState {
-  /// The part of a definition that most schedules lack. `resource` stores it.
+  /// The settings that most schedules do not use. They are stored in `resource`.
   struct Options: Hashable, Sendable {
     var exclusions: [ExclusionWindow] = []
     var calendars: [String] = []
@@ -23,12 +23,13 @@ extension ScheduleState {
     }
   }
 
-  /// What one freeze has left out, kept for `make_up`.
+  /// The scheduled times that one freeze has skipped. They are kept so that `make_up` can run them
+  /// later.
   struct LeftOut: Hashable, Sendable {
     var freeze: RecordID
     var count: UInt64 = 0
     var last = Instant.epoch
-    /// The oldest ones, for `CatchUpPolicy.all`.
+    /// The oldest skipped times, which `CatchUpPolicy.all` needs.
     var times: [Instant] = []
   }
 
@@ -40,15 +41,15 @@ extension ScheduleState {
   public var exclusions: [ExclusionWindow] { storedOptions?.value.exclusions ?? [] }
   public var hasExclusions: Bool { !calendars.isEmpty || !exclusions.isEmpty }
 
-  /// Like `next`, without the due times that are excluded.
+  /// The next scheduled time that is not excluded.
   public var nextRun: Instant? { next.map { max($0, excludedUntil) } }
 
-  /// The end of its pause, if it is active from then on.
+  /// The end of the schedule's pause, if the schedule becomes active at that time.
   public var resumption: Instant? {
     pausedUntil != .epoch && isEnabled && !isSuspended ? pausedUntil : nil
   }
 
-  /// Whether its record needs format 2, which machine version 9 has added.
+  /// Whether the schedule's record needs format 2, which was added in machine version 9.
   @inline(__always)
   var isExtended: Bool {
     storedOptions != nil || pausedUntil != .epoch || !leftOut.isEmpty || madeUpThrough != .epoch
@@ -83,7 +84,7 @@ extension ScheduleState {
 }
 
 extension StateMachine {
-  /// The schedule's own queue; nil if it uses that of its job.
+  /// Returns the slot of the schedule's own queue, or nil if the schedule uses its job's queue.
   func ownQueue(ofSchedule index: Int) -> Int32? {
     schedules[index].storedOptions.flatMap { queues.slot(named: $0.value.queue) }
   }
@@ -99,7 +100,7 @@ extension StateMachine {
     try checkLimits(queues: [definition.options.queue])
   }
 
-  /// Gives a new or changed schedule its calendars, and creates its queue.
+  /// Resolves the calendars of a new or changed schedule, and creates its queue if necessary.
   mutating func link(_ schedule: inout ScheduleState, _ output: inout ApplyOutput) {
     schedule.calendars = calendars(of: schedule)
     if !schedule.options.queue.isEmpty { _ = queue(named: schedule.options.queue, &output) }

@@ -1,6 +1,6 @@
 public import Units
 
-/// What happens if a due time comes while earlier executions of the schedule are live.
+/// What happens when a run is due while earlier executions of the schedule are still live.
 public enum OverlapPolicy: UInt8, Hashable, Sendable, CaseIterable {
   case allow = 1
   case skip = 2
@@ -10,36 +10,41 @@ public enum OverlapPolicy: UInt8, Hashable, Sendable, CaseIterable {
   case terminateOther = 6
 }
 
-/// What happens to missed due times.
+/// What happens to missed scheduled runs.
 public enum CatchUpPolicy: UInt8, Hashable, Sendable, CaseIterable {
   case latest = 1
   case all = 2
   case none = 3
 }
 
-/// A schedule: when a job is due, and which due times are decided.
+/// The state of a schedule: when its job runs, and which scheduled times have been decided. A time
+/// is decided once it has been run, buffered, skipped or recorded as missed.
 public struct ScheduleState: Sendable, Hashable {
   public internal(set) var id = RecordID.none
-  /// Unique within its job. `default` is the schedule that the job itself defines.
+  /// The name, which is unique within the job. The schedule that the job itself defines is named
+  /// `default`.
   public internal(set) var name = "default"
   public internal(set) var job = RecordID.none
-  /// Grows with every change of the definition. A `FireCommand` names it.
+  /// The version, which increases each time the definition changes. A `FireCommand` names the
+  /// version that it was computed from.
   public internal(set) var number: UInt64 = 1
   public internal(set) var created = Instant.epoch
   public internal(set) var updated = Instant.epoch
 
-  /// A cron expression, `@every 90m`, or empty for a one-shot: what `Cron.Recurrence` reads.
+  /// The timing in a form that `Cron.Recurrence` parses: a cron expression, or an interval such as
+  /// `@every 90m`. Empty for a one-shot schedule.
   public internal(set) var expression = ""
-  /// The anchor of an interval. The epoch stands for `start` or, if that is the epoch too, for
-  /// `created`.
+  /// The time from which an interval is counted. If it is the epoch, `start` is used, or `created`
+  /// if `start` is the epoch too.
   public internal(set) var anchor = Instant.epoch
-  /// The range over which schedules are spread. The id decides how much later within it a schedule
-  /// is due.
+  /// The maximum fixed delay, which spreads schedules over time. The schedule's id determines its
+  /// delay within this range.
   public internal(set) var spread = TimeSpan.zero
-  /// The one due time of a schedule without an expression.
+  /// The single scheduled time of a schedule without an expression.
   public internal(set) var once = Instant.epoch
   public internal(set) var zone = "UTC"
-  /// Due times lie after `start` (the anchor of intervals) and not after `end` (epoch: no end).
+  /// Scheduled times are after `start`, which is also the default anchor of intervals, and not
+  /// after `end`. An `end` at the epoch means no end.
   public internal(set) var start = Instant.epoch
   public internal(set) var end = Instant.epoch
   public internal(set) var isEnabled = true
@@ -47,78 +52,86 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var note = ""
   public internal(set) var overlap = OverlapPolicy.skip
   public internal(set) var catchUp = CatchUpPolicy.latest
-  /// The most missed due times that `CatchUpPolicy.all` still runs.
+  /// The maximum number of missed runs that `CatchUpPolicy.all` starts.
   public internal(set) var catchUpLimit: UInt32 = 100
-  /// The age up to which missed due times still run.
+  /// The maximum age at which a missed run is still started.
   public internal(set) var catchUpWindow = TimeSpan.hours(24)
-  /// A due time that is decided within this time is late, not missed.
+  /// A scheduled time that is decided within this duration counts as late rather than missed.
   public internal(set) var lateness = TimeSpan.seconds(60)
-  /// The limit of BUFFER_ALL.
+  /// The maximum number of runs that BUFFER_ALL holds.
   public internal(set) var bufferLimit: UInt32 = 1_000
   public internal(set) var contentType = ""
-  /// The most fires; 0 is no limit.
+  /// The maximum number of runs; 0 means no limit.
   public internal(set) var runs: UInt64 = 0
-  /// JSON.
+  /// The payload of each run. It is JSON unless `contentType` says otherwise.
   public internal(set) var payload: Bytes = []
-  /// The most that a fire may be delayed; the delay is drawn from the entry's seed.
+  /// The maximum random delay of a run. The delay is derived from the entry's seed.
   public internal(set) var jitter = TimeSpan.zero
   /// The encoded `carillon.v1.Schedule` with the fields that have no property here.
   public internal(set) var resource: Bytes = []
   var storedOptions: Boxed<Options>?
-  /// The calendars that it names; not stored. A change of their times raises `number`.
+  /// The calendars that the schedule names. They are not stored in its record. A change to their
+  /// times increases `number`.
   public internal(set) var calendars: [CalendarState] = []
 
   public internal(set) var creator = ""
   public internal(set) var pausedBy = ""
   public internal(set) var pausedSince = Instant.epoch
-  /// The epoch if its pause has no end. Only `ScheduleTable.setPauseEnd` changes it.
+  /// When the pause ends, or the epoch if it is indefinite. Only `ScheduleTable.setPauseEnd`
+  /// changes it.
   var pausedUntil = Instant.epoch
-  /// The number of coming due times that are skipped.
+  /// The number of upcoming runs to skip.
   public internal(set) var skipNext: UInt32 = 0
-  /// Due times that are skipped, sorted.
+  /// The specific scheduled times to skip, sorted.
   public internal(set) var skipTimes: [Instant] = []
 
-  /// The next due time; nil if it has yet to be computed, `distantFuture` if there is none.
+  /// The next scheduled time. It is nil if it still has to be computed, and `distantFuture` if
+  /// there is none.
   public internal(set) var next: Instant?
-  /// If `next` is excluded, the first due time that is not; else the epoch. It is only shown.
+  /// If `next` is excluded, the first scheduled time that is not excluded. Otherwise the epoch. It
+  /// is only used for display.
   var excludedUntil = Instant.epoch
-  /// Why it has no due time, if the expression or the zone cannot be read.
+  /// The error message if the expression or the time zone is invalid, in which case the schedule
+  /// never runs.
   public internal(set) var problem = ""
   /// The hash of the zone data that `next` was computed with.
   public internal(set) var zoneHash = Hash128.zero
-  /// All due times up to this one are decided; decided due times strictly grow.
+  /// All scheduled times up to and including this one are decided. Times are decided in strictly
+  /// increasing order.
   public internal(set) var decided = Instant.epoch
   public internal(set) var fired: UInt64 = 0
   public internal(set) var skipped: UInt64 = 0
   public internal(set) var missed: UInt64 = 0
   public internal(set) var lastFired = Instant.epoch
   public internal(set) var lastExecution = RecordID.none
-  /// Due times that wait for an earlier execution to end, oldest first.
+  /// The runs that wait for an earlier execution to end, oldest first.
   public internal(set) var buffered: [Buffered] = []
-  /// Nil until a due time is left out under machine version 7.
+  /// The history of skipped runs. It is nil until a run is skipped under machine version 7 or
+  /// later.
   var skips: SkipHistory?
   var leftOut: [LeftOut] = []
-  /// The last due time of a freeze that was made up.
+  /// The last scheduled time that a freeze skipped and that was run afterwards.
   var madeUpThrough = Instant.epoch
-  /// Live executions, oldest first; rebuilt from them.
+  /// The schedule's live executions, oldest first. The list is rebuilt from the executions at load
+  /// time.
   public internal(set) var live: [RecordID] = []
-  /// Whether its job is out of service, and the schedule with it. Not stored, because the job's
+  /// Whether the schedule is suspended together with its job. It is not stored, because the job's
   /// record holds it.
   public internal(set) var isSuspended = false
-  /// Whether it is in `ScheduleTable.toCompute`; not stored.
+  /// Whether the schedule is in `ScheduleTable.toCompute`. Not stored.
   var isListed = false
-  /// The `next` for which the last timer was set; not stored.
+  /// The value of `next` for which the last timer was set. Not stored.
   var timer = Instant.epoch
 
-  /// A due time that waits for an earlier execution to end.
+  /// A run that waits for an earlier execution to end.
   public struct Buffered: Sendable, Hashable {
     public internal(set) var due: Instant
-    /// The number of due times that it stands for; 0 for a trigger.
+    /// The number of scheduled times that the run represents; 0 for a manual trigger.
     public internal(set) var standsFor: UInt64
-    /// Of a trigger that has its own, from machine version 9 on.
+    /// The payload of a trigger that has its own. Used from machine version 9 on.
     var payload: TriggerPayload?
 
-    /// Stored in the place of `standsFor` if a payload follows.
+    /// Stored in place of `standsFor` when a payload follows.
     fileprivate static let payloadMark = UInt64.max
   }
 
@@ -127,7 +140,7 @@ public struct ScheduleState: Sendable, Hashable {
     var contentType: String
   }
 
-  /// The most due times that BUFFER_ALL holds, whatever the schedule's limit is.
+  /// The maximum number of runs that BUFFER_ALL holds, regardless of the schedule's own limit.
   static let maxBuffered = 1_000
 
   public init() {}
@@ -137,18 +150,19 @@ public struct ScheduleState: Sendable, Hashable {
     isEnabled && !isPaused && !isSuspended && (runs == 0 || fired < runs)
   }
 
-  /// Whether its next due time is left out on request.
+  /// Whether a user has asked to skip the schedule's next run.
   var skipsNextRun: Bool {
     guard isActive, let next = nextRun, next != .distantFuture else { return false }
     return skipNext > 0 || skipTimes.contains(next)
   }
 
-  /// The anchor of its intervals.
+  /// The effective time from which the schedule's intervals are counted.
   public var intervalAnchor: Instant {
     anchor != .epoch ? anchor : start != .epoch ? start : created
   }
 
-  /// Whether `other` has the same due times, so that a computed one stays valid.
+  /// Whether `other` has the same scheduled times, in which case an already computed time stays
+  /// valid.
   func hasSameDueTimes(as other: ScheduleState) -> Bool {
     expression == other.expression && anchor == other.anchor && spread == other.spread
       && once == other.once && zone == other.zone && start == other.start && end == other.end

@@ -1,7 +1,7 @@
 import Units
 
-/// Schedules in the order of their ids. A schedule has hundreds of bytes, so it stays where it was put:
-/// growing, searching and removing work on a small entry for each.
+/// Holds schedules in id order. A schedule takes hundreds of bytes, so it never moves once it is
+/// stored. Inserting, searching and removing only touch a small index entry for each schedule.
 struct ScheduleStorage: RandomAccessCollection, Sendable {
   private struct Entry: Sendable {
     var id: RecordID
@@ -10,7 +10,7 @@ struct ScheduleStorage: RandomAccessCollection, Sendable {
   }
 
   private var entries: [Entry] = []
-  /// All are full, except for the last one.
+  /// Every chunk except the last is full.
   private var chunks: [[ScheduleState]] = []
   private var freeSlots: [Int] = []
 
@@ -20,18 +20,18 @@ struct ScheduleStorage: RandomAccessCollection, Sendable {
   var endIndex: Int { entries.count }
 
   /// The id and the job of a schedule must not be changed.
-  subscript(place: Int) -> ScheduleState {
+  subscript(index: Int) -> ScheduleState {
     @inline(__always) _read {
-      let slot = entries[place].slot
+      let slot = entries[index].slot
       yield chunks[slot / Self.chunkSize][slot % Self.chunkSize]
     }
     @inline(__always) _modify {
-      let slot = entries[place].slot
+      let slot = entries[index].slot
       yield &chunks[slot / Self.chunkSize][slot % Self.chunkSize]
     }
   }
 
-  /// The place of the first schedule whose id is not below `id`.
+  /// Returns the index of the first schedule whose id is not below `id`.
   func lowerBound(_ id: RecordID) -> Int { entries.lowerBound(where: { $0.id < id }) }
 
   func index(of id: RecordID) -> Int? {
@@ -39,7 +39,7 @@ struct ScheduleStorage: RandomAccessCollection, Sendable {
     return index < entries.count && entries[index].id == id ? index : nil
   }
 
-  /// - Precondition: the schedule's id is above all others.
+  /// - Precondition: the schedule's id is higher than all others.
   mutating func append(_ schedule: ScheduleState) {
     let slot = freeSlots.popLast() ?? addSlot()
     entries.append(Entry(id: schedule.id, job: schedule.job, slot: slot))
@@ -60,7 +60,7 @@ struct ScheduleStorage: RandomAccessCollection, Sendable {
     return schedule
   }
 
-  /// Removes the schedules of a job, and passes them to `body` in the order of their ids.
+  /// Removes the schedules of a job, and passes them to `body` in id order.
   mutating func removeAll(of job: RecordID, _ body: (ScheduleState) -> Void) {
     for index in entries.indices where entries[index].job == job { body(vacate(index)) }
     entries.removeAll { $0.job == job }
@@ -74,6 +74,6 @@ struct ScheduleStorage: RandomAccessCollection, Sendable {
     return schedule
   }
 
-  /// Used and free ones, for tests.
+  /// The number of used and free slots. Only tests read it.
   var slotCount: Int { entries.count + freeSlots.count }
 }

@@ -1,17 +1,18 @@
 import DequeModule
 import Units
 
-/// Schedules sorted by id, with an index of the soonest due times.
+/// The schedules sorted by id, with an index of their next scheduled times.
 struct ScheduleTable: Sendable {
   private(set) var schedules = ScheduleStorage()
-  /// The name and the job of a schedule never change.
+  /// Maps a job and a schedule name to the schedule's id. A schedule's name and job never change.
   private var names = PartitionedDictionary<Name, RecordID>()
-  /// Next due times. An item is stale if its schedule has another `next`.
+  /// The timers for the next scheduled times. An item is stale if its schedule has a different
+  /// `next`.
   private(set) var due = TimerHeap()
-  /// Schedules whose next due time the leader has to compute, first come first served. A schedule
-  /// that does not need it any more is dropped when it reaches the front.
+  /// The schedules whose next time the leader has to compute, in arrival order. A schedule that no
+  /// longer needs it is dropped when it reaches the front.
   private(set) var toCompute: Deque<RecordID> = []
-  /// The number of schedules whose job is out of service.
+  /// The number of schedules whose job is suspended.
   private(set) var suspendedCount = 0
   private(set) var pauseEnds = TimeList<RecordID>()
 
@@ -30,22 +31,22 @@ struct ScheduleTable: Sendable {
 
   func index(of id: RecordID) -> Int? { schedules.index(of: id) }
 
-  /// The place of the first schedule whose id is not below `id`.
+  /// Returns the index of the first schedule whose id is not below `id`.
   func lowerBound(_ id: RecordID) -> Int { schedules.lowerBound(id) }
 
-  subscript(place: Int) -> ScheduleState {
-    @inline(__always) _read { yield schedules[place] }
-    @inline(__always) _modify { yield &schedules[place] }
+  subscript(index: Int) -> ScheduleState {
+    @inline(__always) _read { yield schedules[index] }
+    @inline(__always) _modify { yield &schedules[index] }
   }
 
-  /// Encodes a schedule. This changes nothing, but only mutating access reads it in place: a copy
-  /// of a schedule counts a dozen references.
+  /// Encodes a schedule. The method changes nothing, but it is mutating because only mutating
+  /// access reads the schedule in place. A copy would have to retain a dozen references.
   mutating func record(at index: Int) -> Bytes {
     func encode(_ schedule: inout ScheduleState) -> Bytes { schedule.encoded() }
     return encode(&schedules[index])
   }
 
-  /// - Precondition: the schedule's id is above all others.
+  /// - Precondition: the schedule's id is higher than all others.
   mutating func append(_ schedule: ScheduleState) {
     schedules.append(schedule)
     names[Name(job: schedule.job, name: schedule.name)] = schedule.id
@@ -64,7 +65,8 @@ struct ScheduleTable: Sendable {
 
   /// Removes all schedules of a job in one pass, and returns them sorted by id.
   ///
-  /// - Parameter onProgress: lets a node send heartbeats, since there may be a million.
+  /// - Parameter onProgress: lets the node send heartbeats, because a job may have a million
+  ///   schedules.
   mutating func removeAll(of job: RecordID, onProgress: (() -> Void)?) -> [ScheduleRemoval.Item] {
     var removed: [ScheduleRemoval.Item] = []
     schedules.removeAll(of: job) { schedule in
@@ -74,7 +76,7 @@ struct ScheduleTable: Sendable {
       if schedule.isSuspended { suspendedCount -= 1 }
       pauseEnds.remove(schedule.pausedUntil, schedule.id)
     }
-    // One pass is much cheaper than to take their timers from the heap one by one.
+    // Rebuilding the heap in one pass is much cheaper than removing many timers one by one.
     if removed.count > max(1_024, schedules.count / 8) { rebuildTimers() }
     removeStaleItems()
     return removed
@@ -86,7 +88,7 @@ struct ScheduleTable: Sendable {
     if end != .epoch { pauseEnds.insert(end, schedules[index].id) }
   }
 
-  /// The caller refreshes the schedule.
+  /// The caller must call `refresh` afterwards.
   mutating func setSuspended(_ isSuspended: Bool, at index: Int) {
     guard schedules[index].isSuspended != isSuspended else { return }
     schedules[index].isSuspended = isSuspended
@@ -130,7 +132,7 @@ struct ScheduleTable: Sendable {
   private mutating func removeStaleItems() {
     while let item = due.first, !isLive(item) {
       due.removeFirst()
-      // The same due time may return after a pause or an edit, and then needs a new timer.
+      // The same scheduled time may come back after a pause or an edit, and then needs a new timer.
       if let index = index(of: item.id), schedules[index].timer == item.when {
         schedules[index].timer = .epoch
       }
@@ -146,7 +148,7 @@ struct ScheduleTable: Sendable {
     }
   }
 
-  /// Schedules whose next due time has to be computed, at most `limit`.
+  /// Returns the indexes of at most `limit` schedules whose next time has to be computed.
   func uncomputed(limit: Int) -> [Int] {
     var found: [Int] = []
     for id in toCompute {
@@ -156,7 +158,7 @@ struct ScheduleTable: Sendable {
     return found
   }
 
-  /// Whether a timer still matches its schedule's next due time.
+  /// Whether a timer still matches its schedule's next time.
   func isLive(_ item: TimerHeap.Item) -> Bool {
     guard let index = index(of: item.id) else { return false }
     return schedules[index].isActive && schedules[index].next == item.when

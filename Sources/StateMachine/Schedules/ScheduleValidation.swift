@@ -1,12 +1,13 @@
 public import Messages
 import Units
 
-/// Converts schedule messages to definitions. `Services` checks the expressions, because it knows
-/// cron. An expression that cannot be read never becomes due, and the schedule reports the problem.
+/// Validates schedule messages and converts them to definitions. Cron expressions are validated by
+/// `Services`, because this module cannot parse them. A schedule with an invalid expression never
+/// becomes due, and reports the problem.
 enum ScheduleValidation {
   static let maxExpressionBytes = 256
 
-  /// The schedule named `default` that a job asks for; nil if it asks for none.
+  /// Returns the schedule named `default` that a job defines, or nil if the job defines none.
   static func ofJob(_ job: Job, _ path: String) throws(Refusal) -> ScheduleState? {
     if job.schedule.isEmpty { return nil }
     var schedule = ScheduleState()
@@ -80,7 +81,7 @@ enum ScheduleValidation {
     return schedule
   }
 
-  /// Empty for a schedule that is due once.
+  /// Returns the schedule's timing as an expression, which is empty for a one-shot schedule.
   static func expression(of message: Schedule) throws(Refusal) -> String {
     var schedule = ScheduleState()
     try read(message.timing, "", into: &schedule)
@@ -129,7 +130,8 @@ enum ScheduleValidation {
     }
   }
 
-  /// The message with only those fields that the definition has no fields of its own for.
+  /// Returns a copy of the message with only the fields that `ScheduleState` does not store
+  /// separately.
   static func stored(_ schedule: Schedule) -> Schedule {
     var plain = Schedule()
     plain.description = schedule.description
@@ -139,7 +141,8 @@ enum ScheduleValidation {
     return plain
   }
 
-  /// `base` with the fields in `mask` taken from `new`; all of `new` if the mask is empty.
+  /// Returns `base` with the fields in `mask` copied from `new`, or all of `new` if the mask is
+  /// empty.
   static func merge(
     _ base: Schedule, _ new: Schedule, _ mask: [String], at version: UInt32
   ) throws(Refusal) -> Schedule {
@@ -149,7 +152,7 @@ enum ScheduleValidation {
 }
 
 extension Interval.Unit {
-  /// As in `@every 90m`; nil for a value that is no unit.
+  /// The unit's suffix, such as the `m` in `@every 90m`. Nil for an unspecified or unknown unit.
   public var ending: String? {
     switch self {
     case .second: "s"

@@ -7,7 +7,7 @@ extension StateMachine {
     schedules.index(of: id).map { schedules[$0] }
   }
 
-  /// Schedules whose next due time has come, longest due first, at most `limit`.
+  /// Returns at most `limit` schedules whose next time has arrived, most overdue first.
   public func dueSchedules(at now: Instant, limit: Int = 1_000) -> [ScheduleState] {
     var found: [ScheduleState] = []
     var last = RecordID.none
@@ -21,34 +21,36 @@ extension StateMachine {
     return found
   }
 
-  /// Active schedules without a next due time: the leader computes the first one after
-  /// `ScheduleState.decided` and proposes it in a `NextDueCommand`. At most `limit`.
+  /// Returns at most `limit` active schedules whose next time is not computed yet. For each, the
+  /// leader computes the first time after `ScheduleState.decided` and proposes it in a
+  /// `NextDueCommand`.
   public func uncomputedSchedules(limit: Int = 1_000) -> [ScheduleState] {
     schedules.uncomputed(limit: limit).map { schedules[$0] }
   }
 
-  /// Whether `uncomputedSchedules` has any. O(1).
+  /// Whether `uncomputedSchedules` would return any schedule. O(1).
   public var hasUncomputedSchedules: Bool { !schedules.toCompute.isEmpty }
 
-  /// Every schedule, sorted by id: to find what changes with new zone data.
+  /// Every schedule, sorted by id. Used to find the schedules that new time zone data affects.
   public var eachSchedule: some Sequence<ScheduleState> { schedules.schedules }
 
-  /// A copy of them all.
+  /// A copy of every schedule.
   public var allSchedules: [ScheduleState] { Array(eachSchedule) }
 }
 
 extension ScheduleState {
-  /// A schedule that is not stored, with the fields of its message that decide when it runs.
+  /// Creates a temporary schedule for a preview, from the fields of `message` that determine when
+  /// it runs.
   ///
-  /// - Parameter expression: the message's timing; empty for a single time.
-  /// - Parameter time: when it would be created, unless the message says so.
+  /// - Parameter expression: the message's timing; empty for a one-shot schedule.
+  /// - Parameter time: the creation time to assume if the message has none.
   public init(previewing message: Schedule, expression: String, at time: Instant) {
     self.init()
     self.expression = expression
     if case .atTime(let due) = message.timing { once = due }
     if case .interval(let interval) = message.timing { anchor = interval.anchorTime ?? .epoch }
     id = RecordID(text: message.id) ?? .none
-    // The id decides the delay within the spread.
+    // The delay within the spread depends on the id, so a schedule without an id gets no spread.
     if id != .none { spread = message.spread ?? .zero }
     zone = message.zone.isEmpty ? "UTC" : message.zone
     start = message.startTime ?? .epoch
@@ -61,9 +63,9 @@ extension ScheduleState {
 }
 
 extension Rendering {
-  /// The fields that clients write, with the values in force.
+  /// Returns the fields that clients can set, with their effective values.
   static func definition(of state: ScheduleState) -> Schedule {
-    // This module stored the message, so it can be read.
+    // This module encoded the message itself, so decoding cannot fail.
     let stored = (try? Schedule(decoding: state.resource[...])) ?? Schedule()
     var schedule = Schedule(name: state.name)
     schedule.timing =
@@ -109,7 +111,8 @@ extension Rendering {
     schedule.nextRunSkipped = machine.version >= .v9 && state.skipsNextRun
     if !state.problem.isEmpty { schedule.warnings = [state.problem] }
     if state.isActive, state.nextRun == .distantFuture, state.next != .distantFuture {
-      schedule.warnings.append("its calendars and exclusions leave out every due time in sight")
+      schedule.warnings.append(
+        "the schedule's calendars and exclusions exclude all of its foreseeable runs")
     }
     schedule.toBeComputed = state.isActive && state.next == nil
     schedule.lastRunTime = time(state.lastFired)

@@ -1,6 +1,7 @@
 import Units
 
-/// Why due times did not run. Records store the number, and events have the name.
+/// The reason for which scheduled times did not run. Records store the raw value, and events
+/// contain the name.
 enum SkipReason: UInt8, Sendable, CaseIterable {
   case overlap = 1
   case bufferFull = 2
@@ -27,13 +28,13 @@ enum SkipReason: UInt8, Sendable, CaseIterable {
   }
 }
 
-/// Due times of one schedule that are decided together.
+/// A range of one schedule's times that are decided together.
 struct DueTimes: Hashable, Sendable {
   var first: Instant
   var last: Instant
-  /// 0 if they were not counted.
+  /// The number of scheduled times, or 0 if they were not counted.
   var count: UInt64
-  /// The due time before `first`; the epoch if it is not known.
+  /// The scheduled time before `first`, or the epoch if it is unknown.
   var previous = Instant.epoch
 }
 
@@ -43,16 +44,16 @@ extension DueTimes {
   }
 }
 
-/// Due times that did not run, for one reason and cause.
+/// A range of scheduled times that did not run, all with the same reason and cause.
 struct SkipRange: Hashable, Sendable {
   var first: Instant
   var last: Instant
   var count: UInt64
   var reason: SkipReason
-  /// The execution, freeze or calendar that stood in the way.
+  /// The execution, freeze or calendar that prevented the runs.
   var on: RecordID
   var madeUpBy: RecordID
-  /// When it last grew.
+  /// When the range was last extended.
   var recorded: Instant
 }
 
@@ -78,22 +79,22 @@ extension SkipRange {
   }
 }
 
-/// The newest ranges of a schedule, numbered from 1. Only the last one can grow, so only that is in
-/// memory and in the schedule's record, which every due time writes anyway. The others are records
-/// of the kind `skip`.
+/// A schedule's most recent skipped ranges, numbered from 1. Only the newest range can grow, so
+/// only that one is kept in memory and in the schedule's record, which every scheduled time
+/// rewrites anyway. The older ranges are records of the kind `skip`.
 struct SkipHistory: Hashable, Sendable {
   static let maximum: UInt64 = 50
 
   var newest: SkipRange
-  /// That of `newest`.
+  /// The number of the `newest` range.
   var number: UInt64 = 1
 
-  /// The numbers of the ranges that have records.
+  /// The numbers of the ranges that have their own records.
   var stored: Range<UInt64> { number + 1 - min(number, SkipHistory.maximum)..<number }
 }
 
 extension StateMachine {
-  /// Adds due times to a schedule's history. The caller writes the schedule.
+  /// Adds skipped times to a schedule's history. The caller must write the schedule's record.
   mutating func recordSkip(
     _ times: DueTimes, _ reason: SkipReason, on: RecordID = .none, madeUpBy: RecordID = .none,
     of index: Int, _ output: inout ApplyOutput

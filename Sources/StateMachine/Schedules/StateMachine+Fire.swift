@@ -2,10 +2,11 @@ import Messages
 import Units
 
 extension StateMachine {
-  // MARK: Due times
+  // MARK: Scheduled times
 
-  /// Decides a due time or a missed range: `FireCommand`. The command is void if an input of its
-  /// computation has changed, or if the entry's time is before the due time.
+  /// Applies a `FireCommand`, which decides one scheduled time or a range of missed times. The
+  /// command has no effect if one of its inputs has changed, or if the entry's timestamp is before
+  /// the scheduled time.
   mutating func fire(_ command: FireCommand, _ output: inout ApplyOutput) -> CommandOutcome {
     guard heldSince == nil, let index = schedules.index(of: command.schedule),
       isInForce(command, index)
@@ -43,7 +44,7 @@ extension StateMachine {
     return .success([])
   }
 
-  /// For due times of which none is excluded.
+  /// Decides scheduled times that no calendar or window excludes.
   private mutating func decide(
     _ command: FireCommand, after previous: Instant, isMissed: Bool, _ index: Int,
     _ output: inout ApplyOutput
@@ -73,8 +74,8 @@ extension StateMachine {
   }
 
   /// Whether the schedule still matches the command. An edit or a pause changes both the version
-  /// and the due time. So each deliberate bug disables all checks that would catch its case, not
-  /// only one.
+  /// and the scheduled time, so each deliberate bug has to disable all of the checks that would
+  /// catch it.
   @inline(__always)
   private func matches(_ command: FireCommand, _ index: Int) -> Bool {
     let schedule = schedules[index]
@@ -86,7 +87,8 @@ extension StateMachine {
       && (schedule.next == command.due || mutations.contains(.firesTwice))
   }
 
-  /// Whether the missed due times to run lie in the range, ascend and stay within the limits.
+  /// Whether the missed times to run are inside the range, in ascending order and within the
+  /// limits.
   private func isValidRange(_ command: FireCommand, _ index: Int) -> Bool {
     guard UInt64(command.madeUp.count) <= min(command.count, UInt64(schedules[index].catchUpLimit))
     else { return false }
@@ -101,7 +103,7 @@ extension StateMachine {
     return true
   }
 
-  /// Moves the schedule past the due times that are decided.
+  /// Advances the schedule past the times that the command decides.
   private mutating func markDecided(_ command: FireCommand, _ index: Int) {
     schedules[index].decided = command.through
     let end = schedules[index].end
@@ -111,7 +113,8 @@ extension StateMachine {
     schedules[index].zoneHash = zones.hash
   }
 
-  /// Records due times that are frozen or excluded, with one event. Catch-up never sees them.
+  /// Records frozen or excluded times as skipped, and publishes one event for them. The catch-up
+  /// policy does not apply to these times.
   private mutating func leaveOut(
     _ times: DueTimes, _ reason: SkipReason, on cause: RecordID, _ index: Int,
     _ output: inout ApplyOutput
@@ -173,8 +176,8 @@ extension StateMachine {
 
   // MARK: Overlap
 
-  /// Starts, buffers or skips one run for these due times, according to the overlap policy.
-  /// - Returns: false if it is skipped.
+  /// Starts, buffers or skips one run for these scheduled times, according to the overlap policy.
+  /// - Returns: false if the run is skipped.
   @discardableResult
   private mutating func decide(
     _ index: Int, _ times: DueTimes, _ output: inout ApplyOutput
@@ -185,7 +188,8 @@ extension StateMachine {
     return reason == nil
   }
 
-  /// Starts a due time or a trigger, or puts it in the buffer; else returns why it is skipped.
+  /// Starts a scheduled or triggered run, or adds it to the buffer.
+  /// - Returns: the reason if the run is skipped instead.
   mutating func startOrBuffer(
     _ index: Int, _ waiting: ScheduleState.Buffered, _ overlap: OverlapPolicy,
     _ output: inout ApplyOutput
@@ -193,14 +197,16 @@ extension StateMachine {
     let other = overlap == .allow ? nil : occupant(of: index)
     let isBusy = other != nil || !schedules[index].buffered.isEmpty
     guard isBusy, overlap != .allow else { return start(index, waiting, &output) }
-    // The buffer does not keep who asked, who could then approve the run.
+    // The buffer does not store who triggered a run, so that person could approve their own run.
+    // Skip it instead.
     if waiting.standsFor == 0, overlap != .terminateOther,
       let job = jobs.slot(of: schedules[index].job),
       requestRules(of: job)?.approval?.notSelf == true
     {
       return .overlap
     }
-    // The caller of a trigger learns at once that it is skipped.
+    // A trigger under the SKIP policy is never buffered, so its caller learns at once that it was
+    // skipped.
     let isSkippedTrigger = waiting.standsFor == 0 && overlap == .skip
     switch isSkippedTrigger ? overlap : overlap.behind(other?.role ?? .own) {
     case .allow: return nil
@@ -217,7 +223,8 @@ extension StateMachine {
       }
       schedules[index].buffered.append(waiting)
     case .cancelOther:
-      // The newest due time replaces those that waited for the other executions to end.
+      // The newest run replaces any buffered runs that were waiting for the other executions to
+      // end.
       let older = schedules[index].buffered
       schedules[index].buffered = [waiting]
       for other in older { skip(index, other.dueTimes, .overlap, &output) }
@@ -229,8 +236,9 @@ extension StateMachine {
     return nil
   }
 
-  /// Whether `max_runs` has room for a due time beside those that wait in the buffer. The payloads of
-  /// waiting triggers are bounded together, because each due time writes them again.
+  /// Whether the run may be buffered. A scheduled run must fit within `max_runs` together with the
+  /// runs already in the buffer. The payloads of buffered triggers share one size limit, because
+  /// every scheduled time writes them again.
   private func mayWait(_ waiting: ScheduleState.Buffered, _ index: Int) -> Bool {
     if let payload = waiting.payload {
       let held = schedules[index].buffered.reduce(0) { $0 + ($1.payload?.bytes.count ?? 0) }
@@ -243,7 +251,7 @@ extension StateMachine {
     return schedules[index].fired + promised < schedules[index].runs
   }
 
-  /// The most live executions of a schedule that one due time ends.
+  /// The maximum number of a schedule's live executions that one scheduled run ends.
   private static let maxEnded = 200
 
   private mutating func endLive(
@@ -259,12 +267,13 @@ extension StateMachine {
     }
   }
 
-  /// Creates the execution of a due time; else returns why it cannot.
+  /// Creates the execution for a run.
+  /// - Returns: the reason if the execution cannot be created.
   private mutating func start(
     _ index: Int, _ waiting: ScheduleState.Buffered, as role: ScheduleRole = .own,
     _ output: inout ApplyOutput
   ) -> SkipReason? {
-    // `isDeleting` would first copy the job, which has a dozen references.
+    // Avoid `isDeleting`, which would copy the job and retain its dozen references.
     guard let job = jobs.slot(of: schedules[index].job), jobs[job: job].deletion == .none,
       jobs[version: jobs[job: job].current].definition.isEnabled
     else { return .disabled }
@@ -282,7 +291,8 @@ extension StateMachine {
       new.notBefore = waiting.due + .microseconds(Int64(generator.below(duration + 1)))
     }
     if waiting.due <= schedules[index].madeUpThrough {
-      // Counted from its due time, it would expire at once.
+      // Count `start_within` from now. Counted from the scheduled time, the run would expire at
+      // once.
       let startWithin = jobs[version: jobs[job: job].current].definition.startWithin
       if startWithin > .zero { new.startBy = time + startWithin }
     }
@@ -308,7 +318,7 @@ extension StateMachine {
     return nil
   }
 
-  /// Records that a due time was skipped.
+  /// Records that a scheduled run was skipped.
   private mutating func skip(
     _ index: Int, _ times: DueTimes, _ reason: SkipReason, _ output: inout ApplyOutput
   ) {
@@ -327,7 +337,7 @@ extension StateMachine {
     announce("schedule.skipped", key: scheduleKey(index), text, &output)
   }
 
-  /// Removes an ended execution from its schedule, and starts the next buffered due time.
+  /// Removes an ended execution from its schedule, and starts the next buffered run.
   mutating func finishRun(
     _ ended: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
   ) {
@@ -340,7 +350,8 @@ extension StateMachine {
     }
     guard !schedules[index].buffered.isEmpty, occupant(of: index) == nil else { return }
     let waiting = schedules[index].buffered.removeFirst()
-    // Runs that outlast their period never catch up, so the schedule's own policy takes over again.
+    // Runs that take longer than the schedule's period would never catch up, so the schedule's own
+    // policy applies again.
     let isCatchingUp = ended.role == .delayed && time - ended.created < waiting.due - ended.due
     let role: ScheduleRole = ended.role == .backfill || isCatchingUp ? .delayed : .own
     if let reason = start(index, waiting, as: role, &output) {
@@ -349,7 +360,7 @@ extension StateMachine {
     } else if let range = schedules[index].skips?.newest, range.reason == .missed,
       range.last == waiting.due, range.count == waiting.standsFor
     {
-      // A run for missed due times has waited in the buffer.
+      // This run replaces missed runs and had to wait in the buffer, so link it to them now.
       let id = schedules[index].lastExecution
       schedules[index].skips?.newest.madeUpBy = id
     }
@@ -357,8 +368,8 @@ extension StateMachine {
     putSchedule(index, &output)
   }
 
-  /// Empties the buffer after its first due time could not start. No execution is left whose end would
-  /// start the others, and they would block the schedule for ever.
+  /// Empties the buffer after its first run failed to start. No live execution remains whose end
+  /// would start the other runs, so they would block the schedule forever.
   mutating func skipBuffered(
     _ index: Int, _ reason: SkipReason, _ output: inout ApplyOutput
   ) {
@@ -370,10 +381,11 @@ extension StateMachine {
     recordSkip(times, reason, of: index, &output)
   }
 
-  // MARK: By hand
+  // MARK: Manual triggers
 
-  /// Starts a schedule's job immediately, without changing or using up a due time.
-  /// - Returns: the execution, or `none` if it waits in the buffer; or why it was skipped.
+  /// Starts a schedule's job immediately, without changing or consuming a scheduled time.
+  /// - Returns: the new execution (`none` if the run is buffered), or the reason for which the run
+  ///   was skipped.
   mutating func trigger(
     _ index: Int, overlap: OverlapPolicy?, payload: Bytes?, contentType: String,
     _ output: inout ApplyOutput
@@ -383,7 +395,7 @@ extension StateMachine {
     if let payload, version >= .v9 {
       waiting.payload = ScheduleState.TriggerPayload(bytes: payload, contentType: contentType)
     } else if let payload {
-      // Under earlier versions a trigger that has to wait loses its payload.
+      // Under earlier machine versions, a trigger loses its payload if it has to be buffered.
       schedules[index].payload = payload
       schedules[index].contentType = contentType
     }
@@ -397,6 +409,7 @@ extension StateMachine {
 }
 
 extension ScheduleState.Buffered {
-  /// A trigger is no due time. The others that a run stands for are recorded as missed already.
+  /// The scheduled time to record if this run is skipped. A trigger has none. Any further times
+  /// that the run represents are already recorded as missed.
   fileprivate var dueTimes: DueTimes { DueTimes(first: due, last: due, count: min(1, standsFor)) }
 }

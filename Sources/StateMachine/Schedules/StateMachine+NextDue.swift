@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Stores the due times that the leader computes, and the zone data that they follow from.
+/// Stores the scheduled times that the leader computes, and the time zone data that they depend on.
 extension StateMachine {
   mutating func setNextDue(
     _ command: NextDueCommand, _ output: inout ApplyOutput
@@ -11,7 +11,7 @@ extension StateMachine {
     return .success([])
   }
 
-  /// Stores a computed due time if all inputs of its computation are unchanged.
+  /// Stores a computed scheduled time if none of its inputs has changed.
   private mutating func setNext(_ item: NextDue, _ output: inout ApplyOutput) {
     guard let index = schedules.index(of: item.schedule), schedules[index].next == nil,
       schedules[index].number == item.number, schedules[index].decided == item.decided,
@@ -33,8 +33,8 @@ extension StateMachine {
     putSchedule(index, &output)
   }
 
-  /// Replaces the zone data, which invalidates every due time. Those in the command are stored, and
-  /// the others have to be computed.
+  /// Replaces the time zone data, which invalidates every schedule's next time. The times in the
+  /// command are stored, and the leader has to compute the others again.
   mutating func setZones(_ command: ZonesCommand, _ output: inout ApplyOutput) -> CommandOutcome {
     guard command.replaces == zones.hash else {
       return .refused(.zonesChanged(inForce: zones.hash, replaced: command.replaces))
@@ -47,14 +47,14 @@ extension StateMachine {
     output.put(Keys.key(.zones), command.bundle)
     output.leaderEffects.append(.zonesChanged)
     for index in schedules.schedules.indices {
-      // The due time of a one-shot schedule does not change; it is only confirmed.
+      // The time of a one-shot schedule does not change. Computing it again only confirms it.
       guard schedules[index].next != nil else { continue }
       schedules[index].next = nil
       schedules.refresh(index)
       putSchedule(index, &output)
     }
     dropWindowPlans(&output)
-    // A move does not say what is excluded.
+    // `moves` has no information about exclusions, so schedules with exclusions are computed again.
     for move in command.moves where schedule(move.schedule)?.hasExclusions != true {
       setNext(move, &output)
     }

@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// What the filter of a list of schedules or of a forecast may name.
+  /// The fields that the filter of a schedule list or a forecast may use.
   static let scheduleFields: [Filter.Field] = [
     "name", "job", .init("enabled", .flag), .init("paused", .flag), "zone",
     .init("create_time", .time), .init("next_run_time", .time), "module", "expression", "labels.",
@@ -31,27 +31,27 @@ extension StateMachine {
       request.orderBy,
       fields: StateMachine.scheduleFields, path: request.job)
     guard !request.job.isEmpty else {
-      let places = schedules.schedules.indices
-      return list(places, count: places.count - schedules.suspendedCount, page, visibility)
+      let indexes = schedules.schedules.indices
+      return list(indexes, count: indexes.count - schedules.suspendedCount, page, visibility)
     }
     guard shows(job: request.job, to: visibility) else {
       return .refused(.notFound(.job, name: request.job))
     }
     do throws(Refusal) {
       let ids = jobs[job: try job(request.job, "job")].schedules
-      // The table has every schedule that a job lists.
-      let places = ids.lazy.map { self.schedules.lowerBound($0) }
-      return list(places, count: ids.count, page, visibility)
+      // Every schedule that a job lists exists in the table.
+      let indexes = ids.lazy.map { self.schedules.lowerBound($0) }
+      return list(indexes, count: ids.count, page, visibility)
     } catch {
       return .refused(error)
     }
   }
 
-  private func list<Places: RandomAccessCollection<Int>>(
-    _ places: Places, count: Int, _ page: Page, _ visibility: Visibility
-  ) -> QueryStep where Places.Index == Int {
+  private func list<Indexes: RandomAccessCollection<Int>>(
+    _ indexes: Indexes, count: Int, _ page: Page, _ visibility: Visibility
+  ) -> QueryStep where Indexes.Index == Int {
     let selected = page.select(
-      places, key: { schedules[$0].id.rawValue },
+      indexes, key: { schedules[$0].id.rawValue },
       isShown: { !schedules[$0].isSuspended && visibility.shows(job: schedules[$0].job) },
       storedBytes: { schedules[$0].resource.count },
       { Rendering.schedule(self, $0) }, { value(ofSchedule: $0, $1) })

@@ -1,12 +1,13 @@
 import Messages
 import Units
 
-/// No due time is decided during a pause. The event of the resumption names the range that was left
-/// out.
+/// Pauses and resumes schedules. No scheduled time is decided during a pause. The
+/// `schedule.resumed` event names the period that was skipped.
 extension StateMachine {
   private static let maxResumedPerEntry = 100
 
-  /// A second pause changes nothing, unless it has another end.
+  /// Pauses a schedule. Pausing it again changes nothing, unless the new pause has a different end
+  /// time.
   mutating func pauseSchedule(
     at index: Int, note: String, until: Instant = .epoch, principal: String,
     _ output: inout ApplyOutput
@@ -25,7 +26,8 @@ extension StateMachine {
     announceSchedule("schedule.paused", index, principal, &output)
   }
 
-  /// The pause has no end, even if one with an end was in force. What waits in the buffer is left out.
+  /// Pauses a schedule after a failed run. The pause is indefinite, even if a timed pause was in
+  /// effect. Buffered runs are skipped.
   mutating func pauseSchedule(
     at index: Int, after failed: RecordID, _ state: ExecutionState, _ output: inout ApplyOutput
   ) {
@@ -35,8 +37,9 @@ extension StateMachine {
       at: index, note: "\(failed.text) \(state.name)", principal: "pause_on_failure", &output)
   }
 
-  /// Due times during the pause count as decided, and run only on demand. Those from its planned end
-  /// on are decided as usual, also if the cluster was down then.
+  /// Resumes a schedule. Scheduled times during the pause count as decided, and only run on
+  /// request. Times from the planned end of the pause on are decided as usual, even if the cluster
+  /// was down at that point.
   mutating func resumeSchedule(
     at index: Int, principal: String, _ output: inout ApplyOutput
   ) {
@@ -44,7 +47,7 @@ extension StateMachine {
     let (since, until) = (schedules[index].pausedSince, schedules[index].pausedUntil)
     let isOver = until != .epoch && until <= time
     let last = isOver ? until - .microseconds(1) : time
-    // Only the leader can count due times, so the range has no count.
+    // Only the leader can count scheduled times, so the range is recorded without a count.
     let first = schedules[index].next ?? since
     if first <= last {
       recordSkip(DueTimes(first: first, last: last, count: 0), .paused, of: index, &output)

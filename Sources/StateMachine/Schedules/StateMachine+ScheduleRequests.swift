@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension Schedule {
-  /// The schedule that an update with this message is for.
+  /// The id or name of the schedule that an update with this message applies to.
   var reference: String { !id.isEmpty ? id : job.isEmpty ? name : "\(job)/\(name)" }
 }
 
@@ -27,9 +27,9 @@ extension StateMachine {
       throw .quota(.schedule, count: schedules.schedules.count)
     }
     if request.validateOnly { return answer(output) { message.encoded() } }
-    let place = createSchedule(
+    let index = createSchedule(
       definition, job: slot, principal: command.principal, &output)
-    return answer(output) { Rendering.schedule(self, place).encoded() }
+    return answer(output) { Rendering.schedule(self, index).encoded() }
   }
 
   mutating func updateSchedule(

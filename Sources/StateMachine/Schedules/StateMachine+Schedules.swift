@@ -4,16 +4,17 @@ import Units
 extension StateMachine {
   // MARK: Finding
 
-  /// The place of a schedule. It is named by `job/name`, by a name that only one schedule has, by
-  /// its job's name if it is called `default`, or by id. Names come before ids, because a name may
-  /// look like another schedule's id.
+  /// Returns the index of a schedule. `text` can be `job/name`, a name that only one schedule has,
+  /// the name of a job (for its `default` schedule), or an id. Names take precedence over ids,
+  /// because a name may look like another schedule's id.
   func scheduleIndex(_ text: String, _ field: String = "schedule") throws(Refusal) -> Int {
     if text.isEmpty {
       throw .required(field)
     }
     let byID = RecordID(text: text).flatMap { schedules.index(of: $0) }
       .flatMap { schedules[$0].isSuspended ? nil : $0 }
-    // A printed id mostly contains capitals, which names cannot, so no search by name is needed.
+    // A printed id usually contains capital letters, which a name cannot. In that case no search by
+    // name is needed.
     if let byID, Names.refuse(text, field) != nil { return byID }
     if let slash = text.utf8.firstIndex(of: UInt8(ascii: "/")) {
       let owner = String(text[..<slash])
@@ -32,7 +33,7 @@ extension StateMachine {
     guard named.isEmpty else {
       throw .ambiguous(field, kind: .schedule, name: text, count: named.count)
     }
-    // A job's own name stands for its schedule named `default`.
+    // A job's name refers to its schedule named `default`.
     if let job = jobs.slot(named: text), !jobs[job: job].isSuspended,
       let index = scheduleIndex(of: job, "default")
     {
@@ -60,7 +61,7 @@ extension StateMachine {
 
   // MARK: Changing
 
-  /// Creates a schedule from `definition`. Its job has to exist.
+  /// Creates a schedule from `definition`, and returns its index. The job must exist.
   @discardableResult
   mutating func createSchedule(
     _ definition: ScheduleState, job: Int32, principal: String, _ output: inout ApplyOutput
@@ -84,8 +85,8 @@ extension StateMachine {
     return index
   }
 
-  /// Replaces the schedule's definition if it differs. The computed due time stays valid if the due
-  /// times are the same. Otherwise this entry drops it, and it is computed again.
+  /// Replaces the schedule's definition if it differs. The computed next time stays valid if the
+  /// timing is unchanged. Otherwise this entry discards it, and the leader computes it again.
   @discardableResult
   mutating func updateSchedule(
     at index: Int, to definition: ScheduleState, principal: String, _ output: inout ApplyOutput
@@ -116,20 +117,22 @@ extension StateMachine {
     return true
   }
 
-  /// Replaces the job's schedule named `default` by `schedule`, or removes it.
+  /// Replaces the job's schedule named `default` with `schedule`, or removes it if `schedule` is
+  /// nil.
   mutating func setDefaultSchedule(
     _ slot: Int32, _ schedule: ScheduleState?, principal: String, _ output: inout ApplyOutput
   ) {
     let index = scheduleIndex(of: slot, "default")
     switch (index, schedule) {
     case (let index?, let schedule?):
-      // Fields that a job cannot set stay as they are in the schedule.
+      // Fields that a job cannot set keep their current values in the schedule.
       var merged = schedules[index]
       merged.zone = schedule.zone
       if merged.expression != schedule.expression {
         merged.expression = schedule.expression
         merged.once = .epoch
-        // If the schedule was created by a request of its own, its message contains the timing too.
+        // If the schedule was created by a separate request, its stored message contains the timing
+        // too.
         if !merged.resource.isEmpty, var message = try? Schedule(decoding: merged.resource[...]) {
           message.timing = .cron(schedule.expression)
           merged.resource = message.encoded()
@@ -195,7 +198,8 @@ extension StateMachine {
 }
 
 extension ScheduleState {
-  /// The definition alone, with all other fields at their defaults, to detect a change.
+  /// A copy with only the definition, and all other fields at their defaults. Used to detect
+  /// changes.
   var definition: ScheduleState {
     var plain = self
     plain.copyState(from: ScheduleState())

@@ -24,7 +24,8 @@ extension StateMachine {
     let backfills = operations.all.filter {
       $0.spec.backfill.schedule == id && ($0.state == .running || $0.state == .succeeded)
     }
-    // By the time of the read the store may have newer ones, which would repeat `history.newest`.
+    // Limit the range, because the store may have newer records by the time of the read. They would
+    // duplicate `history.newest`.
     let keys = Keys.Range(
       lower: Keys.key(.skip, id.rawValue, 0), upper: Keys.key(.skip, id.rawValue, history.number))
     return .read(
@@ -35,7 +36,9 @@ extension StateMachine {
           var record = RecordReader(stored.value)
           let (format, range) = (record.byte(), SkipRange(from: &record))
           guard format == 1, !record.isDamaged, let number = Keys.secondID(stored.key) else {
-            throw Failure(.dataLoss, .internalError, "a skip of \(name) cannot be read")
+            throw Failure(
+              .dataLoss, .internalError,
+              "cannot decode a record in the skip history of schedule '\(name)'")
           }
           ranges.append((number.rawValue, range))
         }

@@ -2,11 +2,12 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// The most due times of a schedule that are skipped by name, and the most by count.
+  /// The maximum number of a schedule's runs that can be skipped by time, and the maximum that can
+  /// be skipped by count.
   public static let maxSkipped = 1_000
 
-  /// Marks coming due times to be left out, or takes that back. `Services` has checked that the
-  /// times are due times, which needs the zone data.
+  /// Marks upcoming runs to be skipped, or undoes that. `Services` has already checked that the
+  /// times belong to the schedule, because that check needs the time zone data.
   mutating func skipDueTimes(
     _ request: SkipDueTimesRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -24,7 +25,7 @@ extension StateMachine {
     let isBare = request.count == 0 && request.dueTimes.isEmpty
     if isBare && !request.undo { throw .required("count") }
     let decided = schedules[index].decided
-    // No due time is decided during a pause, so `decided` may be long ago.
+    // No scheduled time is decided during a pause, so `decided` may be far in the past.
     let past = schedules[index].isActive ? decided : max(decided, time)
     if let late = request.dueTimes.first(where: { $0 <= past }) {
       throw .dueTimeDecided(late)
@@ -37,7 +38,7 @@ extension StateMachine {
       times.removeAll { isBare || wanted.contains($0) }
       count = isBare ? 0 : count - min(count, request.count)
     } else if request.count > 0 {
-      // The next two stay the next two, however often somebody asks.
+      // The count is replaced rather than added, so that asking twice to skip two runs skips two.
       count = request.count
     } else {
       times = Set(times + request.dueTimes).sorted()
@@ -48,7 +49,7 @@ extension StateMachine {
     if times != schedules[index].skipTimes || count != schedules[index].skipNext {
       schedules[index].skipTimes = times
       schedules[index].skipNext = count
-      // A `FireCommand` that was computed before this request is void.
+      // Increasing the version invalidates any `FireCommand` that was computed before this request.
       schedules[index].number += 1
       schedules[index].updated = time
       schedules.refresh(index)
@@ -58,8 +59,8 @@ extension StateMachine {
     return answer(output) { Rendering.schedule(self, index).encoded() }
   }
 
-  /// Whether this due time is to be skipped on request. Uses up that request. A due time that is
-  /// named does not use up the count.
+  /// Returns whether a user asked to skip this scheduled time, and consumes that request. A time
+  /// that was listed explicitly does not reduce the count of runs to skip.
   mutating func useSkipRequest(for due: Instant, _ index: Int) -> Bool {
     if !schedules[index].skipTimes.isEmpty {
       let isNamed = schedules[index].skipTimes.contains(due)
@@ -71,8 +72,9 @@ extension StateMachine {
     return true
   }
 
-  /// Records the due times of a missed range that are skipped on request, with one event, and
-  /// returns how many they are. Named times that are no due times since an edit count as nothing.
+  /// Records the times in a missed range that a user asked to skip, publishes one event for them,
+  /// and returns their number. Listed times that no longer belong to the schedule after an edit are
+  /// not counted.
   mutating func skipRequested(
     in command: FireCommand, _ index: Int, _ output: inout ApplyOutput
   ) -> UInt64 {

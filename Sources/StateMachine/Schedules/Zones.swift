@@ -1,8 +1,8 @@
 public import Units
 
-/// The replicated time zone data, identified by its hash. `Keys.Kind.zones` is its record.
+/// The replicated time zone data, identified by its hash. It is stored under `Keys.Kind.zones`.
 public struct ZoneState: Hashable, Sendable {
-  /// Zero until the founding of the cluster sets it.
+  /// The hash of `bundle`. It is zero until the data is first set, when the cluster is created.
   public var hash = Hash128.zero
   /// The encoded `Cron.ZoneBundle`.
   public var bundle: Bytes = []
@@ -10,15 +10,15 @@ public struct ZoneState: Hashable, Sendable {
   public init() {}
 }
 
-/// Replaces the zone data, and the next due times that change with it.
+/// Replaces the time zone data, and the next scheduled times that change as a result.
 public struct ZonesCommand: Hashable, Sendable {
-  /// The encoded `Cron.ZoneBundle`; its hash names it.
+  /// The encoded `Cron.ZoneBundle`, which is identified by its hash.
   public var bundle: Bytes
-  /// The hash of the data that this replaces. The command is refused if other data is in force.
-  /// Zero when the cluster is founded.
+  /// The hash of the data to replace, or zero when the cluster is created. The command is rejected
+  /// if the current data has a different hash.
   public var replaces: Hash128
-  /// The next due times under the new data that the leader has already computed. All other
-  /// schedules are marked as to be computed.
+  /// The next scheduled times that the leader has already computed from the new data. All other
+  /// schedules are marked to be computed again.
   public var moves: [NextDue]
 
   public init(bundle: Bytes, replaces: Hash128, moves: [NextDue] = []) {
@@ -36,7 +36,7 @@ public struct ZonesCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

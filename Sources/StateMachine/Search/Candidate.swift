@@ -1,9 +1,9 @@
 import Messages
 import Units
 
-/// An execution that a search examines, with as much of it as is known so far.
+/// An execution that a search is examining, with whatever is known about it so far.
 struct Candidate: Sendable {
-  /// The records of an execution that a search reads.
+  /// The records of an execution that a search can read.
   struct Parts: OptionSet, Sendable {
     let rawValue: UInt8
 
@@ -14,14 +14,14 @@ struct Candidate: Sendable {
     static let requeueLink = Parts(rawValue: 8)
   }
 
-  /// Keeps a candidate small until its records are read. Most are ruled out before.
+  /// Keeps a candidate small until its records are read. Most candidates are ruled out before that.
   private final class Box<Value: Sendable>: Sendable {
     let value: Value
 
     init(_ value: Value) { self.value = value }
   }
 
-  /// Where the running attempt is, or where the last one was.
+  /// The worker and host of the running attempt, or of the last attempt.
   struct Runner: Sendable {
     var worker = ""
     var host = ""
@@ -36,7 +36,8 @@ struct Candidate: Sendable {
   private(set) var approval: ApprovalState.Decision?
   private(set) var isDeadLetter = false
   private(set) var isRequeued = false
-  /// A record that it must have is missing: it was deleted meanwhile.
+  /// Whether a required record is missing, which means that the execution was deleted during the
+  /// search.
   private(set) var isGone = false
   private(set) var parts: Parts = []
   private var liveBox: Box<LiveExecution.Decoded>?
@@ -48,7 +49,8 @@ struct Candidate: Sendable {
   var ended: FinishedExecution? { endedBox?.value }
   var creation: NewExecutionRecord? { creationBox?.value }
 
-  /// Nil until it is known. For a running execution only memory has it, not the live record.
+  /// Nil while the runner is unknown. For a running execution it is only available in memory, not
+  /// in the `live` record.
   var runner: Runner? {
     if let ended { return Runner(worker: ended.last.worker, host: ended.last.details.host) }
     return runnerBox?.value ?? (parts.contains(.state) ? Runner() : nil)
@@ -56,14 +58,14 @@ struct Candidate: Sendable {
 
   mutating func set(_ runner: Runner) { runnerBox = Box(runner) }
 
-  /// From an index.
+  /// Creates a candidate from an index entry.
   init(_ id: RecordID, job: RecordID, state: ExecutionState? = nil) {
     self.id = id
     self.job = job
     self.state = state
   }
 
-  /// From memory.
+  /// Creates a candidate from a live execution in memory.
   init(_ execution: borrowing LiveExecution, job: RecordID, queue: String, at time: Instant) {
     self.init(execution.id, job: job, state: execution.state(at: time))
     created = execution.created
@@ -74,7 +76,7 @@ struct Candidate: Sendable {
 
   // MARK: Reading
 
-  /// The reads for those of `wanted` that it lacks.
+  /// Returns the reads for the parts in `wanted` that have not been read yet.
   func reads(for wanted: Parts) -> [StoreRead] {
     keys(for: wanted).map { .get($0) }
   }
@@ -83,7 +85,8 @@ struct Candidate: Sendable {
     let missing = wanted.subtracting(parts)
     var keys: [Bytes] = []
     if missing.contains(.state) {
-      // In this order, an execution that ends between the two reads is found by the second.
+      // Read `live` before `finished`, so that the second read finds an execution that ends in
+      // between.
       if state?.isTerminal != true { keys.append(Keys.key(.live, id)) }
       keys.append(Keys.key(.finished, id))
     }
@@ -93,7 +96,7 @@ struct Candidate: Sendable {
     return keys
   }
 
-  /// Takes the results of `reads(for:)`, or a record that a scan has found.
+  /// Adds the results of `reads(for:)`, or a record that a scan has found.
   mutating func add(_ records: some Sequence<StoreRecord>, for wanted: Parts, at time: Instant) {
     for record in records {
       switch record.key.first.flatMap(Keys.Kind.init(rawValue:)) {
@@ -133,7 +136,8 @@ struct Candidate: Sendable {
     creationBox = Box(creation)
     created = creation.created
     queue = creation.queue
-    // An operation may have changed the priority, which only the other records show.
+    // An operation may have changed the priority, and the creation record does not show that. Use
+    // its priority only if the other records have none.
     if ended?.isIndexed == false { priority = creation.priority }
   }
 }

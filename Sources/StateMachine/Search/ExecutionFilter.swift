@@ -1,12 +1,13 @@
 import Messages
 import Units
 
-/// The fields that a filter of executions may name.
+/// The fields that an execution filter may use.
 enum ExecutionField: Int, CaseIterable {
   case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, module,
     parent, approval, host, worker, label
 
-  /// In the order of the cases, so that `Filter.Term.place` is the raw value.
+  /// The fields in the order of the cases, so that a term's index in this list is the case's raw
+  /// value.
   static let all: [Filter.Field] = [
     .init("state", .oneOf(ExecutionState.allCases.map(\.name))), "job", "queue", "schedule",
     .init("priority", .number), .init("dead_letter", .flag), .init("create_time", .time),
@@ -15,7 +16,7 @@ enum ExecutionField: Int, CaseIterable {
     "labels.",
   ]
 
-  /// The records that hold its value.
+  /// The records that contain the field's value.
   fileprivate var parts: Candidate.Parts {
     switch self {
     case .state, .createTime, .endTime, .error, .approval, .host, .worker: .state
@@ -36,7 +37,8 @@ extension Filter.Term {
 }
 
 extension NewExecutionRecord {
-  /// Its schedule as an id, as `job/name` or as a name: whichever `text` is.
+  /// Returns the execution's schedule in the same form as `text`: an id, `job/name` or a plain
+  /// name.
   fileprivate func schedule(spelledLike text: String) -> String {
     let schedule = inherited?.schedule ?? schedule
     let scheduleName = inherited?.scheduleName ?? scheduleName
@@ -46,24 +48,25 @@ extension NewExecutionRecord {
   }
 }
 
-/// Which executions a list or an operation is about: a filter, and what the request says besides.
+/// Selects the executions for a list or an operation. It combines a filter expression with the
+/// other conditions in the request.
 struct ExecutionFilter: Sendable {
   let filter: Filter
   var visibility: Visibility
   var job: RecordID?
-  /// Empty for any.
+  /// The queue's name; empty matches any queue.
   var queue = ""
-  /// Name or id; empty for any.
+  /// The schedule's name or id; empty matches any schedule.
   var schedule = ""
   var onlyDeadLetters = false
   var excludesRequeued = false
   /// The states in which an execution may match.
   private(set) var states: [ExecutionState]
-  /// The jobs that have the names in the filter today.
+  /// The jobs that currently have the names used in the filter.
   var jobNames: [RecordID: String] = [:]
-  /// From this id on, only executions of `jobNames` match.
+  /// From this id on, only executions of the jobs in `jobNames` match.
   var onlyNamedJobsSince: RecordID?
-  /// Empty unless the filter names modules.
+  /// Maps jobs to their modules. It is empty unless the filter uses the `module` field.
   private var directory = JobDirectory()
 
   init(_ filter: Filter, _ visibility: Visibility) {
@@ -86,7 +89,8 @@ struct ExecutionFilter: Sendable {
     filter.terms.contains { $0.executionField == .host || $0.executionField == .worker }
   }
 
-  /// An execution is in the module that its job is in today.
+  /// Prepares the `module` field. An execution counts as part of the module that its job currently
+  /// belongs to.
   mutating func findModules(in jobs: JobDirectory) {
     if filter.terms.contains(where: { $0.executionField == .module }) { directory = jobs }
   }
@@ -95,7 +99,7 @@ struct ExecutionFilter: Sendable {
     states = states.filter(isKept)
   }
 
-  /// Those of `states` that are live, as in `LiveBrief.state`.
+  /// The live states in `states`, as a mask of `LiveBrief.state` bits.
   var liveStates: UInt8 {
     (states.contains(.pending) ? LiveBrief.pending : 0)
       | (states.contains(.running) ? LiveBrief.running : 0)
@@ -103,7 +107,7 @@ struct ExecutionFilter: Sendable {
       | (states.contains(.blocked) ? LiveBrief.blocked : 0)
   }
 
-  /// What the state alone says about a field.
+  /// Returns the value of a field if the state alone determines it, and `unknown` otherwise.
   private static func value(_ field: ExecutionField, in state: ExecutionState) -> Filter.Value {
     switch field {
     case .state: .text(state.name)
@@ -116,7 +120,8 @@ struct ExecutionFilter: Sendable {
     }
   }
 
-  /// The records after which `verdict` is never nil.
+  /// The records that are enough to decide the filter. Once they are read, `verdict` never returns
+  /// nil.
   var parts: Candidate.Parts {
     var parts = filter.terms.reduce(Candidate.Parts()) { $0.union($1.executionField.parts) }
     if !queue.isEmpty || !schedule.isEmpty { parts.insert(.creation) }
@@ -125,7 +130,8 @@ struct ExecutionFilter: Sendable {
     return parts
   }
 
-  /// Whether an execution matches; nil if that depends on records that are not read yet.
+  /// Returns whether an execution matches, or nil if that depends on records that have not been
+  /// read yet.
   func verdict(_ execution: Candidate) -> Bool? {
     guard !execution.isGone, job ?? execution.job == execution.job,
       visibility.shows(job: execution.job)
@@ -170,7 +176,8 @@ struct ExecutionFilter: Sendable {
       case .queue: execution.queue.map { .text($0) }
       case .schedule: execution.creation.map { .text($0.schedule(spelledLike: term.text)) }
       case .priority: execution.priority.map { .number(UInt64($0)) }
-      // The execution's own record does not show that it was requeued or discarded.
+      // Use the dead letter record, because the execution's own record does not show whether it was
+      // requeued or discarded.
       case .deadLetter: execution.parts.contains(.deadLetter) ? .flag(execution.isDeadLetter) : nil
       case .createTime: execution.created.map { .time($0) }
       case .endTime: execution.ended.map { .time($0.ended) }
@@ -191,15 +198,15 @@ struct ExecutionFilter: Sendable {
     return labels.first { $0.key == key }.map { .text($0.value) } ?? .none
   }
 
-  // MARK: What narrows a search
+  // MARK: Narrowing a search
 
-  /// The times of creation that a match may have; nil if there are none.
+  /// The range of creation times that a match can have, or nil if no time can match.
   var created: ClosedRange<Instant>? {
     var (minimum, maximum) = (Instant.epoch, Instant.distantFuture)
     for term in filter.requiredTerms where !term.isNegated && term.op != .notEqual {
       guard let time = term.time else { continue }
       if term.op != .greater, term.op != .greaterOrEqual {
-        // What has ended before a time was also created before it.
+        // An execution that ended before some time was also created before that time.
         maximum = min(maximum, term.op == .less ? time - .microseconds(1) : time)
       }
       if term.executionField == .createTime, term.op != .less, term.op != .lessOrEqual {
@@ -209,12 +216,14 @@ struct ExecutionFilter: Sendable {
     return minimum <= maximum ? minimum...maximum : nil
   }
 
-  /// Groups of equalities on a field, of which a match satisfies one in each.
+  /// Returns the groups of equality terms on a field. A match must satisfy at least one term in
+  /// each group.
   func alternatives(_ field: ExecutionField) -> [[Filter.Term]] {
     filter.requiredGroups.filter { $0.allSatisfy { $0.executionField == field && $0.isEquality } }
   }
 
-  /// Whether all that `LiveSearch` selects can be expected to match. A wrong yes only shortens a page.
+  /// Whether every execution that `LiveSearch` selects can be expected to match. Wrongly returning
+  /// true only makes a page shorter.
   var isDecidedInMemory: Bool {
     let groups = filter.requiredGroups
     guard !visibility.isLimited, schedule.isEmpty, groups.joined().count == filter.terms.count

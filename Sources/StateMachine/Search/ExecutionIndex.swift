@@ -1,17 +1,18 @@
 import Units
 
-/// The indexes of ended executions: their keys, and from which id on each is complete. Below that
-/// id a search has to read the executions themselves.
+/// The indexes of ended executions: the format of their keys, and the id from which each index is
+/// complete. Below that id, a search has to read the executions themselves.
 ///
-/// An execution gets its keys once, when it ends: one by state, one by host, and one for each indexed
-/// label. The keys of `NewExecutionRecord` are the index by job.
+/// An execution gets its index keys once, when it ends: one for its state, one for its host, and
+/// one for each indexed label. The keys of `NewExecutionRecord` serve as the index by job.
 struct ExecutionIndex: Sendable {
-  /// When machine version 6 came into force.
+  /// The id at which machine version 6, and with it indexing, took effect.
   var since = RecordID.none
   /// The newest execution that was created with a label whose key was not indexed.
   private(set) var newestUnindexed = RecordID.none
-  /// By the hash of a label's key. A key that one job declares is indexed for all jobs, or a search
-  /// through the index would miss executions.
+  /// Maps the hash of a label key to the first execution for which the key is indexed. A key that
+  /// one job declares is indexed for all jobs, because a search through the index would otherwise
+  /// miss executions.
   private(set) var labelKeys: [UInt64: RecordID] = [:]
 
   static let maxLabelKeys = 1_024
@@ -24,7 +25,8 @@ struct ExecutionIndex: Sendable {
     Hash128(of: value, seed: key).low
   }
 
-  /// Starts to index a key. In a full table it replaces the oldest, which comes back when it is used.
+  /// Starts to index a label key. If the table is full, this evicts the oldest key, which is added
+  /// again the next time it is used.
   mutating func declare(_ key: UInt64, _ output: inout ApplyOutput) {
     guard labelKeys[key] == nil else { return }
     declare(key, from: max(since, RecordID(newestUnindexed.rawValue + 1)), &output)
@@ -56,12 +58,13 @@ struct ExecutionIndex: Sendable {
 
   // MARK: Hosts
 
-  /// The host of the last attempt is indexed like a label. No label has this key, since it is not UTF-8.
+  /// The pseudo label key under which the host of the last attempt is indexed. No real label has
+  /// this key, because it is not valid UTF-8.
   static let hostKey = hash(key: [0xFF])
 
   static func hash(host: String) -> UInt64 { hash(value: Bytes(host.utf8)[...], ofKey: hostKey) }
 
-  /// Returns the hash under which an execution that ends in `entry` is indexed.
+  /// Returns the hash under which to index the host of an execution that ends in `entry`.
   mutating func note(host: String, in entry: LogIndex, _ output: inout ApplyOutput) -> UInt64 {
     if labelKeys[ExecutionIndex.hostKey] == nil {
       declare(ExecutionIndex.hostKey, from: RecordID(index: entry.next(), position: 0), &output)
@@ -81,12 +84,14 @@ struct ExecutionIndex: Sendable {
     ended.isIndexed ? [key(ended.state, id)] + ended.labelHashes.map { key(label: $0, id) } : []
   }
 
-  /// Marks that executions with this name of a job may belong to a job that is gone.
+  /// Returns the key of the marker which records that executions with this job name may belong to a
+  /// deleted job.
   static func key(removedJob name: String) -> Bytes {
     Keys.key(.removedJob, Hash128(of: Bytes(name.utf8)).low)
   }
 
-  /// Each entry has job and state, so that a search checks both without another read.
+  /// Writes the index entries of an ended execution. Each entry contains the job and the state, so
+  /// that a search can check both without another read.
   func insert(
     _ id: RecordID, _ ended: borrowing FinishedExecution, _ output: inout ApplyOutput
   ) {
@@ -107,7 +112,7 @@ struct ExecutionIndex: Sendable {
     return ExecutionState(rawValue: record.byte()).map { (job, $0) }
   }
 
-  // MARK: As stored
+  // MARK: Storage
 
   func write(to record: inout RecordWriter) {
     record.id(since)

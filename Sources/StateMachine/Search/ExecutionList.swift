@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Makes a page of executions from what a search has found, within the size of one message.
+/// Builds a page of executions from the results of a search, within the size limit of one message.
 struct ExecutionList: Sendable {
   var counts: [Count] = []
   private let page: Page
@@ -14,7 +14,7 @@ struct ExecutionList: Sendable {
   private struct Found: Sendable {
     var id: RecordID
     var message: Execution
-    /// Whether payload and result have records of their own that are not read yet.
+    /// Whether the payload and the result are in separate records that have not been read yet.
     var hasLargePayload: Bool
     var hasLargeResult: Bool
   }
@@ -68,7 +68,8 @@ struct ExecutionList: Sendable {
     let others =
       page.isDescending
       ? last.id.rawValue..<first.id.rawValue : first.id.rawValue + 1..<last.id.rawValue + 1
-    // The first large payload is always read, the others only up to the size of a message.
+    // The first large payload is always read. The others are only read up to the size limit of a
+    // message.
     func scanOthers(_ kind: Keys.Kind) -> StoreRead {
       .scan(
         Keys.Range(

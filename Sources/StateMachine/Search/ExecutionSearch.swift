@@ -1,20 +1,20 @@
 import Messages
 import Units
 
-/// Finds the executions that match a filter, in the order of their ids. It merges the sources of a
-/// `SearchPlan`, and reads of each execution only the records that decide whether it matches.
+/// Finds the executions that match a filter, in id order. It merges the sources of a `SearchPlan`,
+/// and for each execution reads only the records that decide whether it matches.
 struct ExecutionSearch: Sendable {
-  /// What the caller wants.
+  /// What the caller needs from the search, and the function that receives the result.
   struct Goal: Sendable {
     var maximum: Int
-    /// The records that each match needs to have.
+    /// The records that must be read for each match.
     var parts: Candidate.Parts = []
     var finish: @Sendable (Result) -> QueryStep
   }
 
   struct Result: Sendable {
     var matches: [Candidate] = []
-    /// Another search continues behind this id; `none` if there is nothing left.
+    /// The id after which a further search continues, or `none` if nothing is left.
     var next = RecordID.none
     var examined = 0
   }
@@ -26,19 +26,19 @@ struct ExecutionSearch: Sendable {
   private var sources: [SearchSource]
   private var live: ArraySlice<Candidate>
   private let isLiveComplete: Bool
-  /// Candidates that wait for their records, in order.
+  /// The candidates that are waiting for their records, in search order.
   private var open: [Candidate] = []
   /// The last id that was taken from the sources.
   private var taken = RecordID.none
   private var result = Result()
   private var rounds = 0
 
-  /// Candidates in a round, once the first ones have not sufficed. Reading them keeps a processor for
-  /// about half a millisecond, and a write that needs it may have to wait that long.
+  /// The number of candidates per round after the first. Reading them occupies a processor for
+  /// about half a millisecond, and a write that needs the processor may have to wait that long.
   private static let batch = 64
   private static let maxInFirstBatch = 1_024
-  /// No batch starts beyond these bounds, so that a filter without an index costs a call about as much
-  /// as ten pages.
+  /// No new batch starts beyond these limits. A call with an unindexed filter therefore costs about
+  /// as much as ten pages.
   static let maxExamined = 8_192
   private static let maxRounds = 256
 
@@ -54,7 +54,7 @@ struct ExecutionSearch: Sendable {
 
   private var room: Int { goal.maximum - result.matches.count }
 
-  /// One more than is wanted shows whether there is another page.
+  /// The first batch has one candidate more than needed, which shows whether there is another page.
   private var batchSize: Int {
     result.examined == 0 ? min(room + 1, ExecutionSearch.maxInFirstBatch) : ExecutionSearch.batch
   }
@@ -69,7 +69,7 @@ struct ExecutionSearch: Sendable {
       if isExhausted { return finish(.none) }
       if room == 0 { return finish(result.matches.last?.id ?? taken) }
       if !open.isEmpty { return readParts(wanted) }
-      // Behind the last live execution that was taken from memory there may be others.
+      // Stop here, because more live executions may follow the last one that was taken from memory.
       if live.isEmpty && !isLiveComplete { return finish(taken) }
       if result.examined >= ExecutionSearch.maxExamined || rounds >= ExecutionSearch.maxRounds,
         taken != .none
@@ -86,8 +86,9 @@ struct ExecutionSearch: Sendable {
     return goal.finish(result)
   }
 
-  /// Drops the open candidates that do not match, and accepts those at the front that are complete.
-  /// - Returns: the records that the first open candidates need, as far as they may be wanted.
+  /// Drops the open candidates that do not match, and accepts the complete ones at the front.
+  /// - Returns: the records to read for each of the first open candidates, for as many candidates
+  ///   as the caller may still need.
   private mutating func settle() -> [Candidate.Parts] {
     var (left, wanted) = ([Candidate](), [Candidate.Parts]())
     var certain = 0
@@ -102,7 +103,8 @@ struct ExecutionSearch: Sendable {
       left.append(candidate)
       guard certain < room else { continue }
       if verdict == true { certain += 1 }
-      // The request may narrow the state even if the filter does not.
+      // Read the state too, because the request may restrict it even if the filter expression does
+      // not.
       let parts = candidate.state == nil ? deciding.union(.state) : deciding
       wanted.append(verdict == true ? goal.parts : parts)
     }
@@ -120,7 +122,8 @@ struct ExecutionSearch: Sendable {
         id = own
       }
       guard let id else { return }
-      // Several sources may name an execution. Memory knows most about it, and for that instant.
+      // Several sources may list the same execution. Prefer the candidate from memory, which has
+      // the most information about the execution at that moment.
       var candidate = live.first?.id == id ? live.removeFirst() : nil
       for index in sources.indices where sources[index].candidates.first?.id == id {
         let other = sources[index].candidates.removeFirst()
@@ -148,12 +151,13 @@ struct ExecutionSearch: Sendable {
   }
 
   private func readSources() -> QueryStep {
-    let places = sources.indices.filter { sources[$0].needsRead }
-    // Sixty alternatives must not read sixty batches.
-    let limit = max(16, batchSize / max(1, places.count / 2))
-    return round(places.map { sources[$0].read(limit: limit, isDescending: isDescending) }) {
+    let indexes = sources.indices.filter { sources[$0].needsRead }
+    // Share the batch among the sources, so that a filter with sixty alternatives does not read
+    // sixty batches.
+    let limit = max(16, batchSize / max(1, indexes.count / 2))
+    return round(indexes.map { sources[$0].read(limit: limit, isDescending: isDescending) }) {
       search, found in
-      for (index, records) in zip(places, found) {
+      for (index, records) in zip(indexes, found) {
         search.sources[index].add(records, limit: limit, isDescending: isDescending, at: time)
       }
     }
@@ -163,7 +167,12 @@ struct ExecutionSearch: Sendable {
     let reads = zip(open, wanted).map { $0.reads(for: $1) }
     guard reads.first?.isEmpty == false else {
       return .failure(
-        Failure(.internal, .internalError, "the records of \(open[0].id) decide no filter"))
+        Failure(
+          .internal, .internalError,
+          """
+          cannot evaluate the filter for execution \(open[0].id), although all of its records \
+          were read
+          """))
     }
     return round(reads.flatMap(\.self)) { search, found in
       var rest = found[...]

@@ -1,13 +1,15 @@
-/// Tests a `LiveBrief` against sets of jobs, queues and labels, in a time that hardly grows with their
-/// size. Nil stands for any.
+/// Tests a `LiveBrief` against sets of jobs, queues and labels, in a time that is almost
+/// independent of the size of the sets. A nil set matches everything.
 struct LiveFilter {
-  /// A bit for each value of `LiveBrief.job` and `.queue`; empty for any.
+  /// Bit sets with one bit for each value of `LiveBrief.job` and `.queue`. An empty array matches
+  /// everything.
   private let jobs: [UInt64]
   private let queues: [UInt64]
-  /// The bits of each label, by their lowest one; empty for any.
+  /// The Bloom filter bits of each label, grouped by their lowest set bit. An empty array matches
+  /// everything.
   private var labels: [[UInt32]] = []
   private var lowestBits: UInt32 = 0
-  /// The bits that all labels share.
+  /// The bits that are set for every label.
   private var sharedBits: UInt32 = 0
 
   init(jobs: [Int32]?, queues: [Int32]?, labels hashes: [UInt64]?) {

@@ -1,23 +1,26 @@
 import Units
 
-/// Selects live executions in memory by the terms of a filter that need no read of the store. It runs
-/// on the event loop: a chunk that cannot match costs nothing, each other execution a few comparisons.
+/// Selects live executions in memory, using those terms of a filter that need no read of the store.
+/// It runs on the event loop. A chunk that cannot match is skipped entirely, and every other
+/// execution costs a few comparisons.
 struct LiveSearch {
-  /// As in `LiveBrief.state`.
+  /// The states to match, as a mask of `LiveBrief.state` bits.
   var states: UInt8 = 0
   var ids: Range<UInt64>
   var created: ClosedRange<Instant>
-  /// Slots; nil for any.
+  /// The slots of the jobs and queues to match; nil matches all.
   var jobs: [Int32]?
   var queues: [Int32]?
-  /// Hashes of indexed labels, of which executions from `labelsSince` on need one; nil for any.
+  /// Hashes of indexed labels. An execution from `labelsSince` on must have one of them. Nil
+  /// matches all.
   var labels: [UInt64]?
   var labelsSince = RecordID.none
   var isDescending: Bool
 
   private typealias Hit = (id: RecordID, slot: Int32)
 
-  /// The slots of the first `maximum` in the order of the search, and whether these are all.
+  /// Returns the slots of the first `maximum` matches in search order, and whether those are all
+  /// the matches.
   consuming func run(_ table: ExecutionTable, maximum: Int) -> (slots: [Int32], isComplete: Bool) {
     var hits: [Hit] = []
     var isComplete = true
@@ -26,16 +29,16 @@ struct LiveSearch {
     }
     let isDescending = isDescending
     chunks.sort { isDescending ? $0.ids.maximum > $1.ids.maximum : $0.ids.minimum < $1.ids.minimum }
-    let sieve = LiveFilter(jobs: jobs, queues: queues, labels: labels)
+    let filter = LiveFilter(jobs: jobs, queues: queues, labels: labels)
     for chunk in chunks where mayMatch(table.summary(of: chunk.number)) {
       let briefs = table.summary(of: chunk.number).briefs
       for step in briefs.indices {
-        // Ids mostly grow with the place, so the first hits are the best.
+        // Ids usually increase with the index, so in this direction the best matches come first.
         let index = isDescending ? briefs.count - 1 - step : step
         let brief = briefs[index]
         guard brief.state & states != 0,
-          brief.id < labelsSince || sieve.passes(labels: brief.labels),
-          ids.contains(brief.id.rawValue), sieve.passes(job: brief.job, queue: brief.queue)
+          brief.id < labelsSince || filter.passes(labels: brief.labels),
+          ids.contains(brief.id.rawValue), filter.passes(job: brief.job, queue: brief.queue)
         else { continue }
         let slot = ExecutionTable.slot(chunk: chunk.number, place: index)
         guard matches(table[slot]) else { continue }
@@ -60,7 +63,8 @@ struct LiveSearch {
   }
 
   private mutating func matches(_ execution: borrowing LiveExecution) -> Bool {
-    // Ids grow with the time of creation, so one execution outside of the range rules out many.
+    // Ids increase with the creation time, so one execution outside the time range rules out many
+    // others.
     if execution.created < created.lowerBound {
       ids = execution.id.rawValue + 1..<ids.upperBound
     } else if execution.created > created.upperBound {
@@ -73,8 +77,9 @@ struct LiveSearch {
     return execution.id < labelsSince || labels?.contains(where: hashes.contains) ?? true
   }
 
-  /// Sorts, drops all but `maximum`, and narrows the search to what could replace one of them.
-  /// - Returns: whether none was dropped.
+  /// Sorts the hits, keeps the best `maximum`, and narrows the search to ids that could replace one
+  /// of them.
+  /// - Returns: true if no hit was dropped.
   private mutating func keepBest(_ maximum: Int, of hits: inout [Hit]) -> Bool {
     let isDescending = isDescending
     hits.sort { isDescending ? $0.id > $1.id : $0.id < $1.id }

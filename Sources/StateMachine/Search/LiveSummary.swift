@@ -1,13 +1,14 @@
 import Units
 
-/// What a search needs of a live execution, in 16 bytes, so that a million are examined in about a
-/// millisecond. Job, queue and labels are shortened: they only rule executions out.
+/// A 16-byte summary of a live execution, small enough that a search examines a million in about a
+/// millisecond. The job, queue and labels are truncated or hashed, so they can rule an execution
+/// out but cannot confirm a match.
 struct LiveBrief: Sendable {
   var id = RecordID.none
   var labels: UInt32 = 0
   var job: UInt16 = 0
   var queue: UInt8 = 0
-  /// One of the four bits below; 0 for a free slot.
+  /// One of the four state bits below, or 0 for a free slot.
   var state: UInt8 = 0
 
   init() {}
@@ -19,7 +20,7 @@ struct LiveBrief: Sendable {
     queue = UInt8(truncatingIfNeeded: execution.queue)
   }
 
-  /// Three of 32, as in a Bloom filter.
+  /// Maps a label's hash to three of 32 bits, as a Bloom filter does.
   static func bits(ofLabel hash: UInt64) -> UInt32 {
     1 << (hash & 31) | 1 << (hash >> 5 & 31) | 1 << (hash >> 10 & 31)
   }
@@ -30,19 +31,19 @@ struct LiveBrief: Sendable {
   static let blocked: UInt8 = 8
 }
 
-/// The briefs of one chunk of `ExecutionTable`, and bounds by which a search skips all of them. The
-/// bounds only widen until the chunk is empty.
+/// The `LiveBrief`s of one chunk of `ExecutionTable`, with bounds that let a search skip the whole
+/// chunk. The bounds only widen, and are reset once the chunk has become empty.
 struct LiveSummary: Sendable {
   private(set) var briefs: ContiguousArray<LiveBrief> = []
   private(set) var ids = (minimum: RecordID(.max), maximum: RecordID.none)
   private(set) var created = (minimum: Instant.distantFuture, maximum: Instant.epoch)
-  /// One bit for each slot of a job or queue, modulo 64.
+  /// Bit sets of the job slots and queue slots in the chunk, modulo 64.
   private(set) var jobs: UInt64 = 0
   private(set) var queues: UInt64 = 0
-  /// By `LiveBrief.state`.
+  /// The number of executions in each state, indexed by `LiveBrief.state`.
   private var counts = SIMD16<Int32>.zero
 
-  /// The states that occur, as in `LiveBrief.state`.
+  /// The states that occur in the chunk, as a mask of `LiveBrief.state` bits.
   var states: UInt8 {
     [LiveBrief.pending, LiveBrief.running, LiveBrief.delayed, LiveBrief.blocked].reduce(0) {
       counts[Int($1)] > 0 ? $0 | $1 : $0

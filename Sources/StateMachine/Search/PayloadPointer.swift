@@ -1,14 +1,15 @@
 import Messages
 import Units
 
-/// A JSON pointer (RFC 6901) that reads one value from a payload. It skips all else without decoding
-/// it, because it runs in apply and a payload may have megabytes.
+/// A JSON pointer (RFC 6901) that reads one value from a payload. It skips everything else without
+/// decoding it, because it runs in apply and a payload may be several megabytes.
 struct PayloadPointer: Sendable {
   private let steps: [Bytes]
 
   init(_ text: String) { steps = JSONCursor.steps(ofPointer: text) }
 
-  /// Stands for a value of any size and type, as it is written. Nil for null and for none.
+  /// Returns a hash of the value's exact text, for a value of any size and type. Returns nil if the
+  /// value is null or missing.
   func digest(in payload: Bytes) -> String? {
     var cursor = JSONCursor(payload)
     for step in steps where !cursor.enter(step) { return nil }
@@ -16,13 +17,14 @@ struct PayloadPointer: Sendable {
     return value.isEmpty || value.elementsEqual("null".utf8) ? nil : "#\(Hash128(of: value))"
   }
 
-  /// The string at the pointer, or a number or boolean as it is written. Nil for anything else, and
-  /// for what is too long for a label. Of equal members the first counts.
+  /// Returns the string at the pointer, or the exact text of a number or boolean. Returns nil for
+  /// any other value, and for a value that is too long for a label. If a member name occurs twice,
+  /// the first occurrence is used.
   func label(in payload: Bytes) -> String? {
     var cursor = JSONCursor(payload)
     for step in steps where !cursor.enter(step) { return nil }
     let value = payload[cursor.skipValue()]
-    // An escape takes up to six bytes for one.
+    // An escape sequence takes up to six bytes to encode one byte.
     guard value.count <= 6 * Bounds.labelValue + 2, let json = try? JSON(parsing: Bytes(value))
     else {
       return nil

@@ -1,15 +1,15 @@
 import Units
 
-/// Where a search looks: the live executions that memory could not rule out, and the indexes that
-/// find the ended ones.
+/// Says where a search looks: the live executions that could not be ruled out in memory, and the
+/// indexes in which to find the ended executions.
 struct SearchPlan: Sendable {
-  /// Ranges of keys that together name every ended match from an id on.
+  /// A set of key ranges that together list every matching ended execution from the id `since` on.
   struct Choice: Sendable {
     var indexes: [SearchSource.Index]
     var since = RecordID.none
-    /// About how many entries they have.
+    /// The estimated number of entries in these ranges.
     var size: UInt64
-    /// Whether it rests on the names of jobs, which jobs that are gone may have had too.
+    /// Whether the choice relies on job names, which deleted jobs may also have had.
     var isByName = false
   }
 
@@ -19,14 +19,15 @@ struct SearchPlan: Sendable {
   let time: Instant
   var live: [Candidate] = []
   var isLiveComplete = true
-  /// Smallest first; empty if no ended execution can match.
+  /// The usable indexes, smallest first. Empty if no ended execution can match.
   var choices: [Choice] = []
-  /// The names of jobs of which the filter requires one, and the ids of the jobs that have them.
+  /// The job names of which the filter requires one, each with the id of the job that currently has
+  /// the name.
   var names: [(name: String, job: RecordID?)] = []
-  /// When machine version 6 came into force.
+  /// The id at which machine version 6, and with it indexing, took effect.
   var indexedSince = RecordID.none
 
-  /// Reads what the choice of indexes depends on, and then searches.
+  /// Reads the records that the choice of indexes depends on, and then runs the search.
   func begin(_ goal: ExecutionSearch.Goal) -> QueryStep {
     guard !choices.isEmpty, let created = filter.created else { return search(in: 0..<0, goal) }
     let end =
@@ -42,7 +43,8 @@ struct SearchPlan: Sendable {
       })
   }
 
-  /// Executions that are older than a job may have its name without being its own.
+  /// Limits the ids for which an index by job can be trusted. An execution that is older than a job
+  /// may have the job's name, but belong to a deleted job.
   private mutating func noteRemovedJobs(_ isRemoved: [Bool]) {
     let since = zip(names, isRemoved).map { name, isRemoved in
       let first = name.job ?? RecordID(.max)
@@ -69,7 +71,7 @@ struct SearchPlan: Sendable {
       })
   }
 
-  /// Each choice takes the ids that the smaller ones before it do not cover.
+  /// Starts the search. Each choice covers the ids that the smaller choices before it cannot cover.
   private func search(in ended: Range<UInt64>, _ goal: ExecutionSearch.Goal) -> QueryStep {
     var sources: [SearchSource] = []
     var left = ended
@@ -85,17 +87,17 @@ struct SearchPlan: Sendable {
 }
 
 extension StateMachine {
-  /// The most live executions that one search takes from memory.
+  /// The maximum number of live executions that one search takes from memory.
   private static let maxLive = 4_096
-  /// The guess for the executions with one value of an indexed label.
+  /// The estimated number of executions that share one value of an indexed label.
   private static let usualLabelSize: UInt64 = 2_000
   private static let usualHostSize: UInt64 = 5_000
 
-  /// - Parameter most: how many matches are wanted.
+  /// - Parameter maximum: the number of matches that the caller needs.
   func plan(
     _ filter: ExecutionFilter, among ids: Range<UInt64>, isDescending: Bool, maximum: Int
   ) -> SearchPlan {
-    // What is created while the search runs is not part of it.
+    // Exclude executions that are created while the search runs.
     let ids = ids.clamped(to: 0..<RecordID(index: index.next(), position: 0).rawValue)
     var plan = SearchPlan(filter: filter, ids: ids, isDescending: isDescending, time: time)
     plan.indexedSince = version >= .v6 ? searchIndex.since : RecordID(.max)
@@ -137,13 +139,14 @@ extension StateMachine {
     } else if let terms = plan.filter.alternatives(.job).first {
       let names = Set(terms.map(\.text)).sorted()
       let visibility = plan.filter.visibility
-      // A job that the caller may not see must not show in how long a search takes.
+      // Ignore jobs that the caller cannot see, so that the duration of a search does not reveal
+      // them.
       let found = names.map { name in
         jobs.slot(nameOrID: name).flatMap { visibility.shows(job: jobs[job: $0].id) ? $0 : nil }
       }
       let slots = Set(found.compactMap(\.self)).sorted()
       if visibility.isLimited {
-        // Nor does it see what is left of deleted jobs.
+        // Such a caller cannot see the executions of deleted jobs either.
         plan.filter.onlyNamedJobsSince = RecordID.none
       } else {
         let mayNameDeletedID = zip(names, found).contains { $1 == nil && RecordID(text: $0) != nil }
@@ -161,7 +164,7 @@ extension StateMachine {
         names.contains(jobs[version: jobs[job: $0].current].definition.module)
           && plan.filter.visibility.shows(job: jobs[job: $0].id)
       }
-      // No more indexes are merged than a filter could name.
+      // Do not merge more indexes than a filter could name explicitly.
       guard slots.count <= Filter.maxTerms else { return }
       live.jobs = slots
       choices.append(
@@ -198,10 +201,12 @@ extension StateMachine {
         indexes: hashes.map { .label($0) }, since: since, size: StateMachine.usualHostSize))
   }
 
-  /// Takes one more than is wanted, or a whole batch if the rest of the filter may rule some out.
+  /// Adds live candidates to the plan. Takes one more than `maximum`, or a whole batch if the rest
+  /// of the filter may rule some of them out.
   private func addLive(_ search: LiveSearch, to plan: inout SearchPlan, maximum: Int) {
     guard search.states != 0 else { return }
-    // The event loop may evaluate the filter for all of them.
+    // Take fewer for an expensive filter, because the event loop may have to evaluate it for all of
+    // them.
     let limit = StateMachine.maxLive * 4 / max(4, plan.filter.filter.weight)
     let found = search.run(
       executions, maximum: plan.filter.isDecidedInMemory ? min(maximum + 1, limit) : limit)

@@ -1,12 +1,12 @@
 import Units
 
-/// A range of keys that end with the ids of executions, and what a search has read of it.
+/// A range of keys that end in execution ids, and the part of the range that a search has read.
 struct SearchSource: Sendable {
   enum Index: Sendable, Hashable {
     /// The records of all ended executions.
     case ended
     case deadLetters
-    /// The records of a job's executions, live ones included.
+    /// The creation records of a job's executions, including live ones.
     case job(RecordID)
     case state(ExecutionState)
     case label(UInt64)
@@ -23,9 +23,9 @@ struct SearchSource: Sendable {
   }
 
   private let index: Index
-  /// What is left to read.
+  /// The ids that remain to be read.
   private var ids: Range<UInt64>
-  /// Read and not yet examined, in the order of the search.
+  /// The candidates that have been read but not yet examined, in search order.
   var candidates: ArraySlice<Candidate> = []
 
   private static let maxBytes = 1 << 20
@@ -44,7 +44,7 @@ struct SearchSource: Sendable {
       reversed: isDescending, limit: limit, bytes: SearchSource.maxBytes)
   }
 
-  /// Takes the result of `read`.
+  /// Adds the result of `read`.
   mutating func add(_ records: [StoreRecord], limit: Int, isDescending: Bool, at time: Instant) {
     candidates = records.compactMap { candidate($0, at: time) }[...]
     let bytes = records.reduce(0) { $0 + $1.key.count + $1.value.count }

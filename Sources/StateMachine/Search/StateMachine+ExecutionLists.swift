@@ -14,7 +14,7 @@ extension StateMachine {
       ].joined(separator: "\u{0}"))
     var filter = ExecutionFilter(page.filter, visibility)
     if !request.job.isEmpty {
-      // By name or id; a deleted job is found only by its id.
+      // The request can give a name or an id. A deleted job can only be found by its id.
       filter.job =
         jobs.slot(nameOrID: request.job).map { jobs[job: $0].id } ?? RecordID(text: request.job)
       guard let job = filter.job, job.index <= index, visibility.shows(job: job) else {

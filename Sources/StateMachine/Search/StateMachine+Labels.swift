@@ -1,7 +1,7 @@
 public import Messages
 import Units
 
-/// A label that a job has indexed.
+/// A label that a job declares as indexed.
 struct DeclaredLabel: Sendable {
   let key: String
   let hash: UInt64
@@ -17,8 +17,8 @@ struct DeclaredLabel: Sendable {
 }
 
 extension StateMachine {
-  /// The labels of an ended execution without those that came from its payload, for a requeue that
-  /// replaces the payload.
+  /// Returns the labels of an ended execution, except those that were taken from its payload. Used
+  /// for a requeue that replaces the payload.
   public func ownLabels(of source: RequeueSource) -> [Label] {
     guard let job = jobs.slot(of: source.job) else { return source.labels }
     let taken = DeclaredLabel.all(of: jobs[version: jobs[job: job].current].definition).compactMap {
@@ -27,8 +27,8 @@ extension StateMachine {
     return source.labels.filter { !taken.contains($0) }
   }
 
-  /// Gives a new execution the labels that its job takes from the payload.
-  /// - Returns: the hashes of its labels that are indexed.
+  /// Adds to a new execution the labels that its job takes from the payload.
+  /// - Returns: the hashes of the execution's indexed labels.
   mutating func indexLabels(
     of new: inout NewExecution, _ id: RecordID, version: Int32, _ output: inout ApplyOutput
   ) -> [UInt64] {

@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Applies a filter to ended executions that are named by id.
+  /// Applies a filter to ended executions that are given by id.
   func matchingExecutions(_ selection: Selection, _ visibility: Visibility) throws(Failure)
     -> QueryStep
   {

@@ -1,17 +1,20 @@
 import Units
 
-/// Finds the first entry of the log whose ended executions were created at or after a time. Ids grow
-/// with the time of creation, so their records are an index by time, and none has to be written.
+/// Finds the first log entry whose ended executions were created at or after a given time. Ids
+/// increase with the creation time, so the execution records are already sorted by time, and no
+/// separate index has to be written.
 struct TimeSeek: Sendable {
   private let time: Instant
-  /// Ended executions of entries below this one are older, those from `high` on are not.
+  /// The ended executions of entries below `low` are older than `time`. Those of entries from
+  /// `high` on are not.
   private var low: UInt64
   private var high: UInt64
 
-  /// Each round cuts what is left into so many parts: eight rounds for ten million entries.
+  /// Each round divides the remaining range into this many parts. Ten million entries take eight
+  /// rounds.
   private static let parts: UInt64 = 8
 
-  /// - Parameter ids: those that are of interest.
+  /// - Parameter ids: the range of ids to search.
   init(_ time: Instant, among ids: Range<UInt64>) {
     self.time = time
     low = RecordID(ids.lowerBound).index.rawValue
@@ -20,7 +23,7 @@ struct TimeSeek: Sendable {
     if time == .distantFuture { low = high }
   }
 
-  /// The first id at or after the time, once `reads` is empty.
+  /// The first id at or after the time. It is valid once `reads` is empty.
   var id: UInt64 { TimeSeek.firstID(high) }
 
   private static func firstID(_ entry: UInt64) -> UInt64 { entry << 16 }
@@ -31,7 +34,7 @@ struct TimeSeek: Sendable {
     return stride(from: low, to: high, by: Int(width)).map { $0..<min($0 + width, high) }
   }
 
-  /// The first ended execution of each part.
+  /// The reads for the next round, which fetch the first ended execution of each part.
   var reads: [StoreRead] {
     ranges.map { entries in
       let range = Keys.Range(
@@ -42,7 +45,8 @@ struct TimeSeek: Sendable {
   }
 
   mutating func add(_ found: ArraySlice<[StoreRecord]>) {
-    // The answer lies in the last part that begins with an older execution, or right behind it.
+    // The result is in the last part that begins with an older execution, or directly after that
+    // part.
     let ranges = ranges
     high = low
     for (entries, records) in zip(ranges, found) {

@@ -1,12 +1,14 @@
 import Messages
 public import Units
 
-/// One step of a key's rotation: makes `key` the active one, and replaces some sealed values.
+/// One step of a key rotation. It makes `key` the active key, and replaces a batch of sealed
+/// values.
 public struct ResealCommand: Hashable, Sendable {
   public struct Item: Hashable, Sendable {
     let secret: RecordID
     public let name: String
-    /// The item is void if the secret has changed since.
+    /// The secret's version when the leader read it. The item is ignored if the secret has changed
+    /// since.
     let version: UInt64
     public var value: SealedValue
   }
@@ -14,7 +16,8 @@ public struct ResealCommand: Hashable, Sendable {
   static let maxItems = 200
   static let maxBytes = 256 << 10
 
-  /// The active key that the leader saw. Of two rotations at once, one is refused by it.
+  /// The active key that the leader saw. If two rotations run at the same time, one of them is
+  /// rejected because this key no longer matches.
   let previous: KeyID
   let key: KeyID
   let items: [Item]
@@ -52,7 +55,7 @@ public struct ResealCommand: Hashable, Sendable {
 }
 
 extension StateMachine {
-  /// The values of one step that another key than `key` seals.
+  /// Returns the next batch of secrets that are sealed with a key other than `key`.
   public func secretsToReseal(with key: KeyID, except skipped: Set<String>) -> [ResealCommand.Item]
   {
     var (items, bytes) = ([ResealCommand.Item](), 0)

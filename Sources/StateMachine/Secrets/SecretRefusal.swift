@@ -1,16 +1,16 @@
 import Messages
 import Units
 
-/// Why a secret is not stored or not given.
+/// The reason for which a secret cannot be stored or handed out.
 public struct SecretRefusal: Hashable, Sendable {
   public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
-    /// A rotation came between the sealing and the log.
+    /// The key was rotated after the value was sealed, but before the command was applied.
     case keyChanged = 1
     case leaseNotHeld = 2
     case notOfJob = 3
     case foreignModule = 4
     case noJobs = 5
-    /// The call of a hook was not checked against the secret that its route has.
+    /// The call to a hook was not verified against the secret that its route requires.
     case unsigned = 6
   }
 

@@ -6,7 +6,7 @@ struct SecretState: StoredResource {
   static let kind = Refusal.ResourceKind.secret
 
   var id = RecordID.none
-  /// Without its value, so that no answer can have it.
+  /// The secret's metadata. It never contains the value, so that no response can leak it.
   var definition: Secret
   var value: SealedValue
 
@@ -43,12 +43,13 @@ struct SecretState: StoredResource {
   }
 }
 
-/// The secrets, and the id of the key for new values. Apply has no key, and never opens a value.
+/// The secrets, and the id of the key that seals new values. Apply has no access to the keys, and
+/// never decrypts a value.
 struct SecretTable: Sendable {
   static let maxCount = 2_000
 
   var resources = ResourceTable<SecretState>()
-  /// Nil while there is no secret: the first one chooses it.
+  /// Nil while there are no secrets. Creating the first secret sets the key.
   private(set) var activeKey: KeyID?
 
   subscript(name: String) -> SecretState? { resources.index(named: name).map { resources[$0] } }
@@ -76,8 +77,8 @@ struct SecretTable: Sendable {
 }
 
 extension Names {
-  /// Plain names with `/` between them. No part is empty or begins with a dot, so as a path the name
-  /// stays in its directory.
+  /// Returns a refusal unless `name` consists of plain names separated by `/`. No part may be empty
+  /// or begin with a dot, so a name that is used as a path cannot leave its directory.
   static func refuse(secret name: String, _ field: String) -> Refusal? {
     let parts = name.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
     let isValid =

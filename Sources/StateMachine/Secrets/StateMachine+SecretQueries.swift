@@ -6,7 +6,7 @@ extension StateMachine {
 
   public var activeSecretKey: KeyID? { secrets.activeKey }
 
-  /// The keys that every node needs, sorted, with the number of values that each seals.
+  /// The keys that every node needs, sorted by id, each with the number of values that it seals.
   public var secretKeys: [(id: KeyID, count: Int)] {
     var counts = secrets.activeKey.map { [$0: 0] } ?? [:]
     for secret in secrets.resources.all { counts[secret.value.key, default: 0] += 1 }
@@ -15,12 +15,13 @@ extension StateMachine {
 
   public func sealedSecret(named name: String) -> SealedValue? { secrets[name]?.value }
 
-  /// What names a secret, in words, and whether it gets it.
+  /// Describes each job, hook, channel or setting that refers to a secret, and says whether its
+  /// access to the secret is denied.
   public func users(ofSecret text: String) -> [(user: String, isRefused: Bool)] {
     let name = secretName(text)
     var users: [(user: String, isRefused: Bool)] = []
     if [noticeSettings.smtpPasswordSecret, noticeSettings.heartbeatUrlSecret].contains(name) {
-      users.append(("notice settings", false))
+      users.append(("notification settings", false))
     }
     for channel in noticeState.channels.all where channel.message.uses(secret: name) {
       users.append(("channel \(channel.name)", false))
@@ -48,7 +49,7 @@ extension StateMachine {
       var secret = secrets.resources[try secrets.resources.find(request.secret, field: "secret")]
         .message
       secret.users = users(ofSecret: secret.name).map {
-        $0.user + ($0.isRefused ? " (refused)" : "")
+        $0.user + ($0.isRefused ? " (access denied)" : "")
       }
       return .answer(secret.encoded())
     } catch {

@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// In these requests `Services` has replaced the value by a `SealedValue`.
+/// Handles requests that change secrets. `Services` has already replaced the plain value in each
+/// request with a `SealedValue`.
 extension StateMachine {
   private static let maxModulesOfSecret = 64
 
@@ -32,7 +33,8 @@ extension StateMachine {
     let index = try secrets.resources.find(
       given.name, field: "secret.name", expecting: request.expectedVersion)
     var secret = secrets.resources[index]
-    // The value was sealed for the name as it is given, so an id cannot stand for it.
+    // The value was sealed for the exact name in the request, so an id is not accepted in place of
+    // the name.
     guard secret.name.utf8.elementsEqual(given.name.utf8) else {
       throw .notFound(.secret, name: given.name)
     }
@@ -56,7 +58,8 @@ extension StateMachine {
     return .success([])
   }
 
-  /// An empty mask names the fields that are set.
+  /// Copies the fields in `mask` into the secret. An empty mask selects the fields that are set in
+  /// `given`.
   private func merge(_ given: Secret, into secret: inout SecretState, mask: [String])
     throws(Refusal)
   {
@@ -87,7 +90,8 @@ extension StateMachine {
     }
   }
 
-  /// Once a rotation has begun no value arrives under the old key, so that the rotation ends.
+  /// Returns the request's sealed value. Values sealed with the old key are rejected once a
+  /// rotation has begun, so that the rotation can finish.
   private func sealedValue(of given: Secret) throws(Refusal) -> SealedValue {
     guard let value = SealedValue(given.value) else { throw .required("secret.value") }
     guard secrets.activeKey ?? value.key == value.key else {
@@ -96,7 +100,8 @@ extension StateMachine {
     return value
   }
 
-  /// For the audit event of a request that may give an id.
+  /// Returns the name of the secret that `text` identifies by name or id, for use in an audit
+  /// event.
   func secretName(_ text: String) -> String {
     secrets.resources.index(nameOrID: text).map { secrets.resources[$0].name } ?? text
   }

@@ -1,9 +1,10 @@
 import Messages
 import Units
 
-/// Who gets a secret.
+/// Decides which jobs and hooks may use a secret.
 extension StateMachine {
-  /// Why a job or a hook of a module does not get the secret; nil if it does.
+  /// Returns the reason for which a job or a hook of this module may not use the secret, or nil if
+  /// it may.
   public func refusal(ofSecret name: String, module: String, isJob: Bool) -> Refusal? {
     guard let secret = secrets[name]?.definition else { return .notFound(.secret, name: name) }
     if isJob, secret.noJobs { return .secret(SecretRefusal(.noJobs, name)) }
@@ -11,8 +12,9 @@ extension StateMachine {
     return .secret(SecretRefusal(.foreignModule, name, module: module))
   }
 
-  /// Answers with the sealed values, which `Services` opens. It is a command so that the audit events
-  /// are committed first, and so that a deposed leader gives nothing.
+  /// Responds with the sealed values, which `Services` decrypts. This is a command rather than a
+  /// query so that the audit events are committed first, and so that a deposed leader cannot hand
+  /// out secrets.
   mutating func resolveSecrets(
     _ request: ResolveSecretsRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -35,7 +37,8 @@ extension StateMachine {
         "version=\(secret.version) job=\(job.name) execution=\(execution.text) "
         + "worker=\(sessions[position].name)"
       entry.audit.add(audit)
-      // The record has the value, which is too large to write at every use.
+      // Update the time at most once a minute. The record contains the value, which is too large to
+      // write on every use.
       if time - (secret.definition.resolveTime ?? .epoch) >= .seconds(60) {
         secrets.resources[index].definition.resolveTime = time
         secrets.resources.write(index, &output)

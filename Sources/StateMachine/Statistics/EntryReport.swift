@@ -1,18 +1,19 @@
 package import Units
 
-/// What applied entries did, for metrics. It is read from an entry and its output afterwards, so apply
-/// knows nothing of it.
+/// Summarizes the effects of applied entries for metrics. It is derived afterwards from each entry
+/// and its output, so apply does not depend on it.
 package struct EntryReport: Sendable {
   package private(set) var ends: [(job: RecordID, state: ExecutionState)] = []
-  /// From a due time, or the first of a missed range, to the entry that decided it.
+  /// The delays from a scheduled time, or from the first time of a missed range, to the entry that
+  /// decided it.
   package private(set) var lateness: [TimeSpan] = []
-  /// From a due time to the first grant of its execution.
+  /// The delays from a scheduled time to the first grant of its execution.
   package private(set) var startDelays: [TimeSpan] = []
   package private(set) var missed: UInt64 = 0
 
   package init() {}
 
-  /// - Parameter machine: the state right after `batch`, which gave `output`.
+  /// - Parameter machine: the state directly after applying `batch`, which produced `output`.
   package mutating func add(
     _ batch: Bytes, _ output: borrowing ApplyOutput, _ machine: StateMachine
   ) {
@@ -31,7 +32,7 @@ package struct EntryReport: Sendable {
     while let item = reader?.next() {
       guard item.kind == CommandKind.fire.rawValue, let command = FireCommand(item.body),
         let index = machine.schedules.index(of: command.schedule),
-        // Otherwise the command was void.
+        // If this does not hold, the command had no effect.
         machine.schedules[index].decided >= command.through
       else { continue }
       let late = machine.time - command.due

@@ -1,24 +1,25 @@
 import Messages
 import Units
 
-/// The executions of a job that ended on one day in UTC.
+/// Statistics for the executions of one job that ended on one UTC day.
 struct JobDay: Sendable, Hashable {
-  /// Days since the epoch.
+  /// The day, counted in days since the epoch.
   private(set) var number: UInt64 = 0
   private var completed: UInt64 = 0
   private var failed: UInt64 = 0
   private var cancelled: UInt64 = 0
-  /// Of the attempts that completed.
+  /// The total, shortest and longest duration of the attempts that completed.
   private var total = TimeSpan.zero
   private var shortest = TimeSpan.zero
   private var longest = TimeSpan.zero
 
-  /// A day takes the key of the one this many before it, so nothing has to delete old ones.
+  /// The number of days that are kept. A day reuses the key of the day this many days earlier, so
+  /// old days never have to be deleted.
   static let kept: UInt64 = 64
 
   init() {}
 
-  /// With one run.
+  /// Creates the statistics for a single run.
   init(_ run: JobHistory.Run) {
     number = JobDay.number(of: run.ended)
     switch run.state {
@@ -113,7 +114,8 @@ extension StateMachine {
           for stored in records {
             var record = RecordReader(stored.value)
             let day = JobDay(from: &record)
-            // The last day may have been stored meanwhile.
+            // Ignore the last day here, because it may have been written to the store since the
+            // query began.
             if (oldest..<last.number).contains(day.number) {
               sums[day.number, default: JobDay()].add(day)
             }

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// A job's last runs and days, which outlast the retention of its executions. Kept from machine version 9
-/// on.
+/// A job's most recent runs and daily statistics, which are kept after retention has removed the
+/// executions. Maintained from machine version 9 on.
 struct JobHistory: Sendable, Hashable {
   struct Run: Sendable, Hashable {
     var execution: RecordID
@@ -17,14 +17,14 @@ struct JobHistory: Sendable, Hashable {
     }
   }
 
-  /// Oldest first.
+  /// The most recent runs, oldest first.
   private(set) var runs: [Run] = []
-  /// Since the last success.
+  /// The number of failures since the last success.
   private(set) var failures: UInt64 = 0
   private(set) var firstFailure = Instant.epoch
-  /// It becomes a record of its own when an execution ends on a later day.
+  /// The most recent day. It is written as a separate record when an execution ends on a later day.
   private(set) var lastDay = JobDay()
-  /// One bit for each of these records.
+  /// A bit set of the days that have a separate record.
   private var storedDays: UInt64 = 0
 
   private static let maxRuns = 12
@@ -63,7 +63,8 @@ struct JobHistory: Sendable, Hashable {
     }
   }
 
-  /// Each entry that changes a job's counts writes this, so ids and times are differences.
+  /// Writes ids and times as differences to keep the record small, because every entry that changes
+  /// a job's counts writes it.
   func write(to record: inout RecordWriter) {
     record.number(failures)
     record.time(firstFailure)

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// How a job has fared lately. Kept from machine version 6 on.
+/// Statistics on a job's recent executions. Maintained from machine version 6 on.
 struct JobStatistics: Sendable, Hashable {
   struct End: Sendable, Hashable {
     var execution = RecordID.none
@@ -16,7 +16,7 @@ struct JobStatistics: Sendable, Hashable {
   private(set) var lastFailure = End()
   private(set) var minute = OutcomeMinute()
   var history = JobHistory()
-  /// Of the last attempts that completed, oldest first.
+  /// The durations of the most recent completed attempts, oldest first.
   private var durations: [TimeSpan] = []
 
   private static let maxDurations = 5
@@ -25,13 +25,14 @@ struct JobStatistics: Sendable, Hashable {
 
   var isEmpty: Bool { minute.number == 0 }
 
-  /// The first failure after the last success. Without a history, the last one has to do.
+  /// The time of the first failure after the last success. Falls back to the last failure if there
+  /// is no history.
   var failingSince: Instant? {
     if history.failures > 0 { return history.firstFailure }
     return lastFailure.time > lastSuccess.time ? lastFailure.time : nil
   }
 
-  /// The median, because one run that hung says little about the next.
+  /// The median of the recent durations. A mean would be distorted by a single run that hung.
   var usualDuration: TimeSpan? {
     durations.isEmpty ? nil : durations.sorted()[durations.count / 2]
   }

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What a summary of jobs counts and sorts one job by.
+/// The values by which a summary of jobs counts and sorts one job.
 struct JobSummaryKey {
   enum Group: String, CaseIterable {
     case jobs = "JOBS"
@@ -26,7 +26,7 @@ struct JobSummaryKey {
   let failingSince: Instant?
   let deadLetters: Int
   let isDisabled: Bool
-  /// The most urgent first.
+  /// The job's problems, most urgent first.
   let problems: [JobProblem]
 
   init(_ slot: Int32, _ problems: [JobProblem], in machine: StateMachine) {
@@ -50,7 +50,7 @@ struct JobSummaryKey {
     }
   }
 
-  /// Nil if the job has no such value.
+  /// Returns the value to sort the job by, or nil if the job has no value for this order.
   func sortKey(_ order: Order, in machine: StateMachine) -> (number: Int64, text: String)? {
     let number: Int64?
     switch order {
@@ -64,9 +64,9 @@ struct JobSummaryKey {
       number = machine.jobs[job: slot].counts.statistics.usualDuration?.microseconds
     case .failingSince: number = failingSince?.microseconds
     case .nextRun:
-      let places =
+      let indexes =
         isDisabled ? [] : machine.jobs[job: slot].schedules.compactMap(machine.schedules.index(of:))
-      let times = places.compactMap {
+      let times = indexes.compactMap {
         machine.schedules[$0].isActive ? machine.schedules[$0].nextRun : nil
       }
       number = times.filter { $0 != .distantFuture }.min()?.microseconds

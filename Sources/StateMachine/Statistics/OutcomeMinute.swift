@@ -1,10 +1,11 @@
 import Messages
 import Units
 
-/// How many executions ended in one minute, of a job or of the cluster. The current minute is in
-/// memory, and becomes a record of its own when an execution ends in a later one.
+/// Counts the executions of one job, or of the whole cluster, that ended in one minute. The current
+/// minute is kept in memory, and is written as a separate record when an execution ends in a later
+/// minute.
 struct OutcomeMinute: Sendable, Hashable {
-  /// Minutes since the epoch; 0 until something has ended.
+  /// The minute, counted in minutes since the epoch. It is 0 until an execution has ended.
   private(set) var number: UInt64 = 0
   private var completed: UInt64 = 0
   private var failed: UInt64 = 0
@@ -12,18 +13,18 @@ struct OutcomeMinute: Sendable, Hashable {
   private var cancelled: UInt64 = 0
   private var expired: UInt64 = 0
 
-  /// How many minutes are kept.
+  /// The number of minutes that are kept.
   static let kept: UInt64 = 24 * 60
 
   init() {}
 
   static func number(of time: Instant) -> UInt64 { UInt64(max(0, time.seconds)) / 60 }
 
-  /// The oldest minute that is kept at `time`.
+  /// Returns the oldest minute that is still kept at `time`.
   static func oldest(at time: Instant) -> UInt64 { max(number(of: time), kept) - kept }
 
-  /// Counts an end, and stores the previous minute if that is over.
-  /// - Parameter job: `none` for the cluster.
+  /// Counts an ended execution, and stores the previous minute if that minute is over.
+  /// - Parameter job: `none` for the whole cluster.
   mutating func add(
     _ state: ExecutionState, at time: Instant, job: RecordID, _ output: inout ApplyOutput
   ) {
@@ -47,7 +48,8 @@ struct OutcomeMinute: Sendable, Hashable {
     }
   }
 
-  /// The hour comes first, so that retention deletes from the front, and a job's day is 25 ranges.
+  /// Returns the key of a minute. The hour comes first, so that retention deletes from the front
+  /// and the last 24 hours of a job are 25 key ranges.
   static func key(_ minute: UInt64, job: RecordID) -> Bytes {
     Keys.key(.outcomes, minute / 60, job.rawValue) + [UInt8(minute % 60)]
   }

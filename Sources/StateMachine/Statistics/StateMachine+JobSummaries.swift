@@ -16,7 +16,7 @@ extension StateMachine {
     let order = try choice(String(field), "order_by", or: JobSummaryKey.Order.name)
 
     var reader = HealthReader(at: now)
-    let (all, note) = try standings(request, page.filter, visibility, &reader)
+    let (all, note) = try summaryKeys(request, page.filter, visibility, &reader)
     let keyed = all.filter { $0.isIn(only) }.map {
       (job: $0, key: $0.sortKey(order, in: self), name: jobs[job: $0.slot].name)
     }
@@ -38,7 +38,7 @@ extension StateMachine {
       .encoded())
   }
 
-  /// Whether lists have the job. An empty `module` is any.
+  /// Whether the job appears in lists. An empty `module` matches every module.
   func isListed(_ slot: Int32, in module: String, _ visibility: Visibility) -> Bool {
     !jobs[job: slot].isHidden && visibility.shows(job: jobs[job: slot].id)
       && (module.isEmpty || jobs[version: jobs[job: slot].current].definition.module == module)
@@ -49,24 +49,27 @@ extension StateMachine {
   ) throws(Failure) -> Choice {
     if let choice = text.isEmpty ? usual : Choice(rawValue: text) { return choice }
     let all = Choice.allCases.map(\.rawValue).joined(separator: ", ")
-    throw .field(field, .fieldInvalid, "'\(text.prefix(bytes: 64))' is none of \(all)")
+    throw .field(
+      field, .fieldInvalid, "invalid value '\(text.prefix(bytes: 64))': use one of \(all)")
   }
 
-  private func standings(
+  private func summaryKeys(
     _ request: SummarizeJobsRequest, _ filter: Filter, _ visibility: Visibility,
     _ reader: inout HealthReader
   ) throws(Failure) -> ([JobSummaryKey], ListNote?) {
     let words = request.words.split(whereSeparator: \.isWhitespace).map { TextSearch(String($0)) }
     guard words.count <= StateMachine.maxWords else {
       throw .field(
-        "words", .fieldInvalid, "at most \(StateMachine.maxWords) are searched, not \(words.count)")
+        "words", .fieldInvalid,
+        "too many search words (\(words.count)): the limit is \(StateMachine.maxWords)")
     }
     let decodes = filter.terms.count {
       $0.field.hasPrefix("labels.") || ["command", "user"].contains($0.field)
     }
     var (found, examined, work) = ([JobSummaryKey](), UInt64(0), 0)
     for slot in jobs.order where isListed(slot, in: request.module, visibility) {
-      // No later page continues the count, so it may take longer than a page of a list.
+      // The counts cannot be continued on a later page, so they may take more work than one page of
+      // a list.
       guard examined < Page.maxExamined, work + reader.work < 5 * Filter.maxWork else {
         return (found, ListNote(stoppedEarly: true, scanned: examined))
       }
@@ -98,37 +101,37 @@ extension StateMachine {
       (group.rawValue, all.count { $0.isIn(group) })
     }
     let ofExecutions = [("RUNNING", running), ("WAITING", live - running), ("DEAD_LETTERS", dead)]
-    // The counts that earlier releases had keep their positions.
+    // The counts that earlier releases returned keep their positions.
     return (Array(ofJobs[..<5]) + ofExecutions + ofJobs[5...]).map {
       Count(name: $0, count: UInt64(clamping: $1))
     }
   }
 
-  private func summary(_ standing: JobSummaryKey, _ visibility: Visibility) -> JobSummary {
-    let (state, job) = (jobs[job: standing.slot], Rendering.job(self, standing.slot))
+  private func summary(_ key: JobSummaryKey, _ visibility: Visibility) -> JobSummary {
+    let (state, job) = (jobs[job: key.slot], Rendering.job(self, key.slot))
     let history = state.counts.statistics.history
     var summary = JobSummary(
       name: job.name, module: job.module, queue: job.queue,
       description: job.description.prefix(bytes: 512),
-      disabled: standing.isDisabled, runs: history.runs.map(\.message),
-      failingSince: standing.failingSince,
-      failuresInARow: max(history.failures, standing.failingSince == nil ? 0 : 1),
+      disabled: key.isDisabled, runs: history.runs.map(\.message),
+      failingSince: key.failingSince,
+      failuresInARow: max(history.failures, key.failingSince == nil ? 0 : 1),
       lastSuccess: job.lastSuccess, lastFailure: job.lastFailure,
-      deadLetters: UInt64(standing.deadLetters),
+      deadLetters: UInt64(key.deadLetters),
       running: UInt64(clamping: state.running),
       waiting: UInt64(clamping: state.live - state.running),
       usualDuration: job.usualDuration, lastRunTime: job.lastRunTime, nextRunTime: job.nextRunTime,
       nextRunSkipped: job.nextRunSkipped, scheduleCount: UInt32(clamping: state.schedules.count),
       atBoot: job.atBoot)
-    summary.health = Rendering.health(self, of: standing.slot, standing.problems.first, visibility)
-    if let stuck = standing.problems.first(where: { $0.state == .stuck }),
+    summary.health = Rendering.health(self, of: key.slot, key.problems.first, visibility)
+    if let stuck = key.problems.first(where: { $0.state == .stuck }),
       let slot = executions.slot(of: stuck.execution),
       visibility.shows(job: jobs[job: executions[slot].job].id)
     {
       summary.stuck = visibility.view(of: Rendering.live(self, stuck.execution))
     }
-    summary.schedules = state.schedules.prefix(3).compactMap(schedules.index(of:)).map { place in
-      let whole = Rendering.schedule(self, place)
+    summary.schedules = state.schedules.prefix(3).compactMap(schedules.index(of:)).map { index in
+      let whole = Rendering.schedule(self, index)
       var brief = Schedule(name: whole.name)
       (brief.timing, brief.zone, brief.enabled, brief.pause) = (
         whole.timing, whole.zone, whole.enabled, whole.pause

@@ -2,7 +2,7 @@ import Messages
 public import Units
 
 extension StateMachine {
-  /// How long an attempt of the job takes; nil until one has completed.
+  /// Returns the typical duration of an attempt of the job, or nil until an attempt has completed.
   public func usualDuration(ofJob id: RecordID) -> TimeSpan? {
     jobs.slot(of: id).flatMap { jobs[job: $0].counts.statistics.usualDuration }
   }
@@ -18,7 +18,10 @@ extension StateMachine {
     } else if visibility.isLimited {
       throw Failure(
         .permissionDenied, .permissionDenied,
-        "the outcomes of the whole cluster are for viewers of all jobs: name a job")
+        """
+        reading the outcomes of the whole cluster requires the viewer role for all jobs: \
+        specify a job
+        """)
     }
     let first = max(
       OutcomeMinute.oldest(at: time), OutcomeMinute.number(of: request.startTime ?? .epoch))
@@ -37,7 +40,8 @@ extension StateMachine {
           var record = RecordReader(stored.value)
           return OutcomeMinute(from: &record)
         }
-        // The current minute may have been stored meanwhile.
+        // Ignore the current minute here, because it may have been written to the store since the
+        // query began.
         let minutes = stored.filter { (first..<current.number).contains($0.number) } + [current]
         return .answer(ListOutcomesResponse(minutes: minutes.map(\.message)).encoded())
       })

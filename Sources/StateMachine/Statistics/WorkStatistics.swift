@@ -1,29 +1,31 @@
 import Messages
 package import Units
 
-/// The cluster's work at one moment, for metrics. It comes from counters: reading it visits no execution
-/// and no schedule.
+/// A snapshot of the cluster's workload, for metrics. It is computed from counters, without
+/// visiting the individual executions or schedules.
 package struct WorkStatistics: Sendable {
   package struct Limits: Sendable {
-    /// Queues that are reported by name: those with the most live executions.
+    /// The maximum number of queues that are reported by name. Those with the most live executions
+    /// are chosen.
     package var queues = 100
-    /// Pools that are reported: the oldest.
+    /// The maximum number of pools that are reported. The oldest pools are chosen.
     package var pools = 100
-    /// To find a queue's reasons, every worker is compared with it. The most such pairs.
+    /// The maximum number of queue and worker pairs to compare. Finding out why a queue's
+    /// executions wait requires comparing the queue with every worker.
     package var pairs = 10_000
 
     package init() {}
   }
 
   package struct Depth: Sendable, Equatable {
-    /// As in `Queue.Depth`.
+    /// The reason for waiting, as in `Queue.Depth`.
     package var reason: String
     package var count: Int
     package var oldest: Instant?
   }
 
   package struct QueueStatistics: Sendable, Equatable {
-    /// Nil for the sum of the queues beyond the limit.
+    /// The queue's name, or nil for the total of all queues beyond the limit.
     package var name: String?
     package var running = 0
     package var limit: UInt64?
@@ -45,19 +47,20 @@ package struct WorkStatistics: Sendable {
   package var deadLetters: Int
   package var jobs: Int
   package var schedules: Int
-  /// The earliest due time that is not decided; it may lie ahead.
+  /// The earliest scheduled time that has not been decided. It may be in the future.
   package var nextDue: Instant?
   package var isHeld: Bool
   package var freezes: Int
   package var keys: KeyUsage
   package var workers = (active: 0, draining: 0)
   package var slots = (busy: 0, free: 0)
-  /// The ended executions that retention has counted, in the order of `OutcomeGroup.allCases`.
+  /// The volume of ended executions that retention has counted, in the order of
+  /// `OutcomeGroup.allCases`.
   package var retained: [Volume] = []
 }
 
 extension StateMachine {
-  /// O(queues + sessions + groups of the ready index + `limits.pairs`).
+  /// - Complexity: O(queues + sessions + groups of the ready index + `limits.pairs`).
   package func workStatistics(_ limits: WorkStatistics.Limits = WorkStatistics.Limits())
     -> WorkStatistics
   {
@@ -131,7 +134,8 @@ extension StateMachine {
     return all
   }
 
-  /// The reasons of what is ready in the first of these queues, as far as `pairs` allows.
+  /// Counts the ready executions by their reason for waiting, for as many of these queues as
+  /// `pairs` allows.
   private func classify(_ slots: ArraySlice<Int32>, pairs: Int) -> [Int32: [WorkStatistics.Depth]] {
     let chosen = slots.filter { queues[$0].pending > 0 }
       .prefix(max(1, pairs / max(1, sessions.sessions.count)))
@@ -148,9 +152,10 @@ extension StateMachine {
     return Dictionary(uniqueKeysWithValues: zip(chosen, depths))
   }
 
-  // MARK: Jobs that metrics name
+  // MARK: Jobs that have their own metrics
 
-  /// The oldest jobs. All nodes agree on them, and a job stays among them until it is deleted.
+  /// Returns the oldest jobs. All nodes agree on this list, and a job stays in it until the job is
+  /// deleted.
   package func oldestJobs(_ limit: Int) -> [(id: RecordID, name: String)] {
     jobs.order.prefix(limit).map { (jobs.jobs[Int($0)].id, jobs.jobs[Int($0)].name) }
   }

@@ -2,7 +2,8 @@ import Messages
 import Units
 
 extension Capabilities {
-  /// Keeps names that this build does not know, since a worker may be newer than its cluster.
+  /// Checks the size limits. Names that this build does not know are accepted, because a worker may
+  /// be newer than its cluster.
   func check(_ path: String) throws(Refusal) {
     let lists = [
       ("runtimes", runtimes, 32, 64), ("features", features, 64, 64), ("users", users, 256, 256),
@@ -18,7 +19,8 @@ extension Capabilities {
     try Bounds.check(text: bootId, "\(path).boot_id", 256)
   }
 
-  /// The end of a session's record, which stops after the last part that is set.
+  /// Writes the capabilities at the end of a session's record. Trailing parts that are not set are
+  /// omitted.
   func write(to record: inout RecordWriter) {
     guard self != Capabilities() else { return }
     record.texts(runtimes)

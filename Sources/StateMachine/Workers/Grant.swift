@@ -1,50 +1,51 @@
 public import Messages
 public import Units
 
-/// A lease that apply granted, as its worker receives it. Only the payload is missing:
-/// `Rendering.lease` adds it from the values under `payloadReads`.
+/// A lease that apply has granted, with everything that the worker receives except the payload.
+/// `Rendering.lease` adds the payload from the values stored under `payloadReads`.
 public struct Grant: Hashable, Sendable {
   public var execution: RecordID
-  /// The fencing token: the grant's log index and position, so that it only increases.
+  /// The fencing token. It consists of the grant's log index and position, so it only increases.
   public var token: RecordID
   public var session: RecordID
-  /// The number of the grant within its session. Numbers increase, with gaps. It is the token's
-  /// value, so that no counter has to be stored.
+  /// The number of the grant within its session. Numbers increase, but not consecutively. The
+  /// token's value is used so that no counter has to be stored.
   public var number: UInt64 { token.rawValue }
   public var job: RecordID
   public var jobName: String
   public var jobVersion: UInt64
   public var module: String
   public var handler: String
-  /// Of the module's bundle; zero if the handler is built into the worker.
+  /// The hash of the module's bundle, or zero if the handler is built into the worker.
   public var bundle: ContentHash
-  /// From 1.
+  /// The number of the attempt, starting at 1.
   public var attempt: Int
-  /// The most attempts that the execution has.
+  /// The maximum number of attempts for the execution.
   public var attempts: Int
   public var granted: Instant
   public var timeout: TimeSpan
   public var deadline: Instant
-  /// When it was first due.
+  /// When the execution first became due.
   public var due: Instant
-  /// The schedule that fired it; empty for others, such as those of a backfill or a requeue.
+  /// The name of the schedule that fired the execution. Empty for all other executions, including
+  /// backfills and requeues.
   public var schedule: String
   public var created: Instant
   public var requeuedFrom: RecordID
   public var trace: String
   public var limits: AttemptLimits
-  /// Between SIGTERM and SIGKILL.
+  /// The time between SIGTERM and SIGKILL.
   public var killGrace: TimeSpan
-  /// Bytes of the attempt's log; zero means the worker's own default.
+  /// The size limit of the attempt's log in bytes. Zero means the worker's own default.
   public var logLimit: UInt64 = 0
   public var withoutContact = TimeSpan.zero
-  /// Configuration of the job, JSON.
+  /// The job's configuration, as JSON.
   public var config: Bytes
-  /// The encoded `carillon.v1.Job`, if it says anything about the process.
+  /// The encoded `carillon.v1.Job`, or empty if the job has no settings for its process.
   public var resource: Bytes = []
-  /// The job's, with the cluster's rules.
+  /// The job's masking policy, combined with the cluster's rules.
   public var masking: MaskingPolicy?
-  /// Of the steps that it needs, and of its children.
+  /// The results of the steps that the execution depends on, and of its children.
   var results: Boxed<ResultPage>?
 
   public init(
@@ -78,7 +79,8 @@ public struct Grant: Hashable, Sendable {
     self.config = config
   }
 
-  /// The key of the execution's `NewExecutionRecord`, mostly the only one that a lease needs.
+  /// The key of the execution's `NewExecutionRecord`, which is usually the only record that a lease
+  /// needs.
   public var creationKey: Bytes { Keys.key(.creation, job.rawValue, execution.rawValue) }
 
   /// The keys whose values `Rendering.lease` needs, in this order.
@@ -89,14 +91,14 @@ public struct Grant: Hashable, Sendable {
   }
 }
 
-/// What an attempt may use; zero means the worker's own default.
+/// The resource limits of an attempt. Zero means the worker's own default.
 public struct AttemptLimits: Hashable, Sendable {
   public var memory: UInt64 = 0
   /// CPU time in milliseconds.
   public var cpuMilliseconds: UInt64 = 0
   public var processes: UInt32 = 0
   public var files: UInt32 = 0
-  /// Bytes of one written file.
+  /// The maximum size in bytes of a file that the attempt writes.
   public var fileSize: UInt64 = 0
 
   public init() {}

@@ -1,9 +1,9 @@
 public import Units
 
-/// Starts the attempts that the leader matched to workers. A pair that no longer fits when the
-/// entry is applied is void and changes nothing.
+/// Starts the attempts that the leader has matched to workers. A pair that is no longer allowed
+/// when the entry is applied is ignored.
 public struct GrantCommand: Hashable, Sendable {
-  /// An execution that may start, and the session of the worker that runs it.
+  /// An execution that may start, and the session of the worker that will run it.
   public struct Pair: Hashable, Sendable {
     public var execution: RecordID
     public var session: RecordID
@@ -29,7 +29,7 @@ public struct GrantCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
@@ -68,8 +68,8 @@ public struct LeaseID: Hashable, Sendable {
   }
 }
 
-/// Takes back grants that their session never received. They do not count as attempts. A lease that
-/// has a different token by then is left alone.
+/// Takes back grants that their session never received. These grants do not count as attempts. A
+/// lease whose token has changed in the meantime is not affected.
 public struct ReturnCommand: Hashable, Sendable {
   public var leases: [LeaseID]
 
@@ -82,7 +82,7 @@ public struct ReturnCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
@@ -91,8 +91,8 @@ public struct ReturnCommand: Hashable, Sendable {
   }
 }
 
-/// Asks the workers to end these attempts as timed out, before their stamped deadline. It enforces
-/// limits that only the leader can check, such as the time without progress.
+/// Asks workers to end these attempts as timed out before their stored deadline. This enforces
+/// limits that only the leader can check, such as the progress timeout.
 public struct TimeoutCommand: Hashable, Sendable {
   public var leases: [LeaseID]
 
@@ -105,7 +105,7 @@ public struct TimeoutCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
@@ -114,14 +114,15 @@ public struct TimeoutCommand: Hashable, Sendable {
   }
 }
 
-/// Ends the session of a worker that sent nothing for its time to live, and frees its leases. The
-/// command is void if its entry has a later term, because only the leader of `term` measured that
-/// time.
+/// Ends the session of a worker that has been silent for the session's time to live, and releases
+/// its leases. The command has no effect if its entry has a later term, because only the leader of
+/// `term` measured the silence.
 public struct SessionLostCommand: Hashable, Sendable {
   public var session: RecordID
   public var term: Term
-  /// How much longer than necessary the silence has lasted. Leases that outlast this stay, and so does
-  /// their session. It has to be zero before `MachineVersion.v9`.
+  /// How long the silence has lasted beyond the session's time to live. Leases with a longer
+  /// `without_contact` are kept, and so is their session. It must be zero before
+  /// `MachineVersion.v9`.
   public var overdue: TimeSpan
 
   public init(session: RecordID, term: Term, overdue: TimeSpan = .zero) {
@@ -139,7 +140,7 @@ public struct SessionLostCommand: Hashable, Sendable {
     return record.bytes
   }
 
-  /// Nil if the bytes are not such a command.
+  /// Returns nil if the bytes are not a valid command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

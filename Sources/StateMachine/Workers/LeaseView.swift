@@ -2,8 +2,8 @@ import Messages
 public import Units
 
 extension Rendering {
-  /// The encoded `carillon.v1.Lease` that a worker receives for a grant. `values` are the results
-  /// of `Grant.payloadReads`, in order.
+  /// Returns the encoded `carillon.v1.Lease` that a worker receives for a grant. `values` are the
+  /// results of `Grant.payloadReads`, in order.
   public static func lease(_ grant: Grant, _ values: [Bytes?]) -> Bytes {
     let creation = values.first.flatMap { $0 }.flatMap {
       NewExecutionRecord(job: grant.job, id: grant.execution, $0)
@@ -14,7 +14,7 @@ extension Rendering {
       grant, creation, separate: values.count > 1 ? values[1] : nil, last: last, children: children)
   }
 
-  /// Like `lease`, but from the first value alone; nil if more values have to be read.
+  /// Like `lease`, but uses only the first value. Returns nil if more values have to be read.
   public static func lease(_ grant: Grant, ifComplete creation: Bytes) -> Bytes? {
     guard grant.attempt == 1, grant.results == nil,
       let creation = NewExecutionRecord(job: grant.job, id: grant.execution, creation),

@@ -1,12 +1,12 @@
 import Units
 
-/// The sessions that were last opened, changed or closed, from which `FreeSessions` catches up. It is
-/// not stored.
+/// A ring buffer of the sessions that were most recently opened, changed or closed. `FreeSessions`
+/// uses it to update itself incrementally. It is not stored.
 struct SessionChanges: Sendable {
   static let capacity = 8_192
 
   private var ring: [RecordID] = []
-  /// Of all changes so far.
+  /// The total number of changes so far.
   private(set) var count = 0
 
   mutating func add(_ session: RecordID) {
@@ -18,7 +18,8 @@ struct SessionChanges: Sendable {
     count += 1
   }
 
-  /// Inserts the sessions of the changes after the first `start`. False if some are forgotten.
+  /// Adds to `sessions` every session that changed after the first `start` changes. Returns false
+  /// if some of those changes are no longer in the buffer.
   func insert(since start: Int, into sessions: inout Set<RecordID>) -> Bool {
     guard (count - ring.count...count).contains(start) else { return false }
     var last: RecordID?

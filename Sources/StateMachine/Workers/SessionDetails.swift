@@ -1,9 +1,10 @@
 public import Messages
 public import Units
 
-/// What an operator said when draining a worker; from machine version 9 on.
+/// The deadline and note that an operator gave when draining a worker. Stored from machine version
+/// 9 on.
 public struct DrainOrder: Hashable, Sendable {
-  /// When the attempts that still run are interrupted.
+  /// When the attempts that are still running are interrupted.
   public internal(set) var deadline: Instant?
   public internal(set) var note = ""
 
@@ -25,14 +26,14 @@ public struct DrainOrder: Hashable, Sendable {
   }
 }
 
-/// The handlers of a session that its worker named with a version or a bundle; from machine version 9
-/// on.
+/// The handlers for which a session's worker reported a version or a bundle. Stored from machine
+/// version 9 on.
 struct HandlerBuilds: Hashable, Sendable {
   private var handlers: [HandlerName] = []
 
   init() {}
 
-  /// Texts are cut and not refused, because earlier releases accepted them at any length.
+  /// Truncates long texts instead of rejecting them, because earlier releases accepted any length.
   init(_ named: [HandlerName]) {
     let max = AttemptDetails.maxTextBytes
     handlers = named.filter { !$0.version.isEmpty || !$0.bundle.isEmpty }.map {
@@ -44,7 +45,7 @@ struct HandlerBuilds: Hashable, Sendable {
 
   var isEmpty: Bool { handlers.isEmpty }
 
-  /// The handler's own entry goes before a wildcard.
+  /// Returns a handler's version. An exact entry takes precedence over a wildcard.
   func version(of name: String, in module: String) -> String {
     let found =
       handlers.first { $0.name == name && $0.module == module }
@@ -52,11 +53,13 @@ struct HandlerBuilds: Hashable, Sendable {
     return found?.version ?? ""
   }
 
-  /// A worker's list of handlers with their versions and bundles. An empty list stands for any.
+  /// Returns a worker's list of handlers with their versions and bundles added. An empty `listed`
+  /// means any handler.
   func added(to listed: [HandlerName]) -> [HandlerName] {
     guard !isEmpty else { return listed }
     guard !listed.isEmpty else { return handlers + [HandlerName(name: "*")] }
-    // A session stores `module/name` as one text, and a name may have a slash of its own.
+    // Compare the joined form, because a session stores `module/name` as one string and the name
+    // itself may contain a slash.
     func key(_ one: HandlerName) -> String {
       one.module.isEmpty ? one.name : "\(one.module)/\(one.name)"
     }
@@ -84,8 +87,8 @@ struct HandlerBuilds: Hashable, Sendable {
 }
 
 extension StateMachine {
-  /// The host of a running execution. It is empty where it would only enlarge the record: for a library
-  /// worker, unless the execution is placed.
+  /// Returns the host of a running execution. For a library worker it returns an empty string
+  /// unless the execution has a placement, because the host would only enlarge the record.
   func host(of slot: Int32) -> String {
     guard let index = sessions.index(of: executions[slot].session),
       executions[slot].placement != nil
@@ -95,7 +98,7 @@ extension StateMachine {
     return sessions[index].hostLabel
   }
 
-  /// The version that the worker of a running execution has named for its handler.
+  /// Returns the handler version that the worker of a running execution has reported.
   func handlerVersion(of slot: Int32) -> String {
     guard let index = sessions.index(of: executions[slot].session), !sessions[index].builds.isEmpty
     else { return "" }
@@ -105,13 +108,14 @@ extension StateMachine {
 }
 
 extension SessionState {
-  /// Whether a crash report is about this session's worker. After a restore, its id may be another
-  /// worker's.
+  /// Whether a crash report is about this session's worker. The id alone is not enough, because
+  /// after a restore it may belong to another worker.
   public func matches(_ crash: CrashReport) -> Bool {
     crash.name == name && crash.host == host && crash.process == process
   }
 
-  /// The fields in which a `Hello` that continues this session names something else than it has.
+  /// Returns the names of the fields in which a `Hello` that continues this session differs from
+  /// the session.
   public func differences(from hello: Hello) -> [String] {
     let named = hello.handlers.map { $0.module.isEmpty ? $0.name : "\($0.module)/\($0.name)" }
     let hasOtherBuilds = !builds.isEmpty && builds != HandlerBuilds(hello.handlers)

@@ -1,8 +1,8 @@
 public import Messages
 public import Units
 
-/// The replicated part of a worker's session: what it may run and which leases it holds. Only the
-/// leader knows its credits and when it was last heard from.
+/// The replicated part of a worker's session: what the worker may run and which leases it holds.
+/// Only the leader knows the worker's credits and the time of its last message.
 public struct SessionState: Sendable, Hashable {
   public internal(set) var id = RecordID.none
   public internal(set) var name = ""
@@ -12,27 +12,30 @@ public struct SessionState: Sendable, Hashable {
   public internal(set) var capacity: UInt32 = 1
   public internal(set) var isDraining = false
   public internal(set) var drain = DrainOrder()
-  /// When the leader gave up waiting for its worker. Such a session remains only for attempts with
-  /// `without_contact`. Set from machine version 10 on.
+  /// When the leader stopped waiting for the session's worker. Such a session is only kept for
+  /// attempts with `without_contact`. Set from machine version 10 on.
   public internal(set) var silentSince: Instant?
   var builds = HandlerBuilds()
-  /// Queues that it serves; empty means all.
+  /// The queues that the worker serves; empty means all queues.
   public internal(set) var queues: [String] = []
-  /// `module/handler`, or `handler` if it belongs to no module. `module/*` stands for all handlers
-  /// of a module and `*` for those of every module. Empty allows any handler.
+  /// The handlers that the worker can run, each as `module/handler`, or as `handler` if it belongs
+  /// to no module. `module/*` matches all handlers of a module, and `*` the handlers of every
+  /// module. An empty list allows any handler.
   public internal(set) var handlers: [String] = []
   public internal(set) var labels: [Label] = []
-  /// The kinds of isolation that its host enforces.
+  /// The kinds of isolation that the worker's host enforces.
   public internal(set) var isolation: [String] = []
-  /// The runtimes whose functions it can call, as the worker names them.
+  /// The runtimes whose functions the worker can call, as the worker reported them.
   public var runtimes: [String] { capabilities.runtimes }
   public internal(set) var capabilities = Capabilities()
   public internal(set) var host = ""
   public internal(set) var process: UInt32 = 0
-  /// Executions that it holds, in the order of their grants; rebuilt from them.
+  /// The executions that the session holds, in grant order. The list is rebuilt from the executions
+  /// at load time.
   public internal(set) var leases: [RecordID] = []
 
-  /// The most that machine versions 1 and 2 grant. Their leaders propose only what `runs` allows.
+  /// Whether machine versions 1 and 2 accept a grant to this session. Their leaders are stricter,
+  /// and only propose grants that `runs` allows.
   func accepts(queue: String, module: String, handler: String) -> Bool {
     guard queues.isEmpty || queues.contains(queue) else { return false }
     guard !handlers.isEmpty else { return true }
@@ -96,11 +99,13 @@ public struct SessionState: Sendable, Hashable {
   }
 }
 
-/// Sessions sorted by id. There are some thousands at most, and new ones have the highest id.
+/// The sessions, sorted by id. There are at most a few thousand, and a new session always has the
+/// highest id.
 struct SessionTable: Sendable {
   private(set) var sessions: [SessionState] = []
   private var byLabel = LabelIndex()
-  /// Grows when a session's place changes, or what it can run. It is not stored.
+  /// Increases when a session's index changes, or when the work that a session can run changes. It
+  /// is not stored.
   private(set) var revision: UInt64 = 0
   private(set) var changes = SessionChanges()
 
@@ -111,15 +116,15 @@ struct SessionTable: Sendable {
     return index < sessions.count && sessions[index].id == id ? index : nil
   }
 
-  subscript(place: Int) -> SessionState {
-    @inline(__always) _read { yield sessions[place] }
+  subscript(index: Int) -> SessionState {
+    @inline(__always) _read { yield sessions[index] }
     @inline(__always) _modify {
-      changes.add(sessions[place].id)
-      yield &sessions[place]
+      changes.add(sessions[index].id)
+      yield &sessions[index]
     }
   }
 
-  /// - Precondition: the session's id is above all others.
+  /// - Precondition: the session's id is higher than all others.
   mutating func append(_ session: SessionState) {
     sessions.append(session)
     byLabel.add(session)
@@ -138,7 +143,8 @@ struct SessionTable: Sendable {
     revision += 1
   }
 
-  /// Ascending places that include all sessions which meet the requirements.
+  /// Returns session indexes in ascending order. They include every session that meets the
+  /// requirements, and possibly others.
   func candidates(for requirements: Requirements?) -> [Int] {
     guard let labels = requirements?.selectors.compactMap(\.indexedLabels).last else {
       return Array(sessions.indices)

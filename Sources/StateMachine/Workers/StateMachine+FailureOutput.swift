@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What a failed attempt brings beside its error.
+/// Reads the result and the events that a failed attempt reports in addition to its error.
 extension StateMachine {
   func failureResult(of message: Fail) throws(Refusal) -> Boxed<FailureResult>? {
     guard version >= .v9, !message.result.isEmpty else { return nil }
@@ -13,7 +13,8 @@ extension StateMachine {
     return Boxed(FailureResult(bytes: message.result, contentType: message.contentType))
   }
 
-  /// Checks the events before anything changes. The repeat of a report has none.
+  /// Returns the report's events, and validates them before any state changes. A repeated report
+  /// yields no events.
   func failureEvents(of message: Fail, _ id: LeaseID, _ session: RecordID) throws(Refusal)
     -> [(event: NewEvent, origin: EventOrigin)]
   {

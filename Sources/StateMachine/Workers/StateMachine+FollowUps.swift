@@ -1,24 +1,25 @@
 import Messages
 import Units
 
-/// The executions that a completion starts.
+/// Creates follow-ups: the executions that a worker enqueues when it completes an attempt.
 extension StateMachine {
   func followUps(_ requests: [EnqueueRequest]) throws(Refusal) -> [FollowUp] {
     guard requests.count <= StateMachine.maxEvents else {
       throw .tooMany("complete.enqueues", count: requests.count, maximum: StateMachine.maxEvents)
     }
-    return try requests.enumerated().map { place, request throws(Refusal) in
+    return try requests.enumerated().map { index, request throws(Refusal) in
       var followUp = FollowUp(
         job: request.job, payload: request.payload, contentType: request.contentType,
         dedupKey: request.dedupKey)
       var rest = request
       (rest.job, rest.payload, rest.contentType, rest.dedupKey) = ("", [], "", "")
       guard rest != EnqueueRequest() else { return followUp }
-      let path = "complete.enqueues[\(place)]"
+      let path = "complete.enqueues[\(index)]"
       guard version >= .v9 else {
         throw .unsupportedHere(path, instead: ["job", "payload", "content_type", "dedup_key"])
       }
-      // Its cause is the completed execution, whose chain bounds what handlers start.
+      // A follow-up's cause is always the completed execution, so that the limits of its chain
+      // apply to the executions that handlers start.
       if !request.causation.isEmpty { throw .meaningless("\(path).causation") }
       if !request.correlation.isEmpty { throw .meaningless("\(path).correlation") }
       if request.validateOnly { throw .meaningless("\(path).validate_only") }
@@ -27,7 +28,8 @@ extension StateMachine {
     }
   }
 
-  /// Makes the checks that `refuse(events:followUps:)` leaves.
+  /// Builds the follow-up executions, and makes the checks that `refuse(events:followUps:)` does
+  /// not make.
   func plan(_ followUps: [FollowUp], after execution: LiveExecution) throws(Refusal)
     -> [NewExecution]
   {
@@ -46,7 +48,7 @@ extension StateMachine {
       }
       (new.cause, new.root, new.chain) = (execution.id, execution.root, execution.chain)
       let decision = deduplicate(&new)
-      // The completion frees its own key.
+      // The completing execution releases its own deduplication key, so a follow-up may take it.
       let isFreed = decision.other == execution.id
       if decision.isRefused, !isFreed { throw .duplicateExecution(decision.other) }
       if decision.creates || isFreed { created.append(new) }
@@ -60,8 +62,8 @@ extension StateMachine {
     return planned
   }
 
-  /// Returns the execution that stands for the follow-up. Its key is looked up again, because
-  /// the report's events and earlier follow-ups may have taken it.
+  /// Starts a follow-up, and returns the execution that represents it. The deduplication key is
+  /// looked up again, because the report's events or an earlier follow-up may have taken it.
   mutating func start(followUp: NewExecution, in queue: String, _ output: inout ApplyOutput)
     -> RecordID
   {

@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// The slot of the execution if it runs under the lease `token`; else nil.
+  /// Returns the execution's slot if it is running under the lease `token`, and nil otherwise.
   func lease(_ execution: RecordID, _ token: RecordID, _ session: RecordID) -> Int32? {
     guard let slot = executions.slot(of: execution), executions[slot].phase == .running,
       executions[slot].token == token || mutations.contains(.takesOldTokens),
@@ -16,19 +16,20 @@ extension StateMachine {
   mutating func grant(_ command: GrantCommand, _ output: inout ApplyOutput) -> CommandOutcome {
     for pair in command.pairs {
       guard entry.room > StateMachine.margin else { break }
-      guard let (slot, place) = find(pair) else { continue }
-      grant(slot, place, &output)
+      guard let (slot, sessionIndex) = find(pair) else { continue }
+      grant(slot, sessionIndex, &output)
     }
     return .success([])
   }
 
-  /// Where the execution and the session of a pair are; nil if the grant is no longer possible.
-  private func find(_ pair: GrantCommand.Pair) -> (slot: Int32, place: Int)? {
+  /// Returns the slot of the pair's execution and the index of its session, or nil if the grant is
+  /// no longer possible.
+  private func find(_ pair: GrantCommand.Pair) -> (slot: Int32, sessionIndex: Int)? {
     guard let slot = executions.slot(of: pair.execution),
-      let place = sessions.index(of: pair.session),
-      !isOutOfTime(slot, at: time), Admission.allows(slot, at: place, in: self)
+      let sessionIndex = sessions.index(of: pair.session),
+      !isOutOfTime(slot, at: time), Admission.allows(slot, at: sessionIndex, in: self)
     else { return nil }
-    return (slot, place)
+    return (slot, sessionIndex)
   }
 
   private mutating func grant(_ slot: Int32, _ index: Int, _ output: inout ApplyOutput) {
@@ -66,10 +67,10 @@ extension StateMachine {
     output.leaderEffects.append(.changed(execution: before.id))
   }
 
-  /// The lease that runs in `slot`, as its worker receives it.
+  /// Builds the grant for the execution that is running in `slot`.
   func makeGrant(_ slot: Int32) -> Grant {
     let execution = executions[slot]
-    // Single fields, since a local would copy the whole definition.
+    // Read the fields one by one, because a local variable would copy the whole definition.
     let version = execution.version
     var grant = Grant(
       execution: execution.id, token: execution.token, session: execution.session,
@@ -111,8 +112,9 @@ extension StateMachine {
     }
   }
 
-  /// Takes back grants that their sessions never received. A worker that has forgotten a lease looks
-  /// the same, so a grant counts as an attempt if it has a log, or if its job must not start twice.
+  /// Takes back grants that their sessions never received. A worker that has forgotten a lease
+  /// looks the same to the leader, so a grant still counts as an attempt if it has a log or if its
+  /// job must not start twice.
   mutating func returnLeases(
     _ command: ReturnCommand, _ output: inout ApplyOutput
   ) -> CommandOutcome {
@@ -127,7 +129,8 @@ extension StateMachine {
       if executions[slot].cancelling != nil {
         endCancelled(slot, record(of: slot, .cancelled), &output)
       } else if version >= .v9, executions[slot].logged > 0 {
-        // Its log proves that it ran. The next attempt would write over that log under the same number.
+        // The log proves that the attempt ran. If its number were reused, the next attempt would
+        // overwrite that log.
         endLost(slot, record(of: slot, .lost), waits: false, &output)
       } else if !failIfNotRepeatable(slot, record(of: slot, .lost), &output) {
         executions[slot].attempt -= 1

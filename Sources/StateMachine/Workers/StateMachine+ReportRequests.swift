@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// The lease that a worker's request names.
+  /// Parses the lease that a worker's request names.
   private func lease(
     _ execution: String, _ token: UInt64, _ path: String
   ) throws(Refusal) -> LeaseID {
@@ -65,7 +65,7 @@ extension StateMachine {
       ? message.error.prefix(bytes: FailureReport.maxErrorBytes)
       : FailureReport.truncate(message.error)
     report.details = AttemptDetails(message.report, signal: message.signal, reason: message.reason)
-    // A signal is also an exit code, as in shells.
+    // Without an exit code, a signal is reported as 128 plus its number, as in shells.
     report.exitCode =
       message.exitCode ?? (message.signal == 0 ? 0 : 128 + Int32(min(message.signal, 127)))
     switch message.outcome {
@@ -90,7 +90,8 @@ extension StateMachine {
       report.retryAfter = try Bounds.check(span: duration, "fail.snooze", maximum)
     case .hold:
       guard version >= .v9 else { throw .meaningless("fail.hold") }
-      // The hold keeps this execution back too, so that a release lets it start.
+      // Snooze without a delay. The hold blocks this execution too, so it can start as soon as the
+      // hold is released.
       report.outcome = .snoozed
     }
     let session = try sessionID(command, request.session)

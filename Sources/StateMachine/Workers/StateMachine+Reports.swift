@@ -1,9 +1,9 @@
 import Messages
 import Units
 
-/// What workers report about their attempts.
+/// Applies the reports that workers send about their attempts.
 extension StateMachine {
-  /// Completes an attempt, publishes its events and creates its follow-ups: all or nothing.
+  /// Completes an attempt, publishes its events and creates its follow-ups, all atomically.
   /// - Returns: the result, or nil if the lease no longer exists.
   mutating func complete(
     _ report: CompletionReport, session: RecordID, _ output: inout ApplyOutput
@@ -41,7 +41,7 @@ extension StateMachine {
     return ReportResult(state: .completed)
   }
 
-  /// For an attempt that may have events, follow-ups or children.
+  /// Completes an attempt that may have events, follow-ups or children.
   @inline(never)
   private mutating func completeWithSuccessors(
     _ report: CompletionReport, at slot: Int32, session: RecordID, _ output: inout ApplyOutput
@@ -57,7 +57,8 @@ extension StateMachine {
     {
       throw refusal.forReport
     }
-    // Found before `finish`, which deletes a deleted job together with its last live execution.
+    // Plan the follow-ups before `finish`, which removes a deleted job together with its last live
+    // execution.
     let followUps = report.followUps.isEmpty ? [] : try plan(report.followUps, after: execution)
     let attempt = record(
       of: slot, .completed, by: .complete, exitCode: report.exitCode, details: report.details)
@@ -83,11 +84,11 @@ extension StateMachine {
     var state: ExecutionState
     /// When the next attempt may start, if there is one.
     var next: Instant?
-    /// Events and executions that were created.
+    /// The ids of the events and executions that the report created.
     var created: [RecordID] = []
   }
 
-  /// The state of an execution after this entry has ended an attempt of it.
+  /// Returns the state of an execution after this entry has ended one of its attempts.
   private func result(of id: RecordID) -> ReportResult {
     guard let slot = executions.slot(of: id) else { return ReportResult(state: entry.lastState) }
     let execution = executions[slot]
@@ -127,7 +128,9 @@ extension StateMachine {
     return result(of: report.execution)
   }
 
-  /// - Returns: whether the worker is asked to end the attempt; nil if the lease has ended.
+  /// Stores an attempt's progress.
+  /// - Returns: whether the worker has been asked to end the attempt, or nil if the lease has
+  ///   ended.
   mutating func reportProgress(
     _ lease: LeaseID, percent: UInt8, message: String, session: RecordID,
     _ output: inout ApplyOutput
@@ -142,11 +145,12 @@ extension StateMachine {
     return executions[slot].cancelling != nil
   }
 
-  /// The longest extension of a deadline in one call.
+  /// The maximum extension of a deadline in one call.
   static let maxExtension = TimeSpan.hours(24)
 
-  /// Moves an attempt's deadline to `span` from the entry's time, unless it is already later.
-  /// - Returns: the deadline; nil if the lease has ended.
+  /// Moves an attempt's deadline to `duration` after the entry's time, unless the deadline is
+  /// already later.
+  /// - Returns: the deadline, or nil if the lease has ended.
   mutating func extendLease(
     _ lease: LeaseID, by duration: TimeSpan, session: RecordID, _ output: inout ApplyOutput
   ) -> Instant? {

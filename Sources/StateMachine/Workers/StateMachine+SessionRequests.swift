@@ -63,8 +63,8 @@ extension StateMachine {
     }
   }
 
-  /// Replaces the capabilities of a session: a runtime was installed or removed, or the cluster has
-  /// begun to take them.
+  /// Replaces a session's capabilities. This happens when a runtime is installed or removed, or
+  /// when the cluster reaches a version that accepts capabilities.
   mutating func setCapabilities(
     _ capabilities: Capabilities, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -86,7 +86,7 @@ extension StateMachine {
     if let evidence = crash?.evidence, evidence != .processesGone, evidence != .rebooted {
       throw .required("crash.evidence")
     }
-    // A repeated close succeeds, because the first answer may have been lost.
+    // Closing a session again succeeds, because the first response may have been lost.
     if let index = sessions.index(of: try sessionID(command, request.session)) {
       if let crash {
         closeCrashedSession(at: index, crash, reason: request.reason, &output)
@@ -97,8 +97,8 @@ extension StateMachine {
     return answer(output) { Empty().encoded() }
   }
 
-  /// The session that sent a request: from the header or, for a plain client, from the request
-  /// itself. Refuses another principal's.
+  /// Returns the session that sent a request. The id comes from the command's header or, for a
+  /// plain client, from the request itself. Throws a refusal if another principal owns the session.
   func sessionID(_ command: Invocation, _ text: String) throws(Refusal) -> RecordID {
     let own = command.item.session
     let session = own != .none ? own : try id(text, "session")
@@ -119,8 +119,8 @@ extension StateMachine {
     return answer(output) { Rendering.worker(self, index).encoded() }
   }
 
-  /// Finds a session by its id as printed, or by its worker's name if only one session has that
-  /// name. An id in another spelling is tried last, because a host's name may look like one.
+  /// Finds a session by its id in canonical form, or by its worker's name if only one session has
+  /// that name. Other spellings of an id are tried last, because a host name may look like an id.
   func workerIndex(_ text: String) throws(Refusal) -> Int {
     let id = RecordID(text: text)
     let byID = id.flatMap { sessions.index(of: $0) }
@@ -129,7 +129,7 @@ extension StateMachine {
     guard named.count <= 1 else {
       throw .ambiguous("worker", kind: .worker, name: text, count: named.count)
     }
-    guard let place = named.first ?? byID else { throw .notFound(.worker, name: text) }
-    return place
+    guard let index = named.first ?? byID else { throw .notFound(.worker, name: text) }
+    return index
   }
 }

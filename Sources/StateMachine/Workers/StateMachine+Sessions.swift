@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Opens a session. Every start of a worker gets a new one.
+  /// Opens a session. A worker gets a new session each time it starts.
   mutating func openSession(
     _ session: SessionState, principal: String, _ output: inout ApplyOutput
   ) throws(Refusal) -> RecordID {
@@ -27,8 +27,9 @@ extension StateMachine {
     endSession(at: index, .interrupted, "worker.disconnected", details: details, &output)
   }
 
-  /// Ends the session of a worker whose successor has shown that none of its processes can still run.
-  /// All its attempts are lost, including those with `without_contact`.
+  /// Ends the session of a crashed worker, after its successor has shown that none of the worker's
+  /// processes can still be running. All of the session's attempts are lost, including those with
+  /// `without_contact`.
   mutating func closeCrashedSession(
     at index: Int, _ crash: CrashReport, reason: String, _ output: inout ApplyOutput
   ) {
@@ -37,8 +38,8 @@ extension StateMachine {
     endSession(at: index, .lost, "worker.lost", details: details, &output)
   }
 
-  /// Ends a session that the leader declared lost. The command is void if its entry has another
-  /// term than that leader's, because only that leader measured the time.
+  /// Ends a session that the leader declared lost. The command has no effect if its entry is from a
+  /// different term, because only the leader that proposed it measured the silence.
   mutating func loseSession(
     _ command: SessionLostCommand, _ output: inout ApplyOutput
   ) -> CommandOutcome {
@@ -52,10 +53,12 @@ extension StateMachine {
     return .success([])
   }
 
-  /// Ends the attempts of a session, and then the session. If the entry has no room for all of
-  /// them, the session stays and drains, and the command that ends it has to be repeated.
-  /// - Parameter overdue: attempts that may go on for longer without contact stay, with the session.
-  ///   Apply decides that, because the leader may not have known of the last grants.
+  /// Ends a session's attempts, and then the session. If the entry does not have enough ids for all
+  /// of the attempts, the session stays open and drains, and the command that ends it must be
+  /// repeated.
+  /// - Parameter overdue: attempts whose `without_contact` is longer than this are kept, together
+  ///   with the session. Apply decides this, because the leader may not have known about the latest
+  ///   grants.
   private mutating func endSession(
     at index: Int, _ outcome: AttemptOutcome, overdue: TimeSpan? = nil, _ event: String,
     details: AttemptDetails = AttemptDetails(), _ output: inout ApplyOutput
@@ -94,8 +97,8 @@ extension StateMachine {
     announceWorker(event, session, reason: details.reason, &output)
   }
 
-  /// Lets a worker finish its attempts without new ones, or undoes that. A second drain changes
-  /// what it names of the first.
+  /// Lets a worker finish its attempts without receiving new ones, or undoes that. A second drain
+  /// request only changes the fields that it sets.
   mutating func drain(at index: Int, _ order: DrainOrder, undo: Bool, _ output: inout ApplyOutput) {
     let before = sessions[index].drain
     var (deadline, note) = (order.deadline, "")
@@ -127,11 +130,11 @@ extension StateMachine {
     announce(event, key: session.name, text, principal: session.principal, &output)
   }
 
-  /// The place of a command's session, which has to be open.
+  /// Returns the index of a command's session. Throws a refusal if the session is not open.
   func session(_ id: RecordID) throws(Refusal) -> Int {
-    guard let place = sessions.index(of: id) else {
+    guard let index = sessions.index(of: id) else {
       throw .sessionExpired(id)
     }
-    return place
+    return index
   }
 }

@@ -1,7 +1,8 @@
 public import Units
 
-/// A session outlives its worker's silence while it has attempts with `without_contact`. The state
-/// records that silence, so that every node reports the jobs concerned as unhealthy.
+/// Tracks silent sessions. A session stays open after its worker falls silent for as long as it has
+/// attempts with `without_contact`. The state records the silence, so that every node reports the
+/// affected jobs as unhealthy.
 extension StateMachine {
   public func isSilent(session id: RecordID) -> Bool {
     sessions.index(of: id).map { sessions[$0].silentSince != nil } ?? false
@@ -16,7 +17,7 @@ extension StateMachine {
     }
   }
 
-  /// The leader has heard from the worker of a silent session again.
+  /// Clears a session's silence after the leader has heard from its worker again.
   mutating func endSilence(of id: RecordID, _ output: inout ApplyOutput) -> CommandOutcome {
     guard let index = sessions.index(of: id), sessions[index].silentSince != nil else {
       return .success([])

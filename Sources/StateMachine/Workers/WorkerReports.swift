@@ -1,14 +1,14 @@
 import Messages
 import Units
 
-/// An execution that a completion starts.
+/// An execution that a worker enqueues when it completes an attempt.
 struct FollowUp: Sendable {
-  /// By name or id.
+  /// The job's name or id.
   var job = ""
   var payload: Bytes = []
   var contentType = ""
   var dedupKey = ""
-  /// Nil if its request has only the fields above.
+  /// The request's other options, or nil if it sets only the fields above.
   var draft: ExecutionDraft?
 
   var queue: String { draft?.queue ?? "" }
@@ -34,7 +34,7 @@ struct FailureReport: Sendable {
   var error = ""
   var exitCode: Int32 = 0
   var retryAfter: TimeSpan?
-  /// Not to be retried.
+  /// Whether the execution must not be retried.
   var isFinal = false
   var result: Boxed<FailureResult>?
   var details = AttemptDetails()
@@ -49,8 +49,8 @@ struct FailureResult: Sendable, Hashable {
 }
 
 extension FailureReport {
-  /// Shortens an error that is too long, at the end of a whole character. Only for machine version
-  /// 3: its result depends on the toolchain's Unicode tables.
+  /// Truncates an error that is too long at a character boundary. Only machine version 3 uses this,
+  /// because the result depends on the toolchain's Unicode tables.
   static func truncate(_ text: String) -> String {
     guard text.utf8.count > maxErrorBytes else { return text }
     var end = text.utf8.index(text.utf8.startIndex, offsetBy: maxErrorBytes)

@@ -5,16 +5,16 @@ public import Units
 public struct LeaseState: Hashable, Sendable {
   public var execution: RecordID
   public var token: RecordID
-  /// `Grant.number`. A grant is returned (`ReturnCommand`) if its number is at or below the last
-  /// one that the worker received and the worker does not list it as held.
+  /// The same as `Grant.number`. The leader takes a grant back (`ReturnCommand`) if its number is
+  /// at or below the last number that the worker received, and the worker does not list it as held.
   public var number: UInt64 { token.rawValue }
   public var granted: Instant
   public var deadline: Instant
-  /// Why the worker was asked to end it.
+  /// Why the worker was asked to end the attempt, or nil if it was not.
   public var cancelling: CancelReason?
-  /// How much longer than its session it lasts without a renewal.
+  /// How much longer than its session the lease lasts without a renewal.
   public var withoutContact = TimeSpan.zero
-  /// Between SIGTERM and SIGKILL, if the worker was asked to end it.
+  /// The time between SIGTERM and SIGKILL, if the worker was asked to end the attempt.
   public var grace = TimeSpan.zero
 
   public var name: LeaseID { LeaseID(execution: execution, token: token) }
@@ -28,8 +28,8 @@ extension StateMachine {
   /// Every session, sorted by id.
   public var allSessions: [SessionState] { sessions.sessions }
 
-  /// The leases that a session holds, in the order of their grants; empty if there is no such
-  /// session.
+  /// Returns the leases that a session holds in grant order, or an empty list if the session does
+  /// not exist.
   public func leases(of session: RecordID) -> [LeaseState] {
     guard let index = sessions.index(of: session) else { return [] }
     return sessions[index].leases.compactMap { id in
@@ -44,8 +44,8 @@ extension StateMachine {
     }
   }
 
-  /// Grants that the session's worker did not receive. Their numbers are at or below `lastGrant`,
-  /// which it received, but they are not among `held`.
+  /// Returns the grants that the session's worker did not receive. Their numbers are at or below
+  /// `lastGrant`, the last grant that the worker received, but they are not in `held`.
   public func undelivered(
     to session: RecordID, lastGrant: UInt64, held: [RecordID]
   ) -> [LeaseID] {
@@ -55,15 +55,15 @@ extension StateMachine {
     return leases.filter { $0.number <= lastGrant && !held.contains($0.token) }.map(\.name)
   }
 
-  /// The session that runs an execution; nil if it does not run.
+  /// Returns the session that is running an execution, or nil if the execution is not running.
   public func holder(of execution: RecordID) -> RecordID? {
     executions.slot(of: execution).flatMap {
       executions[$0].phase == .running ? executions[$0].session : nil
     }
   }
 
-  /// The current grant of a running execution, exactly as it was sent, for a worker that needs it
-  /// again. Nil if there is none.
+  /// Returns the current grant of a running execution exactly as it was sent, for a worker that
+  /// needs it again. Returns nil if the execution is not running.
   public func grant(of execution: RecordID) -> Grant? {
     executions.slot(of: execution).flatMap {
       executions[$0].phase == .running ? makeGrant($0) : nil
