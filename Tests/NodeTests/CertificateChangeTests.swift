@@ -51,7 +51,7 @@ struct CertificateChangeTests {
     #expect(!change.keepsAuthorities)
     let others = try shown(first)
     #expect(problem(change, others)?.contains("issued the certificate of n2") == true)
-    #expect(problem(change, [])?.contains("has not trusted so far") == true)
+    #expect(problem(change, [])?.contains("does not trust yet") == true)
     // The other way round: the node has started with the wrong files, and gets the right ones.
     let back = CertificateChange(old: change.new, new: change.old)
     #expect(!back.keepsAuthorities)
@@ -75,7 +75,7 @@ struct CertificateChangeTests {
     let both = CertificateChange(old: steps[0], new: steps[2])
     #expect(!both.keepsAuthorities)
     #expect(problem(both, try shown(second)) == nil)
-    #expect(problem(both, try shown(first))?.contains("has not trusted so far") == true)
+    #expect(problem(both, try shown(first))?.contains("does not trust yet") == true)
   }
 
   @Test("a renewed authority, which has the same key, counts as the one before")

@@ -129,7 +129,7 @@ struct ClusterTests {
     }
     // A node that finds no successor gives up after two seconds, and logs that.
     let logged = nodes.indices.flatMap { log.lines(of: $0) }
-    #expect(logged.filter { $0.contains("not handed over") } == [])
+    #expect(logged.filter { $0.contains("cannot transfer leadership") } == [])
     try await host.shutDown()
   }
 
@@ -177,7 +177,7 @@ struct ClusterTests {
     let client = TestClient(host.group.next())
     let reply = try await client.write(node.address, timeout: .seconds(20))
     #expect(reply.code == .unavailable, "\(reply.message)")
-    #expect(reply.message.contains("belongs to no cluster yet"))
+    #expect(reply.message.contains("has not joined a cluster yet"))
     #expect(reply.took < .seconds(10))
     await node.stop()
     try await host.shutDown()

@@ -32,10 +32,10 @@ struct HandshakeTests {
     arguments: [
       (handshake(), Incarnation(20), nil),
       (handshake(), nil, nil),
-      (handshake(cluster: ClusterID(high: 9, low: 9)), nil, "belongs to cluster"),
-      (handshake(to: 3), nil, "not #3"),
-      (handshake(from: 1), nil, "this node's own number"),
-      (handshake(), Incarnation(21), "a wiped node joins anew"),
+      (handshake(cluster: ClusterID(high: 9, low: 9)), nil, "give the nodes of each cluster"),
+      (handshake(to: 3), nil, "meant for node #3"),
+      (handshake(from: 1), nil, "the same ID as this node"),
+      (handshake(), Incarnation(21), "a wiped node must join again"),
     ] as [(Handshake, Incarnation?, String?)])
   func wrongPeerIsRefusedWithTheReason(handshake: Handshake, known: Incarnation?, words: String?) {
     let rejection = handshake.rejection(

@@ -35,7 +35,9 @@ import Units
       await cluster.stop(index)
       try await cluster.start(index)
       try await cluster.eventually("n\(index + 1) logs the other cluster") {
-        cluster.log.lines(of: index).contains { $0.contains("a node of another cluster answers") }
+        cluster.log.lines(of: index).contains {
+          $0.contains("belongs to a node of another cluster")
+        }
       }
       #expect(try await cluster.write(index).code == .ok)
       #expect(try await cluster.status(index)?.cluster == original)
@@ -84,7 +86,7 @@ import Units
     try FileManager.default.moveItem(atPath: data + "-older", toPath: data)
     try await cluster.start(2)
     try await cluster.waitUntilAllHaveApplied()
-    #expect(cluster.log.lines(of: 0).contains { $0.contains("a member lost the end of its log") })
+    #expect(cluster.log.lines(of: 0).contains { $0.contains("a member lost log entries") })
     #expect(try await cluster.status(0)?.term == term)
     // The restored node counts: with n2 stopped, it is needed for the majority.
     await cluster.stop(1)
@@ -108,9 +110,9 @@ import Units
     }
     try await cluster.start(3)
     try await cluster.eventually("the leader and the copy log why") {
-      cluster.log.lines(of: 0).contains { $0.contains("two nodes with one identity") }
+      cluster.log.lines(of: 0).contains { $0.contains("two nodes have the same identity") }
         && cluster.log.lines(of: 3).contains {
-          $0.contains("peer refuses") && $0.contains("its data directory was copied")
+          $0.contains("a peer rejected") && $0.contains("its data directory was copied")
         }
     }
     for _ in 0..<20 { #expect(try await cluster.write(0).code == .ok) }
@@ -136,10 +138,10 @@ import Units
       cluster: second.cluster, from: second.node, incarnation: second.incarnation, to: NodeID(1),
       address: second.address)
     for (name, words) in [
-      (nil, "n2 has no certificate that names it"),
-      ("alice", "n2 has no certificate that names it"),
-      ("n3", "the certificate of n3 does not prove n2"),
-      ("n1", "the certificate of n1 does not prove n2"), ("n2", nil),
+      (nil, "n2 did not present a node certificate"),
+      ("alice", "n2 did not present a node certificate"),
+      ("n3", "the certificate of n3 is not valid for node n2"),
+      ("n1", "the certificate of n1 is not valid for node n2"), ("n2", nil),
     ] as [(String?, String?)] {
       try cluster.client.show(name, of: certificates)
       let end = try await cluster.client.openPeerStream(
@@ -160,9 +162,9 @@ import Units
     let cluster = try await NodeCluster.start(2, with: certificates)
     let request = Internal.JoinRequest(name: "n9", address: "127.0.0.1:1", incarnation: 9).encoded()
     for (name, words) in [
-      (nil, "n9 has no certificate that names it"),
-      ("alice", "n9 has no certificate that names it"),
-      ("n1", "the certificate of n1 does not prove n9"),
+      (nil, "n9 did not present a node certificate"),
+      ("alice", "n9 did not present a node certificate"),
+      ("n1", "the certificate of n1 is not valid for node n9"),
     ] as [(String?, String)] {
       try cluster.client.show(name, of: certificates)
       for index in 0..<2 {
@@ -191,7 +193,8 @@ import Units
         guard why.contains("other") && why.contains("n2") else { return false }
       }
       return cluster.log.lines(of: 1).contains {
-        $0.contains("peer refuses") && $0.contains("the certificate of other does not prove n2")
+        $0.contains("a peer rejected")
+          && $0.contains("the certificate of other is not valid for node n2")
       }
     }
     await cluster.stopAll()

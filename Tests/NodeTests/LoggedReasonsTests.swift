@@ -20,11 +20,11 @@ struct LoggedReasonsTests {
 
   @Test func mistakeIsLoggedEveryMinute() {
     var reasons = LoggedReasons()
-    reasons.add("speaks TLS only", at: start)
-    #expect(!reasons.isDue("speaks TLS only", at: start + .seconds(59), repeats: true))
-    #expect(reasons.isDue("speaks TLS only", at: start + .seconds(60), repeats: true))
-    reasons.add("speaks TLS only", at: start + .seconds(60))
-    #expect(!reasons.isDue("speaks TLS only", at: start + .seconds(61), repeats: true))
+    reasons.add("only accepts TLS", at: start)
+    #expect(!reasons.isDue("only accepts TLS", at: start + .seconds(59), repeats: true))
+    #expect(reasons.isDue("only accepts TLS", at: start + .seconds(60), repeats: true))
+    reasons.add("only accepts TLS", at: start + .seconds(60))
+    #expect(!reasons.isDue("only accepts TLS", at: start + .seconds(61), repeats: true))
   }
 
   @Test func noMoreReasonsAreKeptThanTheLimit() {

@@ -8,12 +8,12 @@ import Units
 /// What the log says when a node knows no leader any more.
 struct LostLeaderTests {
   @Test(arguments: [
-    (leader: 2, isDisconnected: false, isVoter: true, term: 5, why: "the leader was silent"),
-    (2, true, true, 5, "the connection with the leader broke"),
-    (2, false, true, 6, "an election has begun"),
-    (1, false, true, 6, "an election has begun"),
-    (1, false, true, 5, "no majority answered for 300ms"),
-    (1, false, false, 5, "this node is no voter"),
+    (leader: 2, isDisconnected: false, isVoter: true, term: 5, why: "no message from the leader"),
+    (2, true, true, 5, "the connection to the leader was lost"),
+    (2, false, true, 6, "an election has started"),
+    (1, false, true, 6, "an election has started"),
+    (1, false, true, 5, "no response from a majority of the voters for 300ms"),
+    (1, false, false, 5, "this node is no longer a voter"),
   ])
   func reasonFollowsFromWhatTheNodeKnew(
     leader: Int, isDisconnected: Bool, isVoter: Bool, term: Int, why: String
@@ -31,7 +31,7 @@ struct LostLeaderTests {
     await cluster.stop(1 - index)
     try await cluster.eventually("it steps down") {
       cluster.log.lines(of: index).contains {
-        $0.contains("leader=none") && $0.contains("why=no majority answered")
+        $0.contains("leader=none") && $0.contains("why=no response from a majority")
       }
     }
     await cluster.stopAll()

@@ -52,8 +52,8 @@ import Units
     for index in 0..<3 where index != survivor {
       try await cluster.eventually("\(order): \(cluster.options[index].name) says why it waits") {
         cluster.log.lines(of: index).dropFirst(logged[index]).contains { line in
-          line.contains("not let in yet") || line.contains("belongs to cluster")
-            || line.contains("not founding yet")
+          line.contains("cannot join the cluster yet") || line.contains("belongs to cluster")
+            || line.contains("before founding a cluster")
         }
       }
     }
@@ -113,10 +113,10 @@ import Units
     try await cluster.eventually("both logs say why there is no stream") {
       func says(_ index: Int, _ words: String) -> Bool {
         cluster.log.lines(of: index).contains {
-          $0.hasPrefix("info \(words)") && $0.contains("belongs to no cluster yet")
+          $0.hasPrefix("info \(words)") && $0.contains("has not joined a cluster yet")
         }
       }
-      return says(0, "peer refuses") && says(1, "stream refused")
+      return says(0, "a peer rejected") && says(1, "rejected a stream")
     }
     await cluster.stopAll()
     try await cluster.shutDown()
@@ -135,8 +135,12 @@ import Units
     try await cluster.start(1)
     let age = version < Handshake.version ? "older" : "newer"
     try await cluster.eventually("both logs say why") {
-      cluster.log.lines(of: 0).contains { $0.contains("not let in") && $0.contains("is \(age)") }
-        && cluster.log.lines(of: 1).contains { $0.contains("not let in yet") && $0.contains(age) }
+      cluster.log.lines(of: 0).contains {
+        $0.contains("rejected a join") && $0.contains("is \(age)")
+      }
+        && cluster.log.lines(of: 1).contains {
+          $0.contains("cannot join the cluster yet") && $0.contains(age)
+        }
     }
     #expect(try await cluster.status(0)?.members.count == 1)
     await cluster.stop(1)
@@ -153,9 +157,9 @@ import Units
     try await cluster.start(1)
     try await cluster.eventually("both logs say why the stream is refused") {
       cluster.log.lines(of: 0).contains {
-        $0.contains("stream refused") && $0.contains("is \(age)")
+        $0.contains("rejected a stream") && $0.contains("is \(age)")
       }
-        && cluster.log.lines(of: 1).contains { $0.contains("peer refuses") && $0.contains(age) }
+        && cluster.log.lines(of: 1).contains { $0.contains("a peer rejected") && $0.contains(age) }
     }
     await cluster.stopAll()
     try await cluster.shutDown()
@@ -166,7 +170,7 @@ import Units
     cluster.add { $0.machineVersion = 0 }
     try await cluster.start(1)
     try await cluster.eventually("the log says why") {
-      cluster.log.lines(of: 1).contains { $0.contains("knows the state up to version 0") }
+      cluster.log.lines(of: 1).contains { $0.contains("supports machine versions up to 0") }
     }
     #expect(try await cluster.status(0)?.members.count == 1)
     await cluster.stopAll()
@@ -201,11 +205,13 @@ import Units
       // A node that has already stored a state of the newer version does not even start.
       let unread = "knows versions up to \(StateMachine.newestVersion)"
       if cluster.log.lines(of: 2).contains(where: { $0.contains(unread) }) { return true }
-      let words = "knows the state up to version \(StateMachine.newestVersion)"
-      return cluster.log.lines(of: 2).contains { $0.contains("peer refuses") && $0.contains(words) }
+      let words = "supports machine versions up to \(StateMachine.newestVersion)"
+      return cluster.log.lines(of: 2).contains {
+        $0.contains("a peer rejected") && $0.contains(words)
+      }
         && (0..<2).contains { index in
           cluster.log.lines(of: index).contains {
-            $0.contains("stream refused") && $0.contains(words)
+            $0.contains("rejected a stream") && $0.contains(words)
           }
         }
     }
@@ -216,7 +222,7 @@ import Units
     try await cluster.start(3)
     try await cluster.eventually("the log says why") {
       cluster.log.lines(of: 3).contains {
-        $0.contains("knows the state up to version \(StateMachine.newestVersion)")
+        $0.contains("supports machine versions up to \(StateMachine.newestVersion)")
       }
     }
     cluster.options[2].machineVersion = newer
@@ -278,7 +284,7 @@ import Units
     if leads { try await cluster.makeLeader(index) }
     let node = try #require(cluster.nodes[index])
     let began = ContinuousClock.now
-    while cluster.log.lines(of: index).allSatisfy({ !$0.contains("takes itself out") }) {
+    while cluster.log.lines(of: index).allSatisfy({ !$0.contains("is leaving the cluster") }) {
       // If the leader leaves during a call, the outcome is unknown. The caller is told so at once,
       // and calls again.
       let reply = try await cluster.client.writeWithRetry(cluster.options[0].listen)
@@ -335,7 +341,7 @@ import Units
     #expect(found == "n1 equal, n2 differs, n3 equal" || found.contains("n2 cannot be"), "\(found)")
     let end = try await cluster.waitForEnd(of: #require(cluster.nodes[1]))
     #expect(end.code == .software)
-    #expect(end.description.contains("the store of n2 (#2) at entry"), "\(end)")
+    #expect(end.description.contains("n2 (#2) is leaving the cluster because its store"), "\(end)")
     await cluster.stop(1)
     #expect(
       try await cluster.checkConsistency(0, isFull: true)

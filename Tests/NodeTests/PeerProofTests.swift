@@ -15,9 +15,9 @@ struct PeerProofTests {
     "a certificate proves the one name in it, and plain text is not asked for any",
     arguments: [
       (encrypted, "n2", nil), (encrypted, nil, nil),
-      (encrypted, "n1", "the certificate of n2 does not prove n1"),
-      (client, "n1", "n1 has no certificate that names it"),
-      (client, nil, "the caller has no node's certificate"),
+      (encrypted, "n1", "the certificate of n2 is not valid for node n1"),
+      (client, "n1", "n1 did not present a node certificate"),
+      (client, nil, "the caller did not present a node certificate"),
       (plain, "n1", nil), (local, nil, nil),
     ] as [(PeerProof, String?, String?)])
   func speaking(proof: PeerProof, name: String?, words: String?) {

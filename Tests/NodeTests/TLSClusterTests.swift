@@ -89,10 +89,10 @@ import Units
     try await cluster.start(1)
     try await cluster.eventually("both logs say why") {
       cluster.log.lines(of: 0).contains {
-        $0.hasPrefix("warning caller refused") && $0.contains("a node speaks plain text")
+        $0.hasPrefix("warning rejected a caller") && $0.contains("a node speaks plain text")
       }
         && cluster.log.lines(of: 1).contains {
-          $0.hasPrefix("warning not let in yet") && $0.contains("speaks TLS only")
+          $0.hasPrefix("warning cannot join the cluster yet") && $0.contains("only accepts TLS")
             && $0.contains("--tls-directory")
         }
     }
@@ -132,7 +132,7 @@ import Units
     }
     #expect(try await cluster.shownCertificate(0) == renewed)
     let lines = cluster.log.lines(of: 0)
-    #expect(lines.count { $0.contains("changed certificate files are not used") } == 1)
+    #expect(lines.count { $0.contains("cannot use the changed certificate files") } == 1)
     try good.write(to: URL(filePath: path))
     try await cluster.eventually("the mistake is taken back") {
       try await cluster.status(0)?.certificateProblem == nil
@@ -163,7 +163,7 @@ import Units
     }
     try await cluster.eventually("the status says why the files are not used") {
       let problem = try await cluster.status(0)?.certificateProblem ?? ""
-      return problem.contains("lacks the authority that issued the certificate of n")
+      return problem.contains("(CA) that issued the certificate of n")
     }
     #expect(try await cluster.shownCertificate(0) == old)
     for (path, bytes) in zip(paths, before) { try bytes.write(to: URL(filePath: path.0)) }
@@ -209,8 +209,10 @@ import Units
       let warnings = try #require(try await cluster.status(0)).certificateWarnings
       #expect(warnings.count == (isCovered ? 0 : 1))
       let host = cluster.options[0].listen.host
-      #expect(warnings.allSatisfy { $0.contains("the certificate of n1 is not for \(host)") })
-      let lines = cluster.log.lines(of: 0).filter { $0.hasPrefix("warning certificate files") }
+      #expect(warnings.allSatisfy { $0.contains("the certificate of n1 is not valid for \(host)") })
+      let lines = cluster.log.lines(of: 0).filter {
+        $0.hasPrefix("warning problem with the certificate")
+      }
       #expect(lines.count == warnings.count)
       await cluster.stopAll()
       try await cluster.shutDown()

@@ -12,7 +12,7 @@ import Units
     // Supervisors that keep crashing do not reset the time.
     watch.note(nil, at: start + .minutes(2))
     #expect(watch.trial(at: start + .minutes(3)).failure == nil)
-    #expect(watch.trial(at: late).failure?.contains("has not finished starting") == true)
+    #expect(watch.trial(at: late).failure?.contains("did not finish starting") == true)
     watch.note(WorkerTrial(), at: late)
     #expect(watch.trial(at: late + .hours(1)).failure == nil)
   }

@@ -40,7 +40,7 @@ import Units
     let lines = Self.page { text in
       text.add(first, ["x"], count: 1)
       text.add(first, ["y"], flag: false)
-      text.add(MetricFamily("b_seconds", .gauge, "B."), span: .milliseconds(1_500))
+      text.add(MetricFamily("b_seconds", .gauge, "B."), duration: .milliseconds(1_500))
     }
     #expect(
       lines == [

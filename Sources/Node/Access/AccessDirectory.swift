@@ -2,16 +2,17 @@ import Messages
 import StateMachine
 import Units
 
-/// The principals of the replicated state at this node: whom a proof stands for, with what rights.
+/// This node's view of the principals in the replicated state. Maps a caller's credentials to a
+/// principal and its rights.
 final class AccessDirectory {
   private(set) var table = AccessTable()
-  /// Grows whenever an earlier identification may have become wrong.
+  /// Incremented whenever an earlier identification may have become invalid.
   private(set) var epoch: UInt64 = 0
   let anonymous = Principal(BuiltInPrincipal.anonymous)
   private var named: [String: Principal] = [:]
-  /// Proofs that are valid in this epoch, so that a token is hashed once and not for each call.
+  /// Caches the proofs that are valid in this epoch, so that a token is hashed only once.
   private var proved: [CallerProof: Principal] = [:]
-  /// When the first of them ends.
+  /// The earliest expiry among the credentials that were accepted in this epoch.
   private var nextEnd = Instant.distantFuture
 
   private static let maxProofs = 20_000
@@ -28,7 +29,7 @@ final class AccessDirectory {
     beginEpoch()
   }
 
-  /// Returns whether a credential that was in use has ended.
+  /// Returns whether a credential in use has expired.
   func advance(to now: Instant) -> Bool {
     guard now >= nextEnd else { return false }
     beginEpoch()
@@ -50,10 +51,11 @@ final class AccessDirectory {
 
   // MARK: Identification
 
-  /// Throws UNAUTHENTICATED. While access control is off, whoever proves nothing is anonymous; the
-  /// others are known by name already, so that their calls and sessions outlast the switch.
+  /// Returns the principal for a proof, or throws UNAUTHENTICATED. While access control is off, a
+  /// caller without valid credentials is anonymous. Other callers are identified even then, so that
+  /// their calls and sessions survive when access control is turned on.
   ///
-  /// - Parameter path: of the method, which decides whether a ticket counts.
+  /// - Parameter path: the method's path, which determines whether a sign-in ticket is accepted.
   func principal(
     _ proof: CallerProof, calling path: @autoclosure () -> String = "",
     at now: @autoclosure () -> Instant
@@ -76,16 +78,21 @@ final class AccessDirectory {
   }
 
   private static func check(_ ticket: Ticket, calling path: String) throws(Failure) {
-    // Apply tells the repeat of a sign-in from a second one.
+    // Apply distinguishes a retried sign-in from a second use of the ticket.
     if path == Methods.AccessService.signIn.path { return }
-    if ticket == .used { throw .unauthenticated("this ticket was used already: make a new one") }
+    if ticket == .used {
+      throw .unauthenticated("this sign-in ticket has already been used: create a new one")
+    }
     guard path == Methods.AccessService.whoAmI.path else {
       throw .unauthenticated(
-        "this is a ticket: call SignIn with it, and use the token that it makes")
+        """
+        this is a sign-in ticket, not a token: sign in with it first, and use the token that \
+        you receive
+        """)
     }
   }
 
-  /// Whom a proof stands for and until when, whether access control is on or not.
+  /// Returns the principal and expiry time of a proof, whether or not access control is on.
   func holder(
     of proof: CallerProof, at now: Instant
   ) throws(Failure) -> AccessTable.Holder {
@@ -93,35 +100,41 @@ final class AccessDirectory {
     switch proof {
     case .nothing:
       throw .unauthenticated(
-        "access control is on: give a token (clusterctl login, CARILLON_TOKEN, --token-file) or a "
-          + "client certificate")
+        """
+        access control is on: provide a token (clusterctl login, CARILLON_TOKEN, --token-file) \
+        or a client certificate
+        """)
     case .node(let name): return (BuiltInPrincipal.node(name), .distantFuture, nil)
     case .certificate(let subject):
       holder = table.holder(of: .certificate(subject))
       guard holder != nil else {
         throw .unauthenticated(
-          "nobody is known by the certificate '\(subject.prefix(bytes: 200))': an admin names it with "
-            + "'clusterctl access grant NAME ROLE --certificate FILE'")
+          """
+          the certificate '\(subject.prefix(bytes: 200))' is not assigned to any principal: ask \
+          an admin to run 'clusterctl access grant NAME ROLE --certificate FILE'
+          """)
       }
     case .token(let text):
       guard let credential = proof.credential else {
-        throw .unauthenticated("the metadata 'authorization' has to be 'Bearer ' and the token")
+        throw .unauthenticated("invalid 'authorization' header: use the form 'Bearer TOKEN'")
       }
       let secret = String(text.dropFirst(7))
       holder = table.holder(of: credential)
-      // Programs may draw tokens of another form.
+      // Programs may generate tokens in other formats, so only tokens with our prefix are checked.
       if holder == nil, secret.hasPrefix(AccessToken.prefix) {
         do { _ = try AccessToken(checking: secret) } catch { throw .unauthenticated("\(error)") }
       }
     }
     guard let holder else {
       throw .unauthenticated(
-        "this token was revoked, or is another cluster's: ask an admin for a new one")
+        "this token has been revoked or belongs to another cluster: ask an admin for a new one")
     }
     guard now < holder.end else {
       throw .unauthenticated(
-        "this credential of \(holder.principal) ended at \(Instant(seconds: holder.end.seconds)): ask an "
-          + "admin for a new one")
+        """
+        this credential of \(holder.principal) expired at \
+        \(Instant(seconds: holder.end.seconds)): ask an admin for a new one
+        """)
     }
     return holder
   }

@@ -8,11 +8,12 @@ import NIOCore
 import NIOPosix
 public import Units
 
-/// A file in a data directory with the hash of a token, which the node makes an admin's. Whoever can
-/// write there could replace the node's state anyway.
+/// A request to restore admin access: a file in the data directory that carries the hash of a
+/// token, which the node registers as an admin token. Anyone who can write to that directory could
+/// replace the node's state anyway.
 ///
-/// The hash is in the file's name, so several requests at once do not disturb each other, and none is
-/// ever half written.
+/// The hash is part of the file name, so concurrent requests do not interfere and a request is
+/// never partly written.
 public struct AccessReset: Sendable {
   let hash: ContentHash
   public let path: String
@@ -31,7 +32,8 @@ public struct AccessReset: Sendable {
   /// The node deletes the file when the token is committed.
   public var isPending: Bool { Files.exists(path) }
 
-  /// A request by this process's user or by root. Others may be able to write to the directory.
+  /// Finds a request created by this process's user or by root. Other users' files are ignored,
+  /// because they may have write access to the directory.
   static func find(in directory: String) -> AccessReset? {
     for name in Files.names(in: directory) where name.hasPrefix(prefix) {
       guard let hash = ContentHash(text: String(name.dropFirst(prefix.count))) else { continue }
@@ -48,7 +50,8 @@ public struct AccessReset: Sendable {
 }
 
 extension Node {
-  /// A crash before the file is deleted repeats the request, which then changes nothing.
+  /// Looks for a reset request and proposes it. After a crash before the file is deleted, the
+  /// request is repeated and has no further effect.
   func checkForReset() {
     guard !accessWork.isResetting, isServing else { return }
     accessWork.isResetting = true
@@ -66,8 +69,8 @@ extension Node {
       guard let self, end == nil else { return }
       accessWork.isResetting = false
       if let failure { return logRefused(reset.path, failure.message) }
-      logger.warning("the owner of the data directory has made an admin token")
-      // The pool has one thread, so the next search comes after this.
+      logger.warning("the owner of the data directory created an admin token")
+      // The pool has one thread, so the file is removed before the next search runs.
       _ = pool.runIfActive(eventLoop: turn.eventLoop) { reset.remove() }
     }
   }

@@ -6,7 +6,7 @@ import Replica
 public import StateMachine
 public import Units
 
-/// What a node does for access control besides checking calls.
+/// The state of a node's background work for access control.
 struct AccessWork {
   var audit = PendingAudit()
   var isWritingAudit = false
@@ -14,13 +14,13 @@ struct AccessWork {
   var ticks: UInt64 = 0
   var adminsEnd = Instant.epoch
   var nextWarning = Monotonic.zero
-  /// The tokens whose renewal is proposed and not answered yet.
+  /// The tokens with a renewal in progress.
   var renewingTokens: Set<ContentHash> = []
 }
 
-/// Keeps this node's view of access control current, and answers the services' questions about it.
+/// Keeps this node's view of access control up to date, and exposes it to the services.
 extension Node {
-  /// A token is accepted for at most this long after its end.
+  /// The maximum time for which an expired token is still accepted.
   private static let accessTick = TimeAmount.milliseconds(250)
   private static let adminNotice = TimeSpan.hours(30 * 24)
 
@@ -51,21 +51,27 @@ extension Node {
     }
   }
 
-  /// From thirty days before no admin has a token any more.
+  /// A warning that starts 30 days before the last admin token expires.
   public var adminWarning: String? {
     let (end, now) = (accessWork.adminsEnd, Clock.now)
     guard pipeline.directory.isOn, end < now + Node.adminNotice else { return nil }
     let date = end.description.prefix(10)
     return end > now
-      ? "the last admin token ends on \(date): renew it with 'clusterctl access rotate NAME --days 365'"
-      : "the last admin token ended on \(date): make one with 'clusterd access-reset --data DIRECTORY'"
+      ? """
+      the last admin token expires on \(date): renew it with 'clusterctl access rotate NAME \
+      --days 365'
+      """
+      : """
+      the last admin token expired on \(date): create a new one with 'clusterd access-reset \
+      --data DIRECTORY'
+      """
   }
 
   // MARK: For services
 
   public var access: AccessTable { pipeline.directory.table }
 
-  /// What the caller may see; nil if that is everything.
+  /// Returns the records that the caller may see, or nil if the caller may see everything.
   public func visibility(for call: NodeCall) -> Visibility? {
     guard pipeline.directory.isOn else { return nil }
     return replicaBox?.read { $0.machine.visibility(for: call.requester.principal.name) }
@@ -76,7 +82,7 @@ extension Node {
       ?? .foreign
   }
 
-  /// Whether the session is another principal's, which only access control can forbid.
+  /// Whether the session belongs to another principal. Always false while access control is off.
   public func isForeign(_ session: RecordID, to call: NodeCall) -> Bool {
     pipeline.directory.isOn && standing(of: call, in: session) == .foreign
   }
@@ -88,10 +94,10 @@ extension Node {
     replicaBox?.read { $0.machine.grant(of: rights, role, for: kind, named: name) }
   }
 
-  /// The token or the certificate that the caller has shown, whether it is known or not.
+  /// The token or certificate that the caller presented, even if it is unknown.
   public func credential(of call: NodeCall) -> Credential? { call.requester.proof.credential }
 
-  /// Who the caller is, by what proof and until when.
+  /// Returns the caller's principal, how it authenticated, and when its credential expires.
   public func identity(of call: NodeCall) -> WhoAmIResponse {
     var identity = WhoAmIResponse(principal: BuiltInPrincipal.anonymous, accessEnabled: access.isOn)
     let proof = call.requester.proof

@@ -4,15 +4,15 @@ import Replica
 import StateMachine
 import Units
 
-/// Who would be refused if access control were on.
+/// Reports which callers would be rejected if access control were on.
 extension Node {
-  /// Of the clients that are or were connected to this node: one row for each method.
+  /// The current and recent clients of this node that would be rejected, with one row per method.
   public var refusedCallers: [AccessReport.Caller] {
     let directory = pipeline.directory
     var rows: [AccessReport.Caller] = []
     func add(_ caller: RecentCallers.Caller, _ method: ServedMethod, calls: UInt64, streams: UInt32)
     {
-      // Whoever prepares the switch gets a token with it.
+      // The operator who sets up access control receives a token in the process.
       guard method.definition.service != Methods.AccessService.name else { return }
       let name = try? directory.holder(of: caller.proof, at: Clock.now).principal
       if let name,
@@ -38,7 +38,7 @@ extension Node {
     return rows
   }
 
-  /// Workers of the whole cluster that would get no work.
+  /// The workers in the whole cluster that would receive no work.
   public var refusedWorkers: [AccessReport.Session] {
     (replicaBox?.read { $0.machine.allSessions } ?? [])
       .filter { !access.grantedRights(of: $0.principal).has(.worker) }

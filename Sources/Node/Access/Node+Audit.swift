@@ -3,11 +3,11 @@ import Messages
 import StateMachine
 import Units
 
-/// Audit events of what does not go through the log by itself.
+/// Records audit events for actions that are not commands in the log.
 extension Node {
-  /// As the leader: commits an audit event, and then begins a change that is no command, such as one
-  /// of the members. A full disk must not keep an admin from replacing its node: if the event is
-  /// refused, the change begins all the same, and the event follows when it can.
+  /// Commits an audit event on the leader, and then starts a change that is not a command, such as
+  /// a membership change. A full disk must not prevent an admin from replacing the node, so if the
+  /// event is rejected, the change starts anyway and the event is written later.
   public func audit(_ call: NodeCall, subject: String, then begin: @escaping () -> Void) {
     guard access.isOn else { return begin() }
     var record = call.auditRecord(subject: subject)
@@ -19,7 +19,8 @@ extension Node {
     }
   }
 
-  /// At any node: notes a call that changes nothing and matters all the same, such as a backup.
+  /// Queues an audit event for a call that changes nothing but is sensitive, such as a backup.
+  /// Works on any node.
   public func auditLater(_ call: NodeCall) {
     if access.isOn { accessWork.audit.add(call.auditRecord(subject: options.name)) }
   }
@@ -41,7 +42,7 @@ extension Node {
     proposeAtLeader(request) { [weak self] failure in
       guard let self else { return }
       accessWork.isWritingAudit = false
-      // If the outcome is unknown they may be counted twice, which is better than not at all.
+      // If the outcome is unknown, events may be counted twice, which is better than losing them.
       for record in records where failure != nil { accessWork.audit.add(record) }
     }
   }

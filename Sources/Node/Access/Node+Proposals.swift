@@ -3,7 +3,8 @@ import Messages
 import StateMachine
 import Units
 
-/// `PeerService.Propose`: how any node gets audit events, and its owner's admin token, into the log.
+/// `PeerService.Propose`, which lets any node add audit events or an admin token from `AccessReset`
+/// to the log.
 extension Node {
   func serveProposals(into router: inout Router) {
     serve(into: &router, Methods.PeerService.propose, .local) { [unowned self] call in
@@ -14,7 +15,8 @@ extension Node {
         guard call.call.isFromNode, isMember, refusal(ofPeer: call.call, as: request.node) == nil
         else {
           throw Failure(
-            .permissionDenied, .permissionDenied, "only members propose, each for itself")
+            .permissionDenied, .permissionDenied,
+            "only cluster members may send proposals, and only in their own name")
         }
         submit(request, from: call.call.host) { failure in
           if let failure { call.fail(failure) } else { call.respond([], at: .zero) }
@@ -39,7 +41,7 @@ extension Node {
     _ request: Internal.ProposeRequest, from host: String, completion: @escaping (Failure?) -> Void
   ) {
     guard machineVersion >= .v5 else {
-      let why = "access control works once all nodes run the newer release"
+      let why = "access control is unavailable until all nodes have been upgraded"
       return turn.atEnd { completion(Failure(.unimplemented, .unimplemented, why)) }
     }
     var command = Command(CommandHeader(.recordAudit), body: request.audit)

@@ -2,25 +2,26 @@ import Messages
 import StateMachine
 import Units
 
-/// Sums up the audit events that no command brings, mostly refusals, and lets few of them into the
-/// log: however many calls a stranger makes, a node writes six events a minute in the long run.
+/// Aggregates the audit events that do not come from commands, mostly rejected calls, and limits
+/// the rate at which they enter the log. However many calls anonymous clients make, a node writes
+/// six events a minute for them in the long run.
 struct PendingAudit {
   private struct Sum {
     var count: UInt64 = 0
     var arrival: UInt64
-    /// Equal events are written once a minute.
+    /// Identical events are written at most once a minute.
     var due = Monotonic.zero
   }
 
   private var sums: [AuditRecord: Sum] = [:]
   private var arrivals: UInt64 = 0
-  /// When the events written so far will have been earned, by rank.
+  /// The rate limiter's state for each rank: the time at which its allowance is full again.
   private var paidAt = [Monotonic](repeating: .zero, count: 3)
 
-  /// Beyond so many sums, further events lose their details: those of strangers first.
+  /// The maximum number of aggregates. Further events lose their details, anonymous ones first.
   static let maxSums = (anonymous: 64, known: 256)
   static let burst = 32
-  /// Between two events after a burst, by rank.
+  /// The minimum interval between two events of each rank, once the burst is used up.
   private static let intervals: [TimeSpan] = [.milliseconds(1), .seconds(1), .seconds(10)]
 
   var isEmpty: Bool { sums.isEmpty }
@@ -32,14 +33,16 @@ struct PendingAudit {
     let maximum = isAnonymous ? PendingAudit.maxSums.anonymous : PendingAudit.maxSums.known
     if sums.count >= maximum, sums[key] == nil {
       (key.origin, key.subject) = ("*", "")
-      // Only admins and nodes make changes that come here, so those are few.
+      // Successful changes keep their principal and method. Only admins and nodes make them, so
+      // they are few.
       if key.code != .ok { (key.principal, key.method) = (isAnonymous ? key.principal : "*", "*") }
     }
     arrivals += 1
     sums[key, default: Sum(arrival: arrivals)].count += record.count
   }
 
-  /// The events to write now: changes, then refusals of known principals, then those of strangers.
+  /// Removes and returns the events to write now: changes first, then rejected calls of known
+  /// principals, then rejected anonymous calls.
   mutating func removeDue(now: Monotonic) -> [AuditRecord] {
     func rank(_ record: AuditRecord) -> Int {
       record.code == .ok ? 0 : record.principal == BuiltInPrincipal.anonymous ? 2 : 1

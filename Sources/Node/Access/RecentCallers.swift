@@ -2,7 +2,7 @@ import Certificates
 import GRPC
 import Units
 
-/// Who has called one method at this node in the last hour, while access control was off.
+/// The clients that called one method on this node in the last hour, while access control was off.
 struct RecentCallers {
   struct Caller: Hashable {
     var host: String
@@ -10,17 +10,17 @@ struct RecentCallers {
     var proof: CallerProof
   }
 
-  /// Calls by the number of a period, oldest first.
+  /// Each caller's call counts per period, oldest period first.
   private var calls: [Caller: [(period: UInt64, count: UInt64)]] = [:]
-  /// The newest calls, which are of one caller and not in `calls` yet. Calls come in runs, and a
-  /// comparison costs less than a hash.
+  /// The latest consecutive calls by one caller, not yet added to `calls`. Calls tend to come in
+  /// runs, and a comparison is cheaper than a hash lookup.
   private var run = (caller: RecentCallers.others, period: UInt64(0), count: UInt64(0))
   private var prunedIn: UInt64 = 0
 
   private static let period = UInt64(TimeSpan.minutes(5).nanoseconds)
   private static let periods: UInt64 = 12
   static let maximum = 1_000
-  /// Stands for those beyond `maximum`.
+  /// Represents all callers beyond `maximum`.
   static let others = Caller(host: "other hosts", proof: .nothing)
 
   mutating func add(_ call: NodeCall) {

@@ -4,15 +4,15 @@ import Messages
 import StateMachine
 import Units
 
-/// Lets a call in, or refuses it: at its beginning, and again whenever access control changes.
+/// Admits or rejects a call when it arrives, and again whenever access control changes.
 extension CallPipeline {
-  /// Bounds on the refused calls that wait for this node to catch up.
+  /// Limits for the rejected calls that wait to be checked again once this node has caught up.
   private static let maxRechecks = (calls: 256, bytes: 32 << 20)
 
   func receive(
     _ incoming: ServerCall, _ request: Bytes, _ method: ServedMethod, isCurrent: Bool = false
   ) {
-    // One turn may bring thousands of calls.
+    // A single turn may receive thousands of calls.
     node.repeatHeartbeats()
     let isForwarded = incoming.isForwarded
     var principal = directory.anonymous
@@ -38,7 +38,7 @@ extension CallPipeline {
       callTrace: callTrace)
     let call = NodeCall(requester, method, request)
     if let refusal { return isCurrent ? call.fail(refusal) : recheck(call, refusal) }
-    // The node that forwarded a call has counted it.
+    // A forwarded call was already counted by the node that forwarded it.
     if !isForwarded, method.isAPI {
       do { try count(call) } catch { return call.fail(error) }
     }
@@ -48,16 +48,20 @@ extension CallPipeline {
     route(call, as: method.kind)
   }
 
-  /// Anybody on a network can read a token in plain text, and pass for a node.
+  /// Rejects plaintext from other hosts, because anyone on the network could read a token or
+  /// impersonate a node.
   private func transportRefusal(_ call: ServerCall, _ method: ServedMethod) -> Failure? {
     guard directory.isOn, !call.isEncrypted, !call.isLoopback, method.path.hasPrefix("/carillon.")
     else { return nil }
     return .unauthenticated(
-      "access control is on, so plain text is accepted from loopback only: connect with TLS")
+      """
+      access control is on, so plaintext connections are only accepted from loopback addresses: \
+      connect with TLS
+      """)
   }
 
-  /// The sender of a signed hook has no credentials. It is let in without any right, and the handler
-  /// checks the signature.
+  /// The sender of a signed hook has no credentials. The call is admitted without any rights, and
+  /// the handler verifies the signature.
   private func claimsSignature(_ call: ServerCall, _ method: ServedMethod) -> Bool {
     method.definition == Methods.ModuleService.callHook
       && call.metadata[HookSignature.metadataKey] != nil
@@ -77,14 +81,14 @@ extension CallPipeline {
       bytes: method.renewsSession ? nil : call.request.count, openStreams: openStreams,
       now: call.call.start)
     guard method.isStream, !method.renewsSession else { return }
-    // A stream is slowed down and not ended, or no upload could be larger than the limit.
+    // A stream is throttled rather than ended. Otherwise no upload could exceed the limit.
     call.call.throttle { [turn = node.turn] in
       principal.quota?.countMessage(bytes: $0, now: turn.now)
     }
   }
 
-  /// A follower may not have applied the grant that the caller has just got. So it catches up with
-  /// the leader before it refuses.
+  /// Catches up with the leader before rejecting a call, because a follower may not yet have
+  /// applied a grant that the caller has just received.
   private func recheck(_ call: NodeCall, _ refusal: Failure) {
     guard !node.isLeading, call.method.isAPI, rechecks.calls < CallPipeline.maxRechecks.calls,
       rechecks.bytes < CallPipeline.maxRechecks.bytes
@@ -95,7 +99,7 @@ extension CallPipeline {
       rechecks = (rechecks.calls - 1, rechecks.bytes - call.request.count)
       if call.isEnded { return call.release() }
       guard case .success = answer.result else {
-        let doubt = "; or this node is out of date, since it reaches no leader"
+        let doubt = "; this node cannot reach a leader, so its access rules may be out of date"
         return call.fail(withoutEffect: .noLeader(refusal.message + doubt))
       }
       let waited = waiting.count
@@ -105,17 +109,17 @@ extension CallPipeline {
     }
   }
 
-  // MARK: Calls under way
+  // MARK: Calls in progress
 
-  /// Why a call that was let in may not go on; nil if it may.
+  /// Returns the reason why an admitted call may not continue, or nil if it may.
   func refusal(of call: NodeCall) -> Failure? {
     guard call.requester.epoch != directory.epoch, directory.isOn, call.method.isAPI,
       var refusal = identifyAgain(call)
     else { return nil }
     guard call.method.kind == .write else { return refusal }
-    refusal.message += "; the write was under way, and may have taken effect"
+    refusal.message += "; the write was already in progress and may have taken effect"
     refusal.metadata.append(Failure.Entry("outcome", "unknown"))
-    // Stock clients repeat what is UNAVAILABLE.
+    // Standard gRPC clients retry on UNAVAILABLE.
     if refusal.code == .unavailable, !call.mayRepeat { refusal.code = .aborted }
     return refusal
   }
@@ -131,7 +135,10 @@ extension CallPipeline {
       guard principal.name == call.requester.principal.name else {
         return Failure(
           .unavailable, .notReady,
-          "the caller has become known as \(principal.name) during the call",
+          """
+          the caller was identified as \(principal.name) while the call was in progress: try \
+          again
+          """,
           retryAfter: .milliseconds(20))
       }
       return denial(of: principal, call.method)
@@ -140,7 +147,7 @@ extension CallPipeline {
     }
   }
 
-  /// Ends the streams and long polls that may not go on, also those in which nothing happens.
+  /// Ends the streams and long polls that are no longer permitted, including idle ones.
   func endRefusedCalls() {
     guard directory.isOn else { return }
     for call in directory.principals.flatMap({ $0.openCalls.values }) {
@@ -151,7 +158,8 @@ extension CallPipeline {
     }
   }
 
-  /// Refusals are counted where the client is connected, whichever node decided them.
+  /// Records a rejected call for the audit log. The node that the client is connected to does this,
+  /// whichever node rejected the call.
   func countRefusal(of call: NodeCall, _ status: Status) {
     guard directory.isOn, !call.requester.isForwarded, !call.isEnded else { return }
     let reason: Reason

@@ -7,7 +7,7 @@ final class ForwardedCall {
   let call: NodeCall
   let leader: NodeID
   var upstream: ClientCall?
-  /// The call goes to another leader; an answer from this one is ignored.
+  /// Set when the call is sent to another leader, so that a response from this one is ignored.
   var isAbandoned = false
 
   init(_ call: NodeCall, to leader: NodeID) {
@@ -51,9 +51,9 @@ extension CallPipeline {
     call.failWithUnknownOutcome()
   }
 
-  /// Another node leads, or none. Unanswered calls go to the new leader if repeating them does no
-  /// harm: an old leader that is frozen or partitioned would hold them until the caller's deadline.
-  /// Streams that were passed to an earlier leader end.
+  /// Handles a change or loss of the leader. Pending calls that are safe to retry are sent to the
+  /// new leader, because a frozen or partitioned old leader would hold them until the caller's
+  /// deadline. Streams that were proxied to an earlier leader are ended.
   func leaderChanged(to leader: NodeID?) {
     for stream in Array(passedStreams) where stream.leader != leader {
       stream.end(node.leaderChanged(to: leader))

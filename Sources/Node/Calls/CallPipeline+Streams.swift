@@ -2,7 +2,7 @@ import GRPC
 import Messages
 import Units
 
-/// Streams that the leader serves. Other nodes pass them through to it.
+/// Proxies streams that only the leader serves.
 extension CallPipeline {
   func passThrough(_ call: NodeCall, over link: PeerLink) {
     let node = node
@@ -18,8 +18,8 @@ extension CallPipeline {
   }
 }
 
-/// A client's stream passed through to the leader, which checks each message. Flow control applies
-/// end to end: while one side cannot send on, the other side is not read.
+/// A client's stream that is proxied to the leader, which checks each message. Flow control applies
+/// end to end: while one side cannot accept messages, the other side is not read.
 final class PassedStream: Hashable {
   let leader: NodeID
   var onEnd: ((PassedStream) -> Void)?

@@ -4,12 +4,12 @@ import Messages
 import NIOCore
 import Units
 
-/// What happens to calls while there is no leader (decision 0004).
+/// Holds calls while there is no leader (decision 0004).
 extension CallPipeline {
   /// Queues the call until there is a leader, for as long as decision 0004 allows.
   func wait(_ call: NodeCall) {
     guard node.end == nil else { return call.fail(withoutEffect: .shuttingDown) }
-    // Nothing of a stream is lost meanwhile: flow control keeps the client's messages at the
+    // No messages are lost while the stream is paused, because flow control holds them at the
     // client.
     if call.method.isStream { call.pause() }
     if let refused = waiting.add(call, now: node.turn.now) {
@@ -18,8 +18,8 @@ extension CallPipeline {
     scheduleWaitingCheck()
   }
 
-  /// Routes the queued calls again: after a change of leader, and every ten milliseconds while any
-  /// wait.
+  /// Routes the queued calls again. Runs after a leader change, and every 10 ms while calls are
+  /// waiting.
   func routeWaiting() {
     let now = node.turn.now
     for entry in waiting.removeAll() {

@@ -2,21 +2,21 @@ public import GRPC
 public import Messages
 import Units
 
-/// The way of every call from `GRPC` to its handler: `receive` takes the steps in order, and each
-/// step has a file of its own. Calls that are not answered yet are kept here, too.
+/// Takes every call from `GRPC` to its handler, and tracks the calls that are still pending.
+/// `receive` runs the steps in order, and each step has its own file.
 final class CallPipeline {
   unowned let node: Node
   private(set) var methods: [ServedMethod] = []
-  /// Nil if traces are off.
+  /// Nil if tracing is off.
   let traces: NodeTraces?
 
-  // MARK: Who may call what
+  // MARK: Access control
 
   let directory = AccessDirectory()
-  /// Refused calls that wait for this node to catch up.
+  /// Rejected calls that wait to be checked again once this node has caught up.
   var rechecks = (calls: 0, bytes: 0)
 
-  // MARK: Calls under way
+  // MARK: Calls in progress
 
   /// Calls that the replica has not answered yet.
   var unanswered: CallTable
@@ -25,7 +25,7 @@ final class CallPipeline {
   var isWaitingCheckScheduled = false
   /// Calls that were forwarded to a leader and not answered yet.
   var forwardedCalls: [ObjectIdentifier: ForwardedCall] = [:]
-  /// Streams that are passed through to the leader.
+  /// Streams that are proxied to the leader.
   var passedStreams: Set<PassedStream> = []
 
   /// Set to nil when the leader or an address has changed; see `commonTrailers`.
@@ -53,11 +53,12 @@ final class CallPipeline {
       return
     }
     precondition(
-      kind != .write && kind != .handover, "\(method.path): a stream is no single write")
+      kind != .write && kind != .handover,
+      "\(method.path): a stream cannot be registered as a single write")
     router.stream(method.path) { [unowned self] call in receive(call, [], method) }
   }
 
-  /// Routes a call again that certainly changed nothing or may be repeated.
+  /// Routes a call again. The call must have had no effect or be safe to retry.
   func route(_ call: NodeCall) {
     if call.isEnded { return call.release() }
     if let refusal = call.refusal { return call.fail(refusal) }
@@ -76,8 +77,10 @@ final class CallPipeline {
     case .wait: wait(call)
     case .notJoined: call.fail(withoutEffect: .notJoined)
     case .misdirected:
-      let what = call.method.isStream ? "the stream was passed" : "the call was forwarded"
-      call.fail(withoutEffect: .noLeader("\(node.options.name) does not lead: \(what) to it"))
+      let what = call.method.isStream ? "the stream" : "the call"
+      call.fail(
+        withoutEffect: .noLeader(
+          "\(what) was forwarded to \(node.options.name), which is not the leader"))
     }
   }
 
@@ -86,13 +89,13 @@ final class CallPipeline {
     call.method.handler(call)
   }
 
-  /// Notes the size of a request, or of a message of a stream.
+  /// Records the size of a request or stream message.
   func recordSize(_ bytes: Int, of method: ServedMethod) {
     if bytes > maxRequest.bytes, method.kind != .local { maxRequest = (method.path, bytes) }
   }
 
-  /// The method with the largest request since the last call of this function, after which a slow
-  /// turn is named. Empty if there was none.
+  /// Returns the method with the largest request since this function was last called, or an empty
+  /// string if there was none. A slow turn is attributed to that method.
   func popLargestMethod() -> String {
     defer { maxRequest = ("", 0) }
     return maxRequest.method
@@ -100,14 +103,14 @@ final class CallPipeline {
 }
 
 extension Node {
-  /// Registers the handler of a method. It is called once for each call that passes the steps of
-  /// `CallPipeline`, on the loop, with the complete request or at the beginning of a stream.
+  /// Registers the handler of a method. The handler runs on the event loop, once for each call that
+  /// passes `CallPipeline`, when the request is complete or the stream begins.
   ///
-  /// - Parameter kind: for a method whose client sends a stream, not `.write` or `.handover`. On a
-  ///   node that does not lead, a `.leader` stream is passed through to the leader, both ways, and
-  ///   ends with UNAVAILABLE, naming the new leader, when another one is elected.
-  /// - Parameter checksLargeRequests: whether the handler bounds the fields of a request itself. Else
-  ///   it gets no request, and no message of a stream, above `FieldCount` or `TextBound`.
+  /// - Parameter kind: must not be `.write` or `.handover` if the client sends a stream. A follower
+  ///   proxies a `.leader` stream to the leader in both directions. When another leader is elected,
+  ///   the stream ends with UNAVAILABLE and the name of the new leader.
+  /// - Parameter checksLargeRequests: whether the handler enforces field limits itself. If false,
+  ///   requests and stream messages that exceed `FieldCount` or `TextBound` never reach it.
   public func serve(
     into router: inout Router, _ method: Messages.Method, _ kind: MethodKind,
     checksLargeRequests: Bool = false, _ handler: @escaping (NodeCall) -> Void
@@ -115,7 +118,7 @@ extension Node {
     pipeline.serve(method, kind, into: &router, checksLargeRequests: checksLargeRequests, handler)
   }
 
-  /// What was called at this node since its start, in the order of registration. The streams between
-  /// nodes are listed and not counted.
+  /// The call counts of each method since this node started, in order of registration. Streams
+  /// between nodes are listed but not counted.
   public var methodCounts: [MethodCounts] { pipeline.methods.map(\.counts) }
 }

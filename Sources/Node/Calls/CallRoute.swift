@@ -1,17 +1,17 @@
 import Units
 
-/// The step "does this node decide it, or the leader" (decision 0004).
+/// The routing step: decides whether this node or the leader handles a call (decision 0004).
 enum CallRoute: Hashable, Sendable {
-  /// This node's handler.
+  /// The call is handled on this node.
   case here
   case leader(NodeID)
-  /// Nobody yet: the call waits until a leader can be reached.
+  /// The call waits until a leader is reachable.
   case wait
-  /// This node belongs to no cluster. If the call waited, nodes that want to join would wait for
-  /// each other.
+  /// This node is not a member of a cluster. The call fails instead of waiting, because joining
+  /// nodes would otherwise wait for each other.
   case notJoined
-  /// Another node forwarded the call, and this one does not lead either. Nodes that disagree about
-  /// the leader would pass it back and forth.
+  /// Another node forwarded the call, but this node is not the leader either. The call fails,
+  /// because nodes that disagree about the leader would otherwise pass it back and forth.
   case misdirected
 
   /// - Parameter reaches: whether a call to that node is likely to arrive.

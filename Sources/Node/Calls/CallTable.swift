@@ -6,13 +6,13 @@ import Units
 /// here.
 struct CallTable {
   struct Pending {
-    /// Nil if the answer goes to `call` as it is.
+    /// Nil if the result is sent to `call` unchanged.
     var completion: NodeCompletion?
     /// The call itself, if it may be routed again.
     var call: NodeCall?
     /// For a write: the failpoint to pass before the answer is sent.
     var failpoint: Failpoint?
-    /// For a node that asks to join: called with its id instead of `completion`.
+    /// For a join request: called with the new node's ID instead of `completion`.
     var joined: ((NodeID) -> Void)?
 
     func complete(_ answer: NodeAnswer) {
@@ -33,7 +33,7 @@ struct CallTable {
 
   var count: Int { slots.count - free.count }
 
-  /// Nil if `limit` calls are open.
+  /// Adds a call. Returns nil if `limit` calls are already open.
   mutating func add(_ pending: consuming Pending) -> CallID? {
     if let index = free.popLast() {
       slots[Int(index)].pending = pending
@@ -44,7 +44,7 @@ struct CallTable {
     return CallID(1 << 32 | UInt64(slots.count - 1))
   }
 
-  /// Removes and returns the call. Nil if the id is not open.
+  /// Removes and returns the call, or returns nil if no open call has this ID.
   mutating func remove(_ id: CallID) -> Pending? {
     let index = Int(id.rawValue & 0xFFFF_FFFF)
     guard index < slots.count, UInt64(slots[index].generation) == id.rawValue >> 32 else {

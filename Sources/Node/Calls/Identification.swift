@@ -3,14 +3,14 @@ import GRPC
 import StateMachine
 import Units
 
-/// The step "who asks": what a call shows to say who makes it. `AccessDirectory` knows whom that
-/// proves.
+/// The identification step: the credentials that a caller presents. `AccessDirectory` maps them to
+/// a principal.
 ///
-/// A node forwards the proof and not its own verdict, so the leader, whose state is the newest,
-/// decides on every write.
+/// A node forwards the credentials rather than its own conclusion, so that every write is
+/// authorized by the leader, which has the latest state.
 enum CallerProof: Hashable {
   case nothing
-  /// The value of `authorization`. It counts before a certificate.
+  /// The value of the `authorization` header. It takes precedence over a certificate.
   case token(String)
   /// The subject of a client's certificate.
   case certificate(String)
@@ -37,7 +37,7 @@ enum CallerProof: Hashable {
     }
   }
 
-  /// What the access table would know it by.
+  /// The key under which the access table stores this proof.
   var credential: Credential? {
     switch self {
     case .token(let text) where text.prefix(7).lowercased() == "bearer ":
@@ -49,17 +49,17 @@ enum CallerProof: Hashable {
 }
 
 extension ServerCall {
-  /// Only a node is believed. A client could otherwise name any certificate, and make calls that no
-  /// quota counts.
+  /// Whether another node forwarded this call. The header is only trusted from nodes, because a
+  /// client could otherwise claim any certificate and bypass its quota.
   var isForwarded: Bool { isFromNode && metadata[Trailers.forwarded] != nil }
 }
 
 extension CallPipeline {
-  /// The metadata for a call to another node that `requester` causes: marked with this node's id, and
-  /// with what the client has shown.
+  /// Returns the metadata for a call to another node on behalf of `requester`. It carries this
+  /// node's ID and the client's credentials.
   func forwarded(_ metadata: Metadata, for requester: Requester) -> Metadata {
     var metadata = metadata
-    // The client may have sent these fields, too.
+    // The client may have sent these fields itself, so they are removed first.
     if !metadata.isEmpty, Trailers.aboutCaller.contains(where: { metadata[$0] != nil }) {
       metadata = metadata.removing(Trailers.aboutCaller)
     }

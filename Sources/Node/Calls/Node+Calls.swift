@@ -6,9 +6,9 @@ public import StateMachine
 import Storage
 import Units
 
-/// Commands and queries that services send to the replica, and its answers.
+/// Passes commands and queries from the services to the replica, and returns the results.
 extension Node {
-  /// The header of a command that a call causes, with who makes it and from where.
+  /// Returns the header for a command caused by a call, with the caller's principal and origin.
   public func header(_ kind: CommandKind, for call: NodeCall) -> CommandHeader {
     var header = CommandHeader(kind, principal: call.requester.principal.name)
     if pipeline.directory.table.revision > 0 || kind.has(.changesAccess) {
@@ -19,9 +19,9 @@ extension Node {
 
   /// Proposes a command. All commands of one turn become one log entry.
   ///
-  /// - Parameter call: the client's call. If this node turns out not to lead, the call is forwarded
-  ///   to the leader (or waits for one) and `completion` is not called. Nil for work of a stream:
-  ///   then `completion` receives NO_LEADER or LEADER_CHANGED.
+  /// - Parameter call: the client's call. If this node turns out not to be the leader, the call is
+  ///   forwarded to the leader (or waits for one) and `completion` is not called. Pass nil for a
+  ///   stream's commands, and `completion` then receives NO_LEADER or LEADER_CHANGED.
   public func submit(
     _ command: Command, for call: NodeCall?, completion: @escaping NodeCompletion
   ) {
@@ -30,7 +30,8 @@ extension Node {
     propose(command, call, completion)
   }
 
-  /// Proposes a command whose result is the call's answer. It saves the allocation of a completion.
+  /// Proposes a command and sends its result as the call's response, without allocating a
+  /// completion.
   public func submit(_ command: Command, answering call: NodeCall) {
     guard pipeline.traces == nil else { return submit(command, for: call) { call.finish($0) } }
     propose(command, call, nil)
@@ -42,10 +43,10 @@ extension Node {
     step(.command(id, command))
   }
 
-  /// Reads the replicated state at this node.
+  /// Reads the replicated state on this node.
   ///
-  /// - Parameter call: the call that the records are for, whose principal must still be allowed to
-  ///   make it. Nil if they are for the node itself or for several calls.
+  /// - Parameter call: the call that requested the data, whose principal must still be authorized.
+  ///   Pass nil if the node reads for itself or for several calls.
   public func query(
     _ query: Query, _ freshness: Freshness = .linearizable, for call: NodeCall?,
     completion: @escaping NodeCompletion
@@ -70,8 +71,8 @@ extension Node {
     step(.query(id, query, consistency))
   }
 
-  /// Reserves an id for the answer. Returns nil, and calls the completion at the end of the turn,
-  /// if this node has not joined, has ended, or has too many open calls.
+  /// Reserves an ID for the result. If this node has not joined, has stopped, or has too many open
+  /// calls, returns nil and calls the completion at the end of the turn.
   func reserveCallID(
     _ completion: NodeCompletion?, _ call: NodeCall?, _ failpoint: Failpoint? = nil,
     joined: ((NodeID) -> Void)? = nil
@@ -88,7 +89,7 @@ extension Node {
     } else {
       refusal = Failure(
         .resourceExhausted, .quotaExceeded,
-        "\(options.limits.openCalls) calls are open at this node, as many as it takes",
+        "this node is at its limit of \(options.limits.openCalls) open calls: try again later",
         retryAfter: .milliseconds(100))
     }
     turn.atEnd { CallTable.Pending(completion: completion, call: call).complete(.failure(refusal)) }
@@ -125,8 +126,8 @@ extension Node {
     }
   }
 
-  /// Fails every open call, because the process ends. Where a write may have taken effect the
-  /// caller is told that the outcome is unknown.
+  /// Fails every open call because the process is exiting. If a write may have taken effect, the
+  /// caller receives an error saying that the outcome is unknown.
   func failOpenCalls(_ failure: Failure) {
     for pending in pipeline.unanswered.removeAll() {
       if let call = pending.call {

@@ -5,8 +5,8 @@ public import Units
 public struct NodeAnswer: Sendable {
   /// The encoded response, or the failure.
   public var result: Result<Bytes, Failure>
-  /// The log position at which this was decided or read. Sent as the trailers `carillon-index` and
-  /// `carillon-term`.
+  /// The log position at which the command was applied or the query was read. Sent in the trailers
+  /// `carillon-index` and `carillon-term`.
   public var position: LogPosition
 
   public init(_ result: Result<Bytes, Failure>, at position: LogPosition) {
@@ -19,14 +19,14 @@ public struct NodeAnswer: Sendable {
   }
 }
 
-/// Called once, on the loop, and never before the function that received it has returned.
+/// Called once on the event loop, and never before the function that received it has returned.
 public typealias NodeCompletion = (NodeAnswer) -> Void
 
 extension Failure {
-  /// Whether it passes without anybody's help, as it does at the first start of each cluster. Nodes
-  /// log such refusals at level info.
+  /// Whether the failure is transient and needs no intervention, like those during a cluster's
+  /// first start. Nodes log such failures at level info.
   var passesByItself: Bool {
-    // ABORTED: another change of members is in progress.
+    // ABORTED means that another membership change is in progress.
     code == .aborted
       || [Reason.notReady, .noLeader, .leaderChanged, .shuttingDown].contains(reason)
   }
@@ -34,7 +34,10 @@ extension Failure {
   static var notJoined: Failure {
     Failure(
       .unavailable, .notReady,
-      "this node belongs to no cluster yet: it waits to be let in by those it was told to join",
+      """
+      this node has not joined a cluster yet: it is waiting to be accepted by the nodes in \
+      --join
+      """,
       retryAfter: .milliseconds(500))
   }
 
@@ -43,24 +46,26 @@ extension Failure {
     Failure(.unavailable, .noLeader, why, retryAfter: .milliseconds(200))
   }
 
-  /// Ends a stream whose leader is gone while there is no new one.
+  /// Ends a stream when its leader is lost and no new leader is known.
   static var leaderLost: Failure {
     Failure(
-      .unavailable, .leaderChanged, "the leader is gone: open the stream again",
+      .unavailable, .leaderChanged, "the leader is no longer available: open the stream again",
       retryAfter: .milliseconds(20))
   }
 
   static var outcomeUnknown: Failure {
     Failure(
       .unavailable, .leaderChanged,
-      "the leader changed while the write was under way, and whether it took effect is not known: "
-        + "read before writing again, or send an idempotency key",
+      """
+      the leader changed during the write, which may or may not have taken effect: check the \
+      current state before retrying, or send an idempotency key
+      """,
       metadata: [Failure.Entry("outcome", "unknown")])
   }
 
   static var shuttingDown: Failure {
     Failure(
-      .unavailable, .shuttingDown, "this node is shutting down: ask another one",
+      .unavailable, .shuttingDown, "this node is shutting down: try another node",
       retryAfter: .milliseconds(50))
   }
 }

@@ -2,26 +2,27 @@ public import GRPC
 public import Messages
 public import Units
 
-/// What handlers of streams and of long polls use. See `ServerCall`, which does the work.
+/// The operations for handlers of streams and long polls. They delegate to `ServerCall`.
 extension NodeCall {
   public var deadline: Monotonic { call.deadline }
-  /// Whether the call is over: answered, cancelled or expired.
+  /// Whether the call has finished, been cancelled or timed out.
   public var isEnded: Bool { call.isEnded }
-  /// Whether the output queue has room.
+  /// Whether the output queue can accept more messages.
   public var isWritable: Bool { call.isWritable }
 
-  /// Queues one message. Returns whether to send more now; after false, wait for `onWritable`.
+  /// Queues one message. If the result is false, wait for `onWritable` before sending more.
   @discardableResult
   public func send(_ message: Bytes) -> Bool { call.send(message) }
 
-  /// `body` is called with every message of the client, in order. If the principal may not make the
-  /// call any more, or the message has too many fields, `refused` is called instead; it ends the call.
+  /// Calls `body` with each message from the client, in order. If the principal is no longer
+  /// authorized or the message has too many fields, calls `refused` instead, which must end the
+  /// call.
   public func onMessage(
     _ body: @escaping (Bytes) -> Void, refused: @escaping (Failure) -> Void
   ) {
     call.onMessage { message in
       method.pipeline?.recordSize(message.count, of: method)
-      // One turn may bring thousands of messages.
+      // A single turn may receive thousands of messages.
       method.pipeline?.node.repeatHeartbeats()
       if let refusal = refusal ?? method.refusal(ofFieldsIn: message) {
         refused(refusal)
@@ -33,11 +34,11 @@ extension NodeCall {
 
   /// `body` is called once, when the client has sent its last message.
   public func onHalfClose(_ body: @escaping () -> Void) { call.onHalfClose(body) }
-  /// `body` is called once if the call ends other than by its handler. Stop the work, then call
-  /// `release`.
+  /// Calls `body` once if the call is ended by anything but its handler. The handler must then stop
+  /// its work and call `release`.
   public func onCancel(_ body: @escaping (Cancellation) -> Void) {
     call.onCancel { [method] cancellation in
-      // A connection that closes cancels up to a thousand calls in one turn.
+      // Closing one connection can cancel up to a thousand calls in one turn.
       method.pipeline?.node.repeatHeartbeats()
       body(cancellation)
     }
@@ -45,13 +46,13 @@ extension NodeCall {
   /// `body` is called each time `isWritable` turns from false to true.
   public func onWritable(_ body: @escaping () -> Void) { call.onWritable(body) }
 
-  /// Counts a report on a worker's stream against its quota of bytes. Throws RATE_LIMITED.
+  /// Counts a report on a worker's stream against the worker's byte quota. Throws RATE_LIMITED.
   public func countReport(bytes: Int, now: Monotonic) throws(Failure) {
     try requester.principal.quota?.countBytes(bytes, now: now)
   }
 
   /// Stops delivering messages.
   public func pause() { call.pause() }
-  /// Continues to deliver messages, beginning at once with those that arrived during the pause.
+  /// Resumes delivery, starting immediately with the messages that arrived during the pause.
   public func resume() { call.resume() }
 }

@@ -3,20 +3,20 @@ public import Messages
 import StateMachine
 public import Units
 
-/// A call that came through `CallPipeline`, for its handler.
+/// A handler's reference to a call that has passed `CallPipeline`.
 ///
-/// A handle, confined to the loop. End it once, also after a cancellation. If `Node.submit` forwards
-/// a write to another leader, the node answers the call; the completion is then not called, and the
-/// handler has nothing left to do.
+/// Use it only on the event loop, and end it exactly once, even after a cancellation. If
+/// `Node.submit` forwards a write to the leader, the node responds to the call itself. The
+/// completion is then not called, and the handler has nothing left to do.
 public struct NodeCall {
   public let requester: Requester
   let method: ServedMethod
-  /// The request as it came. Empty if the client sends a stream of messages.
+  /// The encoded request. Empty if the client sends a stream of messages.
   public let request: Bytes
-  /// Whether it is among its principal's open calls.
+  /// Whether the call is tracked in `Principal.openCalls`.
   let isLong: Bool
 
-  /// Only for this module: an answer that does not leave through `NodeCall` is not counted.
+  /// Not public, because a response that bypasses `NodeCall` would not be counted.
   var call: ServerCall { requester.call }
 
   init(_ requester: Requester, _ method: ServedMethod, _ request: Bytes) {
@@ -28,7 +28,8 @@ public struct NodeCall {
 
   public var metadata: Metadata { call.metadata }
 
-  /// As the client sent it, or nil. The service checks that it has 1 to 128 printable bytes.
+  /// The idempotency key as the client sent it, or nil. The service checks that it consists of 1 to
+  /// 128 printable bytes.
   public var idempotencyKey: String? {
     let metadata = call.metadata
     return metadata.isEmpty ? nil : metadata["idempotency-key"]
@@ -43,8 +44,8 @@ public struct NodeCall {
     }
   }
 
-  /// Why the principal may not make this call now; nil if it may. The pipeline checks it before the
-  /// handler, `onMessage` for each message, and `Node.query` for each read of a long call.
+  /// The reason why the principal may not make this call now, or nil if it may. The pipeline checks
+  /// this before the handler runs, `onMessage` for each message, and `Node.query` for each read.
   public var refusal: Failure? { method.pipeline?.refusal(of: self) }
 
   func auditRecord(subject: String = "") -> AuditRecord {
@@ -65,7 +66,7 @@ public struct NodeCall {
     finish(Status(failure), trailers: Trailers.of(position))
   }
 
-  /// Answers with the result of `submit` or `query`.
+  /// Responds with the result of `submit` or `query`.
   public func finish(_ answer: NodeAnswer) {
     switch answer.result {
     case .success(let bytes): respond(bytes, at: answer.position)
@@ -76,8 +77,8 @@ public struct NodeCall {
   /// Ends a stream after its last message.
   public func finish(_ status: Status = .ok) { finish(status, trailers: Metadata()) }
 
-  /// Ends a call that is over already, because the client cancelled it or its deadline has passed.
-  /// Until then it counts as running.
+  /// Releases a call that the client has cancelled or whose deadline has passed. The call counts as
+  /// running until it is released.
   public func release() { finish(Status(.cancelled)) }
 
   func respond(_ response: Bytes, trailers: Metadata) {
@@ -93,10 +94,10 @@ public struct NodeCall {
     call.finish(status, trailers: requester.callTrace?.end(self, status, trailers) ?? trailers)
   }
 
-  /// Ends a call that certainly changed nothing. The node that forwarded it may try again.
+  /// Fails a call that is known to have had no effect, so that the forwarding node may retry it.
   func fail(withoutEffect failure: Failure) {
     var trailers = Metadata()
-    // A stream is opened again by its client, not by the node that passed it on.
+    // A stream is reopened by its client, not by the node that proxied it.
     if requester.isForwarded, !method.isStream { trailers.add(Trailers.outcome, "none") }
     finish(Status(failure), trailers: trailers)
   }

@@ -1,16 +1,16 @@
 import GRPC
 public import StateMachine
 
-/// Somebody who makes calls. All their calls at a node share one object, whichever of their
-/// credentials they show.
+/// A user or program that makes calls. All of its calls on a node share one object, whichever
+/// credential they use.
 public final class Principal {
   public let name: String
   public internal(set) var rights = AccessRights.all
-  /// Nil sets no limit.
+  /// Nil if the principal has no limits.
   var quota: Quota?
-  /// Streams and long polls, which end when the right to them does.
+  /// The open streams and long polls, which are ended when the principal loses the right to them.
   private(set) var openCalls: [ServerCall: NodeCall] = [:]
-  /// Those of them whose client is connected to this node.
+  /// The number of open calls whose client is connected directly to this node.
   private(set) var directCalls = 0
 
   init(_ name: String) { self.name = name }

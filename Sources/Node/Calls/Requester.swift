@@ -1,8 +1,8 @@
 import GRPC
 import Units
 
-/// Who makes a call, with what rights, and from where. It goes with everything that the call
-/// causes: the call that is forwarded, each message of a stream, each command and each query.
+/// The principal, rights and origin of a call. They accompany everything that the call causes: a
+/// forwarded call, each stream message, each command and each query.
 public struct Requester {
   public let principal: Principal
   let call: ServerCall
@@ -15,13 +15,13 @@ public struct Requester {
 
   var proof: CallerProof { CallerProof(call, isForwarded: isForwarded) }
 
-  /// The client's host, also where another node forwarded the call.
+  /// The client's host, even if another node forwarded the call.
   public var origin: String {
     (isForwarded ? call.metadata[Trailers.origin]?.prefix(bytes: 64) : nil) ?? call.host
   }
 
-  /// The W3C `traceparent` of the call's work: the call's span, or without traces what the client
-  /// sent. Empty if that is too long to be one.
+  /// The W3C `traceparent` for the call's work. This is the call's span, or the client's header if
+  /// tracing is off. Empty if that header is too long to be valid.
   public var trace: String {
     if let own = callTrace?.traceparent { return own }
     let metadata = call.metadata

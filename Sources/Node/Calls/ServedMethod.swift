@@ -2,24 +2,25 @@ import GRPC
 import Messages
 import Units
 
-/// The step "find the method": what was registered for a method. The router finds it with the call,
-/// and all calls share it.
+/// The lookup step: a method's handler and settings. The router finds this object by the call's
+/// path, and all calls of the method share it.
 final class ServedMethod {
   let definition: Messages.Method
   let permission: Permission
   private let isAlwaysLong: Bool
   private let isExecuteJob: Bool
-  /// A quota of bytes does not hold such calls back: the session would expire, and its work run twice.
+  /// Calls that renew a session are exempt from the byte quota. Otherwise the session could expire
+  /// and its work would run twice.
   let renewsSession: Bool
-  /// Weak, because a handler may end its call after the node has gone.
+  /// Weak, because a handler may end its call after the node has been released.
   private(set) weak var pipeline: CallPipeline?
   var callers = RecentCallers()
   let kind: MethodKind
-  /// Answers some calls at the node that received them, whatever the kind, and returns whether it
-  /// did.
+  /// Handles some calls on the receiving node regardless of `kind`, and returns whether it handled
+  /// the call.
   let answersLocally: ((NodeCall) -> Bool)?
   let handler: (NodeCall) -> Void
-  /// Whether the handler bounds the fields of a large request itself.
+  /// Whether the handler enforces the field limits of a large request itself.
   var checksLargeRequests = false
   private(set) var counts: MethodCounts
   private let metrics: MethodMetrics?
@@ -54,14 +55,15 @@ final class ServedMethod {
 
   var path: String { definition.path }
 
-  /// Whether a call may stay open: a stream or a long poll of the public API.
+  /// Whether a call may stay open, which is true for the streams and long polls of the public API.
   func isLong(_ request: Bytes) -> Bool {
     guard isExecuteJob else { return isAlwaysLong }
-    // A large request is not decoded on the loop just for this.
+    // A large request counts as long, to avoid decoding it on the event loop.
     return request.count > 64 << 10 || (try? ExecuteJobRequest(decoding: request))?.wait == true
   }
 
-  /// Why a request, or a message of a stream, must not be decoded; nil if it may.
+  /// Returns the reason why a request or stream message must not be decoded, or nil if it is within
+  /// the limits.
   func refusal(ofFieldsIn message: Bytes) -> Failure? {
     guard !checksLargeRequests else { return nil }
     do {
@@ -73,13 +75,14 @@ final class ServedMethod {
     return nil
   }
 
-  /// Whether it is part of the public API, and so needs credentials.
+  /// Whether the method is part of the public API and therefore requires credentials.
   var isAPI: Bool { permission.role != .unspecified }
 
   /// Whether the client sends a stream of messages.
   var isStream: Bool { definition.isClientStreaming }
 
-  /// Cached, because answers to writes of the same entry have the same trailers.
+  /// Returns the trailers for a position. They are cached, because all writes in one entry share
+  /// them.
   func trailers(of position: LogPosition) -> Metadata {
     if position != lastPosition {
       lastPosition = position
@@ -92,7 +95,8 @@ final class ServedMethod {
     let seen = counts.add(call.call, code, now: turn.now)
     // A forwarded call is counted by the node that its client called.
     guard let metrics, !call.requester.isForwarded else { return }
-    // By the turn's clock, a call that is answered in the turn of its arrival would take no time.
+    // Reads the real clock, because by the turn's clock a call that finishes in the turn of its
+    // arrival takes no time.
     let isTimed = !call.isLong && definition.isUnary
     metrics.count(seen, duration: isTimed ? Clock.monotonic - call.call.start : nil)
   }
@@ -100,18 +104,20 @@ final class ServedMethod {
 
 /// Which node handles a method.
 public enum MethodKind: Hashable, Sendable {
-  /// The leader, through the log. Other nodes forward the call. If its outcome is unknown, it is
-  /// repeated only if it has an idempotency key.
+  /// The leader handles the call through the log, and other nodes forward it. If the outcome is
+  /// unknown, the call is retried only if it has an idempotency key.
   case write
-  /// The leader, because the method needs state that exists only there (sessions). It changes
-  /// nothing by itself, so it can always be repeated. A stream of this kind ends with UNAVAILABLE
-  /// at a leader change.
+  /// The leader handles the call, because it needs state that exists only there, such as sessions.
+  /// The call changes nothing by itself, so it can always be retried. A stream of this kind ends
+  /// with UNAVAILABLE when the leader changes.
   case leader
-  /// The leader, which gives up its leadership. Never repeated if it may have taken effect, not
-  /// even with an idempotency key, because the next leader would hand over too.
+  /// The leader handles the call and gives up leadership. A call that may have taken effect is
+  /// never retried, even with an idempotency key, because the next leader would step down too.
   case handover
-  /// The node that received the call. The handler chooses the consistency through `query`.
+  /// The receiving node handles the call. The handler chooses the consistency level through
+  /// `query`.
   case read
-  /// The node that received the call, also before it has joined a cluster and while it shuts down.
+  /// The receiving node handles the call, even before it has joined a cluster and while it shuts
+  /// down.
   case local
 }

@@ -11,7 +11,7 @@ extension Status {
 }
 
 extension Failure {
-  /// What a node has answered.
+  /// Converts the status that another node returned.
   init(_ status: Status) {
     self.init(
       code: StatusCode(rawValue: status.code.rawValue) ?? .unknown, message: status.message,

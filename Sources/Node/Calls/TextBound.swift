@@ -2,24 +2,28 @@ public import Messages
 import Synchronization
 public import Units
 
-/// The one bound on the texts of a request. Behind it nobody hashes, counts or quotes a name of
-/// megabytes. Most fields have a lower limit of their own, which apply checks.
+/// The overall size limit for the strings in a request. It ensures that later code never hashes,
+/// counts or quotes a name of several megabytes. Most fields also have a lower limit, which apply
+/// checks.
 public enum TextBound {
   public static let maxBytes = 64 << 10
 
-  /// Apply cuts these, because a refused report would lose the outcome of its attempt.
+  /// Apply truncates these fields instead, because rejecting a report would lose the outcome of its
+  /// attempt.
   private static let cutFields: Set = [
     "carillon.v1.Fail.error", "carillon.v1.Fail.reason", "carillon.v1.AttemptReport.unenforced",
     "carillon.v1.CloseSessionRequest.reason", "carillon.v1.WorkRequest.Goodbye.reason",
   ]
 
-  /// Refuses a request with a longer text. It looks only into fields that are longer than the bound.
+  /// Rejects a request that contains a longer string. Only fields that exceed the limit are
+  /// examined.
   public static func check(_ request: Bytes, of method: Messages.Method) throws(Failure) {
     guard request.count > maxBytes, !method.request.hasPrefix("carillon.internal."),
       let (path, bytes) = longText(in: request[...], method.request, depth: 1)
     else { return }
     throw .field(
-      path, .fieldInvalid, "it has \(bytes) bytes, and no text may have over \(maxBytes)")
+      path, .fieldInvalid,
+      "the value is \(bytes) bytes long, but text fields are limited to \(maxBytes) bytes")
   }
 
   private static func longText(
@@ -44,16 +48,16 @@ public enum TextBound {
 
   private struct Field: Sendable {
     var name: String
-    /// Nil for a text.
+    /// The field's message type, or nil if the field is a string.
     var message: String?
   }
 
-  /// At most one entry for each message of the API.
+  /// A cache with at most one entry for each message type of the API.
   private static let layouts = Mutex<[String: [UInt64: Field]]>([:])
 
-  /// The fields that hold bounded texts or messages, by their number. This runs on the event loop, so
-  /// it reads only the one descriptor: reading all of them can take longer than an election timeout.
-  /// The numbers below are those of descriptor.proto.
+  /// Returns a message's nested messages and size-limited strings by field number. This runs on the
+  /// event loop, so it reads only one descriptor. Reading all of them can take longer than an
+  /// election timeout. The numbers below come from descriptor.proto.
   private static func layout(of type: String) -> [UInt64: Field] {
     if let known = layouts.withLock({ $0[type] }) { return known }
     var fields: [UInt64: Field] = [:]

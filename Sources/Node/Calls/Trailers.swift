@@ -2,7 +2,8 @@ import GRPC
 import Messages
 import Units
 
-/// The trailers of every answer. They let a client read its own writes at any node.
+/// The names of Carillon's headers and trailers. The log position in every response lets a client
+/// read its own writes on any node.
 enum Trailers {
   static let index = "carillon-index"
   static let term = "carillon-term"
@@ -10,20 +11,21 @@ enum Trailers {
   static let node = "carillon-node"
   /// The address of the leader, if one is known, so that a client can connect to it.
   static let leader = "carillon-leader"
-  /// The request id, while traces are on or the log is at level debug. Also on forwarded calls.
+  /// The request ID, sent while tracing is on or the log level is debug. Forwarded calls carry it
+  /// too.
   static let traceID = "carillon-trace-id"
   static let traceparent = "traceparent"
-  /// On calls between nodes: the id of the node that forwarded the call.
+  /// On calls between nodes: the ID of the node that forwarded the call.
   static let forwarded = "carillon-forwarded"
-  /// On forwarded calls: the client's host, and what its certificate has proved.
+  /// On forwarded calls: the client's host and the identity in its certificate.
   static let origin = "carillon-origin"
   static let callerSubject = "carillon-caller-subject-bin"
   static let callerNode = "carillon-caller-node"
   static let authorization = "authorization"
   static let aboutCaller = [authorization, forwarded, origin, callerSubject, callerNode]
 
-  /// Between nodes, on failures only: `none` if the call certainly changed nothing, `unknown` if it
-  /// may have taken effect.
+  /// On failed calls between nodes: `none` if the call is known to have had no effect, or `unknown`
+  /// if it may have taken effect.
   static let outcome = "carillon-outcome"
 
   /// From gRPC's retry design: a negative value stops a client whose service config retries
@@ -33,21 +35,22 @@ enum Trailers {
   static func of(_ position: LogPosition) -> Metadata {
     var trailers = Metadata()
     guard position.index > .zero else { return trailers }
-    // Not volatile: all answers to one entry repeat it, and each repeat then takes one byte.
+    // Not marked volatile, because all responses for one entry repeat the value, and header
+    // compression reduces each repeat to one byte.
     trailers.add(index, String(position.index.rawValue))
     trailers.add(term, String(position.term.rawValue))
     return trailers
   }
 
-  /// The leader's trailers that a forwarded answer keeps. This node adds its own node and leader
-  /// fields.
+  /// Returns the leader's trailers that a forwarded response keeps. This node adds its own node and
+  /// leader fields.
   static func withoutNodeFields(_ trailers: Metadata) -> Metadata {
     trailers.removing([node, leader, outcome])
   }
 }
 
 extension CallPipeline {
-  /// The trailers of every answer, whoever gives it. Cached until the leader or an address changes.
+  /// The trailers that are added to every response. Cached until the leader or an address changes.
   var commonTrailers: Metadata {
     if let cachedTrailers { return cachedTrailers }
     var trailers = Metadata()

@@ -2,7 +2,7 @@ import DequeModule
 import GRPC
 import Units
 
-/// Calls that wait for a leader, oldest first. Their number, their bytes and the time of each are
+/// Calls that wait for a leader, oldest first. Their number, total size and waiting time are
 /// limited.
 struct WaitingCalls {
   struct Entry {
@@ -20,22 +20,27 @@ struct WaitingCalls {
   var isEmpty: Bool { entries.isEmpty }
   var count: Int { entries.count }
 
-  /// Returns nil, or why the call cannot wait.
+  /// Queues a call. Returns the reason if the call cannot wait, and nil otherwise.
   mutating func add(_ call: NodeCall, now: Monotonic) -> String? {
     let size = call.request.count + 256
     guard entries.count < limits.waitingCalls, bytes + size <= Int(limits.waitingBytes.rawValue)
-    else { return "there is no leader, and \(entries.count) calls wait for one already" }
+    else {
+      return """
+        the cluster has no leader, and too many calls (\(entries.count)) are already waiting for \
+        one
+        """
+    }
     let until = WaitingCalls.waitEnd(call.call.start, call.deadline, limits.leaderWait)
-    guard until > now else { return "there was no leader for as long as the call could wait" }
+    guard until > now else { return "timed out waiting for a leader" }
     entries.append(Entry(call: call, until: until, bytes: size))
     bytes += size
     return nil
   }
 
-  /// When a call stops waiting: after 90 % of the time that its caller allows, so that the answer
-  /// still arrives in time, and after `longest` at the latest.
-  static func waitEnd(_ start: Monotonic, _ deadline: Monotonic, _ longest: TimeSpan) -> Monotonic {
-    let latest = start + longest
+  /// Returns the time at which a call stops waiting. This is after 90% of the caller's timeout, so
+  /// that the error still arrives in time, or after `maxWait` if that is earlier.
+  static func waitEnd(_ start: Monotonic, _ deadline: Monotonic, _ maxWait: TimeSpan) -> Monotonic {
+    let latest = start + maxWait
     guard deadline != .distantFuture else { return latest }
     let given = deadline - start
     return min(latest, start + TimeSpan(microseconds: given.microseconds / 10 * 9))

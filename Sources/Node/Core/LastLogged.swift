@@ -1,18 +1,18 @@
 import Units
 
-/// The last log message about each problem that repeats, so that it is logged once.
+/// The last log message about each recurring problem, kept so that the problem is logged only once.
 struct LastLogged {
   /// Why a peer's stream was refused.
   var streamRefusal: String?
   /// Why a node could not join.
   var joinRefusal: String?
-  /// The other cluster that answered at an address.
+  /// The ID of a foreign cluster that responded at a configured address.
   var otherCluster: String?
-  /// When somebody could not prove who they are.
+  /// When a failed authentication was last logged.
   var refusedAt = Monotonic.zero
-  /// When there were too many connections.
+  /// When reaching the connection limit was last logged.
   var fullAt = Monotonic.zero
-  /// What is wrong with the certificate files in use, and which certificates end soon.
+  /// The warnings about the certificate files in use and about certificates that expire soon.
   var certificateWarnings: [String] = []
   var idleWorkers: Set<RecordID> = []
 }

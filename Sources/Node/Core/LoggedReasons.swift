@@ -1,16 +1,18 @@
 import Units
 
-/// Why something that is tried again and again fails, as far as it was logged.
+/// Remembers the logged failure reasons of an operation that is retried, to avoid repeating them.
 struct LoggedReasons {
-  /// The texts come from other nodes.
+  /// The number of reasons is limited, because their texts come from other nodes.
   static let limit = 64
 
-  /// Several addresses that are tried in turn may have a reason each.
+  /// When each reason was last logged. Addresses that are tried in turn may fail for different
+  /// reasons.
   private var times: [String: Monotonic] = [:]
 
   /// Whether to log `why`.
   ///
-  /// - Parameter repeats: every minute, because somebody has to mend it. Otherwise once.
+  /// - Parameter repeats: if true, the reason is logged every minute, because an operator has to
+  ///   fix it. Otherwise it is logged once.
   func isDue(_ why: String, at now: Monotonic, repeats: Bool) -> Bool {
     guard let last = times[LoggedReasons.key(why)] else { return true }
     return repeats && now >= last + .minutes(1)
@@ -22,6 +24,6 @@ struct LoggedReasons {
     times[key] = now
   }
 
-  /// The number in "heard of 1.2 s ago" changes every time.
+  /// Removes digits, because a reason may contain a duration that changes every time.
   private static func key(_ why: String) -> String { why.filter { !$0.isNumber } }
 }

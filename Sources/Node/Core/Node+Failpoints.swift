@@ -4,10 +4,10 @@ import StateMachine
 import Storage
 import Units
 
-/// Failpoints above the disk. They make a node die, fail or wait between a decision and its
-/// effects. While none is armed, each costs one load.
+/// Failpoints above the storage layer. They make a node crash, fail or wait between a decision and
+/// its effects. While no failpoint is armed, each check costs one memory load.
 extension Node {
-  /// Returns false if the node ended here: an error at a failpoint ends it like a disk error.
+  /// Returns false if the node stopped here. An error at a failpoint stops it like a disk error.
   func passes(_ point: Failpoint) -> Bool {
     guard Failpoint.isArmed else { return true }
     do throws(StorageError) {

@@ -5,34 +5,36 @@ import Raft
 import Replica
 public import Units
 
-/// What this node knows of its cluster's leader.
+/// This node's view of the cluster's leader.
 struct KnownLeader {
   var term = Term.zero
-  /// This node's own id if it leads.
+  /// The leader's ID, which is this node's own ID if it is the leader.
   var id: NodeID?
-  /// Whether this node leads and has applied the first entry of its term.
+  /// Whether this node is the leader and has applied the first entry of its term.
   var isThisNode = false
   /// When `id` last changed.
   var since: Monotonic
-  /// A transfer of leadership that is under way.
+  /// The leadership transfer in progress, if any.
   var transfer: Node.Transfer?
-  /// Whether a connection with `id` has broken.
+  /// Whether a connection to the leader has broken.
   var isDisconnected = false
 
-  /// Why the node `own`, which knew this leader, knows none in `newTerm`.
+  /// Explains why node `own` lost this leader and has none in `newTerm`.
   func whyLost(at own: NodeID, isVoter: Bool, newTerm: Term, timeout: TimeSpan) -> String {
-    if id != own, isDisconnected { return "the connection with the leader broke" }
-    if newTerm > term { return "an election has begun" }
-    if id != own { return "the leader was silent for more than \(timeout)" }
-    return isVoter ? "no majority answered for \(timeout)" : "this node is no voter any more"
+    if id != own, isDisconnected { return "the connection to the leader was lost" }
+    if newTerm > term { return "an election has started" }
+    if id != own { return "no message from the leader for more than \(timeout)" }
+    return isVoter
+      ? "no response from a majority of the voters for \(timeout)"
+      : "this node is no longer a voter"
   }
 }
 
 extension Node {
   public var term: Term { leadership.term }
-  /// The leader that this node follows; its own id if it leads.
+  /// The leader that this node follows, or its own ID if it is the leader.
   public var leaderID: NodeID? { leadership.id }
-  /// Whether this node leads and has applied the first entry of its term.
+  /// Whether this node is the leader and has applied the first entry of its term.
   public var isLeading: Bool { leadership.isThisNode }
 
   /// The address of the leader, if one is known.
@@ -57,7 +59,7 @@ extension Node {
       pipeline.leaderChanged(to: leader)
     }
     if isLeading && !wasLeading {
-      logger.info("leading", metadata: ["term": "\(term)"])
+      logger.info("this node is now leading the cluster", metadata: ["term": "\(term)"])
       proposeInitialRecords()
     }
     checkTransfer()
@@ -77,10 +79,10 @@ extension Node {
         timeout: options.replica.raft.electionTimeout)
       metadata["why"] = "\(why)"
     }
-    logger.info("leader", metadata: metadata)
+    logger.info("leader changed", metadata: metadata)
   }
 
-  /// The newest connection to or from `peer` broke without a clean end.
+  /// Called when the latest connection to or from `peer` breaks without being closed cleanly.
   func connectionLost(_ peer: NodeID) {
     if peer == leaderID { leadership.isDisconnected = true }
     step(.connectionLost(peer))
@@ -91,8 +93,9 @@ extension Node {
 
 extension Node {
   func notLeader(_ leader: NodeID?) -> Failure {
-    guard let leader else { return .noLeader("there is no leader") }
-    var failure = Failure.noLeader("\(options.name) does not lead: \(name(of: leader)) does")
+    guard let leader else { return .noLeader("the cluster has no leader") }
+    var failure = Failure.noLeader(
+      "\(options.name) is not the leader: the leader is \(name(of: leader))")
     failure.metadata = [Failure.Entry("leader", name(of: leader))]
     if let address = address(of: leader) {
       failure.metadata.append(Failure.Entry("leader_address", address))
@@ -105,7 +108,7 @@ extension Node {
     guard let leader else { return .leaderLost }
     var failure = Failure(
       .unavailable, .leaderChanged,
-      "the leader changed: open the stream again; \(name(of: leader)) leads",
+      "the leader changed to \(name(of: leader)): open the stream again",
       metadata: [Failure.Entry("leader", name(of: leader))], retryAfter: .milliseconds(20))
     if let address = address(of: leader) {
       failure.metadata.append(Failure.Entry("leader_address", address))
@@ -113,7 +116,7 @@ extension Node {
     return failure
   }
 
-  /// Why a call has waited in vain.
+  /// Explains why a call timed out waiting for a leader.
   var whyNoLeader: String {
     guard let leader = leaderID else {
       let members = configuration.configuration
@@ -121,13 +124,13 @@ extension Node {
         members.isVoter(member.id) && member.id != id
           && peers.link(member.id)?.isConnected != true
       }
-      if absent.isEmpty { return "there is no leader: the voters are electing one" }
-      return "there is no leader, and \(options.name) does not reach "
+      if absent.isEmpty { return "the cluster has no leader: an election is in progress" }
+      return "the cluster has no leader, and \(options.name) cannot reach "
         + absent.map { "\(name(of: $0.id)) (\($0.id))" }.joined(separator: ", ")
-        + ": without a majority of the voters nobody is elected"
+        + ": electing a leader requires a majority of the voters"
     }
     return leader == id
-      ? "\(options.name) has just been elected and cannot confirm its first entry yet"
-      : "the leader, \(name(of: leader)), cannot be reached from \(options.name)"
+      ? "\(options.name) has just been elected leader and has not committed its first entry yet"
+      : "\(options.name) cannot reach the leader, \(name(of: leader))"
   }
 }

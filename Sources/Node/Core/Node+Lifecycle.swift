@@ -26,27 +26,30 @@ extension Node {
     disk?.timers = metrics?.disk
     if case .truncatedTornTail(let truncation) = opened.decision {
       logger.notice(
-        "torn tail cut",
+        "truncated an incomplete write at the end of the log",
         metadata: ["segment": "\(truncation.segment)", "offset": "\(truncation.offset)"])
     }
     if let aside = opened.setAside {
       logger.error(
-        "data set aside",
+        "moved unreadable data aside",
         metadata: [
           "why": "\(aside.why)", "kept": "\(aside.path)",
           "what": aside.rebuildsState
-            ? "the state is made again from the log"
-            : "this node begins anew, and asks the others to let it in",
+            ? "the state will be rebuilt from the log"
+            : "this node will rejoin the cluster with an empty data directory",
         ])
     }
     let identity = opened.identity
     if identity.node.rawValue != 0 {
       if let first = opened.restored.damaged.first {
         logger.warning(
-          "damaged entries",
+          "found damaged log entries",
           metadata: [
             "first": "\(first)", "count": "\(opened.restored.damaged.count)",
-            "what": "their headers are whole: the node votes, and fetches them from the others",
+            "what": """
+            the entry headers are intact, so this node can still vote and will fetch the \
+            entries from other members
+            """,
           ])
       }
       return startReplica(
@@ -55,7 +58,8 @@ extension Node {
     }
     let last = opened.restored.entries.last?.index ?? opened.restored.base.index
     if identity.isWiped {
-      // A wiped node never founds, whatever its options say: its cluster exists.
+      // A wiped node never founds a cluster, whatever its options say, because its cluster still
+      // exists.
       join(asking: opened.knownAddresses, as: identity.cluster)
     } else if options.founds {
       if last > .zero { return foundCluster(isRepeated: true) }
@@ -64,8 +68,10 @@ extension Node {
       finish(
         NodeEnd(
           .configuration,
-          "a founding was begun in \(options.dataDirectory) and not ended: start once more with "
-            + "--found, or with an empty directory to join a cluster"))
+          """
+          founding a cluster in \(options.dataDirectory) was interrupted: start the node again \
+          with --found to finish, or use an empty directory to join an existing cluster
+          """))
     } else if options.join.isEmpty {
       finish(.nothingToJoin(options.dataDirectory))
     } else {
@@ -89,7 +95,7 @@ extension Node {
     let bound = NIOLoopBound(self, eventLoop: turn.eventLoop)
     replicaBox?.onProgress = { bound.value.repeatHeartbeats() }
     logger.info(
-      "member",
+      "running as a cluster member",
       metadata: [
         "cluster": "\(cluster)", "node": "\(node)", "address": "\(address)",
         "applied": "\(machine.index)",
@@ -121,7 +127,7 @@ extension Node {
     var generator = SystemRandomNumberGenerator()
     let cluster = ClusterID(high: generator.next(), low: generator.next())
     storeIdentity(cluster, NodeID(1)) { [unowned self] in
-      logger.notice("cluster founded", metadata: ["cluster": "\(cluster)"])
+      logger.notice("founded a new cluster", metadata: ["cluster": "\(cluster)"])
       startReplica(cluster, NodeID(1), .founding(founder), emptyMachine)
     }
   }
@@ -152,7 +158,7 @@ extension Node {
 
   // MARK: Joining
 
-  /// - Parameter cluster: the only cluster that the node may join; `none` for any.
+  /// - Parameter cluster: the only cluster that the node may join, or `none` to join any.
   private func join(asking addresses: [Address], as cluster: ClusterID) {
     let request = Internal.JoinRequest(
       name: options.name, address: address.description, incarnation: incarnation.rawValue,
@@ -164,7 +170,10 @@ extension Node {
       return finish(
         NodeEnd(
           .configuration,
-          "--join names only this node itself (\(address)): name the other members, or give --found"
+          """
+          --join lists only this node's own address (\(address)): list the other members, or \
+          use --found to create a new cluster
+          """
         ))
     }
     let joinAttempt = JoinAttempt(
@@ -183,7 +192,8 @@ extension Node {
 
   // MARK: The first leader
 
-  /// Proposes what a new cluster needs, and what is missing if a founding was interrupted.
+  /// Proposes the records that a new cluster needs, or those still missing after an interrupted
+  /// founding.
   func proposeInitialRecords() {
     guard let replicaBox else { return }
     if !replicaBox.read({ $0.machine.allMembers }).contains(where: { $0.node == id }) {
@@ -199,14 +209,16 @@ extension Node {
         switch bundle {
         case .success(let bundle):
           logger.info(
-            "zones", metadata: ["release": "\(bundle.release)", "count": "\(bundle.names.count)"])
+            "loaded time zones",
+            metadata: ["release": "\(bundle.release)", "count": "\(bundle.names.count)"])
           propose(
             Command(
               CommandHeader(.setZones),
               body: ZonesCommand(bundle: bundle.encoded, replaces: .zero).encoded()))
         case .failure(let error):
           logger.error(
-            "no zone data: schedules in UTC only", metadata: ["why": "\(error.description)"])
+            "cannot load time zone data; schedules can only use UTC",
+            metadata: ["why": "\(error.description)"])
         }
       }
   }
@@ -214,14 +226,15 @@ extension Node {
   private func propose(_ command: Command) {
     submit(command, for: nil) { [weak self] answer in
       if case .failure(let failure) = answer.result {
-        self?.logger.warning("not set up yet", metadata: ["why": "\(failure.message)"])
+        self?.logger.warning(
+          "cannot write the cluster's initial records yet", metadata: ["why": "\(failure.message)"])
       }
     }
   }
 
-  // MARK: The end
+  // MARK: Shutdown
 
-  /// Refuses new work and hands leadership over, then calls `completion`. Open calls continue.
+  /// Rejects new work and transfers leadership, then calls `completion`. Open calls continue.
   func beginShutdown(_ completion: @escaping () -> Void) {
     isStopping = true
     notifyListeners()
@@ -235,7 +248,8 @@ extension Node {
     transferLeadership(to: nil) { [weak self] answer in
       if case .failure(let failure) = answer.result, !isOver {
         self?.logger.warning(
-          "leadership was not handed over", metadata: ["why": "\(failure.message)"])
+          "cannot transfer leadership before shutting down", metadata: ["why": "\(failure.message)"]
+        )
       }
       complete()
     }
@@ -249,7 +263,7 @@ extension Node {
     let voters = configuration.configuration.voters
     let connected = voters.count { $0.id == id || peers.link($0.id)?.isConnected == true }
     guard end == nil, connected > voters.count / 2 else {
-      logger.info("no majority is left to hand leadership over to")
+      logger.info("skipping the leadership transfer because no majority of the voters is connected")
       return giveUp()
     }
     turn.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(20)) { [weak self] in
@@ -264,8 +278,8 @@ extension Node {
     peers.inbound = [:]
   }
 
-  /// Ends everything on the loop. Returns the disk's threads; stopping them writes what is still
-  /// queued.
+  /// Stops all activity on the event loop. Returns the disk threads, which write their queued
+  /// operations when they are stopped.
   func shutDown() -> (LogWriter, StateThreads)? {
     membership.joinAttempt?.cancel()
     membership.joinAttempt = nil
@@ -284,7 +298,9 @@ extension NodeEnd {
   static func nothingToJoin(_ directory: String) -> NodeEnd {
     NodeEnd(
       .configuration,
-      "\(directory) holds no node, and nobody is named to join: give --join with the addresses of a "
-        + "cluster, or --found to found one")
+      """
+      \(directory) contains no node data: use --join with the addresses of an existing cluster, \
+      or --found to create a new cluster
+      """)
   }
 }

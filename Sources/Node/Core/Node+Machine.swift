@@ -1,18 +1,19 @@
 import Replica
 public import StateMachine
 
-/// The state machine as this node has applied it, for checks before the log and for work in parts.
+/// Direct access to this node's state machine, for validating requests before they are proposed and
+/// for work that is done in parts.
 extension Node {
-  /// Nil if the node belongs to no cluster. The result must not keep a whole table, because apply
-  /// would then have to copy it.
+  /// Runs `body` on the state machine, or returns nil if the node has not joined a cluster. The
+  /// result must not retain a whole table, because apply would then have to copy it.
   public func readMachine<Value>(_ body: (borrowing StateMachine) -> Value?) -> Value? {
     replicaBox?.read { body($0.machine) }
   }
 
-  /// Every publish asks for it.
+  /// Whether any event types are defined. Read for every publish.
   public var hasEventTypes: Bool { replicaBox?.read { $0.machine.hasEventTypes } ?? false }
 
-  /// Every enqueue asks for it.
+  /// Returns the job's current stamp. Read for every enqueue.
   public func stamp(of job: JobReference) -> JobStamp? {
     replicaBox?.read { $0.machine.stamp(of: job) }
   }

@@ -7,7 +7,7 @@ public import Units
 
 /// The replicated state as this node has applied it. Services read it here without a query.
 extension Node {
-  /// The zone data in use; nil until a new cluster has set it.
+  /// The time zone data in use. Nil until a new cluster has loaded it.
   public var zones: ZoneBundle? {
     guard let state = replicaBox?.read({ $0.machine.zones }), state.hash != .zero else {
       return nil
@@ -19,10 +19,11 @@ extension Node {
     return bundle
   }
 
-  /// After a restore, until the hold is released: the timestamp of the backup.
+  /// The timestamp of the restored backup while the cluster is on hold after a restore, and
+  /// otherwise nil.
   public var heldSince: Instant? { replicaBox?.read { $0.machine.heldSince } }
 
-  /// Those in force, newest first.
+  /// The active freezes, newest first.
   public var freezes: [FreezeRecord] { replicaBox?.read { $0.machine.freezesInForce } ?? [] }
 
   public var settings: MachineSettings? { replicaBox?.read { $0.machine.settings } }
@@ -35,22 +36,22 @@ extension Node {
     replicaBox?.read { $0.machine.session(session)?.isDraining } ?? false
   }
 
-  /// Workers that finish their executions and take no new ones.
+  /// The workers that are finishing their executions and accept no new ones.
   public var drainingWorkers: [String] {
     replicaBox?.read { $0.machine.allSessions.filter(\.isDraining).map(\.name) } ?? []
   }
 
-  /// The leases that a session holds, in the order of their grants.
+  /// The leases that a session holds, in the order in which they were granted.
   public func leases(of session: RecordID) -> [LeaseState] {
     replicaBox?.read { $0.machine.leases(of: session) } ?? []
   }
 
-  /// A live execution; nil once it has ended.
+  /// Returns the execution, or nil if it has finished.
   public func liveExecution(_ id: RecordID) -> Execution? {
     replicaBox?.read { $0.machine.liveExecution(id) }
   }
 
-  /// Whether a write with this idempotency key was answered before. A repeat gets the same answer.
+  /// Whether a write with this idempotency key has a stored response, which a retry would receive.
   public func isAnswered(_ key: CommandHeader.Idempotency) -> Bool {
     replicaBox?.read { $0.machine.isAnswered(key) } ?? false
   }
@@ -58,16 +59,16 @@ extension Node {
   /// Totals of the whole state, read from counters.
   public var totals: StateTotals? { replicaBox?.read { $0.machine.totals } }
 
-  /// The 99th percentile of the lateness of the newest scheduled executions.
+  /// The 99th percentile of how late recent scheduled executions started.
   public var lateP99: TimeSpan? { lateness.p99 }
 
-  /// The index of the configuration in force.
+  /// The log index of the current configuration.
   public var configurationIndex: LogIndex { configuration.index }
 
-  /// Whether the configuration in force is a joint one.
+  /// Whether the current configuration is a joint configuration.
   public var isJoint: Bool { configuration.configuration.isJoint }
 
-  /// Whether a membership change is under way: the configuration is joint or not committed, or a
+  /// Whether a membership change is in progress: the configuration is joint or uncommitted, or a
   /// learner is waiting to be promoted.
   public var isChangingMembers: Bool {
     configuration.configuration.isJoint
@@ -78,6 +79,6 @@ extension Node {
   /// The wall clock, for previews and status only. Decisions never use it.
   public var wallClock: Instant { Clock.now }
 
-  /// The same clock, for threads other than the loop.
+  /// The wall clock, for threads other than the event loop.
   public static var wallClock: Instant { Clock.now }
 }

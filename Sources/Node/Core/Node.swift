@@ -11,31 +11,33 @@ package import StateMachine
 public import Units
 
 /// A member of a cluster. Its replica, its server and all of its connections run on one event loop,
-/// and `Node` is confined to that loop; from other threads use `RunningNode`.
+/// and `Node` is confined to that loop. Use `RunningNode` from other threads.
 ///
-/// `Node` does input and output and decides nothing. It steps the replica with each input and
-/// collects the effects; at the end of the loop's turn the replica receives `endOfTurn`, and the
-/// effects of the whole turn run in order.
+/// `Node` performs I/O and leaves decisions to the replica. It steps the replica with each input
+/// and collects the effects. At the end of the loop's turn, the replica receives `endOfTurn`, and
+/// the effects of the whole turn run in order.
 ///
 /// Start reading at `Node+Turn` for the loop, `Node+Effects` for the effects, `CallPipeline` for
-/// calls, and `Disk` and `PeerLink` for input and output.
+/// calls, and `Disk` and `PeerLink` for I/O.
 public final class Node {
   public let turn: Turn
   public let options: NodeOptions
   public let logger: Logger
   let started: Monotonic
-  /// For work that may block: opening, snapshots, closing. One thread.
+  /// A single thread for work that may block, such as opening files, transferring snapshots and
+  /// closing.
   let pool: NIOThreadPool
 
   // MARK: Identity: set once the node has founded or joined a cluster
 
   var cluster = ClusterID.none
-  /// This node's number; zero until then.
+  /// This node's ID. Zero until it has founded or joined a cluster.
   public internal(set) var id = NodeID(0)
   public internal(set) var incarnation = Incarnation(0)
   /// The address that peers connect to.
   public internal(set) var address: Address
-  /// Where a browser finds this node's console; empty if it serves none. Set by whoever starts it.
+  /// The URL of this node's console, or empty if it serves none. Set by the code that starts the
+  /// console.
   public var consoleURL = ""
   var trialWatch = TrialWatch()
   var keyWatch = KeyWatch()
@@ -47,7 +49,7 @@ public final class Node {
   var effects = TurnEffects()
   var alarm = Alarm()
   var turnStatistics: TurnStatistics
-  /// The size of the requests that other threads are checking.
+  /// The total size of the requests that background threads are checking.
   var bytesOffLoop = 0
   var scanPacer = ScanPacer(cores: System.coreCount)
 
@@ -65,7 +67,7 @@ public final class Node {
   let peers = Peers()
   var leadership: KnownLeader
   var membership = Membership()
-  /// Set before the node listens; nil in plain text.
+  /// Set before the node listens. Nil if the node does not use TLS.
   var certificates: CertificateWatch?
   /// Empty unless the console has a certificate of its own.
   var consoleCertificates: [CertificateInUse] = []
@@ -73,23 +75,23 @@ public final class Node {
   // MARK: Clients and workers
 
   var server: Server?
-  /// Takes every call to its handler, here or at the leader.
+  /// Routes every call to its handler, on this node or on the leader.
   private(set) lazy var pipeline = CallPipeline(self)
-  /// Makes the failure that a client receives for a refusal; set by the services.
+  /// Converts a refusal into the failure that the client receives. Set by the services.
   package var clientFailure: (Refusal) -> Failure = { $0.failure() }
   var accessWork = AccessWork()
   var sessions = WorkerSessions()
   var watchers: Watchers
   var listeners = Listeners()
 
-  // MARK: Kept for status and log
+  // MARK: Status and logging
 
   var lateness = LatenessWindow()
   var zoneCache: (hash: Hash128, bundle: ZoneBundle)?
   var logged = LastLogged()
   let metrics: NodeMetrics?
 
-  // MARK: The end
+  // MARK: Shutdown
 
   /// Whether new work is refused.
   public internal(set) var isStopping = false
@@ -113,14 +115,15 @@ public final class Node {
   /// Whether this node has an identity and takes part in a cluster.
   public var hasJoined: Bool { replicaBox != nil }
 
-  /// Whether this node can serve writes and linearizable reads: it leads, or can reach the leader.
-  /// For health checks.
+  /// Whether this node can serve writes and linearizable reads, because it is the leader or can
+  /// reach the leader. Used by health checks.
   public var isServing: Bool {
     guard hasJoined, !isStopping, let leaderID else { return false }
     return leaderID == id ? isLeading : peers.link(leaderID)?.isReachable ?? false
   }
 
-  /// The present applied index and term, for the trailers of answers that this node decides itself.
+  /// The current applied index and term, for the trailers of responses that this node produces
+  /// itself.
   public var appliedPosition: LogPosition {
     LogPosition(term: term, index: replicaBox?.applied ?? .zero)
   }

@@ -1,5 +1,5 @@
-/// Why a node ended or could not start: a sentence that says what is wrong, where, and how to fix
-/// it, and the matching exit status (sysexits.h).
+/// The reason why a node stopped or could not start. It has a message that says what is wrong,
+/// where, and how to fix it, and the matching exit status (sysexits.h).
 public struct NodeEnd: Error, Hashable, Sendable, CustomStringConvertible {
   /// The exit statuses of sysexits.h that a node uses.
   public enum Code: Int32, Hashable, Sendable {
@@ -14,7 +14,7 @@ public struct NodeEnd: Error, Hashable, Sendable, CustomStringConvertible {
     case software = 70
     /// The disk failed.
     case io = 74
-    /// Another process holds the directory.
+    /// Another process has locked the data directory.
     case temporary = 75
     case configuration = 78
   }
@@ -29,7 +29,7 @@ public struct NodeEnd: Error, Hashable, Sendable, CustomStringConvertible {
 }
 
 extension NodeEnd {
-  /// Reads the mark that `SynchronizedDirectory.markRemoved` wrote.
+  /// Parses the marker that `SynchronizedDirectory.markRemoved` wrote.
   init(removalReason: String) {
     let parts = removalReason.split(separator: "\n", maxSplits: 1)
     let code = parts.first.flatMap { Int32($0) }.flatMap { Code(rawValue: $0) } ?? .data

@@ -5,8 +5,8 @@ import StateMachine
 public import Telemetry
 public import Units
 
-/// The configuration of a node. Settings that affect how entries are applied are replicated and
-/// never in here.
+/// The configuration of a node. Settings that affect how entries are applied are replicated, and
+/// never belong here.
 public struct NodeOptions: Sendable {
   /// The node's name, such as `n1`. 1 to 128 bytes.
   public var name: String
@@ -16,16 +16,17 @@ public struct NodeOptions: Sendable {
   public var advertise: Address?
   /// The directory of the log, the state and the identity. Created if it is missing.
   public var dataDirectory: String
-  /// The addresses that a node with an empty directory asks to let it join. Never a membership.
+  /// The addresses that a node with an empty directory contacts to join a cluster. They do not
+  /// define the membership.
   public var join: [Address]
   /// Founds a cluster if the directory is empty; has no effect otherwise.
   public var founds: Bool
-  /// If the node was removed or took itself out: sets the old data aside and joins as a new member.
-  /// Has no effect otherwise.
+  /// If the node was removed or left the cluster, moves its old data aside and joins as a new
+  /// member. Has no effect otherwise.
   public var rejoins: Bool
-  /// Certificates for clients and other nodes; nil for plain text.
+  /// The certificates for connections with clients and other nodes, or nil for plaintext.
   public var tls: NodeTLS?
-  /// The file with the keys that seal secrets.
+  /// The file with the keys that encrypt secrets.
   public var keyFile: String?
   /// The versions that the node claims to support. Only tests change them.
   package var peerVersion = Handshake.version
@@ -39,9 +40,9 @@ public struct NodeOptions: Sendable {
   public var limits: NodeLimits
   public var replica: ReplicaLimits
   public var server: ServerOptions
-  /// Makes the node's instruments; nil if it keeps no metrics.
+  /// Creates the node's instruments. Nil turns metrics off.
   public var metrics: (any MetricsFactory)?
-  /// Makes the node's spans; nil if it keeps no traces.
+  /// Creates the node's spans. Nil turns tracing off.
   public var tracer: Tracer?
 
   public init(name: String, listen: Address, dataDirectory: String) {
@@ -94,39 +95,42 @@ extension NodeOptions {
   }
 }
 
-/// Limits on what a node holds while it waits for others.
+/// Limits on a node's queues, disk use and background work.
 public struct NodeLimits: Sendable, Hashable {
-  /// Calls that wait for a leader, and the bytes of their requests. Further calls fail at once with
-  /// UNAVAILABLE.
+  /// The maximum number and total size of calls that wait for a leader. Further calls fail
+  /// immediately with UNAVAILABLE.
   public var waitingCalls = 10_000
   public var waitingBytes = ByteCount.mebibytes(64)
-  /// The longest time that a call waits for a leader; never longer than 90 % of its deadline.
+  /// The maximum time that a call waits for a leader. A call never waits longer than 90% of its
+  /// timeout.
   public var leaderWait = TimeSpan.seconds(5)
-  /// Open calls at the replica. Further ones fail with RESOURCE_EXHAUSTED.
+  /// The maximum number of calls open in the replica. Further calls fail with RESOURCE_EXHAUSTED.
   public var openCalls = 65_536
-  /// Bytes queued for one peer. Beyond it messages are dropped, and the leader probes.
+  /// The maximum number of bytes queued for one peer. Further messages are dropped, and the leader
+  /// probes the peer.
   public var peerBytes = ByteCount.mebibytes(32)
-  /// Watchers of executions and events at this node. Further ones fail with RESOURCE_EXHAUSTED.
+  /// The maximum number of execution and event watchers on this node. Further ones fail with
+  /// RESOURCE_EXHAUSTED.
   public var watchers = 100_000
-  /// The low mark: with fewer free bytes on the data directory's disk, a leader refuses with
-  /// DISK_FULL every write that makes the state grow. Ending, deleting and pausing still work. Nil:
-  /// 1 GiB, at most an eighth of the file system. Raised if one merge of the state may take more
-  /// (`DiskGauge`).
+  /// The low threshold for free space on the data directory's disk. Below it, a leader rejects
+  /// every write that grows the state with DISK_FULL. Finishing, deleting and pausing still work.
+  /// The default is 1 GiB, but at most 1/8 of the file system. The threshold is raised if one
+  /// compaction of the state may need more (`DiskGauge`).
   public var diskLow: ByteCount?
-  /// The critical mark: with fewer free bytes only votes and writes that free space work. Nil: 256
-  /// MiB, at most a 32nd of the file system.
+  /// The critical threshold for free space. Below it, only votes and writes that free space are
+  /// accepted. The default is 256 MiB, but at most 1/32 of the file system.
   public var diskCritical: ByteCount?
-  /// The reserve: bytes that are kept allocated and released in steps below the critical mark. Nil:
-  /// 64 MiB, at most a 32nd of the file system.
+  /// The size of the reserve: disk space that is kept allocated, and released in steps below the
+  /// critical threshold. The default is 64 MiB, but at most 1/32 of the file system.
   public var diskReserve: ByteCount?
-  /// How many bytes of the state are verified against their checksums per second. A pass over the
-  /// whole state begins at the start and then once a day. Zero turns it off.
+  /// The number of bytes of the state that are verified against their checksums per second. A pass
+  /// over the whole state begins at startup and then once a day. Zero turns verification off.
   public var scrubRate = ByteCount.mebibytes(4)
   /// The size of a log segment. No entry may be larger than a segment; entries have up to 8 MiB.
   public var logSegment = ByteCount.mebibytes(64)
-  /// Bytes per second of a snapshot sent to one node; zero for no limit.
+  /// The rate at which a snapshot is sent to one node, in bytes per second. Zero means no limit.
   public var snapshotRate = ByteCount.mebibytes(64)
-  /// Longer turns of the loop are counted as slow.
+  /// Turns of the event loop that take longer than this are counted as slow.
   public var slowTurn = TimeSpan.milliseconds(10)
 
   public init() {}

@@ -1,14 +1,15 @@
 public import Certificates
 public import Units
 
-/// What a node knows about itself and its cluster, for `ClusterService.GetStatus`.
+/// A node's view of itself and its cluster, for `ClusterService.GetStatus`.
 public struct NodeStatus: Sendable {
   public enum Role: Hashable, Sendable {
-    /// Has no identity yet and is asking to join.
+    /// The node has no identity yet and is waiting to join a cluster.
     case joining
     case learner
     case follower
-    /// Stands for election, or first asks the others whether they would vote for it (pre-vote).
+    /// The node is running an election, or first asking the others whether they would vote for it
+    /// (pre-vote).
     case candidate
     case leader
   }
@@ -22,9 +23,9 @@ public struct NodeStatus: Sendable {
   public var role: Role
   public var term: Term
   public var leader: NodeID?
-  /// How long this node has known the present leader, or has been without one.
+  /// How long this node has had the current leader, or has been without one.
   public var leaderFor: TimeSpan
-  /// As the leader: the first entry of its term is committed and applied.
+  /// On the leader: whether the first entry of its term is committed and applied.
   public var isReady: Bool
   public var isDraining: Bool
   public var uptime: TimeSpan
@@ -38,45 +39,45 @@ public struct NodeStatus: Sendable {
   /// The timestamp of the last applied entry.
   public var time: Instant
   public var digest: Hash128
-  /// At the leader: its clock minus the median of the voters' clocks.
+  /// On the leader: its clock minus the median of the voters' clocks.
   public var clockOffset: TimeSpan?
   public var logBytes: ByteCount
   public var stateBytes: ByteCount
-  /// Free on the file system of the data directory.
+  /// The free space on the data directory's file system.
   public var freeBytes: ByteCount
   public var disk: DiskLevel
   public var workerSlots: Int
-  /// Sessions of workers that are connected to this node.
+  /// The number of worker sessions that are connected to this node.
   public var attachedSessions: Int
   public var waitingCalls: Int
-  /// Turns of the loop over `NodeLimits.slowTurn`, and the longest one.
+  /// The number of event loop turns that exceeded `NodeLimits.slowTurn`, and the longest turn.
   public var slowTurns: UInt64
   public var maxTurn: TimeSpan
   /// Slow turns by their main cause, the most frequent first.
   public var slowTurnCauses: [(cause: String, count: UInt64)]
   public var changeInProgress: Bool
   public var configurationIndex: LogIndex
-  /// Sorted by id, this node included.
+  /// All members including this node, sorted by ID.
   public var members: [MemberStatus]
   /// Nodes that are announced and have not joined yet.
   public var announced: [MemberStatus]
-  /// No majority of the voters agrees on the state, so nothing is written.
+  /// Whether writes have stopped because no majority of the voters agrees on the state.
   public var isDisputed: Bool
-  /// When this node's certificate ends; nil without one.
+  /// When this node's certificate expires, or nil if it has none.
   public var certificateEnd: Instant?
-  /// The paths of this node and of its console, the certificate that ends first at the front.
+  /// The certificate chains of this node and its console, ordered by expiry, earliest first.
   public var certificates: [CertificateInUse]
   public var transport: Transport
-  /// Why the certificate files, which have changed, are not used.
+  /// The reason why changed certificate files were not loaded.
   public var certificateProblem: String?
-  /// What is wrong with the certificate files in use, although the node runs with them.
+  /// Problems with the certificate files in use that do not prevent the node from running.
   public var certificateWarnings: [String]
 
-  /// What a node accepts from clients and from other nodes.
+  /// The kinds of connections that a node accepts from clients and other nodes.
   public enum Transport: Hashable, Sendable {
-    /// It has no certificates.
+    /// Plaintext only, because the node has no certificates.
     case plaintext
-    /// Both, while the cluster moves to TLS.
+    /// Both TLS and plaintext, while the cluster migrates to TLS.
     case mixed
     case tls
   }
@@ -86,11 +87,11 @@ public struct NodeStatus: Sendable {
 public struct MemberStatus: Hashable, Sendable {
   public enum Role: Hashable, Sendable {
     case voter
-    /// Becomes a voter automatically once it has caught up, if `promotes`.
+    /// If `promotes` is set, the learner becomes a voter automatically once it has caught up.
     case learner(promotes: Bool)
-    /// Being removed: only the outgoing part of a joint configuration contains it.
+    /// The member is being removed, and appears only in the outgoing half of a joint configuration.
     case leaving
-    /// Announced with this name and address, and not joined yet.
+    /// The member's name and address were announced, but it has not joined yet.
     case announced(promotes: Bool)
   }
 
@@ -104,30 +105,31 @@ public struct MemberStatus: Hashable, Sendable {
   public var replaces: NodeID?
   /// Whether this node is connected to the member; true for itself.
   public var isConnected: Bool
-  /// Why this node cannot connect to the member, if it has tried and knows.
+  /// The reason why this node cannot connect to the member, if known.
   public var connectFailure: String?
-  /// At the leader: the last entry known to match the leader's log. Zero elsewhere.
+  /// On the leader: the member's last entry that is known to match the leader's log. Zero on other
+  /// nodes.
   public var match: LogIndex
-  /// At the leader: the time since its last message. Nil elsewhere.
+  /// On the leader: the time since the member's last message. Nil on other nodes.
   public var silence: TimeSpan?
-  /// The percentage sent of a snapshot that this node is sending to the member.
+  /// The progress, in percent, of a snapshot that this node is sending to the member.
   public var snapshotPercent: Int?
   public var roundTrip: TimeSpan?
-  /// The newest index at which the member's state was equal to that of a majority; zero if none is
-  /// known.
+  /// The latest index at which the member's state matched that of a majority, or zero if unknown.
   public var agreed: LogIndex
   /// When the cluster added the member.
   public var since: Instant
 }
 
-/// A membership change. Only one can be under way; others are refused with CHANGE_IN_PROGRESS.
+/// A membership change. Only one can be in progress, and others are rejected with
+/// CHANGE_IN_PROGRESS.
 public enum MemberChange: Hashable, Sendable {
-  /// Reserves a number and a name for a node that will join from this address.
+  /// Reserves an ID and a name for a node that will join from this address.
   case announce(name: String, address: String, promotes: Bool)
-  /// Makes a learner a voter. Refused if it has not caught up or does not answer.
+  /// Makes a learner a voter. Rejected if the learner has not caught up or does not respond.
   case promote(NodeID)
-  /// Removes a member. Refused with QUORUM_AT_RISK if the remaining voters have no majority that
-  /// answers and has caught up.
+  /// Removes a member. Rejected with QUORUM_AT_RISK unless a majority of the remaining voters
+  /// responds and has caught up.
   case remove(NodeID)
   /// Replaces `old` by the node `name`, which is a learner or will join from `address`. The
   /// replacement takes over automatically once it has caught up.

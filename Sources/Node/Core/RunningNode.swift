@@ -9,11 +9,11 @@ import Units
 
 /// A node that runs on its own event loop, for use from other threads.
 public final class RunningNode: Sendable {
-  /// The address it listens on, with the actual port if port 0 was configured.
+  /// The address that the node listens on, with the actual port if port 0 was configured.
   public let address: Address
   public let eventLoop: any EventLoop
-  /// What the node shows and trusts, for its own worker; nil in plain text. Renewed certificates
-  /// take effect in it.
+  /// The node's certificate and trusted CAs, for use by its own worker. Nil without TLS. Renewed
+  /// certificates are loaded into this object.
   public let credentials: TLSCredentials?
   private let node: NIOLoopBound<Node>
   private let pool: NIOThreadPool
@@ -31,18 +31,17 @@ public final class RunningNode: Sendable {
     eventLoop = node.eventLoop
   }
 
-  /// Opens the data directory, listens, and starts to take part.
+  /// Opens the data directory, listens, and starts to take part in the cluster.
   ///
-  /// Any problem with the certificates, the directory or the address is found before the node founds
-  /// or joins a cluster. A node with an empty directory continues to ask for admission after this
+  /// Any problem with the certificates, the directory or the address is found before the node
+  /// founds or joins a cluster. A node with an empty directory keeps trying to join after this
   /// returns.
   ///
-  /// - Parameters:
-  ///   - loop: the node's loop; nothing else should run there.
-  ///   - polls: the metrics delegate of that loop's group. Without it a node under load may read
-  ///     its peers' messages late.
-  ///   - services: registers the methods for clients. Called once, on the loop.
-  /// - Throws: `NodeEnd`: one sentence and an exit status.
+  /// - Parameter loop: the node's event loop. Nothing else should run on it.
+  /// - Parameter polls: the metrics delegate of that loop's group. Without it, a node under load
+  ///   may read its peers' messages late.
+  /// - Parameter services: registers the methods for clients. Called once, on the loop.
+  /// - Throws: a `NodeEnd` with a message and an exit status.
   public static func start(
     _ options: NodeOptions, on loop: any EventLoop, polls: PollCounter? = nil, logger: Logger,
     services: @escaping @Sendable (Node, inout Router) -> Void
@@ -88,30 +87,32 @@ public final class RunningNode: Sendable {
       }
       return RunningNode(node, address, certificates?.credentials, pool, ended)
     } catch {
-      ended.succeed(NodeEnd(.ok, "never began"))
+      ended.succeed(NodeEnd(.ok, "the node did not start"))
       try? await pool.shutdownGracefully()
       if let why = error as? NodeEnd { throw why }
       throw NodeEnd(
         .unavailable,
-        "cannot listen on \(options.listen): \(RunningNode.why(error)); stop whoever holds the "
-          + "address, or choose another with --listen")
+        """
+        cannot listen on \(options.listen): \(RunningNode.why(error)); free the address, or \
+        choose another one with --listen
+        """)
     }
   }
 
   private static func why(_ error: any Error) -> String {
     guard let error = error as? IOError else { return "\(error)" }
     return switch error.errnoCode {
-    case EADDRINUSE: "the port is in use"
-    case EACCES: "the port needs privileges"
-    case EADDRNOTAVAIL: "the address is not of this machine"
+    case EADDRINUSE: "the port is already in use"
+    case EACCES: "the port requires additional privileges"
+    case EADDRNOTAVAIL: "the address does not belong to this host"
     default: error.description
     }
   }
 
-  /// Waits until the node ends, for example because its disk failed or its state differs.
+  /// Waits until the node stops, for example because its disk failed or its state diverged.
   public func whenEnded() async -> NodeEnd {
     // The promise never fails.
-    (try? await ended.futureResult.get()) ?? NodeEnd(.software, "the loop is gone")
+    (try? await ended.futureResult.get()) ?? NodeEnd(.software, "the event loop has shut down")
   }
 
   /// Runs `body` on the loop.
@@ -120,8 +121,9 @@ public final class RunningNode: Sendable {
     eventLoop.execute { body(node.value) }
   }
 
-  /// Refuses new work, hands leadership over, lets open calls finish within the server's grace
-  /// period, and ends the streams with the other nodes. Then writes, flushes and closes everything.
+  /// Shuts down gracefully. Rejects new work, transfers leadership, lets open calls finish within
+  /// the server's grace period, and ends the streams to other nodes. Then writes, flushes and
+  /// closes everything.
   public func drain() async {
     let node = node
     let handedOver = eventLoop.makePromise(of: Void.self)
@@ -136,7 +138,7 @@ public final class RunningNode: Sendable {
     await stop()
   }
 
-  /// Stops at once. Writes that the disk's threads have queued are still done.
+  /// Stops immediately. Writes that are already queued on the disk threads still complete.
   public func stop() async {
     let node = node
     let pool = pool
@@ -162,8 +164,8 @@ public final class RunningNode: Sendable {
 }
 
 extension Node {
-  /// Listens, with the methods for peers and the services registered. From then on the address that
-  /// peers are given is known.
+  /// Registers the methods for peers and the services, and starts to listen. The advertised address
+  /// is known once this completes.
   func listen(
     _ services: (Node, inout Router) -> Void
   ) -> EventLoopFuture<Address> {
@@ -177,7 +179,7 @@ extension Node {
     server.commonTrailers = { [unowned self] in pipeline.commonTrailers }
     server.onAltered = { [unowned self] peer in
       logger.warning(
-        "connection from a peer closed: its bytes do not match their checksum",
+        "closed a connection from a peer because of a checksum mismatch",
         metadata: ["from": "\(peer)"])
     }
     // Heartbeats must not wait until thousands of clients have reconnected.
@@ -189,8 +191,8 @@ extension Node {
       logged.fullAt = turn.now
       logger.warning(
         isRefused
-          ? "connections are refused: as many are open as may be, and all are used"
-          : "idle connections are closed: as many are open as may be",
+          ? "connection limit reached and no connection is idle; rejecting new connections"
+          : "connection limit reached; closing idle connections",
         metadata: ["most": "\(options.maxConnections)"])
     }
     self.server = server
@@ -210,11 +212,12 @@ extension Node {
     server?.close() ?? turn.eventLoop.makeSucceededVoidFuture()
   }
 
-  /// Logs which entries are still missing. If no node has them, the cluster may wait for them.
+  /// Logs which damaged entries are still missing. If no node has them, the cluster may wait for
+  /// them.
   private func reportDamage() {
     guard let status = replicaBox?.status, let first = status.firstDamaged else { return }
     logger.warning(
-      "damaged entries not fetched yet",
+      "damaged log entries have not been repaired yet",
       metadata: ["first": "\(first)", "count": "\(status.damaged)", "commit": "\(status.commit)"])
   }
 

@@ -7,8 +7,9 @@ import StateMachine
 import Storage
 import Units
 
-/// Finds what would keep a node from starting, with the sentences of a start. It changes nothing, and
-/// works beside a running node. Everything here may block.
+/// Finds problems that would prevent a node from starting, and reports them with the same messages
+/// as a real start. It changes nothing and is safe to use while the node runs. All methods may
+/// block.
 public struct StartCheck: Sendable {
   private let options: NodeOptions
   private var path: String { options.dataDirectory }
@@ -17,9 +18,9 @@ public struct StartCheck: Sendable {
 
   public func checkCertificates() throws(NodeEnd) { _ = try CertificateWatch(options) }
 
-  /// Returns a warning if files belong to another user and the node can work all the same.
+  /// Returns a warning if files belong to another user but the node can still work.
   ///
-  /// - Parameter isLenient: refuses only what no start has ever got past.
+  /// - Parameter isLenient: throws only for problems that are certain to prevent a start.
   public func checkOwner(isLenient: Bool = false) throws(NodeEnd) -> String? {
     switch DirectoryOwnership(of: path) {
     case .fine: return nil
@@ -30,7 +31,7 @@ public struct StartCheck: Sendable {
     }
   }
 
-  /// Checks that this release can read the data, and that the node has a cluster to go to.
+  /// Checks that this release can read the data, and that the node has a cluster to found or join.
   public func checkData() throws(NodeEnd) {
     let isEmpty = !DataDirectory.containsNode(path) && !Files.exists(path + "/log")
     if !options.founds && options.join.isEmpty && isEmpty { throw .nothingToJoin(path) }
@@ -50,16 +51,17 @@ public struct StartCheck: Sendable {
     } catch { throw OpenState.unsupported(error.message, path + "/state") }
   }
 
-  /// How a start would end because another process holds the directory; nil if none does.
+  /// The error that a start would fail with because another process has locked the directory, or
+  /// nil if it is not locked.
   public var holder: NodeEnd? { DataDirectory.lockConflict(in: path).map { NodeEnd($0) } }
 
-  /// Why nobody can listen at the address; nil if a node can. The socket is bound and does not listen,
-  /// so it keeps no node from starting. An obstacle is not certain if a stop may free the port, or a
-  /// unit may grant it.
+  /// Returns the reason why a node cannot listen on the address, or nil if it can. The test socket
+  /// is bound but does not listen, so it does not prevent a node from starting. An obstacle is not
+  /// certain if stopping the node may free the port, or if a systemd unit may grant the privilege.
   public static func obstacle(at address: Address) -> (why: String, isCertain: Bool)? {
     guard
       let resolved = try? SocketAddress.makeAddressResolvingHost(address.host, port: address.port)
-    else { return ("the host is unknown", true) }
+    else { return ("the host name cannot be resolved", true) }
     let number = unsafe resolved.withSockAddr { pointer, size -> Int32 in
       let family = Int32(unsafe pointer.pointee.sa_family)
       let descriptor = socket(family, Int32(SOCK_STREAM.rawValue), 0)
@@ -71,9 +73,9 @@ public struct StartCheck: Sendable {
     }
     return switch number {
     case 0: nil
-    case EADDRINUSE: ("the port is in use", false)
-    case EACCES: ("the port needs privileges", false)
-    case EADDRNOTAVAIL: ("the address is not of this machine", true)
+    case EADDRINUSE: ("the port is already in use", false)
+    case EACCES: ("the port requires additional privileges", false)
+    case EADDRNOTAVAIL: ("the address does not belong to this host", true)
     default: (IOError(errnoCode: number, reason: "bind").description, false)
     }
   }

@@ -2,28 +2,29 @@ import Files
 import Glibc
 public import Units
 
-/// What a diagnosis measures on a node's machine.
+/// The measurements that a diagnosis takes on a node's host.
 public struct HostFacts: Sendable {
   /// How long each of a few small writes took to become durable.
   public var syncs: [TimeSpan] = []
-  /// Why they ended early, if one failed.
+  /// The error that ended these writes early, if any.
   public var syncError: String?
-  /// Nil if they cannot be counted.
+  /// The number of open files, or nil if they cannot be counted.
   public var openFiles: Int?
   public var fileLimit = 0
-  /// The release of the machine's zone data; empty if it does not say, nil if there is no data.
+  /// The release of the host's time zone data. Empty if the data names no release, and nil if there
+  /// is no data.
   public var zones: String?
 
   public init() {}
 
-  /// Blocks, on a failing disk for ever.
+  /// Takes the measurements. This blocks, possibly forever on a failing disk.
   public init(measuring options: NodeOptions) {
     fileLimit = sysconf(Int32(_SC_OPEN_MAX))
     let open = Files.names(in: "/proc/self/fd").count
     // The listing takes a descriptor itself.
     openFiles = open > 0 ? open - 1 : errno == EMFILE ? fileLimit : nil
     zones = ZoneFiles.release(in: options.zoneDirectory)
-    // In `state`, where a start ignores the file if a crash leaves it.
+    // The file is placed in `state`, where the next start ignores it if a crash leaves it behind.
     measureSyncs(options.dataDirectory + "/state/sync-probe")
   }
 
@@ -47,6 +48,6 @@ public struct HostFacts: Sendable {
   }
 
   private mutating func fail() {
-    syncError = unsafe strerror(errno).map { unsafe String(cString: $0) } ?? "an unknown error"
+    syncError = unsafe strerror(errno).map { unsafe String(cString: $0) } ?? "unknown error"
   }
 }

@@ -4,24 +4,24 @@ import Units
 struct LatenessWindow {
   static let size = 1_000
 
-  private var spans: [TimeSpan] = []
+  private var durations: [TimeSpan] = []
   private var next = 0
 
   init() {}
 
   mutating func add(_ duration: TimeSpan) {
-    if spans.count < LatenessWindow.size {
-      spans.append(max(.zero, duration))
+    if durations.count < LatenessWindow.size {
+      durations.append(max(.zero, duration))
     } else {
-      spans[next] = max(.zero, duration)
+      durations[next] = max(.zero, duration)
       next = (next + 1) % LatenessWindow.size
     }
   }
 
-  /// Nil if nothing was granted yet. O(n log n).
+  /// The 99th percentile, or nil if nothing has been granted yet. O(n log n).
   var p99: TimeSpan? {
-    guard !spans.isEmpty else { return nil }
-    let sorted = spans.sorted()
+    guard !durations.isEmpty else { return nil }
+    let sorted = durations.sorted()
     return sorted[min(sorted.count - 1, sorted.count * 99 / 100)]
   }
 }

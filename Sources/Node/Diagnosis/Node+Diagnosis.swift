@@ -3,19 +3,19 @@ public import Messages
 import Storage
 public import Units
 
-/// What a diagnosis needs beside the status.
+/// The information that a diagnosis needs in addition to the status.
 extension Node {
-  /// The free bytes below which a leader refuses writes that make the state grow.
+  /// The amount of free space below which a leader rejects writes that grow the state.
   public var lowDiskMark: ByteCount { maintenance.gauge.thresholds.low }
 
-  /// Like `callMember`, for a method that answers with a short stream. `completion` receives the first
-  /// `limit` messages and the member's own status.
+  /// Like `callMember`, for a method that responds with a short stream. `completion` receives the
+  /// first `limit` messages and the status that the member returned.
   public func collect(
     from member: NodeID, _ method: Messages.Method, _ request: Bytes, for call: NodeCall,
     limit: Int, deadline: Monotonic, completion: @escaping ([Bytes], Status) -> Void
   ) {
     guard let link = peers.link(member), link.isReachable else {
-      return turn.atEnd { completion([], Status(.unavailable, "there is no connection")) }
+      return turn.atEnd { completion([], Status(.unavailable, "not connected")) }
     }
     var messages: [Bytes] = []
     let handlers = ClientStreamHandlers(

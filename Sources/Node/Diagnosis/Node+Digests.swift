@@ -20,21 +20,21 @@ public struct ConsistencyReport: Sendable {
     public var digest: Hash128?
     public var contents: Hash128?
     public var isEqual: Bool
-    /// Why there is no digest, or what is wrong.
+    /// Explains why the digest is missing or does not match.
     public var note: String
   }
 
   public var index: LogIndex
-  /// Every member answered, and all digests are equal.
+  /// Whether every member responded and all digests are equal.
   public var isConsistent: Bool
   public var nodes: [NodeDigest]
 }
 
 /// Compares the states of the nodes and handles differences.
 extension Node {
-  /// As the leader: appends a log entry at which every member compares its state with the others'.
-  /// With `isFull` they also compare everything in their stores. A node that differs from the
-  /// majority takes itself out of the cluster.
+  /// Appends a log entry at which every member compares its state with the others'. Call this on
+  /// the leader. With `isFull`, the members also compare everything in their stores. A node that
+  /// differs from the majority leaves the cluster.
   public func checkConsistency(
     isFull: Bool, for call: NodeCall,
     completion: @escaping (Result<ConsistencyReport, Failure>, LogPosition) -> Void
@@ -99,7 +99,8 @@ extension Node {
           isEqual: isEqual,
           note: isEqual
             ? ""
-            : !isConnected ? "cannot be reached" : isMissing ? "has not said in time" : "differs"))
+            : !isConnected ? "cannot be reached" : isMissing ? "did not respond in time" : "differs"
+        ))
     }
     return ConsistencyReport(
       index: index, isConsistent: nodes.allSatisfy(\.isEqual), nodes: nodes)
@@ -121,7 +122,7 @@ extension Node {
         configuration: meta.configuration.configuration.encoded(), digest: .zero, files: []))
   }
 
-  /// Starts the hash if the checkpoint was made for a comparison; returns false if it was not.
+  /// Starts hashing if the checkpoint was created for a comparison, and returns whether it was.
   func hashContents(_ id: CheckpointID) -> Bool {
     guard let check = snapshots.contentChecks[id] else { return false }
     disk?.hashContents(id, of: check.directory)
@@ -134,35 +135,38 @@ extension Node {
     switch result {
     case .success(let hash):
       logger.info(
-        "contents compared", metadata: ["entry": "\(check.index)", "digest": "\(hash)"])
+        "computed the store's digest for a consistency check",
+        metadata: ["entry": "\(check.index)", "digest": "\(hash)"])
       step(.contents(check.index, hash))
     case .failure(let error) where error.code == .damaged: stopOnDiskError(error)
     case .failure(let error):
-      logger.error("contents not read", metadata: ["why": "\(error)"])
+      logger.error("cannot read the store for a consistency check", metadata: ["why": "\(error)"])
       step(.contents(check.index, nil))
     }
   }
 
-  // MARK: Differences
+  // MARK: Divergence
 
   func leaveAsDiverged(_ divergence: Divergence) {
     let what = divergence.kind == .applied ? "state" : "store"
     leaveCluster(
       NodeEnd(
         .software,
-        "the \(what) of \(options.name) (\(id)) at entry \(divergence.index) has the digest "
-          + "\(divergence.own), and a majority of the voters has \(divergence.majority): it takes "
-          + "itself out; keep \(options.dataDirectory) for inspection, and start it with --rejoin to "
-          + "put that aside and join as a new member"))
+        """
+        \(options.name) (\(id)) is leaving the cluster because its \(what) has diverged: its \
+        digest at entry \(divergence.index) is \(divergence.own), but a majority of the voters \
+        has \(divergence.majority); keep \(options.dataDirectory) for inspection, and start the \
+        node with --rejoin to move its data aside and join as a new member
+        """))
   }
 
   func logDispute(_ index: LogIndex, _ claims: [DigestClaim]) {
     let digests = claims.map { "\(name(of: $0.node)) \($0.digest)" }.joined(separator: ", ")
     logger.critical(
-      "the states differ and no majority agrees: nothing is written any more",
+      "the voters' states have diverged and no majority agrees; writes are stopped",
       metadata: ["entry": "\(index)", "digests": "\(digests)"])
   }
 
-  /// Whether no majority of the voters agrees on the state.
+  /// Whether the voters' states differ so that no majority agrees.
   public var isDisputed: Bool { replicaBox?.status.isDisputed ?? false }
 }

@@ -6,24 +6,25 @@ import StateMachine
 import Storage
 import Units
 
-/// The node's access to its disk. It queues operations for the log's and the state's threads, which
-/// run them in order and report back through the inbox. Confined to the loop; nothing in here
+/// The node's access to its disk. It queues operations for the log thread and the state threads,
+/// which run them in order and report back through the inbox. Confined to the event loop, and never
 /// blocks.
 ///
 /// If a thread's queue is full, the operation stays here until the next completion. The backlog is
 /// bounded because the replica stops proposing while its entries wait for the disk.
 final class Disk {
   let log: LogWriter
-  /// The threads of the state, also while a snapshot replaces it.
+  /// The state's threads. Unlike `state`, this is also available while a snapshot replaces the
+  /// state.
   private(set) var stateThreads: StateThreads
-  /// True between `releaseState` and `adopt`: the threads are being stopped and answer with an
-  /// error.
+  /// True between `releaseState` and `replaceState`, while the threads are stopping and return
+  /// errors.
   private var isReplacing = false
   let inbox: Inbox
   private(set) var generation: UInt64 = 0
   var timers: DiskTimers?
 
-  /// What the log's thread was asked to write.
+  /// An operation that was sent to the log thread.
   enum LogOperation {
     case persist(PersistMark)
     case compact(LogIndex)
@@ -39,8 +40,8 @@ final class Disk {
   private var terms: TermRuns
   private var configurations: StoredConfigurations
   private var stateBacklog: Deque<StateOperation> = []
-  /// Whether rows were deleted whose space a merge can free. Starts as true, because deletions from
-  /// before the start are not known.
+  /// Whether rows were deleted whose space a compaction can free. Initially true, because deletions
+  /// from before the node started are unknown.
   var hasDeletedRows = true
 
   private enum StateOperation {
@@ -92,7 +93,7 @@ final class Disk {
     append(LogBatch(compactUpTo: LogPosition(term: term, index: index)), .compact(index))
   }
 
-  /// Writes entries again whose bodies were damaged and have been fetched from another node.
+  /// Rewrites damaged entries with copies that were fetched from another node.
   func repair(_ entries: [LoggedEntry]) {
     let batch = LogBatch(
       repaired: entries.map { entry in
@@ -113,7 +114,7 @@ final class Disk {
       .reset(position))
   }
 
-  /// Starts the log anew after a snapshot.
+  /// Resets the log to start after a snapshot.
   func resetLog(to position: LogPosition, _ configuration: PlacedConfiguration) {
     configurations = StoredConfigurations([configuration])
     terms = TermRuns()
@@ -147,8 +148,8 @@ final class Disk {
     }
   }
 
-  /// Returns the operations up to `number`, which are durable now, oldest first. Sends batches that
-  /// waited for room in the log thread's queue.
+  /// Returns the operations up to `number`, which are now durable, oldest first. Also submits the
+  /// batches that were waiting for space in the log thread's queue.
   func finishOperations(upTo number: UInt64) -> [LogOperation] {
     timers?.synced(upTo: number, at: Clock.monotonic)
     var done: [LogOperation] = []
@@ -194,13 +195,13 @@ final class Disk {
     if !stateBacklog.isEmpty || !start(operation) { stateBacklog.append(operation) }
   }
 
-  /// False if the state thread's queue is full, or the state is being replaced.
+  /// Returns false if the state thread's queue is full or the state is being replaced.
   private func start(_ operation: StateOperation) -> Bool {
     guard let state else { return false }
     let inbox = inbox
     switch operation {
     case .write(let number, let write):
-      // The threads only hand the index back, so the batch's number is passed in its place.
+      // The threads only return the index without using it, so the batch number is passed instead.
       return state.write(write.sorted, applied: LogIndex(number)) {
         inbox.post(.written($0.rawValue))
       }
@@ -212,7 +213,7 @@ final class Disk {
     return true
   }
 
-  /// Called when the state thread's queue has room again.
+  /// Called when the state thread's queue has space again.
   func stateHasRoom() {
     while let first = stateBacklog.first, start(first) { stateBacklog.removeFirst() }
   }
@@ -241,8 +242,9 @@ final class Disk {
 
   // MARK: Snapshots
 
-  /// Returns the state's threads so that they can be stopped on another thread. Until `adopt`, no
-  /// operation reaches a store, and the replica ignores the answers of the old threads.
+  /// Returns the state's threads so that they can be stopped on another thread. Until
+  /// `replaceState`, no operation reaches a store, and the replica ignores the results of the old
+  /// threads.
   func releaseState() -> StateThreads {
     generation += 1
     isReplacing = true
@@ -268,8 +270,8 @@ final class Disk {
 extension StorageError {
   fileprivate static func replaced(_ directory: String) -> StorageError {
     StorageError(
-      code: .missing, what: "a snapshot takes the place of the state that was to be copied to",
-      path: directory, advice: "ask again")
+      code: .missing, what: "a snapshot replaced the state before it could be copied to",
+      path: directory, advice: "try again")
   }
 }
 
@@ -306,7 +308,7 @@ struct TermRuns: Sendable {
     while runs.count > 1, runs[1].from <= index { runs.removeFirst() }
   }
 
-  /// Nil if the log has no such entry. O(runs), which are few: one for each term in the log.
+  /// Returns nil if the log has no such entry. O(runs), with one run for each term in the log.
   func term(at index: LogIndex) -> Term? {
     guard index <= last else { return nil }
     for run in runs.reversed() where run.from <= index { return run.term }

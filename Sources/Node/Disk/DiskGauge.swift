@@ -7,13 +7,14 @@ struct DiskGauge: Sendable {
   var free = ByteCount.zero
   var reserve = ByteCount.zero
   var thresholds = SpaceThresholds()
-  /// Why the space could not be measured or the reserve not changed.
+  /// The error that prevented measuring the space or resizing the reserve.
   var error: String?
 
   /// Measures the free space, and shrinks or restores the reserve by one step. May block.
   ///
-  /// The low mark is at least the critical mark plus the space that one merge of the state may
-  /// take. A merge that begins above the low mark thus ends above the critical one.
+  /// The low threshold is at least the critical threshold plus the space that one compaction of the
+  /// state may need. A compaction that starts above the low threshold therefore ends above the
+  /// critical one.
   func measure(_ path: String, _ limits: NodeLimits, tables: ByteCount) -> DiskGauge {
     var next = self
     next.error = nil

@@ -4,7 +4,7 @@ import Storage
 import Synchronization
 import Units
 
-/// What a disk thread reports to the loop.
+/// A result that a disk thread reports to the event loop.
 enum DiskEvent: Sendable {
   /// Everything up to this mark is durable.
   case durable(UInt64)
@@ -17,13 +17,14 @@ enum DiskEvent: Sendable {
   case contents(UInt64, Result<Hash128, StorageError>)
   case verified(UInt64, Result<Bytes?, StorageError>)
   case reclaimed(Result<Void, StorageError>)
-  /// Final: the process ends.
+  /// A fatal error, after which the process exits.
   case failed(StorageError)
 }
 
-/// Carries results from the disk's threads to the loop, many at a time.
+/// Delivers results from the disk threads to the event loop in batches.
 ///
-/// It has no bound of its own: every event answers one request of the loop, and those are bounded.
+/// The inbox needs no limit of its own, because every event answers one request from the loop, and
+/// those requests are limited.
 final class Inbox: Sendable {
   private struct State {
     var events: [DiskEvent] = []
@@ -34,13 +35,13 @@ final class Inbox: Sendable {
   private let loop: any EventLoop
   private let deliver: NIOLoopBound<([DiskEvent]) -> Void>
 
-  /// On the loop.
+  /// Must be called on the event loop.
   init(loop: any EventLoop, deliver: @escaping ([DiskEvent]) -> Void) {
     self.loop = loop
     self.deliver = NIOLoopBound(deliver, eventLoop: loop)
   }
 
-  /// On any thread.
+  /// May be called on any thread.
   func post(_ event: DiskEvent) {
     let mustSchedule = state.withLock { state in
       state.events.append(event)

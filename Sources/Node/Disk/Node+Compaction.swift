@@ -5,11 +5,12 @@ import NIOPosix
 import Storage
 import Units
 
-/// A merge of the whole state that an operator asks for. It stops before it fills the disk, as any does.
+/// Compacts the whole state at an operator's request. Like any compaction, it stops before it fills
+/// the disk.
 extension Node {
   private static let maxCompactionWaiters = 16
 
-  /// A request that arrives during a merge waits for that one.
+  /// A request that arrives during a compaction waits for that compaction to finish.
   public func compactState(_ completion: @escaping (Result<CompactResponse, Failure>) -> Void) {
     measureState { [self] before in
       guard let before, disk?.state != nil else {
@@ -21,7 +22,7 @@ extension Node {
           .failure(
             Failure(
               .failedPrecondition, .changeInProgress,
-              "\(options.name) is compacting already: wait for the end")))
+              "\(options.name) is already compacting its state: wait for it to finish")))
       }
       maintenance.compactionWaiters.append { [weak self] isStopped in
         self?.answerCompaction(from: before, isStopped: isStopped, completion)
@@ -37,8 +38,10 @@ extension Node {
     measureState { [self] after in
       guard let after, !isStopped else {
         let why =
-          "\(options.name) has stopped compacting, to keep room on its disk or to take a snapshot: "
-          + "\(maintenance.gauge.free) are free"
+          """
+          \(options.name) stopped compacting because it is low on disk space or is installing a \
+          snapshot (\(maintenance.gauge.free) free)
+          """
         return completion(.failure(Failure(.aborted, .notReady, why)))
       }
       completion(.success(CompactResponse(bytesBefore: before, bytesAfter: after)))

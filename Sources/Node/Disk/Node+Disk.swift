@@ -48,14 +48,14 @@ extension Node {
       case .compact(let index): step(.logCompactionDone(upTo: index))
       case .repair(let indexes):
         logger.notice(
-          "damaged entries fetched",
+          "repaired damaged log entries",
           metadata: ["from": "\(indexes[0])", "count": "\(indexes.count)"])
         step(.repaired(indexes))
       case .reset(let position): logReset(position)
       case .foundCluster: completeFounding()
       }
     }
-    // The last one covers all earlier ones.
+    // The last mark covers all earlier ones.
     if let last { step(.persisted(last)) }
   }
 
@@ -67,7 +67,12 @@ extension Node {
       for entry in entries {
         guard let kind = EntryKind(rawValue: entry.kind) else {
           return finish(
-            NodeEnd(.data, "entry \(entry.index) of the log is of kind \(entry.kind), unknown here")
+            NodeEnd(
+              .data,
+              """
+              log entry \(entry.index) is of kind \(entry.kind), which this release does not \
+              support
+              """)
           )
         }
         logged.append(
@@ -92,18 +97,21 @@ extension Node {
 
   /// Ends the process after a disk error. Nothing is retried, since the disk cannot be trusted.
   func stopOnDiskError(_ error: StorageError) {
-    // The last writes of a stop come after `shutDown`. The log has all that was acknowledged, so a
-    // lack of space leaves the stop a success; a disk that fails must be known before the next start.
+    // The final writes of a shutdown come after `shutDown`. The log already has everything that was
+    // acknowledged, so running out of space does not make the shutdown fail. A failing disk,
+    // however, must be reported before the next start.
     if end?.code == .ok {
       guard !error.isShortage else {
-        return logger.warning("last writes failed", metadata: ["why": "\(error.description)"])
+        return logger.warning(
+          "the final writes before shutdown failed", metadata: ["why": "\(error.description)"])
       }
       end = nil
     }
     finish(NodeEnd(error.code == .damaged ? .data : .io, error.description))
   }
 
-  /// Ends this node at once: it sends and writes nothing more. The owner ends the process.
+  /// Stops this node immediately, so that it sends and writes nothing more. The node's owner then
+  /// exits the process.
   func finish(_ why: NodeEnd) {
     guard end == nil else { return }
     end = why

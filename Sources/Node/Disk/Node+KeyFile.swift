@@ -8,13 +8,13 @@ import Units
 struct KeyWatch {
   var ring = KeyRing(reading: nil)
   var isReading = false
-  /// Who waits for a read that has not begun.
+  /// The callbacks that wait for the next read of the file.
   var waiting: [() -> Void] = []
 }
 
-/// The file with the keys of secrets, which may change while the node runs.
+/// Watches the file with the keys that encrypt secrets, which may change while the node runs.
 extension Node {
-  /// At most two seconds old.
+  /// The keys from the file, at most two seconds out of date.
   public var keyRing: KeyRing { keyWatch.ring }
 
   /// The first read is on the loop, so that no call finds the node without its keys.
@@ -24,7 +24,8 @@ extension Node {
     pollKeyFile()
   }
 
-  /// Calls `next` when `keyRing` has what the file holds at present. One read runs at a time.
+  /// Calls `next` once `keyRing` reflects the file's current contents. Only one read runs at a
+  /// time.
   public func rereadKeyFile(then next: @escaping () -> Void) {
     keyWatch.waiting.append(next)
     readKeyFile()
@@ -56,10 +57,10 @@ extension Node {
     guard ring.ids != keyRing.ids || ring.problem != keyRing.problem else { return }
     keyWatch.ring = ring
     if let problem = ring.problem {
-      logger.warning("secrets cannot be used at this node", metadata: ["why": "\(problem)"])
+      logger.warning("secrets are unavailable on this node", metadata: ["why": "\(problem)"])
     } else {
       let ids = ring.ids.map(\.description).joined(separator: ",")
-      logger.info("key file read", metadata: ["ids": "\(ids)"])
+      logger.info("loaded the key file", metadata: ["ids": "\(ids)"])
     }
   }
 }

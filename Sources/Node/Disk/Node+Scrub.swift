@@ -3,8 +3,8 @@ import Logging
 import Storage
 import Units
 
-/// Reads all blocks of the state slowly, to find damage while the other nodes still have the data.
-/// Damage stops the node, as on any other read.
+/// Slowly reads all blocks of the state, to find damage while other nodes still have the data.
+/// Damage stops the node, as it does on any other read.
 struct Scrub {
   /// The time from the start of one pass to the start of the next.
   static let interval = TimeSpan.seconds(86_400)
@@ -37,7 +37,7 @@ extension Node {
 
   func verified(_ generation: UInt64, _ result: Result<Bytes?, StorageError>) {
     maintenance.scrub.isReading = false
-    // The result is of a state that a snapshot has replaced: start again.
+    // The result belongs to a state that a snapshot has replaced, so the pass starts again.
     guard generation == disk?.generation else {
       maintenance.scrub.next = []
       return

@@ -9,7 +9,8 @@ import StateMachine
 import Storage
 import Units
 
-/// What a node knows of its disk and its memory, and the work that keeps them usable.
+/// A node's measurements of its disk and memory, and the state of the background work that
+/// maintains them.
 struct DiskMaintenance {
   var usage = DiskUsage()
   var gauge = DiskGauge()
@@ -20,9 +21,9 @@ struct DiskMaintenance {
   var memory = FreedMemory()
 }
 
-/// Disk space: the node measures it, reports it to the replica, and frees some by merging.
+/// Measures free disk space, reports it to the replica, and frees space by compacting the state.
 extension Node {
-  /// Measures every second; more often while space is low, and every 20 ms while a merge runs.
+  /// Measures every second, more often while space is low, and every 20 ms during a compaction.
   func watchSpace() {
     guard end == nil else { return }
     let (path, limits, gauge, state) = (
@@ -60,14 +61,15 @@ extension Node {
       "directory": "\(options.dataDirectory)",
     ]
     if gauge.level > before.level {
-      logger.warning("the disk is filling up: make room on it", metadata: metadata)
+      logger.warning(
+        "the disk is running out of space: free some space or enlarge the disk", metadata: metadata)
     } else if gauge.level < before.level {
-      logger.notice("the disk has room again", metadata: metadata)
+      logger.notice("free disk space has recovered", metadata: metadata)
     } else if gauge.reserve < before.reserve {
-      logger.warning("a part of the reserve is given up", metadata: metadata)
+      logger.warning("released part of the reserved disk space", metadata: metadata)
     }
     if let error = gauge.error, error != before.error {
-      logger.warning("the room on the disk is not known", metadata: ["why": "\(error)"])
+      logger.warning("cannot measure or reserve disk space", metadata: ["why": "\(error)"])
     }
     guard let replicaBox else { return }
     if replicaBox.read({ $0.diskLevel }) != gauge.level { step(.disk(gauge.level)) }
@@ -75,8 +77,9 @@ extension Node {
     if gauge.level > .normal || maintenance.reclaiming.isInProgress { reclaim() }
   }
 
-  /// Below the low mark, background merges of the state are off, because a merge needs space until
-  /// it ends; only `reclaim` merges then. A state installed from a snapshot starts with merges off.
+  /// Turns background compactions off below the low threshold, because a compaction needs extra
+  /// space until it finishes. Only `reclaim` compacts then. A state installed from a snapshot
+  /// starts with compactions off.
   private func setAutomaticCompaction() {
     guard let disk, let state = disk.state else { return }
     let wanted = MergeState(
@@ -87,13 +90,14 @@ extension Node {
       try state.setAutomaticCompaction(wanted.isAllowed)
     }
     .assumeIsolated().whenFailure { [weak self] error in
-      // The option holds even if RocksDB finds no room to save it.
+      // The option takes effect even if RocksDB has no space to save it.
       if let error = error as? StorageError, !error.isShortage { self?.stopOnDiskError(error) }
     }
   }
 
-  /// Deleted rows occupy space until they are merged away. While space is low, this starts a merge
-  /// if rows were deleted since the last one, and stops it if it takes too much of the free space.
+  /// Deleted rows occupy space until they are compacted. While space is low, this starts a
+  /// compaction if rows were deleted since the last one, and stops it if it uses too much of the
+  /// free space.
   func reclaim() {
     guard let disk, let state = disk.state else { return }
     if maintenance.reclaiming.isInProgress {
@@ -122,7 +126,8 @@ extension Node {
     case .success:
       logger.info(
         maintenance.reclaiming.isStopped
-          ? "merging the state takes more room than there is: later" : "state merged for room",
+          ? "not enough disk space to finish compacting the state; will retry later"
+          : "compacted the state to free disk space",
         metadata: ["free": "\(maintenance.gauge.free)"])
     // Too many operations are queued, or a snapshot replaced the state: try again later.
     case .failure(let error) where error.code == .tooLarge || error.code == .failed:
@@ -136,12 +141,15 @@ extension Node {
     maintenance.reclaiming.end(at: turn.now)
   }
 
-  /// Why this node cannot accept a snapshot, or nil: it may be of a newer version or too large.
+  /// Returns the reason why this node cannot accept a snapshot that is too new or too large, or nil
+  /// if it can.
   func rejection(of snapshot: SnapshotHeader) -> String? {
     if snapshot.machineVersion > options.machineVersion {
       return
-        "the snapshot is of machine version \(snapshot.machineVersion), and \(options.name) knows "
-        + "versions up to \(options.machineVersion): run the cluster's release on it"
+        """
+        the snapshot has machine version \(snapshot.machineVersion), but \(options.name) only \
+        supports versions up to \(options.machineVersion): upgrade it to the cluster's release
+        """
     }
     let bytes = snapshot.manifest.totalSize
     let gauge = maintenance.gauge
@@ -149,23 +157,26 @@ extension Node {
     let needed = ByteCount(bytes + gauge.thresholds.critical.rawValue)
     guard gauge.level == .critical || gauge.free < needed else { return nil }
     return
-      "\(gauge.free) are free on the disk of \(options.name), and the snapshot needs \(needed)"
+      """
+      not enough disk space on \(options.name): the snapshot needs \(needed), but only \
+      \(gauge.free) is free
+      """
   }
 }
 
-/// Whether background merges are on for the state in force.
+/// Whether background compactions are enabled for one generation of the state.
 struct MergeState: Hashable, Sendable {
   var generation: UInt64
   var isAllowed: Bool
 }
 
-/// A merge of the state that frees disk space.
+/// A compaction of the state that frees disk space.
 struct Reclaiming: Sendable {
   private(set) var isInProgress = false
   var isStopped = false
-  /// The merge is stopped when fewer bytes are free.
+  /// The compaction is stopped when free space falls below this.
   private(set) var minimumFree = ByteCount.zero
-  /// When the next merge may start.
+  /// The earliest time at which the next compaction may start.
   private(set) var nextStart = Monotonic.zero
   private var pause = TimeSpan.seconds(2)
 
@@ -177,8 +188,8 @@ struct Reclaiming: Sendable {
       ? ByteCount(gauge.free.rawValue / 2) : ByteCount(critical + (low - critical) / 4)
   }
 
-  /// Plans the next merge. After a stopped one the pause doubles, up to ten minutes, since there
-  /// may be nothing to free.
+  /// Schedules the next compaction. After a stopped one, the delay doubles up to ten minutes,
+  /// because there may be nothing to free.
   mutating func end(at now: Monotonic) {
     pause = isStopped ? min(pause * 2, .seconds(600)) : .seconds(2)
     nextStart = now + pause

@@ -17,7 +17,7 @@ package final class OfflineNode {
   package let last: LogIndex
   /// Entries whose bodies are damaged and have to be fetched from other nodes.
   package let damaged: [LogIndex]
-  /// As loaded, that is, at the last flush.
+  /// The state machine as of the last flush.
   package let machine: StateMachine
   private let opened: OpenedDirectory
 
@@ -29,7 +29,7 @@ package final class OfflineNode {
     // Results go directly to the callers, so the inbox delivers to nothing. The singleton's loop
     // never ends.
     guard let inbox = try? await loop.submit({ Inbox(loop: loop) { _ in } }).get() else {
-      throw NodeEnd(.software, "the loop is gone")
+      throw NodeEnd(.software, "the event loop has shut down")
     }
     return OfflineNode(try OpenedDirectory(options, incarnation: incarnation, inbox: inbox))
   }

@@ -23,7 +23,7 @@ struct OpenState: Sendable {
     } catch let error as NodeEnd {
       throw error
     } catch {
-      throw NodeEnd(.data, "the state in \(directory) cannot be read: \(error)")
+      throw NodeEnd(.data, "cannot read the state in \(directory): \(error)")
     }
   }
 
@@ -60,12 +60,16 @@ struct OpenState: Sendable {
     } catch { throw OpenState.unsupported(error.message, directory) }
   }
 
-  /// The checksums of the data match, so it is not damaged and stays where it is.
+  /// The error for data that this build cannot read. Its checksums match, so it is not treated as
+  /// damaged and is not moved aside.
   static func unsupported(_ why: String, _ directory: String) -> NodeEnd {
     NodeEnd(
       .data,
-      "the state in \(directory) is whole, and this build cannot read it: \(why); start the version "
-        + "that wrote it, or move the data directory away and let the node join anew")
+      """
+      this release cannot read the state in \(directory), although it is not damaged: \(why); \
+      start the release that wrote it, or move the data directory away and let the node join as \
+      a new member
+      """)
   }
 
   private static func configurations(
@@ -75,13 +79,13 @@ struct OpenState: Sendable {
       return StoredConfigurations()
     }
     guard let stored = StoredConfigurations(decoding: record) else {
-      throw OpenState.unsupported("its record of configurations is malformed", directory)
+      throw OpenState.unsupported("the stored cluster membership is malformed", directory)
     }
     return stored
   }
 }
 
-/// A data directory that is locked, read and open. Everything in here may block.
+/// A data directory that has been locked, opened and loaded. All methods may block.
 struct OpenedDirectory: Sendable {
   let dataDirectory: SynchronizedDirectory
   let identity: NodeIdentity
@@ -91,15 +95,16 @@ struct OpenedDirectory: Sendable {
   /// The CRC32C of each body in `restored.damaged`.
   let checksums: [UInt32]
   let terms: TermRuns
-  /// What recovery found in the log, for the operator.
+  /// The outcome of log recovery, which is reported to the operator.
   let decision: RecoveryDecision
 
-  /// Unreadable data that this start has set aside.
+  /// Unreadable data that was moved aside during this start.
   private(set) var setAside: SetAsideData?
-  /// The addresses that a node without a cluster asks, beside the configured ones.
+  /// The addresses that a node without a cluster contacts to join: the configured ones and those of
+  /// the saved members.
   let knownAddresses: [Address]
 
-  /// Opens the directory. Unreadable data is set aside first if other nodes have it too
+  /// Opens the directory. Unreadable data is first moved aside if other nodes have a copy
   /// (`DamageResponse`).
   init(_ options: NodeOptions, incarnation: Incarnation, inbox: Inbox) throws(NodeEnd) {
     let path = options.dataDirectory
@@ -121,11 +126,11 @@ struct OpenedDirectory: Sendable {
     } catch let error as NodeEnd {
       throw error
     } catch {
-      throw NodeEnd(.data, "\(path) cannot be opened: \(error)")
+      throw NodeEnd(.data, "cannot open the data directory \(path): \(error)")
     }
   }
 
-  /// A node that was removed or took itself out ends here, unless `--rejoin` was given.
+  /// Throws if the node was removed or left the cluster, unless `--rejoin` was given.
   private static func rejoinIfRequested(
     _ options: NodeOptions, _ incarnation: Incarnation
   ) throws {
@@ -178,8 +183,10 @@ struct OpenedDirectory: Sendable {
       recovered = recovered.reset(to: applied)
     case .gap:
       throw UnreadableData(
-        "the log in \(directory.logDirectory) begins after entry \(recovered.base), and the state "
-          + "ends at \(applied): entries between them are lost", identity)
+        """
+        log entries are missing: the state ends at entry \(applied), but the log in \
+        \(directory.logDirectory) only begins after entry \(recovered.base)
+        """, identity)
     }
     let membership = DataDirectory.savedMembership(path: path)
     let damaged = try OpenedDirectory.skipFlushedDamage(
@@ -210,8 +217,8 @@ struct OpenedDirectory: Sendable {
       segmentSize: usual.segmentSize, ringSlots: max(usual.ringSlots, longest * 3 / 2))
   }
 
-  /// The damaged entries that are still needed. The log is compacted past those that the flushed
-  /// state contains.
+  /// Compacts the log past the damaged entries that the flushed state already covers, and returns
+  /// those that are still needed.
   private static func skipFlushedDamage(
     _ log: inout RaftLog, _ recovered: inout RecoveredLog, _ applied: LogPosition,
     _ identity: NodeIdentity, _ membership: SavedMembership?
@@ -233,8 +240,10 @@ struct OpenedDirectory: Sendable {
         continue
       }
       throw UnreadableData(
-        "entry \(header.position) of the log in \(log.directory), which says who the members are, is "
-          + "damaged", identity)
+        """
+        entry \(header.position) of the log in \(log.directory), which lists the cluster's \
+        members, is damaged
+        """, identity)
     }
     return needed
   }
@@ -268,8 +277,10 @@ struct OpenedDirectory: Sendable {
       guard let kind = EntryKind(rawValue: entry.kind) else {
         throw NodeEnd(
           .data,
-          "entry \(entry) of the log in \(log.directory) is of kind \(entry.kind), which this build "
-            + "does not know: start the version that wrote it")
+          """
+          entry \(entry) of the log in \(log.directory) is of kind \(entry.kind), which this \
+          release does not support: start the release that wrote it
+          """)
       }
       entries.append(
         EntryHeader(term: entry.term, index: entry.index, kind: kind, size: entry.size))
@@ -280,8 +291,10 @@ struct OpenedDirectory: Sendable {
       else {
         throw NodeEnd(
           .data,
-          "the configuration in entry \(entry) of the log in \(log.directory) is whole, and this "
-            + "build cannot read it: start the version that wrote it")
+          """
+          this release cannot read the cluster membership in entry \(entry) of the log in \
+          \(log.directory), although it is not damaged: start the release that wrote it
+          """)
       }
       configurations.append(
         PlacedConfiguration(index: entry.index, configuration: configuration))
@@ -291,7 +304,10 @@ struct OpenedDirectory: Sendable {
     if base.index > .zero {
       guard let stored = state.configurations.newest(at: base.index) else {
         throw UnreadableData(
-          "the state beside \(log.directory) does not say who the members were at entry \(base)",
+          """
+          the state next to \(log.directory) has no record of the cluster's members at entry \
+          \(base)
+          """,
           identity)
       }
       baseConfiguration = stored

@@ -11,7 +11,7 @@ struct StateWrite: Sendable {
 
   var sorted: SortedChanges {
     SortedChanges(count: changes.count + 1, bytes: configurations.count + changes.bytes) { visit in
-      // This key is below those of the state machine.
+      // This key sorts before all keys of the state machine.
       let (key, first) = (
         StoredConfigurations.key, ByteArena(StoredConfigurations.key + configurations)
       )

@@ -3,8 +3,9 @@ import Storage
 import Synchronization
 import Units
 
-/// Owns the data directory's lock for the life of the process and serializes operations on the
-/// directory. Callable from any thread. The operations may block; only the paths are for the loop.
+/// Holds the data directory's lock for the lifetime of the process, and serializes operations on
+/// the directory. It may be used from any thread. The operations may block, so the event loop may
+/// only ask for paths.
 final class SynchronizedDirectory: Sendable {
   private let directory: Mutex<DataDirectory>
   let path: String
@@ -27,8 +28,8 @@ final class SynchronizedDirectory: Sendable {
     }
   }
 
-  /// Keeps the node from taking part after its next start. If the mark cannot be written, the other
-  /// members still refuse the node.
+  /// Writes a marker that prevents the node from taking part after its next start. If the marker
+  /// cannot be written, the other members still reject the node.
   func markRemoved(_ why: NodeEnd) {
     directory.withLock { directory in
       do throws(StorageError) {

@@ -7,7 +7,7 @@ import Units
 /// Data of this node that cannot be read, and that neither truncating a torn tail nor fetching
 /// entries can repair. All files are closed when it is thrown.
 struct UnreadableData: Error {
-  /// What was found, in a sentence that names the file.
+  /// A message that describes the damage and names the file.
   var what: String
   /// Nil if the identity itself is unreadable.
   var identity: NodeIdentity?
@@ -21,11 +21,11 @@ struct UnreadableData: Error {
   }
 }
 
-/// Data that was set aside, for the operator.
+/// Describes data that was moved aside, for the operator.
 struct SetAsideData: Sendable {
   var why: String
   var path: String
-  /// The node keeps its identity and rebuilds its state from the log.
+  /// Whether the node keeps its identity and rebuilds its state from the log.
   var rebuildsState: Bool
 }
 
@@ -54,8 +54,8 @@ struct DamageResponse {
     return isOwn ? membership : nil
   }
 
-  /// The addresses that a wiped node asks: the configured ones, then those of the saved members,
-  /// since a founder is started without any.
+  /// The addresses that a wiped node contacts: first the configured ones, then those of the saved
+  /// members, because a founding node may have been started without `--join`.
   static func otherAddresses(_ membership: SavedMembership?, _ options: NodeOptions) -> [Address] {
     var all = options.join
     if let membership, let configuration = Configuration(decoding: membership.configuration) {
@@ -72,8 +72,8 @@ struct DamageResponse {
     case unknown
   }
 
-  /// Where other copies of the data are. If this node alone is one of the deciding majorities,
-  /// there are none.
+  /// Where copies of the data exist. If this node is the only voter in either half of the
+  /// configuration, there are no other copies.
   private var copies: Copies {
     if damage.identity?.isWiped == true { return .elsewhere }
     guard let membership, let configuration = Configuration(decoding: membership.configuration),
@@ -85,10 +85,10 @@ struct DamageResponse {
     return isSole ? .here : .elsewhere
   }
 
-  /// Sets unreadable data aside, so that the directory can be opened again.
+  /// Moves unreadable data aside, so that the directory can be opened again.
   ///
-  /// - Throws: an error that says what to do instead if nothing may be moved; nothing has been
-  ///   moved then.
+  /// - Throws: an error that tells the operator what to do if the data must not be moved. Nothing
+  ///   has been moved in that case.
   func setDataAside(_ incarnation: Incarnation) throws(NodeEnd) -> SetAsideData {
     if damage.canRebuildState {
       let movedTo = try onDisk { () throws(StorageError) in
@@ -101,22 +101,31 @@ struct DamageResponse {
     case .here:
       throw NodeEnd(
         .data,
-        "\(damage.what). This node is the only voter of its cluster: nobody else has its data, and "
-          + "nothing was moved. Restore a backup into an empty directory with 'clusterctl snapshot "
-          + "restore', or see what is left with 'clusterctl recover --data \(path) --inspect'")
+        """
+        \(damage.what). This node is the only voter of its cluster, so no other node has a copy \
+        of its data and nothing was moved. Restore a backup into an empty directory with \
+        'clusterctl snapshot restore', or see what can be recovered with 'clusterctl recover \
+        --data \(path) --inspect'
+        """)
     case .unknown:
       throw NodeEnd(
         .data,
-        "\(damage.what). Nothing in \(path) says whether another node has its data, and nothing was "
-          + "moved. If others have, move the directory away and start this node with --join; if not, "
-          + "restore a backup into an empty directory with 'clusterctl snapshot restore'")
+        """
+        \(damage.what). It is not possible to tell from \(path) whether another node has a copy \
+        of the data, so nothing was moved. If other nodes have the data, move the directory \
+        away and start this node with --join. Otherwise, restore a backup into an empty \
+        directory with 'clusterctl snapshot restore'
+        """)
     case .elsewhere: break
     }
     guard !otherAddresses.isEmpty else {
       throw NodeEnd(
         .data,
-        "\(damage.what). The other members have its data, but nobody is named to ask, and nothing was "
-          + "moved: start this node with --join and the address of one of them")
+        """
+        \(damage.what). The other members have a copy of the data, but this node does not know \
+        their addresses, so nothing was moved. Start this node with --join and the address of \
+        another member
+        """)
     }
     let movedTo = try onDisk { () throws(StorageError) in
       guard damage.identity != nil else {

@@ -1,19 +1,20 @@
 import NIOCore
 import Units
 
-/// The replica's only timer. Moving it to a later time does not reschedule it: the running timer
-/// checks `due` when it fires. It also fires in between, so that its lateness shows a blocked loop.
+/// The replica's only timer. Moving it to a later time does not reschedule it, because the running
+/// timer checks `due` when it fires. It also fires at regular intervals, so that a late timer
+/// reveals a blocked event loop.
 struct Alarm {
   /// When the replica wants its next `timer` input.
   private(set) var due = Monotonic.distantFuture
   private var scheduled: Scheduled<Void>?
   private var firesAt = Monotonic.distantFuture
-  /// The number of the running timer. NIO runs a task that is due in its present round even if it is
-  /// cancelled meanwhile.
+  /// Identifies the running timer. NIO runs a task that is due in its current round even if the
+  /// task has been cancelled in the meantime.
   private var number: UInt64 = 0
 
-  /// Must run on the loop. Calls `fire` at `time` or a little later, and at the latest after
-  /// `interval`, with a number for `fired`.
+  /// Calls `fire` at `time` or shortly after, and at the latest after `interval`. `fire` receives a
+  /// number to pass to `fired`. Must be called on the event loop.
   mutating func set(
     _ time: Monotonic, now: Monotonic, interval: TimeSpan, loop: any EventLoop,
     fire: @escaping (UInt64) -> Void
@@ -29,8 +30,8 @@ struct Alarm {
     }
   }
 
-  /// Returns when the timer should have fired, and the caller sets the alarm again. Nil if that timer
-  /// was replaced or cancelled.
+  /// Returns the time at which the timer should have fired, or nil if that timer was replaced or
+  /// cancelled. The caller must set the alarm again.
   mutating func fired(_ number: UInt64) -> Monotonic? {
     guard number == self.number else { return nil }
     scheduled = nil

@@ -1,22 +1,23 @@
 import CLinux
 
-/// Decides when the process gives freed memory back to the kernel. The allocator keeps it: after a
-/// million executions have ended, that was two thirds of a node's memory.
+/// Decides when the process returns freed memory to the kernel. The allocator otherwise keeps it,
+/// which amounts to two thirds of a node's memory after a million executions have finished.
 struct FreedMemory {
-  /// The most live executions since memory was last given back.
+  /// The peak number of live executions since memory was last returned.
   private var maximum = 0
-  /// How many there were at the last look.
+  /// The number of live executions at the last check.
   private var last = 0
 
-  /// Fewer executions than these do not pay for the search through the allocator's lists, during
-  /// which other threads may have to wait for memory.
+  /// The minimum number of finished executions that justifies searching the allocator's lists,
+  /// during which other threads may have to wait for memory.
   static let minEnded = 50_000
 
-  /// Whether enough executions have ended. `live` is how many there are.
+  /// Returns whether enough executions have finished. `live` is the current number of live
+  /// executions.
   mutating func isWorthReturning(live: Int) -> Bool {
     maximum = max(maximum, live)
     defer { last = live }
-    // While executions still end, a later look finds more to give back.
+    // While the number is still falling, a later check will find more memory to return.
     guard live >= last, maximum - live >= FreedMemory.minEnded, live <= maximum / 2 else {
       return false
     }
@@ -24,6 +25,6 @@ struct FreedMemory {
     return true
   }
 
-  /// Takes some 40 ms after a million executions. Not for the event loop.
+  /// Takes about 40 ms after a million executions, so it must not run on the event loop.
   static func returnToKernel() { carillon_trim_memory() }
 }

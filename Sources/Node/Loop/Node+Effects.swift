@@ -55,11 +55,14 @@ extension Node {
     case .members(let placed, let records): membersChanged(placed, records)
     case .lostEntries(let peer, let acknowledged, let has):
       logger.error(
-        "a member lost the end of its log",
+        "a member lost log entries that it had acknowledged",
         metadata: [
           "member": "\(name(of: peer))", "acknowledged": "\(acknowledged)", "has": "\(has)",
           "meaning":
-            "it is given that again; look at its disk, and whether its directory was copied",
+            """
+          the entries will be sent again; check that member's disk, and whether its data \
+          directory was copied
+          """,
         ])
     case .checkpoint(let id, let meta): makeCheckpoint(id, meta)
     case .sendSnapshot(let id, let peer, let term, let meta):
@@ -86,10 +89,12 @@ extension Node {
       finish(
         NodeEnd(
           .data,
-          "entry \(entry.index) of the log in \(options.dataDirectory) brings \(entry.unknown), "
-            + "and this build, release \(options.version), knows machine versions up to "
-            + "\(entry.knows): start \(entry.unknown.remedy) with the same directory, in which "
-            + "nothing was changed"))
+          """
+          entry \(entry.index) of the log in \(options.dataDirectory) requires \
+          \(entry.unknown), but release \(options.version) only supports machine versions up to \
+          \(entry.knows): start \(entry.unknown.remedy) with the same data directory, which was \
+          not changed
+          """))
     }
   }
 }

@@ -6,8 +6,8 @@ import Replica
 import StateMachine
 import Units
 
-/// A long turn blocks the event loop: nothing is read or sent meanwhile, and the other nodes miss
-/// heartbeats.
+/// Detects and mitigates long turns. A long turn blocks the event loop, so nothing is read or sent
+/// and the other nodes miss heartbeats.
 extension Node {
   /// Called after each turn of the loop.
   func turnEnded(after elapsed: TimeSpan) {
@@ -23,8 +23,8 @@ extension Node {
     stalled(turnStatistics.uncounted(elapsed, until: now), cause: cause)
   }
 
-  /// A timer that is late shows a block that no turn explains: a task between turns, or a process
-  /// that did not run.
+  /// A late timer reveals a stall outside any turn, such as a task between turns or a process that
+  /// was not scheduled.
   func timerFired(plannedFor planned: Monotonic) {
     let now = turn.now
     guard now >= max(planned, turnStatistics.countedUntil) + Node.stall else { return }
@@ -34,7 +34,7 @@ extension Node {
   }
 
   private func stalled(_ duration: TimeSpan, cause: String) {
-    // A block that can cost the leadership is always logged.
+    // A stall that is long enough to cost the leadership is always logged.
     let isLong = duration + options.replica.raft.heartbeat >= options.replica.raft.electionTimeout
     if isLong || duration >= Node.stall && turn.now - turnStatistics.loggedAt >= .seconds(1) {
       turnStatistics.loggedAt = turn.now
@@ -45,15 +45,17 @@ extension Node {
           "slow turns": "\(turnStatistics.causes[cause]?.count ?? 0)",
         ])
     }
-    // Messages of that time are still unread, so it must not count as silence.
+    // Messages that arrived during the stall are still unread, so that time must not count as
+    // silence.
     step(.stalled(duration))
   }
 
-  /// In a longer turn the other nodes miss a heartbeat.
+  /// A turn that takes longer than this makes the other nodes miss a heartbeat.
   private static let stall = TimeSpan.milliseconds(50)
 
-  /// Called during a long step, in which the replica must not be used, and between the calls of a
-  /// turn. Followers repeat their responses, too: they apply the same entry at about the same time.
+  /// Resends the last heartbeats if they are due. Called between the calls of a turn, and during a
+  /// long step, when the replica must not be used. Followers resend their responses too, because
+  /// they apply the same entry at about the same time.
   func repeatHeartbeats() {
     let now = Clock.monotonic
     guard let leaderID,

@@ -6,10 +6,11 @@ import Replica
 import StateMachine
 import Units
 
-/// Work that would block the event loop for too long.
+/// Runs work that would block the event loop for too long.
 extension Node {
-  /// Its threads yield to the event loops and to the disks' threads: where processors are few, one
-  /// large request would make all small ones wait. They live as long as the process.
+  /// These threads have a lower priority than the event loops and the disk threads. Otherwise, on a
+  /// host with few CPUs, one large request would delay all small ones. They live as long as the
+  /// process.
   private static let background = {
     let pool = NIOThreadPool(numberOfThreads: 2)
     pool.start()
@@ -19,8 +20,8 @@ extension Node {
   /// On Linux each thread has a priority of its own.
   private static let niceness: Int32 = 10
 
-  /// Runs `work` on another thread, and then `then` on the loop. Returns false, and runs neither,
-  /// if too many bytes are being worked on already.
+  /// Runs `work` on another thread, and then `then` on the event loop. Returns false and runs
+  /// neither if too many bytes are already being processed.
   public func runOffLoop<Value: Sendable>(
     bytes: Int, _ work: @escaping @Sendable () -> Value, then: @escaping (Value) -> Void
   ) -> Bool {
@@ -33,7 +34,7 @@ extension Node {
     return true
   }
 
-  /// Continues a query whose reads found many records. The replica bounds how many there are.
+  /// Continues a query whose reads found many records. The replica limits their number.
   func evaluate(_ id: StoreReadID, _ query: QueryRun, _ found: QueryRun.Found, isSearch: Bool) {
     let records = found.reduce(0) { $0 + $1.count }
     runInBackground {
@@ -51,12 +52,13 @@ extension Node {
     }
   }
 
-  /// Like `runOffLoop`, for callers that bound their work themselves.
+  /// Like `runOffLoop`, for callers that limit their work themselves.
   public func runInBackground<Value: Sendable>(
     _ work: @escaping @Sendable () -> Value, then: @escaping (Value) -> Void
   ) {
     Node.background.runIfActive(eventLoop: turn.eventLoop) { () -> Value in
-      // Cheaper than remembering whether this thread has done so.
+      // Setting the priority every time is cheaper than remembering whether this thread has done
+      // so.
       _ = setpriority(Int32(PRIO_PROCESS.rawValue), 0, Node.niceness)
       return work()
     }

@@ -8,7 +8,7 @@ import Units
 /// The replica's effects of one turn.
 struct TurnEffects {
   var collected = ReplicaEffects()
-  /// Exchanged with `collected` in each turn, so that the memory of both is used again.
+  /// Swapped with `collected` in each turn, so that the memory of both is reused.
   var spare = ReplicaEffects()
   var isEndScheduled = false
   var areRunning = false
@@ -40,7 +40,7 @@ extension Node {
     let start = turn.now
     replicaBox.step(.endOfTurn, now: start, clock: Clock.now, into: &effects.collected)
     if let metrics { replicaBox.read { metrics.turnApplied(by: &$0, at: start) } }
-    // Before the effects, so that none of them reaches somebody who has just lost the right to it.
+    // This runs before the effects, so that none of them reaches a caller who has just lost access.
     updateAccess()
     runEffects()
   }
@@ -69,7 +69,8 @@ extension Node {
 
   private func alarmFired(_ number: UInt64) {
     guard let planned = alarm.fired(number), end == nil else { return }
-    // First, so that the timer does not take this node's own pause for the silence of others.
+    // This comes first, so that Raft does not mistake this node's own stall for the silence of
+    // other nodes.
     timerFired(plannedFor: planned)
     let isDue = turn.now >= alarm.due
     setAlarm(isDue ? .distantFuture : alarm.due)

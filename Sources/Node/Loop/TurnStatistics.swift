@@ -10,18 +10,18 @@ struct TurnStatistics: Sendable {
   /// Slow turns by cause: a large command that was applied, a list, or the method with the largest
   /// request of the turn.
   private(set) var causes: [String: (count: UInt64, longest: TimeSpan)] = [:]
-  /// When the log last named a slow turn.
+  /// When a slow turn was last logged.
   var loggedAt = Monotonic.zero
   /// When heartbeats were last repeated during a turn.
   var heartbeatsRepeatedAt = Monotonic.zero
 
-  /// The end of the last block that the replica was told about.
+  /// The end of the last stall that was reported to the replica.
   private(set) var countedUntil = Monotonic.zero
 
-  /// The cause of a block that only a late timer showed.
+  /// The cause recorded for a stall that only a late timer revealed.
   static let betweenTurns = "between turns"
 
-  /// The most frequent first, then by name.
+  /// The causes of slow turns, sorted by frequency and then by name.
   var frequent: [(cause: String, count: UInt64)] {
     causes.map { (cause: $0.key, count: $0.value.count) }
       .sorted { ($1.count, $0.cause) < ($0.count, $1.cause) }
@@ -29,8 +29,8 @@ struct TurnStatistics: Sendable {
 
   init(threshold: TimeSpan) { self.threshold = threshold }
 
-  /// The part of a block that ends at `end` and was not counted yet. A long turn also makes timers
-  /// late.
+  /// Returns the part of a stall ending at `end` that has not been counted yet. A long turn also
+  /// makes timers late, and must not be counted twice.
   mutating func uncounted(_ duration: TimeSpan, until end: Monotonic) -> TimeSpan {
     defer { countedUntil = max(countedUntil, end) }
     return end > countedUntil ? min(duration, end - countedUntil) : .zero

@@ -11,12 +11,12 @@ public import Units
 
 /// Membership changes and transfers of leadership.
 extension Node {
-  /// As the leader: changes the members. Answers with empty bytes once the change is complete; a
-  /// replacement is answered once it is under way. A leader that is to be removed hands over first.
+  /// Changes the membership. Call this on the leader. `completion` receives empty bytes once the
+  /// change is complete, or for a replacement once it has started. A leader that is to be removed
+  /// transfers leadership first.
   ///
-  /// - Parameters:
-  ///   - basedOn: the index of the configuration that the caller saw; nil for any.
-  ///   - isDryRun: checks the change without making it.
+  /// - Parameter basedOn: the index of the configuration that the caller saw, or nil to accept any.
+  /// - Parameter isDryRun: checks the change without making it.
   public func changeMembers(
     _ change: MemberChange, basedOn: LogIndex?, isDryRun: Bool, for call: NodeCall,
     completion: @escaping NodeCompletion
@@ -35,14 +35,14 @@ extension Node {
       return step(
         .changeMembers(id, MembershipChange(kind, basedOn: basedOn, isDryRun: isDryRun)))
     }
-    // The leader itself is to be removed. A dry run comes first, so that it does not hand over for
-    // a change that is refused.
+    // The leader itself is being removed. A dry run comes first, so that it does not transfer
+    // leadership for a change that would be rejected.
     let checked: NodeCompletion = { [unowned self] answer in
       guard case .success = answer.result else { return completion(answer) }
-      logger.notice("handing over before being removed")
+      logger.notice("transferring leadership before being removed from the cluster")
       transferLeadership(to: nil) { [unowned self] answer in
         guard case .success = answer.result else { return completion(answer) }
-        // The new leader removes it.
+        // The new leader performs the removal.
         pipeline.route(call)
       }
     }
@@ -50,8 +50,8 @@ extension Node {
     step(.changeMembers(callID, MembershipChange(kind, basedOn: basedOn, isDryRun: true)))
   }
 
-  /// The node named `text`: a member, an announced one, or the last one that had the name. `#4`
-  /// names a node by its number, known or not.
+  /// Returns the node named `text`: a member, an announced node, or the last node that had the
+  /// name. `#4` selects a node by its ID, even if that ID is unknown.
   public func member(named text: String) -> NodeID? {
     if let id = NodeID(text: text) { return id }
     let named = records.filter { $0.name == text }
@@ -60,14 +60,14 @@ extension Node {
       ?? (text == options.name && hasJoined ? id : nil)
   }
 
-  /// A transfer of leadership that is under way.
+  /// A leadership transfer in progress.
   struct Transfer {
     var completion: NodeCompletion
     var startTerm: Term
   }
 
-  /// As the leader: hands over to `target`, or else to the voter with the most recent log. Answers
-  /// when another node leads, or after two seconds with a failure.
+  /// Transfers leadership to `target`, or by default to the voter with the most recent log. Call
+  /// this on the leader. Completes when another node is the leader, or fails after two seconds.
   public func transferLeadership(to target: NodeID?, completion: @escaping NodeCompletion) {
     if target == id, isLeading {
       if let transfer = leadership.transfer {
@@ -76,7 +76,8 @@ extension Node {
         transfer.completion(
           .failure(
             Failure(
-              .aborted, .changeInProgress, "the transfer was cancelled: \(name(of: id)) leads on")))
+              .aborted, .changeInProgress,
+              "the transfer was cancelled: \(name(of: id)) remains the leader")))
       }
       let position = appliedPosition
       return turn.atEnd { completion(NodeAnswer(.success([]), at: position)) }
@@ -97,7 +98,10 @@ extension Node {
         .failure(
           Failure(
             .deadlineExceeded, .quorumAtRisk,
-            "no other voter took over within 2 s: are they up, and have they caught up?")))
+            """
+            no other voter took over leadership within 2s: check that the other voters are \
+            running and have caught up
+            """)))
     }
   }
 
@@ -105,7 +109,7 @@ extension Node {
     guard isLeading else { return notLeader(leaderID) }
     guard leadership.transfer == nil else {
       return Failure(
-        .aborted, .changeInProgress, "leadership is being handed over already",
+        .aborted, .changeInProgress, "a leadership transfer is already in progress",
         retryAfter: .seconds(1))
     }
     let voters = configuration.configuration.voters.map(\.id).filter { $0 != id }
@@ -113,19 +117,23 @@ extension Node {
       guard voters.isEmpty else { return nil }
       return Failure(
         .failedPrecondition, .quorumAtRisk,
-        "\(name(of: id)) is the only voter: there is nobody to hand leadership over to")
+        "cannot transfer leadership: \(name(of: id)) is the only voter")
     }
     guard voters.contains(target) else {
       let others = voters.map { name(of: $0) }.joined(separator: ", ")
       return Failure(
         .failedPrecondition, .memberUnknown,
-        "\(name(of: target)) has no vote: only a voter can lead; "
-          + (others.isEmpty ? "\(options.name) is the only one" : "the others are \(others)"))
+        "cannot transfer leadership to \(name(of: target)) because it is not a voter; "
+          + (others.isEmpty
+            ? "\(options.name) is the only voter" : "the other voters are \(others)"))
     }
     guard peers.link(target)?.isConnected == true else {
       return Failure(
         .failedPrecondition, .quorumAtRisk,
-        "\(name(of: target)) does not answer: leadership stays with \(options.name)")
+        """
+        cannot transfer leadership to \(name(of: target)) because it is not responding; \
+        \(options.name) remains the leader
+        """)
     }
     return nil
   }
@@ -138,9 +146,9 @@ extension Node {
     transfer.completion(NodeAnswer(.success([]), at: appliedPosition))
   }
 
-  /// Calls a method at another member, for `call`. The new call is marked as forwarded, so that the
-  /// member answers for itself. Used to gather every node's status. `completion` receives a failure
-  /// if the member cannot be reached.
+  /// Calls a method on another member on behalf of `call`, for example to gather every node's
+  /// status. The new call is marked as forwarded, so that the member handles it itself.
+  /// `completion` receives a failure if the member cannot be reached.
   public func callMember(
     _ member: NodeID, _ method: Messages.Method, _ request: Bytes, for call: NodeCall,
     deadline: Monotonic, completion: @escaping (Result<Bytes, Failure>) -> Void
@@ -159,7 +167,7 @@ extension Node {
     }
   }
 
-  /// What this node knows about itself and its cluster. O(members).
+  /// Returns this node's view of itself and its cluster. O(members).
   public func status() -> NodeStatus {
     let now = turn.now
     let replica = replicaBox?.status
@@ -234,7 +242,7 @@ extension Node {
   }
 }
 
-/// Bytes on the disk, measured every few seconds off the loop.
+/// The disk space that the log and the state use, measured every few seconds off the event loop.
 struct DiskUsage: Hashable, Sendable {
   var log = ByteCount.zero
   var state = ByteCount.zero

@@ -7,10 +7,11 @@ import Replica
 import StateMachine
 public import Units
 
-/// Lets a node with an empty directory ask a cluster to add it.
+/// Asks a cluster to add a node that has an empty directory.
 ///
-/// The configured addresses only say whom to ask; they are never a membership. Any member forwards
-/// the request to the leader. The request is repeated with back-off until a node accepts it.
+/// The configured addresses only say which nodes to contact, and do not define the membership. Any
+/// member forwards the request to the leader. The request is retried with backoff until it is
+/// accepted.
 final class JoinAttempt {
   private let connections: [ClientConnection]
   private let turn: Turn
@@ -67,7 +68,7 @@ final class JoinAttempt {
     }
     explain(reply, from: connection)
     next += 1
-    // Tries every address once with hardly a pause, then backs off.
+    // Tries every address once in quick succession, then backs off.
     var wait = TimeSpan.milliseconds(20)
     if next % connections.count == 0 {
       wait = backoff
@@ -78,20 +79,20 @@ final class JoinAttempt {
     }
   }
 
-  /// Logs why a node did not let this one in.
+  /// Logs why a node did not accept the join request.
   private func explain(_ reply: Reply, from connection: ClientConnection) {
     let address = connection.address
     let why = reply.status.message.isEmpty ? reply.status.description : reply.status.message
     if reply.isFromServer {
       return log(why, address, passes: Failure(reply.status).passesByItself)
     }
-    // It is not up yet, or slow.
+    // The other node is not running yet, or is slow.
     guard connection.hasReachedPeer, connection.state != .ready else {
       return log(why, address, passes: true)
     }
-    // The first time, the node may have been about to start or to end.
+    // On the first attempt, the other node may have been starting or stopping.
     guard next >= connections.count else { return }
-    // Both ends have certificates, and do not agree.
+    // Both nodes use TLS, but the handshake fails.
     guard isInPlaintext else { return log(why, address, passes: false) }
     let sentence = TLSOnlyNode.sentence(about: address)
     guard reasons.isDue(sentence, at: turn.now, repeats: true) else { return }
@@ -100,18 +101,20 @@ final class JoinAttempt {
     }
   }
 
-  /// - Parameter passes: nobody has to do anything about it. Other reasons are logged every minute.
+  /// - Parameter passes: whether the problem is transient and needs no intervention. Other problems
+  ///   are logged every minute.
   private func log(_ why: String, _ address: Address, passes: Bool) {
     guard !isOver, reasons.isDue(why, at: turn.now, repeats: !passes) else { return }
     reasons.add(why, at: turn.now)
     logger.log(
-      level: passes ? .info : .warning, "not let in yet",
+      level: passes ? .info : .warning, "cannot join the cluster yet; retrying",
       metadata: ["asked": "\(address)", "why": "\(why)"])
   }
 }
 
 extension Node {
-  /// Registers `PeerService.Join`. The leader decides; only `onlyAsks` is answered by any node.
+  /// Registers `PeerService.Join`. The leader handles the requests, except that any node answers
+  /// those with `onlyAsks`.
   func serveJoins(into router: inout Router) {
     pipeline.serve(
       Methods.PeerService.join, .leader, into: &router,
@@ -119,12 +122,12 @@ extension Node {
     ) { [unowned self] in admit($0) }
   }
 
-  /// Refuses a request of a node that does not prove its name. The node that receives the request
-  /// checks this, because the leader sees only the certificate of the node that forwards it. Returns
-  /// whether it did.
+  /// Rejects a request from a node that does not prove its name, and returns whether it did so. The
+  /// receiving node checks this, because the leader only sees the certificate of the node that
+  /// forwards the request.
   private func refuseUnproved(_ call: NodeCall) -> Bool {
     guard tls != nil, !call.requester.isForwarded else { return false }
-    // What cannot be decoded is refused later.
+    // A request that cannot be decoded is rejected later.
     let request = (try? Internal.JoinRequest(decoding: call.request)) ?? Internal.JoinRequest()
     guard let failure = PeerProof(call.call).refusal(of: request) else { return false }
     logRefused(call.call.peer, failure.message)
@@ -132,15 +135,16 @@ extension Node {
     return true
   }
 
-  /// Says which cluster this node belongs to if `call` only asks that. Returns whether it does.
+  /// Responds with this node's cluster if `call` only asks for that, and returns whether it handled
+  /// the call.
   private func answerClusterQuestion(_ call: NodeCall) -> Bool {
     guard let request = try? Internal.JoinRequest(decoding: call.request), request.onlyAsks else {
       return false
     }
-    // The node listens before it has opened its data directory. A founder would take the answer 0
-    // to mean that this node belongs to no cluster.
+    // The node listens before it has opened its data directory. A founding node would misread the
+    // response 0 as meaning that this node belongs to no cluster.
     guard dataDirectory != nil else {
-      call.finish(Status(.unavailable, "this node is starting: ask again"))
+      call.finish(Status(.unavailable, "this node is still starting: try again"))
       return true
     }
     let answer = Internal.JoinResponse(
@@ -165,7 +169,8 @@ extension Node {
     else {
       return call.fail(
         Failure(
-          .invalidArgument, .messageMalformed, "the request to join lacks a name or an address"))
+          .invalidArgument, .messageMalformed,
+          "the join request has a missing or invalid name or address"))
     }
     let claimed = ClusterID(high: request.clusterHigh, low: request.clusterLow)
     guard claimed == .none || claimed == cluster else {
@@ -173,13 +178,16 @@ extension Node {
         request, call,
         Failure(
           .failedPrecondition, .memberUnknown,
-          "the data directory belongs to cluster \(claimed), and this is \(cluster)",
+          """
+          the joining node's data directory belongs to cluster \(claimed), but this is cluster \
+          \(cluster)
+          """,
           metadata: [
             Failure.Entry("cluster", cluster.description),
             Failure.Entry("index", "\(replicaBox?.summary.last.rawValue ?? 0)"),
           ]))
     }
-    // A member that asks whether it still belongs to the cluster.
+    // An existing member is checking whether it still belongs to the cluster.
     guard request.node == 0 else { return answerMember(NodeID(request.node), request, call) }
     let completion: NodeCompletion = { [unowned self] answer in
       if case .failure(let failure) = answer.result { return refuse(request, call, failure) }
@@ -193,8 +201,8 @@ extension Node {
       call.respond(response.encoded(), at: appliedPosition)
     }
     guard let id = reserveCallID(completion, call, joined: joined) else { return }
-    // On an encrypted connection the name was checked, here or by the node that forwarded the
-    // request. In plain text connections from this machine are trusted (decision 0005).
+    // On an encrypted connection, the name was checked here or by the node that forwarded the
+    // request. Plaintext connections are trusted if they come from this host (decision 0005).
     let proof = PeerProof(call.call)
     step(
       .join(
@@ -205,8 +213,8 @@ extension Node {
           knownVersion: versions.machineVersion)))
   }
 
-  /// Answers a member that asks whether it still is one. Only a ready leader says no, and only once
-  /// the removal is committed and thus final.
+  /// Tells a node whether it is still a member. Only a ready leader says no, and only once the
+  /// removal is committed and therefore final.
   private func answerMember(_ node: NodeID, _ request: Internal.JoinRequest, _ call: NodeCall) {
     let isCommitted =
       !configuration.configuration.isJoint
@@ -220,19 +228,20 @@ extension Node {
       request, call,
       Failure(
         .failedPrecondition, .memberUnknown,
-        "\(request.name) (\(node)) is no member of cluster \(cluster) any more: it was removed",
+        "\(request.name) (\(node)) was removed and is no longer a member of cluster \(cluster)",
         metadata: [Failure.Entry("removed", node.description)]))
   }
 
-  /// Refuses a request to join and logs why. A repeated refusal for the same reason is logged once.
+  /// Rejects a join request and logs the reason. Repeated rejections for the same reason are logged
+  /// once.
   private func refuse(_ request: Internal.JoinRequest, _ call: NodeCall, _ failure: Failure) {
-    // The number in "heard of 1.2 s ago" changes every time, so digits are ignored in the
-    // comparison.
+    // Digits are ignored in the comparison, because a reason may contain a duration that changes
+    // every time.
     let reason = request.name + failure.message.filter { !$0.isNumber }
     if logged.joinRefusal != reason {
       logged.joinRefusal = reason
       logger.log(
-        level: failure.passesByItself ? .info : .warning, "not let in",
+        level: failure.passesByItself ? .info : .warning, "rejected a join request",
         metadata: [
           "name": "\(request.name)", "address": "\(request.address)", "why": "\(failure.message)",
         ])
@@ -240,13 +249,13 @@ extension Node {
     call.fail(failure, at: appliedPosition)
   }
 
-  /// The version of the state that the cluster writes.
+  /// The machine version that the cluster currently writes.
   public var machineVersion: UInt32 {
     replicaBox?.machineVersion ?? StateMachine.firstVersion
   }
 
-  /// Members that keep the cluster from writing a newer machine version. They support only an older
-  /// one, or have not reported theirs since this node started; at the leader also those that are
-  /// silent.
+  /// The members that prevent the cluster from activating a newer machine version, because they
+  /// only support an older one or have not reported theirs since this node started. On the leader,
+  /// this includes unresponsive members.
   public var versionHolders: [NodeID] { replicaBox?.read { $0.versionHolders } ?? [] }
 }

@@ -8,18 +8,19 @@ import Replica
 import Units
 
 /// Checks whether this node still belongs to its cluster. A node whose directory was moved, whose
-/// address now belongs to another cluster, or that was removed while it was away would find no
-/// leader and log no useful reason. So a member asks the other nodes at its start, and whenever it
-/// has known no leader for a while.
+/// address now belongs to another cluster, or that was removed while it was down would find no
+/// leader and log no useful reason. A member therefore asks the other nodes at startup, and
+/// whenever it has been without a leader for a while.
 extension Node {
   /// A member asks once it has been without a leader for this long.
   private static let leaderlessTimeout = TimeSpan.seconds(1)
 
-  /// The log index of a restored or recovered cluster continues at the seconds since 2020 times
-  /// 2^16. No other cluster reaches this index.
+  /// The log of a restored or recovered cluster continues at an index of 2^16 times the seconds
+  /// since 2020. No other cluster reaches this index.
   private static let continuedIndex: UInt64 = 1 << 40
 
-  /// Asks each address once. A node that does not answer or knows no leader is no reason to end.
+  /// Asks each address once. This node keeps running if another node does not respond or has no
+  /// leader.
   func checkMembership() {
     let request = Internal.JoinRequest(
       name: options.name, address: address.description, incarnation: incarnation.rawValue,
@@ -64,11 +65,11 @@ extension Node {
     if entry("removed") == id.description { return leaveCluster(.removed(options, id, cluster)) }
     guard let theirs = entry("cluster") else { return }
     membership.foreignClusters[other] = theirs
-    // A foreign node at a member's address is no reason to end while the remaining members can form
-    // a majority: a founder that lost its disk and founds again would otherwise take the whole
-    // cluster with it. This node ends if they cannot, or if the other cluster continues from a
-    // backup or from what was left of this one. It also ends if the address is no member's, since
-    // `--join` then names another cluster.
+    // A foreign node at a member's address is no reason to stop while the remaining members can
+    // form a majority. Otherwise, a founding node that lost its disk and founded a new cluster
+    // would take the whole old cluster down. This node stops if no majority is left, or if the
+    // other cluster was restored or recovered from this one. It also stops if the address does not
+    // belong to a member, because `--join` then names another cluster.
     let isMembers = configuration.configuration.members.contains { Address($0.address) == other }
     let last = replicaBox?.summary.last.rawValue ?? 0
     let index = entry("index").flatMap(UInt64.init) ?? 0
@@ -77,10 +78,13 @@ extension Node {
       if logged.otherCluster != theirs {
         logged.otherCluster = theirs
         logger.warning(
-          "a node of another cluster answers",
+          "a configured address belongs to a node of another cluster",
           metadata: [
             "address": "\(other)", "cluster": "\(theirs)", "own": "\(cluster)",
-            "hint": "a node that lost its disk starts with --join and without --found",
+            "hint": """
+            if that node lost its disk, start it with an empty directory, with --join and \
+            without --found
+            """,
           ])
       }
       return
@@ -88,12 +92,15 @@ extension Node {
     finish(
       NodeEnd(
         .data,
-        "the data directory \(options.dataDirectory) belongs to cluster \(cluster), and the node at "
-          + "\(other) to cluster \(theirs): give this node a directory of its own with --data, or "
-          + "mend --join"))
+        """
+        the data directory \(options.dataDirectory) belongs to cluster \(cluster), but the node \
+        at \(other) belongs to cluster \(theirs): correct --join, or choose another directory \
+        with --data
+        """))
   }
 
-  /// Whether the voters at whose addresses no other cluster answers are still a majority.
+  /// Whether the voters still form a majority without those at whose addresses another cluster
+  /// responds.
   private var canFormMajority: Bool {
     let placed = configuration.configuration
     return [placed.voters, placed.outgoing].allSatisfy { voters in
@@ -105,7 +112,7 @@ extension Node {
     }
   }
 
-  /// Checks every second.
+  /// Checks the membership every second while there is no leader.
   func watchMembership() {
     turn.eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in
       guard let self, end == nil, !isStopping else { return }
@@ -116,7 +123,8 @@ extension Node {
     }
   }
 
-  /// Takes this node out of the cluster. A mark on the disk keeps it out after its next start.
+  /// Stops this node, and writes a marker to the disk that keeps it out of the cluster after its
+  /// next start.
   func leaveCluster(_ why: NodeEnd) {
     guard end == nil, !membership.isLeaving, let dataDirectory else { return }
     membership.isLeaving = true
@@ -126,10 +134,11 @@ extension Node {
 
   // MARK: Founding
 
-  /// Before `--found` takes effect on an empty directory while `--join` names other nodes: this may
-  /// be a wiped node that still starts with `--found`. A second cluster would look empty to its
-  /// clients, and a majority of wiped nodes would join it. So every named node has to answer that
-  /// it belongs to no cluster; the node waits for those that do not answer.
+  /// Runs before `--found` takes effect on an empty directory if `--join` names other nodes,
+  /// because this may be a wiped node that is still started with `--found`. A second cluster would
+  /// look empty to its clients, and a majority of wiped nodes would join it. Every listed node must
+  /// therefore confirm that it belongs to no cluster, and this node waits for those that do not
+  /// respond.
   func checkBeforeFounding(_ proceed: @escaping () -> Void) {
     let others = options.join.filter { $0 != address }
     guard !others.isEmpty else { return proceed() }
@@ -155,23 +164,26 @@ extension Node {
     finish(
       NodeEnd(
         .configuration,
-        "\(options.dataDirectory) is empty, and the node at \(other) belongs to cluster \(theirs): "
-          + "--found would found another cluster beside it; start without --found to join that one")
+        """
+        \(options.dataDirectory) is empty, but the node at \(other) already belongs to cluster \
+        \(theirs), so --found would create a second cluster: start without --found to join the \
+        existing one
+        """)
     )
   }
 
   private func retryFounding(
     _ silent: Address, _ answer: String, _ proceed: @escaping () -> Void
   ) {
-    let why = "\(silent) does not answer, and may belong to a cluster"
+    let why = "\(silent) is not responding and may already belong to a cluster"
     if logged.joinRefusal != why {
       logged.joinRefusal = why
       let log = { [logger] (answer: String) in
         logger.notice(
-          "not founding yet",
+          "waiting for the nodes in --join before founding a cluster",
           metadata: [
             "why": "\(why)", "answer": "\(answer)",
-            "hint": "to found without asking, leave --join out of this first start",
+            "hint": "to skip this check, omit --join for the first start",
           ])
       }
       if tls == nil {
@@ -192,7 +204,9 @@ extension NodeEnd {
   static func removed(_ options: NodeOptions, _ id: NodeID, _ cluster: ClusterID) -> NodeEnd {
     NodeEnd(
       .removed,
-      "\(options.name) (\(id)) was removed from cluster \(cluster) and takes no part any more: start "
-        + "it with --rejoin to put \(options.dataDirectory) aside and join as a new member")
+      """
+      \(options.name) (\(id)) was removed from cluster \(cluster): start it with --rejoin to \
+      move the data in \(options.dataDirectory) aside and join as a new member
+      """)
   }
 }

@@ -6,7 +6,7 @@ import Units
 /// The series of unhealthy jobs, absent hosts and expiring tokens.
 struct AlertMetrics {
   let report: AlertReport
-  /// How many jobs, and how many hosts, get a series of their own.
+  /// The maximum number of jobs, and of hosts, that get their own series.
   var maxNamed = 500
 
   func write(to text: inout MetricsText) {
@@ -24,7 +24,7 @@ struct AlertMetrics {
     }
     text.add(Family.absentHosts, count: report.hosts.count)
     for host in report.hosts.prefix(maxNamed) {
-      text.add(Family.hostAway, [host.name], span: max(.zero, report.now - host.since))
+      text.add(Family.hostAway, [host.name], duration: max(.zero, report.now - host.since))
     }
     text.add(Family.expiringTokens, count: report.tokens.count)
     text.add(Family.tokenExpiry, count: report.tokens.first?.end.seconds ?? 0)

@@ -2,15 +2,15 @@ import StateMachine
 import Telemetry
 import Units
 
-/// The series of consumers. The oldest get their own, because a choice by lag would move consumers in
-/// and out of the sum, which would look like lost events.
+/// The metric series of consumers. The oldest consumers get their own series. Choosing them by lag
+/// would move consumers in and out of the sum, which would look like lost events.
 struct ConsumerMetrics {
   private let count: Int
   private var series: [ConsumerStatistics]
   /// The remaining consumers, which are reported together in the last series.
   private let others: ArraySlice<ConsumerStatistics>
 
-  /// - Parameter consumers: the oldest first.
+  /// - Parameter consumers: sorted by age, oldest first.
   init(_ consumers: [ConsumerStatistics], maxNamed: Int = 200) {
     count = consumers.count
     series = Array(consumers.prefix(maxNamed))
@@ -18,7 +18,8 @@ struct ConsumerMetrics {
     if !others.isEmpty { series.append(ConsumerMetrics.sum(of: others)) }
   }
 
-  /// Has the worst of the times. A paused consumer's age is left out, since it must raise no alarm.
+  /// Adds up the counts and keeps the worst times. The age of a paused consumer's events is
+  /// omitted, because it must not trigger an alarm.
   private static func sum(of consumers: ArraySlice<ConsumerStatistics>) -> ConsumerStatistics {
     var sum = ConsumerStatistics()
     sum.name = JobOutcomes.other
@@ -45,18 +46,18 @@ struct ConsumerMetrics {
       text.add(Family.consumerPaused, [consumer.name], flag: consumer.isPaused)
     }
     for consumer in series {
-      // Each consumer has a limit of its own, so the sum cannot be judged as one.
+      // Each consumer has its own limit, so lagging cannot be determined from the sum.
       let members = consumer.name == JobOutcomes.other ? others : [consumer]
       text.add(
         Family.consumerLagging, [consumer.name], count: members.count { $0.isLagging(at: now) })
     }
     for consumer in series {
       let age = now - (consumer.oldestPending ?? now)
-      text.add(Family.consumerOldestAge, [consumer.name], span: max(.zero, age))
+      text.add(Family.consumerOldestAge, [consumer.name], duration: max(.zero, age))
     }
     for consumer in series {
       guard let cut = consumer.cutTime else { continue }
-      text.add(Family.consumerTimeToCut, [consumer.name], span: max(.zero, cut - now))
+      text.add(Family.consumerTimeToCut, [consumer.name], duration: max(.zero, cut - now))
     }
   }
 }

@@ -16,14 +16,15 @@ final class DiskTimers {
     flushes = Family.stateFlushDuration.timer(from: factory)
   }
 
-  /// Since when the oldest batch of the log waits. A disk that hangs shows here, and in no histogram.
+  /// When the oldest unsynced log batch was queued. A hung disk shows up here, but not in any
+  /// histogram.
   var unsyncedSince: Monotonic? { unsynced.first?.since }
 
   func queued(_ number: UInt64, at now: Monotonic) { unsynced.append((number, now)) }
 
   func synced(upTo number: UInt64, at now: Monotonic) {
     guard let since = unsyncedSince else { return }
-    // A batch that waited for the sync before it was begun when that one ended.
+    // A batch that was queued behind the previous sync only started when that sync ended.
     syncs.record(now - max(since, lastSync))
     lastSync = now
     while let first = unsynced.first, first.number <= number { unsynced.removeFirst() }

@@ -2,13 +2,14 @@ import StateMachine
 import Telemetry
 import Units
 
-/// Ended executions by job and outcome. The oldest jobs have their own counts; the others share one.
+/// Counts finished executions by job and outcome. The oldest jobs have their own counters, and the
+/// others share one.
 struct JobOutcomes: Sendable {
-  /// The value of a label that stands for all beyond a limit. No job or queue can have this name.
+  /// The label value for all items beyond a limit. No job or queue can have this name.
   static let other = "(other)"
   static let outcomes = ExecutionState.allCases.filter(\.isTerminal)
 
-  /// By raw value of the state.
+  /// Counts indexed by the raw value of the state.
   private typealias Counts = SIMD16<UInt64>
 
   let limit: Int
@@ -24,11 +25,12 @@ struct JobOutcomes: Sendable {
     }
     named[job, default: Counts()][Int(state.rawValue)] += 1
     guard named.count > 2 * limit else { return }
-    // At least half of these jobs are deleted.
+    // At least half of these jobs have been deleted.
     for job in Array(named.keys) where !machine.isJob(job, amongOldest: limit) { named[job] = nil }
   }
 
-  /// Prints zeros too, on every node: a rate misses a series' first value, and any node may lead next.
+  /// Writes zero counts too, and on every node, because a rate ignores the first value of a series
+  /// and any node may become the leader.
   func write(_ jobs: [(id: RecordID, name: String)], to text: inout MetricsText) {
     let outcomes = JobOutcomes.outcomes.map { (Int($0.rawValue), $0.name.lowercased()) }
     func write(_ name: String, _ counts: Counts) {

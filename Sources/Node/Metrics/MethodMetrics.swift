@@ -4,17 +4,18 @@ import Messages
 import Telemetry
 import Units
 
-/// The handles of one method. Each is made at its first use: most methods are never called, and most
-/// codes never occur.
+/// The metric handles of one method. Each is created on first use, because most methods are never
+/// called and most status codes never occur.
 final class MethodMetrics {
-  /// These start at zero with the method's first call, because a rate misses a series' first value.
+  /// These counters start at zero on the method's first call, because a rate ignores the first
+  /// value of a series.
   private static let expected: [Status.Code] = [
     .ok, .unavailable, .internal, .resourceExhausted, .deadlineExceeded,
   ]
 
   private let name: String
   private let factory: any MetricsFactory
-  /// By the number of the code; empty before the first call.
+  /// Indexed by status code. Empty before the first call.
   private var counters: [Counter?] = []
   private lazy var durations = Family.callDuration.timer([name], from: factory)
 
@@ -23,7 +24,7 @@ final class MethodMetrics {
     self.factory = factory
   }
 
-  /// - Parameter duration: nil for a call that stays open as long as its client likes.
+  /// - Parameter duration: nil for a call that stays open as long as the client wants.
   func count(_ code: Status.Code, duration: TimeSpan?) {
     if counters.isEmpty {
       counters = Array(repeating: nil, count: Status.Code.allCases.count)

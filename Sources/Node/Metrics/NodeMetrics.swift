@@ -5,7 +5,8 @@ import StateMachine
 import Telemetry
 import Units
 
-/// What a node counts as it happens. Confined to the loop; a node without metrics has none.
+/// The metrics that a node records as events happen. Confined to the event loop, and absent if
+/// metrics are off.
 final class NodeMetrics {
   let factory: any MetricsFactory
   let disk: DiskTimers
@@ -21,7 +22,7 @@ final class NodeMetrics {
   private var lastLeader: NodeID?
 
   private let commits: Timer
-  /// The last entry of each write of this leader that is not committed yet, oldest first.
+  /// The last entry of each of this leader's uncommitted writes, oldest first.
   private var uncommitted: Deque<(index: LogIndex, since: Monotonic)> = []
 
   init(_ factory: any MetricsFactory) {
@@ -41,7 +42,7 @@ final class NodeMetrics {
     lastLeader = leader
   }
 
-  /// This node, as the leader, writes entries up to `index`.
+  /// Records that this node, as the leader, is writing entries up to `index`.
   func wrote(upTo index: LogIndex) { uncommitted.append((index, Clock.monotonic)) }
 
   /// Counts what the turn has committed and applied.

@@ -27,7 +27,7 @@ extension NodeReading {
   private func writeNotices(to text: inout MetricsText) {
     for (job, time) in lastSuccesses { text.add(Family.lastSuccess, [job], count: time.seconds) }
     text.add(Family.undeliveredNotices, count: notices.undelivered)
-    text.add(Family.blockedNoticeAge, span: age(of: notices.blocked.first?.since ?? clock))
+    text.add(Family.blockedNoticeAge, duration: age(of: notices.blocked.first?.since ?? clock))
     text.add(Family.deliveredNotices, count: notices.delivered)
     text.add(Family.failedNoticeTries, count: notices.failedTries)
   }
@@ -54,7 +54,7 @@ extension NodeReading {
     text.add(Family.workerSlots, ["busy"], count: work.slots.busy)
     text.add(Family.workerSlots, ["free"], count: work.slots.free)
     text.add(Family.schedules, count: work.schedules)
-    text.add(Family.scheduleOverdue, span: age(of: work.nextDue ?? clock))
+    text.add(Family.scheduleOverdue, duration: age(of: work.nextDue ?? clock))
     text.add(Family.held, flag: work.isHeld)
     text.add(Family.freezes, count: work.freezes)
   }
@@ -77,7 +77,7 @@ extension NodeReading {
     }
     for (labels, depth) in depths {
       if let oldest = depth.oldest {
-        text.add(Family.queueOldestAge, labels, span: age(of: oldest))
+        text.add(Family.queueOldestAge, labels, duration: age(of: oldest))
       }
     }
     for queue in queues {
@@ -100,7 +100,7 @@ extension NodeReading {
     for member in members { text.add(Family.memberLagEntries, [member.name], count: member.lag) }
     for member in voters {
       guard let offset = member.clockOffset else { continue }
-      text.add(Family.memberClockOffset, [member.name], span: offset)
+      text.add(Family.memberClockOffset, [member.name], duration: offset)
     }
   }
 
@@ -121,8 +121,8 @@ extension NodeReading {
     text.add(Family.nodeInfo, [status.name, cluster, "\(status.role)"], 1)
     text.add(Family.logSize, count: status.logBytes.rawValue)
     text.add(Family.stateSize, count: status.stateBytes.rawValue)
-    text.add(Family.logSyncPending, span: unsyncedFor)
-    // Before the first measurement, zero free bytes would raise an alarm.
+    text.add(Family.logSyncPending, duration: unsyncedFor)
+    // Omitted before the first measurement, because zero free bytes would trigger an alarm.
     if gauge.free > .zero || gauge.level > .normal {
       text.add(Family.diskFree, count: gauge.free.rawValue)
       text.add(Family.diskMark, ["low"], count: gauge.thresholds.low.rawValue)

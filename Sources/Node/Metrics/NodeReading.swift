@@ -4,8 +4,8 @@ import Replica
 import StateMachine
 import Units
 
-/// What a scrape takes from a node, in one turn of its loop. It shares no table with the replica, and
-/// is printed on another thread.
+/// The values that a scrape copies from a node in one turn of its event loop. They share no table
+/// with the replica, and are formatted on another thread.
 struct NodeReading: Sendable {
   var status: NodeStatus
   var clock: Instant
@@ -16,7 +16,7 @@ struct NodeReading: Sendable {
   var gauge: DiskGauge
   var outcomes: JobOutcomes
   var namedJobs: [(id: RecordID, name: String)]
-  /// The rest only at the leader.
+  /// This property and the following ones are set only on the leader.
   var work: WorkStatistics?
   var consumers: [ConsumerStatistics] = []
   var alerts = AlertReport()
@@ -55,12 +55,13 @@ extension Node {
     return reading
   }
 
-  /// As in the cluster's status, a member is down after this silence.
+  /// A member counts as down after this long without a message, as in the cluster's status.
   private static let silenceOfDownMember = TimeSpan.seconds(3)
 
   private func read(_ member: MemberStatus, in status: NodeStatus) -> NodeReading.MemberReading {
     let commit = status.commitIndex.rawValue
-    // Two series with equal labels would spoil the scrape, and a replacement may take the old name.
+    // Two series with the same labels would invalidate the scrape, and a replacement may reuse the
+    // old member's name.
     let isUnique = status.members.count { $0.name == member.name } == 1 && !member.name.isEmpty
     return NodeReading.MemberReading(
       name: isUnique ? member.name : member.name + member.id.description,

@@ -1,7 +1,8 @@
 public import Telemetry
 
 extension MetricsRegistry {
-  /// For one node: give it to `NodeOptions.metrics` and to `RunningNode.metricsSource`.
+  /// Creates the registry for one node. Pass it to `NodeOptions.metrics` and
+  /// `RunningNode.metricsSource`.
   public static func forNode() -> MetricsRegistry { MetricsRegistry(Family.counted) }
 }
 

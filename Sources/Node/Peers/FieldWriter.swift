@@ -6,7 +6,7 @@ struct FieldWriter {
   var bytes: Bytes
   /// The parts of the message that come before `bytes`.
   private(set) var parts: [Bytes] = []
-  /// A value of this size or more is not copied, but becomes a part.
+  /// A value of at least this size becomes a separate part instead of being copied.
   private let minPart: Int
 
   init(capacity: Int, minPart: Int = .max) {
@@ -48,7 +48,8 @@ struct FieldWriter {
     let start = bytes.count
     body(&self)
     let length = bytes.count - start
-    precondition(length < 0x80, "a nested message of \(length) bytes needs a longer length")
+    precondition(
+      length < 0x80, "a nested message of \(length) bytes does not fit a one-byte length")
     bytes[start - 1] = UInt8(length)
   }
 }

@@ -39,7 +39,7 @@ struct Handshake: Hashable, Sendable {
     return metadata
   }
 
-  /// Nil if a field is missing or malformed.
+  /// Returns nil if a field is missing or malformed.
   init?(_ metadata: Metadata) {
     guard let versions = PeerVersions(metadata),
       let cluster = metadata["carillon-cluster"], cluster.utf8.count == 26,
@@ -56,20 +56,26 @@ struct Handshake: Hashable, Sendable {
       address: address, versions: versions)
   }
 
-  /// Why this node refuses the stream, or nil.
+  /// Returns the reason why this node rejects the stream, or nil if it accepts it.
   ///
-  /// - Parameter known: the incarnation of `from` in the configuration in force; nil if `from` is
-  ///   not in it (a leader that this node has not heard of yet).
+  /// - Parameter known: the incarnation of `from` in the current configuration. Nil if `from` is
+  ///   not in it, for example a leader that this node has not heard of yet.
   func rejection(cluster own: ClusterID, id: NodeID, known: Incarnation?) -> String? {
     if cluster != own {
-      return "this is node \(id) of cluster \(own), and \(from) belongs to cluster \(cluster): "
-        + "give the nodes of each cluster addresses of their own"
+      return """
+        node \(from) of cluster \(cluster) connected to node \(id) of cluster \(own): give the \
+        nodes of each cluster their own addresses
+        """
     }
-    if to != id { return "this is node \(id), not \(to): the address has changed hands" }
-    if from == id { return "\(from) is this node's own number" }
+    if to != id {
+      return "the connection was meant for node \(to), but its address now belongs to node \(id)"
+    }
+    if from == id { return "the connecting node has the same ID as this node (\(from))" }
     if let known, known != incarnation {
-      return "\(from) is known here with the data directory \(known), and this is \(incarnation): "
-        + "a wiped node joins anew, under a new number"
+      return """
+        node \(from) has a different data directory (\(incarnation)) than the one it joined \
+        with (\(known)): a wiped node must join again as a new member
+        """
     }
     return nil
   }
@@ -91,7 +97,7 @@ struct PeerVersions: Hashable, Sendable {
     self.machineVersion = machineVersion
   }
 
-  /// Nil if a field is missing or not a number.
+  /// Returns nil if a field is missing or not a number.
   init?(_ metadata: Metadata) {
     guard let protocolVersion = metadata["carillon-peer-version"].flatMap({ UInt32($0) }),
       let machineVersion = metadata["carillon-machine-version"].flatMap({ UInt32($0) })
@@ -99,18 +105,23 @@ struct PeerVersions: Hashable, Sendable {
     self.init(protocolVersion: protocolVersion, machineVersion: machineVersion)
   }
 
-  /// Why a node with these versions cannot talk to one with the versions `own`, whose cluster
-  /// writes state version `inForce`. Nil if it can.
+  /// Returns the reason why a node with these versions cannot talk to a node with the versions
+  /// `own`, whose cluster writes machine version `inForce`. Returns nil if it can.
   func rejection(own: PeerVersions, inForce: UInt32) -> String? {
     if protocolVersion != own.protocolVersion {
       let age = protocolVersion < own.protocolVersion ? "older" : "newer"
       return
-        "the other node is \(age): it speaks version \(protocolVersion) of the messages between "
-        + "nodes, and this one version \(own.protocolVersion); run the same release on both"
+        """
+        the connecting node is \(age): it uses peer protocol version \(protocolVersion), but \
+        the receiving node uses version \(own.protocolVersion); run the same release on both \
+        nodes
+        """
     }
     if machineVersion < inForce {
-      return "the other node is older: it knows the state up to version \(machineVersion), and the "
-        + "cluster writes version \(inForce); run the cluster's release on it"
+      return """
+        the connecting node is too old: it supports machine versions up to \(machineVersion), \
+        but the cluster uses version \(inForce); upgrade it to the cluster's release
+        """
     }
     return nil
   }

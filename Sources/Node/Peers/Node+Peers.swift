@@ -29,9 +29,9 @@ extension Node {
     notifyListeners()
   }
 
-  /// Closes the link to a node that is in no known configuration, unless that node has a stream to
-  /// this one. While a new member catches up, its configuration may be from before its leader
-  /// joined, but it has to answer that leader to receive more entries.
+  /// Closes the link to a node that is not in the known configuration, unless that node has a
+  /// stream to this one. While a new member catches up, its configuration may predate its leader,
+  /// but it has to respond to that leader to receive more entries.
   private func removeIfUnknown(_ peer: NodeID) {
     guard configuration.configuration.member(peer) == nil, peers.inbound[peer] == nil else {
       return
@@ -39,9 +39,9 @@ extension Node {
     peers.remove(peer)
   }
 
-  /// Stores the members beside the identity. If nothing else can be read later, recovery uses them
-  /// to tell whether other nodes have the data, and whom to ask. On a full disk the older file
-  /// stays.
+  /// Stores the members next to the identity. If nothing else can be read later, recovery uses them
+  /// to tell whether other nodes have the data, and which nodes to contact. On a full disk, the
+  /// older file is kept.
   private func saveMembership(_ placed: PlacedConfiguration) {
     guard let dataDirectory, id.rawValue != 0, !placed.configuration.voters.isEmpty else { return }
     let saved = SavedMembership(
@@ -51,7 +51,7 @@ extension Node {
       .assumeIsolated().whenFailure { [weak self] error in
         guard let self, let error = error as? StorageError else { return }
         guard error.isShortage else { return stopOnDiskError(error) }
-        logger.warning("members not written down", metadata: ["why": "\(error)"])
+        logger.warning("cannot save the list of members to disk", metadata: ["why": "\(error)"])
       }
   }
 
@@ -71,7 +71,7 @@ extension Node {
     if !placed.configuration.learners.isEmpty {
       metadata["learners"] = "\(names(placed.configuration.learners.map(\.member)))"
     }
-    logger.info("members", metadata: metadata)
+    logger.info("current cluster members", metadata: metadata)
   }
 
   func connect(_ peer: NodeID, _ address: Address) {
@@ -88,24 +88,26 @@ extension Node {
     link.onDropped = { [weak self] link in self?.step(.peerUnreachable(link.peer)) }
     link.onAltered = { [weak self] link in
       self?.logger.warning(
-        "connection to a peer closed: its bytes do not match their checksum",
+        "closed a connection to a peer because of a checksum mismatch",
         metadata: ["peer": "\(self?.name(of: link.peer) ?? "")"])
     }
     link.onState = { [weak self] link, refusal in
       guard let self else { return }
       if let refusal {
-        // The peer refuses every few milliseconds; each reason is logged once.
+        // The peer rejects a new stream every few milliseconds, so each reason is logged only once.
         if link.lastRefusal != refusal.message {
           link.lastRefusal = refusal.message
           logger.log(
-            level: Failure(refusal).passesByItself ? .info : .warning, "peer refuses",
+            level: Failure(refusal).passesByItself ? .info : .warning,
+            "a peer rejected this node's stream",
             metadata: ["peer": "\(name(of: link.peer))", "why": "\(refusal.message)"])
         }
       } else {
         logger.debug(
-          "peer", metadata: ["peer": "\(name(of: link.peer))", "connected": "\(link.isConnected)"])
-        // Digests that were sent while the peer was away are lost; without them it would wait for
-        // the next comparison.
+          "peer connection changed",
+          metadata: ["peer": "\(name(of: link.peer))", "connected": "\(link.isConnected)"])
+        // Digests that were sent while the peer was disconnected are lost. Without them, it would
+        // have to wait for the next comparison.
         if link.isConnected {
           for claim in replicaBox?.read({ $0.ownClaims }) ?? [] { send(claim, to: link) }
         }
@@ -120,15 +122,15 @@ extension Node {
     peers.add(link)
   }
 
-  /// Whether a link accepts the certificate of any node, because it was made before the peer's
-  /// record was known, and can be made anew without harm.
+  /// Whether a link accepts any node's certificate, because it was created before the peer's record
+  /// was known, and can safely be recreated.
   private func isOutdated(_ link: PeerLink) -> Bool {
     tls != nil && link.isUnused && link.expectedName != recordedName(of: link.peer)
   }
 
   private func renewIfOutdated(_ link: PeerLink) {
     guard isOutdated(link) else { return }
-    // Not at once, since the link is still handling an event.
+    // Deferred, because the link is still handling an event.
     turn.atEnd { [weak self] in
       guard let self, end == nil, peers.link(link.peer) === link, isOutdated(link) else { return }
       connect(link.peer, link.address)
@@ -172,7 +174,7 @@ extension Node {
     serveProposals(into: &router)
   }
 
-  /// Checks who opened a stream; a failure says why it is refused.
+  /// Checks which node opened a stream. A failure says why the stream is rejected.
   func checkHandshake(_ call: ServerCall) -> Result<Handshake, Failure> {
     let given = Handshake(call.metadata)
     let name = given.flatMap { recordedName(of: $0.from) }
@@ -187,8 +189,10 @@ extension Node {
       return .failure(
         Failure(
           .invalidArgument, .fieldInvalid,
-          "the stream lacks the fields of a node of this version (carillon-peer-version "
-            + "\(Handshake.version))"))
+          """
+          the stream's handshake is missing or invalid (expected carillon-peer-version \
+          \(Handshake.version))
+          """))
     }
     let known = configuration.configuration.member(handshake.from)?.incarnation
     let rejection = handshake.rejection(cluster: cluster, id: id, known: known)
@@ -207,7 +211,7 @@ extension Node {
       } else if logged.streamRefusal != failure.message {
         logged.streamRefusal = failure.message
         logger.log(
-          level: failure.passesByItself ? .info : .warning, "stream refused",
+          level: failure.passesByItself ? .info : .warning, "rejected a stream from another node",
           metadata: ["from": "\(call.peer)", "why": "\(failure.message)"])
       }
       return call.fail(Status(failure))
@@ -224,8 +228,8 @@ extension Node {
     peers.inbound.updateValue(inbound, forKey: peer)?.call.finish()
     step(.peerVersion(peer, handshake.versions.machineVersion))
     call.sendMetadata(Metadata())
-    // A node that is no member here is reached at the address it gives, also if it had another one
-    // before.
+    // A node that is not a known member is reached at the address that it gives, even if it had
+    // another one before.
     let isMember = configuration.configuration.member(peer) != nil
     if isMember { peers.hosts[peer] = Address(call.peer)?.host }
     if let link = peers.link(peer),
@@ -256,19 +260,21 @@ extension Node {
     }
   }
 
-  /// Refuses a second process with the same identity at another address: its directory was copied.
-  /// Only the first one is accepted; otherwise one process might be asked for entries that the
-  /// other acknowledged.
+  /// Rejects a second process with the same identity at another address, which means that a data
+  /// directory was copied. Only the first process is accepted. Otherwise, one process might be
+  /// asked for entries that the other acknowledged.
   private func refuse(_ call: ServerCall, _ handshake: Handshake, _ existing: Peers.Inbound) {
     let failure = Failure(
       .failedPrecondition, .memberUnknown,
-      "\(handshake.from) already runs at \(existing.address), and this is \(handshake.address): "
-        + "its data directory was copied, or its address changed a moment ago; stop one of the two, "
-        + "and give it an empty directory")
+      """
+      node \(handshake.from) is already running at \(existing.address), but also connected from \
+      \(handshake.address): either its address has just changed, or its data directory was \
+      copied; if so, stop one of the two nodes and give it an empty directory
+      """)
     if logged.streamRefusal != failure.message {
       logged.streamRefusal = failure.message
       logger.error(
-        "two nodes with one identity",
+        "two nodes have the same identity",
         metadata: [
           "member": "\(name(of: handshake.from))", "one": "\(existing.address)",
           "other": "\(handshake.address)",
@@ -280,7 +286,9 @@ extension Node {
   private func receive(_ bytes: Bytes, from handshake: Handshake, _ call: ServerCall) {
     peers.inbound[handshake.from]?.lastMessageAt = turn.now
     guard let message = PeerMessage(checksummed: bytes) else {
-      logger.error("malformed message", metadata: ["from": "\(name(of: handshake.from))"])
+      logger.error(
+        "received a malformed message from a peer",
+        metadata: ["from": "\(name(of: handshake.from))"])
       if peers.inbound[handshake.from]?.call == call {
         peers.inbound[handshake.from] = nil
         removeIfUnknown(handshake.from)
@@ -288,7 +296,8 @@ extension Node {
       return call.fail(
         Status(
           Failure(
-            .invalidArgument, .messageMalformed, "a message of \(handshake.from) is malformed")))
+            .invalidArgument, .messageMalformed,
+            "received a malformed message from node \(handshake.from)")))
     }
     switch message {
     case .raft(let message, let payloads):

@@ -5,7 +5,7 @@ import Units
 /// Decoding. A peer is a trusted member but may have bugs: lengths, kinds and configurations are
 /// checked, and a malformed message ends the stream.
 extension PeerMessage {
-  /// Nil if this build cannot read the message.
+  /// Returns nil if this build cannot read the message.
   init?(_ bytes: Bytes) {
     var reader = FieldReader(bytes[...])
     var message = Message(
@@ -52,7 +52,7 @@ extension PeerMessage {
     }
   }
 
-  /// Nil for an unknown field, which the reader then skips.
+  /// Returns nil for an unknown field, which the reader then skips.
   private static func body(_ field: UInt64, _ reader: inout FieldReader) -> Message.Body? {
     switch field {
     case 7: appendResponse(reader.message()).map { .appendResponse($0) }
@@ -70,7 +70,8 @@ extension PeerMessage {
     }
   }
 
-  /// The first `count` fields of a message of numbers. Missing ones are zero.
+  /// Returns the first `count` fields of a message that contains only numbers. Missing fields are
+  /// zero.
   private static func numbers(_ message: FieldReader, _ count: Int) -> [UInt64] {
     var message = message
     var values = [UInt64](repeating: 0, count: count)

@@ -23,7 +23,7 @@ extension PeerMessage {
     return message
   }
 
-  /// Nil if the checksum does not match.
+  /// Returns nil if the checksum does not match.
   init?(checksummed bytes: Bytes) {
     let length = bytes.count - PeerMessage.checksumLength
     guard length > 0 else { return nil }
@@ -49,8 +49,8 @@ extension PeerMessage {
   /// Payloads of this size or more are sent without being copied for each follower.
   static let minPart = 16 << 10
 
-  /// Encodes a Raft message with its checksum, in parts. Those with large payloads share their
-  /// memory.
+  /// Encodes a Raft message and its checksum in several parts. Large payloads are shared instead of
+  /// copied.
   static func checksummedParts(_ message: Message, payloads: [Bytes]) -> [Bytes] {
     var size = 96
     for payload in payloads { size += 40 + (payload.count < minPart ? payload.count : 0) }
@@ -98,7 +98,7 @@ extension PeerMessage {
     wanted positions: [LogPosition], from: NodeID, incarnation: Incarnation, to: NodeID
   ) -> Bytes {
     var list = FieldWriter(capacity: positions.count * 24)
-    for place in positions { position(1, place, &list) }
+    for wanted in positions { position(1, wanted, &list) }
     var writer = head(from, incarnation, to, capacity: list.bytes.count + 48)
     writer.bytes.appendField(20, content: list.bytes)
     return writer.bytes
@@ -241,7 +241,7 @@ extension PeerMessage {
     _ field: Int, _ entry: EntryHeader, _ payload: Bytes, _ writer: inout FieldWriter
   ) {
     writer.bytes.appendFieldHeader(field, length: width(entry, payload))
-    // Never zero: an entry of the log has a term, an index and a kind.
+    // These fields are never zero, because every log entry has a term, an index and a kind.
     writer.number(1, entry.term.rawValue)
     writer.number(2, entry.index.rawValue)
     writer.number(3, UInt64(entry.kind.rawValue))

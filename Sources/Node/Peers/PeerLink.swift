@@ -5,15 +5,15 @@ import Raft
 import Units
 
 /// The connections from this node to another one. The first carries one long-lived stream of Raft
-/// messages. The second is made when it is first needed and carries calls and snapshots, so that
-/// they never delay a heartbeat.
+/// messages. The second is opened on first use and carries calls and snapshots, so that they never
+/// delay a heartbeat.
 ///
-/// The connection reconnects by itself, and each time a new stream is opened. Messages are not
-/// queued while there is no connection, because Raft repeats what matters.
+/// The connection reconnects automatically, and opens a new stream each time. Messages are not
+/// queued while there is no connection, because Raft resends what matters.
 final class PeerLink {
   let peer: NodeID
   let address: Address
-  /// The most bytes that are queued for the peer; further messages are dropped.
+  /// The maximum number of bytes queued for the peer. Further messages are dropped.
   let limit: Int
   private let turn: Turn
   private let security: ClientSecurity
@@ -25,16 +25,16 @@ final class PeerLink {
   private var isClosed = false
   /// The number of the newest stream; events of older ones are ignored.
   private var streamNumber = 0
-  /// Whether the present connection carried a stream that was not ended cleanly.
+  /// Whether the current connection carried a stream that was not ended cleanly.
   private var hasUnfinishedStream = false
   /// Whether messages were dropped since the last `onDropped`.
   private var hasDropped = false
-  /// Whether the present connection was ready at some time.
+  /// Whether the current connection has ever been ready.
   private var wasReady = false
   /// Why the last attempt to connect failed; nil if it succeeded.
   private var lastFailure: ClientConnection.Reason?
-  /// Why attempts to connect fail: the last two did, for the same reason. One alone may have met a
-  /// peer that was about to start or to end.
+  /// The reason why connecting fails, set once two consecutive attempts have failed for that
+  /// reason. A single failure may only mean that the peer was starting or stopping.
   private(set) var connectFailure: ClientConnection.Reason?
 
   /// The last heartbeat sent, or the last response to one.
@@ -42,13 +42,13 @@ final class PeerLink {
   /// Set during `repeatHeartbeat`, in which no handler may be called.
   private var isRepeating = false
 
-  /// The stream with Raft's messages broke without a clean end.
+  /// Called when the stream of Raft messages breaks without being closed cleanly.
   var onLost: ((PeerLink) -> Void)?
-  /// Messages were dropped.
+  /// Called when messages are dropped.
   var onDropped: ((PeerLink) -> Void)?
-  /// The stream is ready, or the connection broke, or the peer refused the handshake and said why.
+  /// Called when the stream is ready, the connection breaks, or the peer rejects the handshake.
   var onState: ((PeerLink, _ refusal: Status?) -> Void)?
-  /// Received bytes did not match their checksum.
+  /// Called when received bytes do not match their checksum.
   var onAltered: ((PeerLink) -> Void)?
   /// The last logged reason why the peer refused the stream.
   var lastRefusal: String?
@@ -85,15 +85,16 @@ final class PeerLink {
     return options
   }
 
-  /// Whether the peer has accepted the stream for Raft's messages. The connection alone is not
-  /// enough: a node with another data directory refuses the stream each time.
+  /// Whether the peer has accepted the stream of Raft messages. A connection alone is not enough,
+  /// because a node with another data directory rejects the stream every time.
   var isConnected: Bool { stream != nil && isAccepted }
   /// Whether a call to the peer is likely to arrive.
   var isReachable: Bool { connection.state == .ready }
-  /// Whether nothing would break if the link was closed.
+  /// Whether the link can be closed without interrupting anything.
   var isUnused: Bool { stream == nil && callConnection?.openCalls ?? 0 == 0 }
 
-  /// The node that the peer's certificate has to name; nil for any node, and in plain text.
+  /// The node name that the peer's certificate must contain. Nil if any node is accepted or TLS is
+  /// off.
   var expectedName: String? {
     guard case .tls(_, expects: .node(let name), orPlaintext: _) = security else { return nil }
     return name
@@ -132,7 +133,7 @@ final class PeerLink {
     stream.send(PeerMessage.checksummed(message))
   }
 
-  /// Nil if a message of `size` bytes has to be dropped.
+  /// Returns the stream, or nil if a message of `size` bytes has to be dropped.
   private func streamWithRoom(for size: Int) -> ClientCall? {
     guard let stream, stream.bufferedBytes + size <= limit else {
       reportDropped()
@@ -181,7 +182,8 @@ final class PeerLink {
     callConnection?.close()
   }
 
-  /// The peer has connected to this node and is therefore up: reconnect without waiting.
+  /// Reconnects without waiting. Called when the peer has connected to this node and is therefore
+  /// up.
   func reconnect() {
     guard !isClosed else { return }
     connection.connect()
@@ -200,7 +202,8 @@ final class PeerLink {
       callConnection?.connect()
       openStream()
     case .goAway:
-      // A clean end, which raises no suspicion. The old stream is used until the next one is ready.
+      // A graceful close does not suggest a failure. The old stream is used until the next one is
+      // ready.
       hasUnfinishedStream = false
     case .disconnected(let reason):
       attemptEnded(wasReady ? nil : reason)
@@ -219,7 +222,7 @@ final class PeerLink {
   }
 
   private func attemptEnded(_ reason: ClientConnection.Reason?) {
-    // A node that is down is no failure of the two to understand each other.
+    // A peer that is simply down does not count as a connection failure.
     let failure = connection.hasReachedPeer ? reason : nil
     let isRepeated =
       failure == lastFailure
@@ -248,7 +251,7 @@ final class PeerLink {
   }
 
   private func streamEnded(_ number: Int, _ reply: Reply) {
-    // The end of an older connection, which the peer has drained.
+    // Ignores the end of a stream on an older connection, which the peer has drained.
     guard !isClosed, number == streamNumber else { return }
     if isRepeating {
       return turn.eventLoop.assumeIsolated().execute { [weak self] in
@@ -270,8 +273,8 @@ final class PeerLink {
 }
 
 extension ClientConnection.Reason {
-  /// Whether the peer closed the connection without a word. If it had not read everything, that shows
-  /// as a reset.
+  /// Whether the peer closed the connection without giving a reason. If it had not read everything,
+  /// the close appears as a reset.
   fileprivate var isClosedByPeer: Bool {
     switch self {
     case .endOfFile, .reset: true

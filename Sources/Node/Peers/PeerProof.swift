@@ -2,46 +2,56 @@ import Certificates
 import GRPC
 import Messages
 
-/// What a connection proves about its other end, and whether that may speak as a node.
+/// The identity that a connection proves for its remote end, and whether that end may act as a
+/// node.
 struct PeerProof: Hashable, Sendable {
   var isEncrypted: Bool
-  /// The node that the certificate names; nil for a client's certificate, and for none.
+  /// The node name in the certificate. Nil if there is no certificate or it is a client
+  /// certificate.
   var node: String?
   var isLoopback: Bool
 
-  /// Why the other end may not speak as the node `name`, or as any node if that is nil.
+  /// Returns the reason why the remote end may not act as node `name`, or as any node if `name` is
+  /// nil.
   ///
-  /// Nobody is refused in plain text, which proves nothing: a node with certificates accepts it only
-  /// while its cluster moves to TLS.
+  /// Plaintext connections prove nothing and are never rejected here. A node with certificates
+  /// accepts them only while its cluster migrates to TLS.
   func refusal(as name: String?) -> Failure? {
     guard isEncrypted else { return nil }
     guard let node else { return PeerProof.missingCertificate(of: name) }
     guard let name, name != node else { return nil }
     return Failure(
       .permissionDenied, .permissionDenied,
-      "the certificate of \(node) does not prove \(name): start the node under the name by which its "
-        + "cluster knows it, with a certificate of that name")
+      """
+      the certificate of \(node) is not valid for node \(name): start the node under the name \
+      by which the cluster knows it, with a certificate for that name
+      """)
   }
 
-  /// Why a node that has certificates does not accept this request to join from the other end.
+  /// Returns the reason why a node with certificates rejects this join request, or nil if it does
+  /// not.
   func refusal(of request: Internal.JoinRequest) -> Failure? {
-    // The leader refuses any other name, which must not get into a log or an answer here.
+    // The leader rejects invalid names anyway, and they must not end up in a log or a response
+    // here.
     let isName =
       (1...128).contains(request.name.utf8.count)
       && request.name.utf8.allSatisfy { (0x21...0x7E).contains($0) }
     let name = isName ? request.name : nil
     if isEncrypted { return refusal(as: name) }
-    // Members ask whether they still are members, and founders whether there is a cluster already.
+    // These requests add no member. Members check that they still belong to the cluster, and
+    // founding nodes check whether a cluster exists.
     guard request.node == 0, !request.onlyAsks, !isLoopback else { return nil }
     return PeerProof.missingCertificate(of: name)
   }
 
   private static func missingCertificate(of name: String?) -> Failure {
-    let who = name.map { "\($0) has no certificate that names it" }
+    let who = name.map { "\($0) did not present a node certificate for its name" }
     return Failure(
       .permissionDenied, .permissionDenied,
-      "\(who ?? "the caller has no node's certificate"): 'clusterctl cert init pki --node "
-        + "\(name ?? "NAME")=HOST', and start it with --tls-directory")
+      """
+      \(who ?? "the caller did not present a node certificate"): create one with 'clusterctl \
+      cert init pki --node \(name ?? "NAME")=HOST', and start the node with --tls-directory
+      """)
   }
 }
 

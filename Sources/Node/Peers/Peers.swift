@@ -2,8 +2,9 @@ import GRPC
 import Raft
 import Units
 
-/// The links to the other members, sorted by id. It is a class because closing a link ends its calls,
-/// whose completions look at the links again: inside a mutating method, that would trap.
+/// The links to the other members, sorted by ID. This is a class because closing a link ends its
+/// calls, whose completions access the links again. That would trap inside a mutating method of a
+/// struct.
 final class Peers {
   private(set) var links: [PeerLink] = []
   /// A stream that another node has opened to this one.
@@ -16,7 +17,8 @@ final class Peers {
 
   /// The newest stream of each node.
   var inbound: [NodeID: Inbound] = [:]
-  /// The host from which each member opened its last stream. Its address may have a name instead.
+  /// The IP address from which each member opened its last stream. Its configured address may
+  /// contain a host name instead.
   var hosts: [NodeID: String] = [:]
 
   /// A stream on which a message arrived within this time is alive, so its node has not restarted

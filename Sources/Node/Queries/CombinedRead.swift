@@ -29,13 +29,13 @@ final class CombinedRead: Sendable {
     _ reads: [StoreRead], _ threads: StateThreads,
     completion: @escaping @Sendable (Result<[StoreReadResult], StorageError>) -> Void
   ) {
-    var places: [Int] = []
+    var keyIndexes: [Int] = []
     var keys: [Bytes] = []
     var scans: [(Int, StateScan)] = []
     for (index, read) in reads.enumerated() {
       switch read {
       case .get(let key):
-        places.append(index)
+        keyIndexes.append(index)
         keys.append(key)
       case .scan(let range, let reversed, let limit, let bytes):
         scans.append(
@@ -51,11 +51,11 @@ final class CombinedRead: Sendable {
     guard parts > 0 else { return completion(.success([])) }
     let combined = CombinedRead(reads.count, parts: parts, completion)
     if !keys.isEmpty {
-      threads.get(keys) { [places, keys] result in
+      threads.get(keys) { [keyIndexes, keys] result in
         combined.receive(result) { values, results in
           for (number, value) in values.enumerated() {
             let records = value.map { [StoreRecord(key: keys[number], value: $0)] } ?? []
-            results[places[number]] = StoreReadResult(records: records, isComplete: true)
+            results[keyIndexes[number]] = StoreReadResult(records: records, isComplete: true)
           }
         }
       }
@@ -72,11 +72,11 @@ final class CombinedRead: Sendable {
 
   private func receive<Value>(
     _ result: Result<Value, StorageError>,
-    _ place: (Value, inout [StoreReadResult?]) -> Void
+    _ store: (Value, inout [StoreReadResult?]) -> Void
   ) {
     let done: Result<[StoreReadResult], StorageError>? = state.withLock { state in
       switch result {
-      case .success(let value): place(value, &state.results)
+      case .success(let value): store(value, &state.results)
       case .failure(let error): state.failure = state.failure ?? error
       }
       state.missing -= 1

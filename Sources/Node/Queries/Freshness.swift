@@ -2,13 +2,13 @@ public import GRPC
 public import Messages
 public import Units
 
-/// How fresh the answer to a query must be: `carillon-read`.
+/// How fresh the result of a query must be, as given by the `carillon-read` header.
 public enum Freshness: Hashable, Sendable {
-  /// As of a moment after the call arrived: the default.
+  /// The result reflects the state at some moment after the call arrived. This is the default.
   case linearizable
-  /// This node's state as it is.
+  /// The result reflects this node's current state, which may be out of date.
   case stale
-  /// The state of this node once it has applied this index; the call waits for that.
+  /// The call waits until this node has applied the given index.
   case atLeast(LogIndex)
 
   /// Reads `carillon-read` and `carillon-min-index`.
@@ -20,13 +20,13 @@ public enum Freshness: Hashable, Sendable {
       guard let index = metadata["carillon-min-index"].flatMap({ UInt64($0) }) else {
         throw Failure.field(
           "carillon-min-index", .fieldInvalid,
-          "'carillon-read: at-least' needs the log index to wait for, a whole number")
+          "'carillon-read: at-least' requires the log index to wait for, as a whole number")
       }
       self = .atLeast(LogIndex(index))
     case let other?:
       throw Failure.field(
         "carillon-read", .fieldInvalid,
-        "'\(other.prefix(40))' is not one of linearizable, stale, at-least")
+        "invalid value '\(other.prefix(40))': use linearizable, stale or at-least")
     }
   }
 }

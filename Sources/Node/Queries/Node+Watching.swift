@@ -3,15 +3,16 @@ public import Units
 
 /// Notifies watchers of executions and events. Works at any node.
 extension Node {
-  /// Calls `body` after this node has applied a change of the execution. `body` gets no content:
-  /// read it with a stale query, which reflects at least that change. Nil if `NodeLimits.watchers`
-  /// are registered already.
+  /// Calls `body` after this node has applied a change to the execution. `body` does not receive
+  /// the content. Read that with a stale query, which reflects at least this change. Returns nil if
+  /// the limit `NodeLimits.watchers` has been reached.
   public func watch(
     execution: RecordID, _ body: @escaping (ExecutionChange) -> Void
   ) -> WatchID? { watchers.add(execution, body) }
 
   /// Calls `body` with the offsets of events as this node applies them, and with zeros after a
-  /// snapshot, which may contain new ones. Nil as above.
+  /// snapshot, which may contain new events. Returns nil if the limit `NodeLimits.watchers` has
+  /// been reached.
   public func watchEvents(
     _ body: @escaping (_ first: UInt64, _ count: UInt64) -> Void
   ) -> WatchID? { watchers.addEvents(body) }
@@ -21,7 +22,8 @@ extension Node {
   /// Stops the notifications for a watcher of events. It still counts towards the limit.
   public func mute(_ id: WatchID) { watchers.mute(id) }
 
-  /// Notifies all watchers after a snapshot, since there are no notices for the changes in it.
+  /// Notifies all watchers after a snapshot, because the changes in it produce no individual
+  /// effects.
   func notifyStateReplaced() {
     for body in watchers.executionBodies { body(.replaced) }
     for body in watchers.eventBodies { body(0, 0) }

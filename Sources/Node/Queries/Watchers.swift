@@ -10,7 +10,7 @@ public struct ListenerID: Hashable, Sendable {
   let rawValue: UInt64
 }
 
-/// What changed in a watched execution.
+/// The kind of change in a watched execution.
 public enum ExecutionChange: Hashable, Sendable {
   case changed
   case finished
@@ -29,7 +29,8 @@ struct Watchers {
   private let limit: Int
   private var last: UInt64 = 0
   private var targets: [UInt64: Target] = [:]
-  /// In order of registration. A list is enough, since few watch the same execution.
+  /// The watchers of each execution, in order of registration. A list is enough, because few
+  /// clients watch the same execution.
   private var executions: [RecordID: [(id: UInt64, body: (ExecutionChange) -> Void)]] = [:]
   private var events: [UInt64: (UInt64, UInt64) -> Void] = [:]
 
@@ -66,7 +67,7 @@ struct Watchers {
     }
   }
 
-  /// Stops the calls of a watcher of events; it still counts towards the limit.
+  /// Stops calling an event watcher, which still counts towards the limit.
   mutating func mute(_ id: WatchID) { events[id.rawValue] = nil }
 
   /// The callbacks for a change. Call them only after the access to this value has ended.

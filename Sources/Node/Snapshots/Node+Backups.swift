@@ -12,11 +12,11 @@ public import Units
 /// A checkpoint that can be read as a backup file: first the file's header, then the checkpoint's
 /// files.
 ///
-/// A handle: call `Node.beginReading` before reading it and `Node.endReading` exactly once
-/// afterwards, also after an error.
+/// Call `Node.beginReading` before reading it, and `Node.endReading` exactly once afterwards, even
+/// after an error.
 public final class Backup {
   let header: BackupHeader
-  /// `header`, encoded: the first bytes of the file.
+  /// The encoded `header`, which forms the first bytes of the file.
   public let encodedHeader: Bytes
   /// Identifies the backup, so that a client can resume it after its stream broke.
   public let token: String
@@ -83,9 +83,10 @@ extension CheckpointID {
   var number: UInt64 { rawValue & ~(1 << 63) }
 }
 
-/// Backups that are being made or read, or that are kept for a while after their stream broke.
+/// Backups that are being created or read, or that are kept for a while after their stream broke.
 struct BackupSessions {
-  /// The most backups at a time. Each one keeps files on the disk that compaction would delete.
+  /// The maximum number of concurrent backups. Each one keeps files on the disk that compaction
+  /// would otherwise delete.
   static let limit = 4
   /// How long an interrupted backup waits for a client to resume it.
   static let resumeTimeout = TimeAmount.seconds(60)
@@ -101,8 +102,8 @@ struct BackupSessions {
 }
 
 extension Node {
-  /// Makes a checkpoint of this node's state. It contains everything that any node acknowledged
-  /// before the call. Writes continue meanwhile.
+  /// Creates a checkpoint of this node's state that contains every write acknowledged before the
+  /// call. Writes continue in the meantime.
   public func beginBackup(_ completion: @escaping (Result<Backup, Failure>) -> Void) {
     guard snapshots.backups.count < BackupSessions.limit else {
       return turn.atEnd { [self] in
@@ -110,8 +111,10 @@ extension Node {
           .failure(
             Failure(
               .resourceExhausted, .quotaExceeded,
-              "\(BackupSessions.limit) backups are being taken from \(options.name), as many as it "
-                + "takes: ask another node, or wait", retryAfter: .seconds(10))))
+              """
+              \(options.name) is at its limit of \(BackupSessions.limit) concurrent backups: \
+              use another node, or try again later
+              """, retryAfter: .seconds(10))))
       }
     }
     // The query's answer is not used. Once it arrives, this node has applied everything that was
@@ -128,7 +131,7 @@ extension Node {
     }
   }
 
-  /// A backup that was made earlier and still exists.
+  /// Returns the backup with this token, if it still exists.
   public func backup(_ token: String) -> Backup? {
     snapshots.backups.ready.first { $0.token == token }
   }
@@ -154,7 +157,8 @@ extension Node {
     guard let position = backup.filePosition(at: offset) else {
       return turn.atEnd {
         completion(
-          .failure(.field("offset", .fieldInvalid, "no byte \(offset) of a file is in the backup")))
+          .failure(
+            .field("offset", .fieldInvalid, "offset \(offset) is outside the backup's files")))
       }
     }
     let reader = backup.reader
@@ -178,9 +182,9 @@ extension Node {
     dropCheckpoint(backup.id)
   }
 
-  // MARK: Making
+  // MARK: Creating
 
-  /// The header of a backup of the present state, still without its files.
+  /// The header for a backup of the current state, without the list of files.
   func backupHeader(_ manifest: SnapshotManifest) -> BackupHeader {
     BackupHeader(
       cluster: cluster, node: id, nodeName: options.name, taken: Clock.now,
@@ -198,7 +202,7 @@ extension Node {
       let reader = try? SnapshotReader(directory: checkpoint.directory)
     else {
       dropCheckpoint(id)
-      return completion(.failure(Node.backupFailure("its files are not there")))
+      return completion(.failure(Node.backupFailure("the checkpoint's files are missing")))
     }
     header.manifest = manifest
     let backup = Backup(id, header, reader)
@@ -221,7 +225,7 @@ extension Node {
   }
 
   private static func backupFailure(_ why: String) -> Failure {
-    Failure(.unavailable, .notReady, "no backup was made: \(why)", retryAfter: .seconds(1))
+    Failure(.unavailable, .notReady, "cannot create a backup: \(why)", retryAfter: .seconds(1))
   }
 }
 
@@ -235,7 +239,7 @@ extension StateMachine {
 }
 
 extension StateTotals {
-  /// Sorted by name.
+  /// The totals for a backup header, sorted by name.
   var backupTotals: [BackupHeader.Total] {
     var list = executions.map { BackupHeader.Total("executions." + $0.name.lowercased(), $0.count) }
     list += [

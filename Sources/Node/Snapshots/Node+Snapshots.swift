@@ -11,14 +11,15 @@ import StateMachine
 import Storage
 import Units
 
-/// State of the snapshots that are made, sent, received and installed.
+/// The state of the snapshots that are being created, sent, received and installed.
 struct SnapshotTransfers {
   struct Checkpoint {
     var directory: String
     var manifest: SnapshotManifest?
-    /// Only for a backup: its header.
+    /// Set only if the checkpoint is a backup.
     var header: BackupHeader?
-    /// The replica no longer needs it; the files are removed when the last stream ends.
+    /// Whether the replica no longer needs the checkpoint. Its files are removed when the last
+    /// stream ends.
     var isDropped = false
     var streams = 0
   }
@@ -38,7 +39,7 @@ struct SnapshotTransfers {
   var lastReceived: UInt64 = 0
   /// The snapshot being installed: its position, and the state loaded from it.
   var installing: (LogPosition, StateMachine)?
-  /// True from the order to install until the snapshot is in force.
+  /// True from the replica's request to install a snapshot until the installation is complete.
   var isInstalling = false
   /// Whether the files of interrupted streams have been removed.
   var isCleanedUp = false
@@ -55,7 +56,8 @@ extension Node {
     if id.isOwn { directory += "-backup-\(id.number)" }
     let digest = replicaBox?.read { $0.machine.digest } ?? .zero
     precondition(
-      replicaBox?.applied == position.index, "the checkpoint at \(position) is of another state")
+      replicaBox?.applied == position.index,
+      "the checkpoint at \(position) does not match the applied state")
     let manifest = SnapshotManifest(
       position: position, configurationIndex: meta.configuration.index,
       configuration: meta.configuration.configuration.encoded(), digest: digest, files: [])
@@ -73,7 +75,7 @@ extension Node {
       if id.isOwn { return backupMade(id) }
       step(.checkpointMade(id, isMade: true))
     case .failure(let error):
-      logger.error("no checkpoint", metadata: ["why": "\(error)"])
+      logger.error("cannot create a checkpoint of the state", metadata: ["why": "\(error)"])
       if let check = snapshots.contentChecks.removeValue(forKey: id) {
         return step(.contents(check.index, nil))
       }
@@ -108,7 +110,7 @@ extension Node {
       removeIfDropped(id)
       if let refusal {
         logger.warning(
-          "snapshot not taken", metadata: ["to": "\(name(of: peer))", "why": "\(refusal)"])
+          "cannot send snapshot", metadata: ["to": "\(name(of: peer))", "why": "\(refusal)"])
       } else {
         logger.info("snapshot sent", metadata: ["to": "\(name(of: peer))"])
       }
@@ -154,7 +156,7 @@ extension Node {
       return call.fail(
         Status(
           Failure(
-            .unavailable, .notReady, "\(options.name) is putting another snapshot into force",
+            .unavailable, .notReady, "\(options.name) is already installing another snapshot",
             retryAfter: .milliseconds(200))))
     }
     call.sendMetadata(Metadata())
@@ -173,7 +175,7 @@ extension Node {
       if snapshots.receiver === receiver { snapshots.receiver = nil }
       if let why = receiver.refusal {
         logger.warning(
-          "snapshot refused",
+          "snapshot rejected",
           metadata: ["from": "\(name(of: handshake.from))", "why": "\(why)"])
       }
       if let header { snapshotReceived(header, from: handshake.from, into: dataDirectory) }
@@ -200,7 +202,8 @@ extension Node {
     let manifest = header.manifest
     guard let configuration = Configuration(decoding: manifest.configuration) else {
       return logger.error(
-        "a snapshot's configuration is malformed", metadata: ["from": "\(name(of: from))"])
+        "received a snapshot with a malformed list of members",
+        metadata: ["from": "\(name(of: from))"])
     }
     snapshots.lastReceived += 1
     let id = ReceivedSnapshotID(snapshots.lastReceived)
@@ -220,21 +223,21 @@ extension Node {
     remove(received.directory, received.manifest)
   }
 
-  // MARK: Into force
+  // MARK: Installing
 
   /// Installs a received snapshot. A thread that may block closes the old store, moves the snapshot
-  /// into its place, and opens and loads it. Then the log is reset to start after it. After a crash
-  /// at any point, either the old state or the snapshot is in force (`RecoveredLog.fit`).
+  /// into its place, and opens and loads it. The log is then reset to start after the snapshot. A
+  /// crash at any point leaves either the old state or the snapshot installed (`RecoveredLog.fit`).
   func install(_ id: ReceivedSnapshotID, _ meta: SnapshotMeta, keepsLog: Bool) {
     guard let received = snapshots.received.removeValue(forKey: id), let disk, let dataDirectory
     else {
       return
     }
-    // Zero if the sender did not know digests.
+    // Zero if the sender's release does not support digests.
     let digest = received.manifest.digest
     let old = disk.releaseState()
-    // Their operations were lost with the old state's threads.
-    failBackups("this node has just taken over a snapshot: ask again")
+    // The operations of pending backups were lost with the old state's threads.
+    failBackups("this node is installing a snapshot; try again")
     let position = LogPosition(term: meta.position.term, index: meta.position.index)
     let inbox = disk.inbox
     let options = options
@@ -249,8 +252,10 @@ extension Node {
         guard digest == .zero || state.machine.digest == digest else {
           throw NodeEnd(
             .data,
-            "the snapshot at \(position) holds a state with the digest \(state.machine.digest), and was "
-              + "sent as \(digest)")
+            """
+            the snapshot at \(position) does not match its digest: the sender reported \
+            \(digest), but the loaded state has \(state.machine.digest)
+            """)
         }
         return state
       }
@@ -279,7 +284,7 @@ extension Node {
     guard let (installed, machine) = snapshots.installing, installed == position else { return }
     snapshots.installing = nil
     snapshots.isInstalling = false
-    logger.info("snapshot in force", metadata: ["position": "\(position)"])
+    logger.info("snapshot installed", metadata: ["position": "\(position)"])
     step(.snapshotInstalled(position, machine))
     turn.atEnd { [weak self] in self?.notifyStateReplaced() }
   }

@@ -59,7 +59,7 @@ enum SnapshotChunk {
     return writer.bytes
   }
 
-  /// Nil if the message is malformed or a checksum does not match.
+  /// Returns nil if the message is malformed or a checksum does not match.
   init?(_ bytes: Bytes) {
     var reader = FieldReader(bytes[...])
     guard reader.next() else { return nil }
@@ -129,8 +129,8 @@ enum SnapshotChunk {
       }
     }
     guard !message.isDamaged else { return nil }
-    // The manifest also has to pass its own decoder, which refuses, among others, file names that
-    // leave the directory.
+    // The manifest also has to pass its own decoder, which rejects file names outside the
+    // directory, among other things.
     guard let checked = try? SnapshotManifest(decoding: header.manifest.encoded()) else {
       return nil
     }

@@ -23,7 +23,7 @@ final class SnapshotReceiver {
   /// Called with the header when the snapshot is complete, verified and durable; with nil if it
   /// failed.
   private var completion: ((SnapshotReceiver, SnapshotHeader?) -> Void)?
-  /// The disk failed, so the process has to end.
+  /// Called when the disk has failed and the process has to exit.
   private let onFailure: (StorageError) -> Void
   /// Returns why an announced snapshot cannot be accepted, or nil.
   private let rejection: (SnapshotHeader) -> String?
@@ -54,10 +54,10 @@ final class SnapshotReceiver {
     }
   }
 
-  /// A newer stream replaces this one.
+  /// Ends this transfer because a newer stream replaces it.
   func cancel() {
     guard completion != nil else { return }
-    refuse("a newer stream has come")
+    refuse("a newer snapshot transfer replaced this one")
   }
 
   private func receive(_ bytes: Bytes) {
@@ -65,7 +65,7 @@ final class SnapshotReceiver {
     guard let chunk = SnapshotChunk(bytes) else { return refuse("a chunk is damaged or malformed") }
     switch chunk {
     case .header(let header):
-      guard self.header == nil else { return refuse("a second header") }
+      guard self.header == nil else { return refuse("received a second snapshot header") }
       if let why = rejection(header) { return refuse(why) }
       self.header = header
       let path = directory(header.manifest.position)

@@ -30,9 +30,8 @@ final class SnapshotSender {
 
   static let chunk = 256 << 10
 
-  /// - Parameters:
-  ///   - rate: bytes per second; zero for no limit.
-  ///   - completion: receives why the transfer failed, or nil if it succeeded.
+  /// - Parameter rate: bytes per second, or zero for no limit.
+  /// - Parameter completion: receives the reason why the transfer failed, or nil if it succeeded.
   init(
     _ reader: SnapshotReader, _ header: SnapshotHeader, rate: ByteCount, pool: NIOThreadPool,
     loop: any EventLoop, passes: @escaping () -> Bool,
@@ -69,14 +68,14 @@ final class SnapshotSender {
   }
 
   func cancel() {
-    end("it is not wanted any more")
+    end("the transfer was cancelled")
     call?.cancel()
   }
 
   private func receive(_ bytes: Bytes) {
     guard let progress = SnapshotProgress(bytes), progress.error.isEmpty else {
       let reason = SnapshotProgress(bytes)?.error.prefix(500)
-      end(reason.map(String.init) ?? "its answer cannot be read")
+      end(reason.map(String.init) ?? "the receiver's response is malformed")
       return cancel()
     }
     if progress.isComplete {

@@ -4,17 +4,17 @@ import Units
 struct TokenBucket {
   /// Bytes per second.
   let rate: ByteCount
-  /// The bytes that can be sent at once; negative after a chunk that was larger.
+  /// The number of bytes that can be sent immediately. Negative after a chunk that exceeded it.
   private var level: Int64
-  /// What the last filling left over, in millionths of a byte. Without it a bucket with a low rate
-  /// that is asked often would never fill.
+  /// The remainder of the last refill, in millionths of a byte. Without it, a bucket with a low
+  /// rate that is polled often would never fill.
   private var remainder: UInt64 = 0
   private var filledAt: Monotonic
 
   private var burst: Int64 { max(1, Int64(rate.rawValue / 10)) }
 
   init(rate: ByteCount, now: Monotonic) {
-    precondition(rate.rawValue > 0, "a bucket that never fills")
+    precondition(rate.rawValue > 0, "the rate must be positive")
     self.rate = rate
     level = 0
     filledAt = now
@@ -37,7 +37,7 @@ struct TokenBucket {
 
   private mutating func fill(_ now: Monotonic) {
     guard now > filledAt else { return }
-    // Bounds the product below; a minute fills any bucket.
+    // Prevents the product below from overflowing. One minute fills any bucket.
     let passed = min((now - filledAt).microseconds, 60_000_000)
     let added = UInt64(passed) * rate.rawValue + remainder
     level = min(burst, level + Int64(clamping: added / 1_000_000))

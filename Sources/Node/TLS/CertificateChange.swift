@@ -1,61 +1,71 @@
 import Certificates
 
-/// Whether a running node may go over to other certificates. Those of another authority can be right
-/// by themselves and still cut the node off. Since open connections stay, nobody would notice before
-/// the next restart.
+/// Decides whether a running node may switch to new certificates. Certificates from another
+/// certificate authority (CA) can be valid in themselves and still isolate the node. Open
+/// connections are not affected, so the mistake would go unnoticed until the next restart.
 struct CertificateChange: Sendable {
-  /// What another member shows on new connections.
+  /// The certificates that another member presents on new connections.
   struct Shown: Sendable {
     var name: String
-    /// Its own certificate first.
+    /// The member's own certificate comes first.
     var chain: [ParsedCertificate]
   }
 
   let old: CertificateSet
   let new: CertificateSet
 
-  /// Whether the node goes on to trust all authorities that it trusted, and one of them has issued
-  /// its certificate. Then the other members need not be asked.
+  /// Whether the node still trusts all CAs that it trusted before, and one of them issued its new
+  /// certificate. In that case, the other members need not be consulted.
   var keepsAuthorities: Bool {
     let keepsAll = old.authorities.allSatisfy { known in
       new.authorities.contains {
-        // A renewed authority has the name and key of the one before it.
+        // A renewed CA certificate has the same name and key as its predecessor.
         $0 == known || ($0.subject == known.subject && known.isIssued(by: $0))
       }
     }
     return keepsAll && CertificateChange.authority(of: new.chain, in: old) != nil
   }
 
-  /// Why `new` is not used; nil if it may be. An authority is replaced in steps, and in between all
-  /// nodes trust both the old one and the new one.
+  /// Returns the reason why `new` must not be used, or nil if it may be. A CA is replaced in steps,
+  /// during which all nodes trust both the old CA and the new one.
   ///
-  /// - Parameter others: the members that answer. The others cannot be taken into account.
+  /// - Parameter others: the members that responded. Unreachable members cannot be taken into
+  ///   account.
   func problem(with others: [Shown], _ files: CertificateFiles) -> CertificateProblem? {
     let remedy =
-      "take all three files from the pki directory of this cluster; to replace its authority, first "
-      + "let every node trust both"
+      """
+      copy all three files from this cluster's pki directory; to replace the CA, first make \
+      every node trust both the old and the new CA
+      """
     var used: Set<ParsedCertificate> = []
     for other in others {
       guard let authority = CertificateChange.authority(of: other.chain, in: new) else {
         return CertificateProblem(
-          "\(files.authority) lacks the authority that issued the certificate of \(other.name)",
+          """
+          \(files.authority) does not contain the certificate authority (CA) that issued the \
+          certificate of \(other.name)
+          """,
           hint: remedy)
       }
       used.insert(authority)
     }
     if CertificateChange.authority(of: new.chain, in: old) != nil { return nil }
-    // The node may have missed a step, or have started with wrong files that are put right now.
+    // The node may have missed a step, or have started with wrong files that are now being
+    // corrected.
     if let own = CertificateChange.authority(of: new.chain, in: new), used.contains(own) {
       return nil
     }
     let issuer = new.own?.issuer ?? ""
     return CertificateProblem(
-      "\(files.certificate ?? "it") was issued by '\(issuer)', which this node has not trusted so far",
+      """
+      \(files.certificate ?? "the new certificate") was issued by '\(issuer)', a certificate \
+      authority (CA) that this node does not trust yet
+      """,
       hint: remedy)
   }
 
-  /// The authority in `set` to which a chain of certificates leads. Looks at no date: when all
-  /// certificates of a cluster have ended, they are still renewed one after the other.
+  /// Returns the CA in `set` that a certificate chain leads to. Validity dates are ignored, so that
+  /// certificates can still be renewed one at a time after all of them have expired.
   private static func authority(
     of chain: [ParsedCertificate], in set: CertificateSet
   ) -> ParsedCertificate? {

@@ -13,21 +13,21 @@ struct CertificateWatch: Sendable {
 
   /// Shared by the server, the links to other nodes and the node's own worker.
   let credentials: TLSCredentials
-  /// Why the files as they are now are not used.
+  /// The reason why the current files are not in use.
   private(set) var problem: CertificateProblem?
-  /// Changed files that are right by themselves. Whether they are used depends on what the other
-  /// members show: see `decide`.
+  /// Changed files that are valid in themselves. Whether they are used depends on the certificates
+  /// that the other members present (see `decide`).
   private(set) var candidate: CertificateSet?
-  /// Whether everybody on this machine can read the key.
+  /// Whether every user on this host can read the private key.
   private(set) var isKeyExposed = false
   private let files: CertificateFiles
   private var reloader: CertificateReloader
 
-  /// Reads the files that `options` name; nil if they name none.
+  /// Reads the files named in `options`. Returns nil if TLS is not configured.
   init?(_ options: NodeOptions) throws(NodeEnd) {
     guard let tls = options.tls else { return nil }
     files = tls.files
-    // Made before the files are read, so that a change in between is noticed.
+    // Created before the files are read, so that a change in between is detected.
     reloader = CertificateReloader(tls.files, node: options.name)
     do throws(CertificateProblem) {
       let set = try CertificateSet(reading: tls.files, at: Clock.now, node: options.name)
@@ -42,8 +42,8 @@ struct CertificateWatch: Sendable {
     isKeyExposed = files.key.map { Files.isReadableByOthers($0) } ?? false
   }
 
-  /// Puts changed files into force for new connections, or makes them the candidate. Returns what is
-  /// worth a line in the log.
+  /// Starts using changed files for new connections, or makes them the candidate. Returns a change
+  /// if there is one to log.
   mutating func poll(at now: Instant) -> Change? {
     checkKey()
     switch reloader.poll(at: now) {
@@ -54,7 +54,7 @@ struct CertificateWatch: Sendable {
     case .replaced(let set):
       candidate = nil
       guard set != credentials.current else {
-        // The same files again: as at the first look, or after a mistake was taken back.
+        // The files match those in use, as on the first poll or after a mistake was reverted.
         problem = nil
         return nil
       }
@@ -66,8 +66,8 @@ struct CertificateWatch: Sendable {
     }
   }
 
-  /// Puts the candidate into force, unless it would part this node from `others`. It then stays the
-  /// candidate, because their certificates may be about to change too.
+  /// Starts using the candidate, unless that would isolate this node from `others`. In that case it
+  /// remains the candidate, because their certificates may be about to change too.
   mutating func decide(_ others: [CertificateChange.Shown]) -> Change? {
     guard let set = candidate else { return nil }
     let change = CertificateChange(old: credentials.current, new: set)

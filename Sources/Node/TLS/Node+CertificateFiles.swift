@@ -6,10 +6,10 @@ import NIOPosix
 import Raft
 import Units
 
-/// The files of this node's certificates, which may change while it runs.
+/// Watches this node's certificate files, which may change while it runs.
 extension Node {
-  /// Looks at the certificate files every two seconds. New connections use the new ones; open
-  /// connections stay.
+  /// Checks the certificate files every two seconds. New connections use the new certificates, and
+  /// open connections are not affected.
   func watchCertificates() {
     guard certificates != nil else { return }
     logCertificateWarnings()
@@ -34,7 +34,7 @@ extension Node {
     }
   }
 
-  /// Runs `step` where it may wait for the disk, logs what it changed, and then calls `next`.
+  /// Runs `step` on a thread that may block, logs what it changed, and then calls `next`.
   private func updateCertificates(
     _ step: @escaping @Sendable (inout CertificateWatch) -> CertificateWatch.Change?,
     then next: @escaping () -> Void
@@ -52,39 +52,47 @@ extension Node {
       case nil: break
       case .replaced:
         logger.notice(
-          "new certificate in use",
+          "loaded a new certificate",
           metadata: ["ends": "\(certificateEnd.map(\.description) ?? "")"])
       case .refused(let why):
         logger.warning(
-          "changed certificate files are not used", metadata: ["why": "\(why.description)"])
+          "cannot use the changed certificate files; keeping the previous certificates",
+          metadata: ["why": "\(why.description)"])
       }
       next()
     }
   }
 
-  /// What is wrong with the files in use, although the node runs with them.
+  /// Problems with the files in use that do not prevent the node from running.
   var certificateWarnings: [String] {
     guard let certificates, let files = options.tls?.files else { return [] }
     var warnings: [String] = []
     if certificates.isKeyExposed, let key = files.key {
       warnings.append(
-        "everybody on the machine of \(options.name) can read its key: chmod 600 \(key)")
+        """
+        the private key of \(options.name) is readable by all users on its host: run 'chmod 600 \
+        \(key)'
+        """)
     }
-    // Other nodes compare the name only, but clients the host.
+    // Other nodes only check the node name, but clients check the host.
     if let own = certificates.credentials.current.own, !own.covers(host: address.host) {
       warnings.append(
-        "the certificate of \(options.name) is not for \(address.host), where clients connect to it: "
-          + "name all its hosts in 'clusterctl cert renew pki --node \(options.name)=\(address.host)', "
-          + "and copy it there")
+        """
+        the certificate of \(options.name) is not valid for \(address.host), the host that \
+        clients connect to: run 'clusterctl cert renew pki --node \
+        \(options.name)=\(address.host)' with all of the node's hosts, and copy the new files \
+        to the node
+        """)
     }
     return warnings
   }
 
-  /// Logs each warning once, until it has been mended. That of a near end changes once a day.
+  /// Logs each warning once until its cause is fixed. A warning about an upcoming expiry changes
+  /// its text once a day, and is then logged again.
   private func logCertificateWarnings() {
     let warnings = certificateWarnings
     for warning in warnings where !logged.certificateWarnings.contains(warning) {
-      logger.warning("certificate files", metadata: ["why": "\(warning)"])
+      logger.warning("problem with the certificate files", metadata: ["why": "\(warning)"])
     }
     let now = Clock.now
     let ends = certificatesInUse.compactMap { $0.warning(of: options.name, at: now) }
@@ -94,8 +102,8 @@ extension Node {
     logged.certificateWarnings = warnings + ends
   }
 
-  /// Finds out what the other members show on new connections. Leaves out those that do not answer
-  /// within a second, or speak plain text.
+  /// Fetches the certificates that the other members present on new connections. Omits members that
+  /// do not respond within a second or do not use TLS.
   private func askForCertificates(
     _ completion: @escaping ([CertificateChange.Shown]) -> Void
   ) {

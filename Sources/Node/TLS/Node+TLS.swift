@@ -4,9 +4,9 @@ import Logging
 import Messages
 import Units
 
-/// Certificates: this node's own, and those that other nodes show.
+/// TLS: this node's own certificates, and those that other nodes present.
 extension Node {
-  /// What this node shows and trusts; nil in plain text.
+  /// This node's certificate and trusted CAs, or nil without TLS.
   var tls: TLSCredentials? { certificates?.credentials }
 
   /// How this node connects to the node `name`, or to any node if that is nil.
@@ -15,25 +15,27 @@ extension Node {
     return .tls(tls, expects: .node(name), orPlaintext: settings.allowsPlaintext)
   }
 
-  /// What the server of this node accepts.
+  /// The kinds of connections that this node's server accepts.
   var serverSecurity: ServerSecurity {
     guard let tls, let settings = options.tls else { return .plaintext }
     return .tls(tls, alsoPlaintext: settings.allowsPlaintext)
   }
 
-  /// Why a call between nodes is refused; nil if a node makes it.
+  /// Returns the reason why a call between nodes is rejected, or nil if the caller is a node.
   ///
-  /// - Parameter name: as whom it speaks; nil if that is not known here.
+  /// - Parameter name: the node that the caller claims to be, or nil if its name is not known here.
   func refusal(ofPeer call: ServerCall, as name: String?) -> Failure? {
     PeerProof(call).refusal(as: name)
   }
 
-  /// Logs that somebody could not prove who they are. At most one line a minute, since strangers
-  /// could fill the log.
+  /// Logs a failed authentication. Writes at most one line a minute, because unauthenticated
+  /// clients could otherwise fill the log.
   func logRefused(_ peer: String, _ why: String) {
     guard turn.now >= logged.refusedAt + .minutes(1) || logged.refusedAt == .zero else { return }
     logged.refusedAt = turn.now
-    logger.warning("caller refused", metadata: ["from": "\(peer)", "why": "\(why)"])
+    logger.warning(
+      "rejected a caller that failed to authenticate",
+      metadata: ["from": "\(peer)", "why": "\(why)"])
   }
 
   // MARK: Status
@@ -44,8 +46,8 @@ extension Node {
     ((tls?.current.path ?? []) + consoleCertificates).sorted { $0.end < $1.end }
   }
 
-  /// Why nobody can open a new connection to this node. The console's certificate does not count: a
-  /// balancer would take the API from the workers too.
+  /// The certificate problem that prevents all new connections to this node, if any. The console's
+  /// certificate is ignored, because a load balancer would then also cut workers off from the API.
   var invalidCertificate: String? {
     let now = Clock.now
     return tls?.current.path.first { $0.urgency(at: now) == .invalid }?
@@ -57,16 +59,19 @@ extension Node {
     return settings.allowsPlaintext ? .mixed : .tls
   }
 
-  /// Why this node cannot connect to a peer; nil if it can, or if certificates have nothing to do
-  /// with it.
+  /// Returns the reason why this node cannot connect to a peer. Returns nil if it can, or if the
+  /// failure is unrelated to TLS.
   func connectFailure(of link: PeerLink) -> String? {
     guard let failure = link.connectFailure else { return nil }
     switch failure {
     case .unreachable(let why) where tls != nil: return why
     case _ where tls != nil: return failure.description
     case .endOfFile, .reset:
-      return "it ends each connection at once, as a node does that speaks TLS only: give this node "
-        + "certificates too (--tls-directory), and that one --allow-plaintext until all have them"
+      return """
+        the peer closes every connection immediately, which suggests that it only accepts TLS: \
+        give this node certificates too (--tls-directory), and run the peer with \
+        --allow-plaintext until all nodes have certificates
+        """
     case .unreachable, .altered, .goAway, .silent, .protocolError, .local: return nil
     }
   }

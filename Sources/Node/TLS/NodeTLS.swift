@@ -1,14 +1,14 @@
 public import Certificates
 public import GRPC
 
-/// How a node proves who it is, and whom it trusts.
+/// A node's TLS settings: its own certificate and the CAs that it trusts.
 public struct NodeTLS: Hashable, Sendable {
-  /// The node's certificate, its key and the authority. The certificate has to name the node. Files
-  /// that change are read again while the node runs.
+  /// The node's certificate, its private key and the CA certificate. The certificate must contain
+  /// the node's name. Changed files are reloaded while the node runs.
   public var files: CertificateFiles
   public var minimum = TLSMinimum.v13
-  /// Accepts plain text too, and falls back to it toward nodes without certificates: for as long as
-  /// a cluster moves to TLS.
+  /// Also accepts plaintext, and falls back to it for peers without certificates. Intended for use
+  /// while a cluster migrates to TLS.
   public var allowsPlaintext = false
 
   public init(files: CertificateFiles) { self.files = files }

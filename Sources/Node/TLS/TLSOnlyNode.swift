@@ -2,14 +2,18 @@ import GRPC
 import NIOCore
 import Units
 
-/// A node that speaks TLS only. It closes the connections of a node in plain text without a word,
-/// which therefore has to find out by itself why.
+/// Detects a peer that only accepts TLS. Such a peer closes plaintext connections without giving a
+/// reason, so the connecting node has to find the cause itself.
 enum TLSOnlyNode {
   static func sentence(about address: Address) -> String {
-    "\(address) speaks TLS only: start this node with its certificates (--tls-directory)"
+    """
+    \(address) only accepts TLS connections: start this node with its certificates \
+    (--tls-directory)
+    """
   }
 
-  /// Finds out whether the node at `address` speaks TLS. `completion` is called later, on the loop.
+  /// Checks whether the node at `address` accepts TLS. `completion` is called later, on the event
+  /// loop.
   static func find(at address: Address, _ turn: Turn, completion: @escaping (Bool) -> Void) {
     TLSProbe.certificates(of: address, on: turn.eventLoop, within: .seconds(1)).assumeIsolated()
       .whenComplete { result in

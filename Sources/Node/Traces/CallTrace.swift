@@ -4,10 +4,10 @@ import Messages
 import Telemetry
 import Units
 
-/// The request id of a call, its span and its line in the log. A call has one only while traces are
-/// on or the log is at level debug.
+/// A call's request ID, span and log line. A call has this object only while tracing is on or the
+/// log level is debug.
 final class CallTrace {
-  /// Workers make these all the time, whether or not anything happens.
+  /// Workers and consumers call these methods constantly, even when idle, so they get no spans.
   private static let untraced: Set<String> = [
     Methods.WorkerService.work.path, Methods.WorkerService.keepAlive.path,
     Methods.WorkerService.leaseExecutions.path, Methods.ConsumerService.fetch.path,
@@ -39,10 +39,10 @@ final class CallTrace {
     }
   }
 
-  /// What the call's work has as its parent; nil if that is whatever the client sent.
+  /// The parent span for the call's work, or nil if the client's `traceparent` is used unchanged.
   var traceparent: String? { tracer == nil ? nil : context.traceparent }
 
-  /// Makes a call to another node a part of this one.
+  /// Adds this call's trace context to the metadata of a call to another node.
   func pass(on metadata: inout Metadata) {
     guard let traceparent else {
       metadata = metadata.removing([Trailers.traceID])
@@ -53,13 +53,13 @@ final class CallTrace {
     metadata.add(Trailers.traceparent, traceparent, isVolatile: true)
   }
 
-  /// Records the end of the call, and returns its trailers with the request id.
+  /// Records the end of the call, and returns its trailers with the request ID added.
   func end(_ call: NodeCall, _ status: Status, _ trailers: Metadata) -> Metadata {
     guard !isEnded else { return trailers }
     isEnded = true
     let now = Clock.monotonic
     var code = status.code
-    // The client has not seen the handler's status if the call was over before.
+    // If the call had already ended, the client never saw the handler's status.
     if call.isEnded { code = call.deadline <= now ? .deadlineExceeded : .cancelled }
     let duration = now - call.call.start
     if context.isSampled { tracer?.record(span(of: call, code, status, duration)) }

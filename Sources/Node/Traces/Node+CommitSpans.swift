@@ -3,10 +3,10 @@ import StateMachine
 import Telemetry
 import Units
 
-/// The span of a command, from its proposal to the answer of apply.
+/// Records the span of a command, from its proposal until it has been applied.
 extension Node {
   /// Returns a completion that also records the span, and remembers it as the cause of the records
-  /// that the command made.
+  /// that the command created.
   func tracingCommit(
     of command: Command, _ completion: @escaping NodeCompletion, _ traces: NodeTraces
   ) -> NodeCompletion {
@@ -37,7 +37,8 @@ extension Node {
     }
   }
 
-  /// The report of an attempt's end belongs to the attempt, unless its call is in that trace too.
+  /// Returns the parent span of a command. A report that ends an attempt belongs to the attempt's
+  /// span, unless the reporting call is already in that trace.
   private func parent(of command: Command, _ traces: NodeTraces) -> SpanContext? {
     let call = SpanContext(traceparent: command.header.trace)
     var report: (execution: String, token: UInt64)?
@@ -58,7 +59,8 @@ extension Node {
     return attempt
   }
 
-  /// The events and executions in an answer that apply stores without a trace.
+  /// Returns the IDs of the events and executions in a response that apply stores without a trace
+  /// context.
   private static func records(madeBy kind: CommandKind, _ answer: Bytes) -> [String] {
     switch kind {
     case .complete: (try? CompleteExecutionResponse(decoding: answer))?.created ?? []

@@ -4,10 +4,10 @@ import StateMachine
 import Telemetry
 public import Units
 
-/// The span of a grant, and the trace that an execution belongs to.
+/// Records the span of a grant, and determines the trace that an execution belongs to.
 extension Node {
-  /// Records the span of an encoded lease's grant, and returns the lease with that span as its trace
-  /// context. Without traces it returns the lease as it is.
+  /// Records the span for the grant of an encoded lease, and returns the lease with that span as
+  /// its trace context. If tracing is off, returns the lease unchanged.
   ///
   /// - Parameter call: the worker's stream or poll.
   public func traced(lease bytes: Bytes, for call: NodeCall) -> Bytes {
@@ -17,7 +17,8 @@ extension Node {
     let known = traces.causes[id]
     var parent = lease.trace.flatMap { SpanContext(traceparent: $0.traceparent) }
     if parent == nil { parent = known?.parent ?? cause(of: lease, traces) }
-    // Without a cause, all that has the same root shares a trace, whichever node leads.
+    // Without a known cause, all executions with the same root share a trace, whichever node is the
+    // leader.
     let root = RecordID(text: lease.correlation) ?? id
     let base = parent ?? traces.tracer.root(from: [cluster.high, cluster.low, root.rawValue])
     if parent == nil, root == id, lease.origin == .schedule {
@@ -51,8 +52,9 @@ extension Node {
     return span(of: lease.requeuedFrom) ?? span(of: lease.correlation)
   }
 
-  /// For a listener of the runtime's own events, such as `execution.failed`: the execution that has
-  /// ended. No answer names these events, and they are small.
+  /// Returns the ID of the finished execution if the lease was triggered by a runtime event such as
+  /// `execution.failed`. The ID is parsed from the payload, because no response lists these events
+  /// and they are small.
   private static func endedExecution(of lease: Lease) -> String {
     guard !lease.event.isEmpty, lease.payload.count <= 1_024,
       let event = try? JSON(parsing: lease.payload),
@@ -86,8 +88,8 @@ extension Node {
     traces.tracer.record(span)
   }
 
-  /// Links a grant whose cause is forgotten to the call that enqueued its root. That takes a read,
-  /// for which the lease does not wait.
+  /// Links a grant whose cause has been forgotten to the call that enqueued its root execution.
+  /// This requires a read, which the lease does not wait for.
   private func record(_ span: TraceSpan, linkedTo root: RecordID, _ traces: NodeTraces) {
     let request = GetExecutionRequest(execution: root.text, omitPayload: true)
     query(Query(.getExecution, request.encoded()), .stale, for: nil) { answer in

@@ -6,27 +6,30 @@ import Replica
 import StateMachine
 public import Units
 
-/// Workers that have free slots but ask for no work. Only the leader knows them.
+/// Tracks workers that have free slots but request no work. Only the leader knows about them.
 extension Node {
   public var idleWorkers: [(session: RecordID, name: String, span: TimeSpan)] {
     replicaBox?.read { $0.idleWorkers } ?? []
   }
 
-  /// Silent workers whose attempts may go on without contact.
+  /// Unresponsive workers whose attempts are allowed to continue without contact.
   public var silentWorkers: [(session: RecordID, name: String, span: TimeSpan)] {
     replicaBox?.read { $0.silentWorkers } ?? []
   }
 
-  /// Whether executions wait for a worker.
+  /// Whether any executions are waiting for a worker.
   public var hasPendingWork: Bool { totals?.queues.contains { $0.pending > 0 } ?? false }
 
-  /// Logs each worker once that asks for no work while some is waiting.
+  /// Logs a warning, once per worker, if a worker requests no work while executions are waiting.
   func watchWorkers() {
     guard end == nil else { return }
     let idle = hasPendingWork ? idleWorkers : []
     for worker in idle where !logged.idleWorkers.contains(worker.session) {
       logger.warning(
-        "a worker has room and asks for no work: its own log says why",
+        """
+        a worker has free slots but is not requesting work; check the worker's log for the \
+        reason
+        """,
         metadata: ["worker": "\(worker.name)", "for": "\(worker.span)"])
     }
     logged.idleWorkers = Set(idle.map { $0.session })

@@ -16,11 +16,11 @@ struct WorkerSessions {
   }
 }
 
-/// Sessions of workers. They are served by the leader only.
+/// Worker sessions, which only the leader serves.
 extension Node {
-  /// Connects a session, which a command has opened before, with its stream or poll. `held` are the
-  /// tokens of the leases that the worker holds; `lastGrant` is the number of the last grant it
-  /// received. A sink that was attached to the session before receives `.replaced`.
+  /// Attaches an open session to its stream or poll. `held` lists the tokens of the leases that the
+  /// worker holds, and `lastGrant` is the number of the last grant that it received. A previously
+  /// attached sink receives `.replaced`.
   public func attach(
     session: RecordID, lastGrant: UInt64, held: [RecordID], isPoll: Bool = false, sink: SessionSink
   ) {
@@ -34,19 +34,22 @@ extension Node {
     step(.attach(session: session, lastGrant: lastGrant, held: held, isPoll: isPoll))
   }
 
-  /// The stream or poll has ended. The session gets no grants until it is attached again.
+  /// Detaches a session whose stream or poll has ended. It receives no grants until it is attached
+  /// again.
   public func detach(session: RecordID) {
     guard sessions.sinks.removeValue(forKey: session) != nil else { return }
     step(.detach(session: session))
   }
 
-  /// The worker can take `count` leases after the grant `lastGrant`. Replaces its earlier credit.
+  /// Records that the worker can take `count` leases after the grant `lastGrant`. This replaces its
+  /// earlier credit.
   public func credit(session: RecordID, _ count: Int, lastGrant: UInt64) {
     step(.credit(session: session, count: count, lastGrant: lastGrant))
   }
 
   /// Renews the session of a live worker. `completion` receives true once a quorum has confirmed
-  /// this node's leadership after the renewal arrived; false if it did not or the session is gone.
+  /// this node's leadership after the renewal arrived. It receives false if that fails or the
+  /// session no longer exists.
   public func renew(
     session: RecordID, lastGrant: UInt64, held: [RecordID],
     completion: @escaping (Bool) -> Void

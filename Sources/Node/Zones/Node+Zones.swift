@@ -7,18 +7,19 @@ import Replica
 public import StateMachine
 public import Units
 
-/// Updates the time zone data. The leader proposes it together with the due times that it changes.
+/// Updates the time zone data. The leader proposes the new data together with the scheduled times
+/// that it changes.
 extension Node {
   /// The effect of an update, planned or done.
   public struct ZoneUpdate {
     public var bundle: ZoneBundle
-    /// For each schedule that changes: its pending due time and the new one.
+    /// Each affected schedule, with its pending scheduled time and the new one.
     public var moves: [(schedule: ScheduleState, next: Instant)]
   }
 
-  /// As the leader: checks a bundle and, unless `validateOnly`, proposes it. If `bytes` is empty,
-  /// the bundle is read from this system. An older release than the one in force is refused unless
-  /// `forced`.
+  /// Validates a bundle and, unless `validateOnly` is set, proposes it. Call this on the leader. If
+  /// `bytes` is empty, the bundle is read from this host. A release older than the current one is
+  /// rejected unless `forced` is set.
   public func updateZones(
     _ bytes: Bytes, forced: Bool, validateOnly: Bool, for call: NodeCall,
     completion: @escaping (Result<ZoneUpdate, Failure>, LogPosition) -> Void
@@ -41,8 +42,8 @@ extension Node {
     }
   }
 
-  /// The new bundle, with every zone name of the present one: a schedule whose zone is gone would
-  /// stop.
+  /// Returns the new bundle, extended by any zone names that only the current one has. Otherwise, a
+  /// schedule whose zone was removed would stop.
   private static func bundle(
     _ bytes: Bytes, _ directory: String, _ known: ZoneBundle?
   ) throws(Failure) -> ZoneBundle {
@@ -74,8 +75,10 @@ extension Node {
         .failure(
           Failure(
             .failedPrecondition, .fieldInvalid,
-            "the zone data in force is \(known.release), and \(bundle.release) is older: force it "
-              + "where that is what you want")), appliedPosition)
+            """
+            time zone data \(bundle.release) is older than the current release \
+            \(known.release): use --force to downgrade anyway
+            """)), appliedPosition)
     }
     if replicaBox.read({ $0.machine.zones.hash }) == bundle.hash {
       return completion(.success(ZoneUpdate(bundle: bundle, moves: [])), appliedPosition)

@@ -27,18 +27,23 @@ public enum ZoneFiles {
       return .failure(
         Unreadable(
           description:
-            "there is no zone data in \(directory): install tzdata, or name its directory"))
+            """
+            no time zone data found in \(directory): install tzdata, or specify the directory \
+            that contains it
+            """))
     }
     let index = Files.readRegular(directory + "/tzdata.zi", limit: 1 << 20) ?? []
     addLinks(index, to: &zones)
     do {
       return .success(try ZoneBundle(release: release(index), zones: zones))
     } catch {
-      return .failure(Unreadable(description: "the zone data in \(directory): \(error.message)"))
+      return .failure(
+        Unreadable(description: "invalid time zone data in \(directory): \(error.message)"))
     }
   }
 
-  /// The release of the data in the directory, as `bundle` names it. Nil if it has no zones.
+  /// The release of the data in the directory, as `bundle` reports it. Nil if the directory has no
+  /// zones.
   static func release(in directory: String) -> String? {
     if let index = Files.readRegular(directory + "/tzdata.zi", limit: 1 << 20) {
       return release(index)
@@ -46,7 +51,7 @@ public enum ZoneFiles {
     return Files.names(in: directory).isEmpty ? nil : ""
   }
 
-  /// Systems keep copies with other leap seconds or POSIX rules here.
+  /// Systems use these names for copies with other leap seconds or POSIX rules.
   private static let skippedNames: Set<String> = ["posix", "right", "posixrules", "localtime"]
 
   private static func walk(
@@ -82,7 +87,8 @@ public enum ZoneFiles {
     }
   }
 
-  /// From the first line of `tzdata.zi`, `# version 2025b`. Empty if the system does not say.
+  /// Reads the release from the first line of `tzdata.zi`, such as `# version 2025b`. Returns an
+  /// empty string if there is no such line.
   private static func release(_ index: [UInt8]) -> String {
     let line = String(decoding: index.prefix { $0 != UInt8(ascii: "\n") }.prefix(80), as: UTF8.self)
     let prefix = "# version "

@@ -31,8 +31,8 @@ public struct MetricsText: Sendable {
   }
 
   /// In seconds.
-  public mutating func add(_ family: MetricFamily, _ labels: [String] = [], span: TimeSpan) {
-    add(family, labels, Double(span.microseconds) / 1e6)
+  public mutating func add(_ family: MetricFamily, _ labels: [String] = [], duration: TimeSpan) {
+    add(family, labels, Double(duration.microseconds) / 1e6)
   }
 
   /// - Parameter buckets: the text of each upper bound, and the values that fell into that bucket
