@@ -90,7 +90,7 @@ extension StateMachine {
       report.retryAfter = try Bounds.check(span: duration, "fail.snooze", maximum)
     case .hold:
       guard version >= .v9 else { throw .meaningless("fail.hold") }
-      // Snooze without a delay. The hold blocks this execution too, so it can start as soon as the
+      // Treat it as a snooze. The hold blocks this execution too, so it can start as soon as the
       // hold is released.
       report.outcome = .snoozed
     }
