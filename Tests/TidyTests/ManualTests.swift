@@ -71,6 +71,8 @@ import Testing
   /// Comments, messages, systemd units and alarms also refer to pages of the manual.
   @Test func pagesThatOtherFilesNameExist() {
     for path in ["Sources", "cluster", "proto", "tools"].flatMap(Tree.paths) {
+      // This file names a page that only the package has: see `stage_manual`.
+      guard path != "cluster/package/clusterd.json" else { continue }
       guard let text = try? Tree.read(path), text.range(of: ".md") != nil else { continue }
       let rests = ["docs/", "doc/carillon/"].flatMap {
         text.components(separatedBy: $0).dropFirst()

@@ -89,6 +89,9 @@ stage_programs() {
 stage_manual() {
   cp -r docs/. "$1"
   rm -r "$1/internals"
+  # clusterd.json names this path. Changing that file would make dpkg interrupt the upgrade with a
+  # question on every machine where it has been edited.
+  printf 'See [Configuration](reference/configuration.md).\n' >"$1/configuration.md"
   sed '/^## Internals$/,$d' docs/README.md >"$1/README.md"
   # Links to files that are not shipped become plain text. The others become relative to the manual.
   sed -zE '
