@@ -8,7 +8,7 @@ extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct AccessPageTests {
     @Test func commandsOfThePageSucceedAndNoTokenIsStored() async throws {
       let directory = try TemporaryDirectory()
-      let parts = try await ManualPage("access").run(
+      let parts = try await ManualPage("operate/access").run(
         in: directory.path, ports: 3, within: .seconds(150))
       let expected = [
         ["3 of 3 voters up"],
